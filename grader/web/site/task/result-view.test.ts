@@ -51,6 +51,19 @@ test("marks an error's line only if it is in the task's own file", () => {
   expect(marksAt('/workbook/tasks/task-02-log-matching/log-matching.ts')).toEqual([]);
 });
 
+test('marks a slip that causes the failure with its message, and omits one that did not run', () => {
+  const { marks, typeErrors } = viewOf({
+    ...failingWith({ summary: 'Wrong.' }),
+    cause: { function: 'quorumMatch', lines: [4] },
+    typeSlips: [
+      { line: 4, kind: 'slip', message: 'Write `===`.', hasRun: true, isCause: true },
+      { line: 9, kind: 'slip', message: 'Write `of`.', hasRun: false },
+    ],
+  });
+  expect(marks).toEqual([{ line: 4, message: 'Write `===`.' }]);
+  expect(typeErrors.map(({ line }) => line)).toEqual([4]);
+});
+
 test('points to the page instead of commands and files', async () => {
   const result = failingWith({ summary: 'Wrong.', output: Array.from({ length: 10 }, () => 'printed') });
   const advice = adviceFor(result);

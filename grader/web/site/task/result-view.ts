@@ -147,7 +147,8 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
     });
   // The line on which a faulty function starts is not itself suspect.
   const line = result.cause?.lines || failure.location ? (counterexample.frame?.line ?? null) : null;
-  return line === null ? [] : [{ line, message: headline }];
+  const typeError = result.typeSlips?.find((error) => error.isCause && error.line === line);
+  return line === null ? [] : [{ line, message: typeError ? escapeText(typeError.message) : headline }];
 }
 
 function announcementOf(view: Omit<ResultView, 'announcement'>): string {
