@@ -604,4 +604,24 @@ export const mutants = [
     design: 'shunning',
     edits: [{ find: 'if (ballot.signer in culprits) continue;', replace: 'if (ballot.signer in culprits) break;' }],
   },
+  {
+    about: 'does not verify the ballots of an accused replica',
+    edits: [
+      {
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: 'if (!storeOf(state).found?.[ballot.signer] && !ctx.verify(ballot)) return null;',
+      },
+    ],
+  },
+  {
+    about: 'does not verify the ballots of a replica that has signed two digests',
+    design: 'shunning',
+    edits: [
+      {
+        find: 'if (!ctx.verify(ballot)) return null;',
+        replace: `const hasConflict = Object.values(words[ballot.signer] ?? {}).some((all) => Object.keys(all).length > 1);
+          if (!hasConflict && !ctx.verify(ballot)) return null;`,
+      },
+    ],
+  },
 ];

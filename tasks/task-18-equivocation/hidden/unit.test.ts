@@ -73,6 +73,25 @@ const reportRow = (
     sevenReplicas,
   );
 
+/** A real commit of S4, and a forged one that conflicts with it. */
+const [realCommit, forgedCommit] = [a.commit('S4'), { ...a.commit('S4'), digest: c.digest }];
+
+/** Observes S4's real and forged commits in both orders, after the `exposing` calls have shown that S4 equivocates. */
+const forgedAfterConflictRows = (situation: string, exposing: readonly Call[]): readonly ReplicaRow[] =>
+  Object.entries({ after: [realCommit, forgedCommit], before: [forgedCommit, realCommit] }).map(([order, received]) =>
+    row(
+      `${situation}, and a forged commit in its name arrives ${order} its real one`,
+      [...exposing, ...received.map(observeCall)],
+      'Verify every ballot, even if its signer has equivocated. Other replicas reject evidence with a forged ballot.',
+      (outcomes) =>
+        results(outcomes)
+          .slice(exposing.length)
+          // The earlier evidence against S4 is still valid.
+          .map((result) => (result === null || result === undefined ? undefined : checkEvidence(result, 'S4')))
+          .find((problem) => problem !== undefined),
+    ),
+  );
+
 test('detects two digests signed for the same view and sequence number', () =>
   table({
     rule: pbftRules.evidence,
@@ -136,6 +155,7 @@ test('detects two digests signed for the same view and sequence number', () =>
           'onMessage must observe every ballot in a message, including the embedded ballots. S1 signed both pre-prepares, so it doesn’t matter which replica delivers them.',
         ),
       ),
+      ...forgedAfterConflictRows('S4 is accused', [a.prepare('S4'), b.prepare('S4')].map(deliver)),
       {
         ...row(
           'another replica verifies the evidence',
@@ -287,6 +307,7 @@ test('identifies the sender by the signature and ignores forged messages', () =>
         'S4',
         'S4 signed the last two ballots, and they conflict.',
       ),
+      ...forgedAfterConflictRows('S4 signs two prepares', [a.prepare('S4'), b.prepare('S4')].map(observeCall)),
     ],
   }));
 
