@@ -60,6 +60,13 @@ describe('a Paxos history', () => {
     ).toEqual(['P2C 7?', 'P2C 8?']);
   });
 
+  test('violates P2C arguably if a promise hides a vote, even one that can no longer be chosen', () => {
+    const outvoted = [...ballot1, vote('S1', 1, 'a'), promise('S2', 2), promise('S3', 2), promise('S2', 3)];
+    expect(violations(...outvoted, promise('S1', 3), accept(3, 'b'))).toEqual(['P2C 8?']);
+    expect(violations(...outvoted, promise('S1', 3), accept(3, 'a'))).toEqual([]);
+    expect(violations(...outvoted, promise('S3', 3), accept(3, 'b'))).toEqual([]);
+  });
+
   test('violates AGREE with the vote that chooses a second value, and with later votes for it', () => {
     const both = [
       ...ballot1,

@@ -18,6 +18,9 @@ export interface HistoryViolation {
  * Simple §2.2), or the votes and promises so far rule out choosing another value under a lower ballot (SafeAt in
  * Lamport's TLA+ module Voting). A violation is definite only if both fail. Accepting below a previously accepted
  * ballot is not definite either, because P1a only mentions promises.
+ *
+ * A submission may also apply the first rule to the votes that the promisers really cast. That is the strictest way to
+ * judge by the votes, and SafeAt is the most lenient. Other ways, such as Voting's ShowsSafeAt, lie between the two.
  */
 export function findHistoryViolations({ acceptors, events }: PaxosTrace): readonly HistoryViolation[] {
   return events.flatMap((event, step): HistoryViolation[] => {
@@ -30,9 +33,11 @@ export function findHistoryViolations({ acceptors, events }: PaxosTrace): readon
           (other) => other.type === 'accept' && other.n === event.n && other.v !== event.v,
         );
         const interpretations = [isSafeByPromises(history, event.n, event.v), isSafeByVotes(history, event.n, event.v)];
+        const mayBeUnsafe =
+          interpretations.includes(false) || !isSafeByPromises(withTrueReports(history), event.n, event.v);
         return [
           ...violationIf('ONE-VALUE', step, isSecondValue, true),
-          ...violationIf('P2C', step, interpretations.includes(false), !interpretations.includes(true)),
+          ...violationIf('P2C', step, mayBeUnsafe, !interpretations.includes(true)),
         ];
       }
       case 'accepted':
@@ -104,6 +109,16 @@ function isSafeByPromises({ acceptors, before }: History, n: BallotNumber, v: Va
       promises.filter(({ acceptedN }) => (acceptedN ?? 0) <= upperBound),
     ),
   );
+}
+
+/** Makes each promise report the highest vote that its acceptor has cast below the promised ballot. */
+function withTrueReports({ acceptors, before }: History): History {
+  const votes = before.filter((event) => event.type === 'accepted').sort((a, b) => a.n - b.n);
+  const withTrueReport = (promise: PromiseGiven): PromiseGiven => {
+    const vote = votes.findLast(({ from, n }) => from === promise.from && n < promise.n);
+    return { ...promise, acceptedN: vote?.n ?? null, acceptedV: vote?.v ?? null };
+  };
+  return { acceptors, before: before.map((event) => (event.type === 'promise' ? withTrueReport(event) : event)) };
 }
 
 /** Whether, for each lower ballot, a majority either voted for `v`, or has not voted and no longer can. */
