@@ -21,7 +21,9 @@ export function failedTestsOf({ tests }: Pick<TaskResult, 'tests'>): readonly Fa
  * Returns the one failed test that the report, hints, replay and debugger are about: the one that the result names, or
  * else the simplest.
  */
-export function counterexampleOf(result: TaskResult): FailedTestResult | undefined {
+export function counterexampleOf(
+  result: Pick<TaskResult, 'task' | 'steps' | 'tests' | 'counterexample'>,
+): FailedTestResult | undefined {
   const failed = failedTestsOf(result);
   const candidates = failed.map((test) => ({ test, failure: test.failure, ...priorityOf(test, result.steps) }));
   return failed.find(({ name }) => name === result.counterexample) ?? simplestFailure(result.task, candidates)?.test;

@@ -35,6 +35,12 @@ test.each([
     'unwritten passed unwritten',
     1,
   ],
+  [
+    'a function that the passing test of its step does not cover',
+    [pass(1), pass(2), { ...stub(3, 'other'), earlyCheck: { written: ['send', 'receive'], checked: ['send'] } }],
+    'passed written untested',
+    undefined,
+  ],
   ['a bug in the last step', [pass(1), pass(2), fail(3, 'send')], 'passed passed failing', 3],
   ['an early test that a later function breaks', [fail(1, 'receive'), pass(2), pass(3)], 'written failing passed', 2],
   ['an edition without the last tests', [pass(1), pass(2)], 'passed passed untested', undefined],

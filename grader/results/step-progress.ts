@@ -31,7 +31,8 @@ export function stepProgress(result: SteppedResult): readonly StepProgress[] {
       if (failingSteps.includes(number)) return 'failing';
       if (stubs.length > 0) return 'unwritten';
       if (ownTests.length === 0) return 'untested';
-      if (ownTests.every(({ verdict }) => verdict === 'pass')) return 'passed';
+      const isCovered = !step.functions.some((name) => isUnchecked(name, tests));
+      if (isCovered && ownTests.every(({ verdict }) => verdict === 'pass')) return 'passed';
       return step.functions.some(isNew) ? 'written' : 'untested';
     };
     return { ...step, number, stubs, status: statusOf() };
@@ -41,6 +42,12 @@ export function stepProgress(result: SteppedResult): readonly StepProgress[] {
 /** Returns the first step that needs work. */
 export function currentStep(steps: readonly StepProgress[]): StepProgress | undefined {
   return steps.find(({ status }) => status === 'failing' || status === 'unwritten');
+}
+
+/** Whether the file is partly written, and no check has covered the function yet. */
+function isUnchecked(name: string, tests: readonly TestResult[]): boolean {
+  const checks = tests.flatMap(({ earlyCheck }) => earlyCheck ?? []);
+  return checks.length > 0 && !checks.some(({ checked }) => checked.includes(name));
 }
 
 function isStub(name: string, tests: readonly TestResult[]): boolean {

@@ -4,7 +4,7 @@ import { isEndlessLoop } from '../../harness/cluster/fault.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
-import { stepOfFailure } from '../../results/step-of-failure.ts';
+import { stepToRevisit } from '../../results/step-to-revisit.ts';
 import { isWrongRow } from './counterexample-view.ts';
 import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
@@ -190,10 +190,10 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
 }
 
-function ruleFor(test: FailedTestResult, { steps = [] }: TaskResult, { lesson }: Pointers): string {
+function ruleFor(test: FailedTestResult, result: TaskResult, { lesson }: Pointers): string {
   const { source, verdict, failure } = test;
   const { rule, rows, summary } = failure;
-  const step = stepOfFailure(test, steps);
+  const step = stepToRevisit(result);
   const lessonPointer = `Read ${step ? `step ${step} of ` : ''}${lesson}`;
   if (isEndlessLoop(failure))
     return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${lessonPointer}`;

@@ -1,5 +1,5 @@
-import type { TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress, type StepProgress, type StepStatus } from '../../results/step-progress.ts';
+import { stepToRevisit, type StepEvidence } from '../../results/step-to-revisit.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
 
@@ -30,11 +30,16 @@ const APPEARANCE: Readonly<Record<StepStatus, Pick<StepRow, 'mark' | 'tone' | 'n
   unwritten: { mark: '·', tone: 'open', note: '' },
 };
 
-/** Returns null if the task has no steps, or none of them needs work. */
-export function stepsView(result: Pick<TaskResult, 'steps' | 'tests'>): StepsView | null {
-  const steps = stepProgress(result);
-  const current = currentStep(steps);
-  if (!current) return null;
+/** Returns null if the task has no steps, or if none of them is known to need work. */
+export function stepsView(result: StepEvidence): StepsView | null {
+  const progress = stepProgress(result);
+  const current = currentStep(progress);
+  if (!current || (current.status === 'failing' && current.number !== stepToRevisit(result))) return null;
+  const blamed = result.cause?.function ?? '';
+  // If the current step doesn't change the faulty function, the bug is in another step, whose tests may have missed it.
+  const isSuspect = ({ status, functions }: StepProgress): boolean =>
+    status === 'passed' && functions.includes(blamed) && !current.functions.includes(blamed);
+  const steps = progress.map((step): StepProgress => (isSuspect(step) ? { ...step, status: 'written' } : step));
   return {
     heading: escapeText(`Step ${current.number} of ${steps.length}: ${current.title}`),
     passing: describePassing(steps),
