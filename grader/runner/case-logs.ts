@@ -10,7 +10,7 @@ export class CaseLogs {
   readonly unit: JobUnit;
   readonly #main = this.#emptyLog();
   /** Separate, so that results don't depend on whether a second core gives the exhaustive suite its own process. */
-  readonly #exhaustive = this.#emptyLog();
+  readonly #exhaustive: CaseLog = { ...this.#emptyLog(), isPartial: true };
   readonly #skippedTables: (() => Promise<void>)[] = [];
 
   constructor(unit: JobUnit) {

@@ -33,6 +33,7 @@ test.each([
   const { result, failure } = await gradeCode(task, code);
   expect(result.cause?.lines).toEqual([lineOf(edit[1])]);
   expect(failure?.frame?.passesIf).toMatch(change);
+  expect(failure?.frame?.isHarmless).toBe(true);
   if (sandbox) expect((await gradeCode(task, code, { host: sandbox })).failure?.frame).toEqual(failure?.frame);
 });
 

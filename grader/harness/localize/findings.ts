@@ -39,6 +39,10 @@ export interface CodeFrame {
   readonly source: readonly { readonly line: number; readonly text: string }[];
   /** A change with which the failing case passes, such as "`index` on line 7 is one higher". */
   readonly passesIf?: string;
+  /** Set if every passing row, and a run of every passing scenario, still passes with that change. */
+  readonly isHarmless?: true;
+  /** The export that contains or calls the changed code, if the failure's `cause` names another. */
+  readonly repairedExport?: string;
 }
 
 export interface MarkedLine {

@@ -20,11 +20,7 @@ export interface FrameRow {
   readonly kind: 'context' | 'marked' | 'note';
 }
 
-export function frameView(
-  { marks, source }: CodeFrame,
-  { cause, faultyEvent, events }: Failure,
-  file: string,
-): FrameView {
+export function frameView({ marks, source }: CodeFrame, { faultyEvent, events }: Failure, file: string): FrameView {
   const [best] = marks;
   const lines = source.map(({ line, text }) => ({ line, text: escapeText(text.replaceAll('\t', '  ').trimEnd()) }));
   const functionAt = (line: number): string | undefined => (marks.find((mark) => mark.line === line) ?? best)?.function;
@@ -44,9 +40,8 @@ export function frameView(
     const note = `${' '.repeat(indentOf(code))}└ ${time}${escapeText(mark.notes.join(', '))}`;
     return [marked, { gutter: gutterOf(' ', ''), text: note, line: null, kind: 'note' }];
   });
-  const name = best?.function || cause?.function;
   return {
-    location: escapeText(`${file}:${best?.line}${name === undefined ? '' : `, in ${name}`}`),
+    location: escapeText(`${file}:${best?.line}${best?.function ? `, in ${best.function}` : ''}`),
     line: best?.line ?? null,
     rows,
   };

@@ -55,6 +55,7 @@ const rule = { id: 'VOTE', name: 'One vote', source: 'Raft §5.2' };
 const rowNamed = (name: string) => ({ during: name, rows: [{ name }] });
 const typeErrorIn = (name: string) => ({ line: 4, message: 'No such field.', functions: [name] });
 const markAt = (line: number) => ({ marks: [{ line, function: 'tally', notes: [] }], source: [] });
+const repairAt7 = { ...markAt(7), passesIf: '`n` on line 7 is one higher' };
 
 test('another bug in the same function restarts the hints', () => {
   const ids = [
@@ -83,7 +84,8 @@ test.each([
   ],
   [{}, { typeSlips: [typeErrorIn('onVote')] }, 'what to change', /type error on line 4.*field\.$/],
   [{}, { typeSlips: [typeErrorIn('onTimeout')] }, 'where to look', /^The grader has no specific fix/],
-  [{ frame: { ...markAt(7), passesIf: '`n` on line 7 is one higher' } }, {}, 'a change to try', /if `n` on line 7/],
+  [{ frame: { ...repairAt7, isHarmless: true as const } }, {}, 'a change to try', /if `n` on line 7/],
+  [{ frame: repairAt7 }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
   [{ frame: markAt(7) }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
   [{}, {}, 'where to look', /failure\. Print the state before and after onVote .* npx grade debug task-05$/],
 ])('the last hint promises only what it has: %j %j', (failure, result, title, text) => {
@@ -104,6 +106,11 @@ test('no hint repeats a thrown error or says the failure twice', () => {
   expect(hints.join(' ').match(/nobody wins/g)).toHaveLength(1);
 });
 
+test('the first hint starts at the marked line, even if another line throws', () => {
+  const failure = { error: { name: 'TypeError' }, location: { file: 'a.ts', line: 9, column: 1 }, frame: markAt(7) };
+  expect(hintsFor(failure, {}, 'learner-error').hints[0]).toMatch(/^Start at line 7\. .* error on line 9\?$/);
+});
+
 const lostVote = { mistake: 'X', title: 'the vote is lost', signs: [] };
 const twoFailures: TaskResult = {
   task: 'task-05-a',
@@ -121,6 +128,14 @@ function hintsForLostVote(counterexample: string, others: TaskResult['diagnoses'
 
 test('the hints for a catalogued mistake restart when another test shows it', () => {
   expect(hintsForLostVote('first').id).not.toBe(hintsForLostVote('second').id);
+});
+
+test('the first hint for a catalogued mistake names the function of the marked line', () => {
+  const tests = [{ ...failing('first', 'votes once'), failure: { summary: '', frame: markAt(7) } }];
+  const result = { ...twoFailures, tests, cause: { function: 'onVote', lines: [7] } };
+  const mistake = { id: 'X', hints: ['Why?', '', ''] } as unknown as Mistake;
+  const { hints } = hintsForMistake(mistake, { kind: 'mistake', diagnosis: lostVote, others: [] }, result);
+  expect(hints[0]).toBe('Start at line 7, in tally. Why?');
 });
 
 test('a separate finding is not offered as an alternative to the named mistake', () => {

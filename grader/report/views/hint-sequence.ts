@@ -90,7 +90,7 @@ export function hintsForMistake(
   const alternatives = describeOtherMistakes(others, result);
   return {
     id: JSON.stringify([id, counterexampleOf(result)?.name]),
-    hints: [cause ? `${describeLocation(cause)} ${question}` : question, rule, fix],
+    hints: [cause ? `${describeLocation(cause, counterexampleOf(result)?.failure)} ${question}` : question, rule, fix],
     lastTitle: 'the fix',
     afterLastHint: [`In short: ${mistake.fix}`, ...alternatives],
     above: [
@@ -165,22 +165,20 @@ function identifyFailure({ name, verdict, failure }: FailedTestResult, cause: Ca
   return JSON.stringify([...symptom, verdict, finding, error?.name, cause?.function, cause?.missing]);
 }
 
-function describeLocation({ function: name, line, lines }: Cause): string {
-  return lines
-    ? `It goes wrong in a call of ${name}; start at line ${lines[0]}.`
-    : `It goes wrong in ${withLine(name, line)}.`;
+function describeLocation({ function: name, line, lines }: Cause, failure: Failure | undefined): string {
+  const [start] = failure ? describeStartLine(failure) : [];
+  return start ?? `It goes wrong in ${withLine(name, lines?.[0] ?? line)}.`;
 }
 
 function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | undefined): string {
-  const { rows, during, step, violation, summary, keyEvents, faultyEvent, location } = failure;
+  const { rows, during, step, violation, summary, keyEvents, faultyEvent, location, frame } = failure;
   const code = cause?.function ?? 'your code';
   const event = keyEvents?.find(({ number }) => number !== undefined && number === faultyEvent);
   if (isEndlessLoop(failure))
     return `A loop in ${code} does not end. Which value must change for it to end, and does every iteration change it?`;
   if (isRunaway(failure))
     return `${toSentence(failure.got ?? summary)} What in ${code} starts the next attempt, and what would ever stop it?`;
-  if (verdict !== 'fail' && location && failure.error)
-    return `The error arises on line ${location.line}. Which values does that line use, and is each of them what you expect?`;
+  if (verdict !== 'fail' && location && failure.error) return questionForError(location.line, frame?.marks[0]?.line);
   if (verdict !== 'fail') return `${toSentence(summary)} Which part of ${code} can cause that?`;
   if (rows)
     return `Work through the example “${during}” on paper, using only the lesson. At which step does ${code} do something else?`;
@@ -188,6 +186,12 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
     return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?`;
   if (event) return `Look at event #${event.number}: ${event.text}. What does the lesson require of ${code} here?`;
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
+}
+
+function questionForError(thrownAt: number, marked = thrownAt): string {
+  return marked === thrownAt
+    ? `The error arises on line ${thrownAt}. Which values does that line use, and is each of them what you expect?`
+    : `Start at line ${marked}. Which values does it produce, and how do they lead to the error on line ${thrownAt}?`;
 }
 
 function ruleFor(test: FailedTestResult, result: TaskResult, { lesson }: Pointers): string {
@@ -227,7 +231,7 @@ function lastHintFor(
       title: 'what to change',
       text: `Fix the ${typeError.kind === 'slip' ? 'slip' : 'type error'} on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`,
     };
-  if (frame?.passesIf !== undefined)
+  if (frame?.passesIf !== undefined && frame.isHarmless)
     return {
       title: 'a change to try',
       text: `This failure disappears if ${frame.passesIf}. Work out why, then change the code to match the rule: that change alone may not be right for every input.`,

@@ -8,6 +8,8 @@ export interface CaseLog {
   readonly failedTests: FailedTest[];
   /** The first run of each scenario, if it passed. */
   readonly passedRuns: LoggedRun[];
+  /** Set if the log lacks the task's tables and scenarios. */
+  readonly isPartial?: boolean;
   /** Returns the priority of a test, or of its failure. */
   readonly priorityOf: (test: string, failure?: FailureFacts) => Priority;
 }

@@ -60,6 +60,14 @@ export class Experiments {
     return passes;
   }
 
+  /** Returns whether a case fails only with the intervention. Unlike `passes`, it usually needs no baseline. */
+  async breaks(reproduce: Reproducer, intervention: Intervention): Promise<boolean> {
+    const passes = this.#baselines.has(reproduce)
+      ? await this.passes(reproduce, intervention)
+      : (await this.#run(reproduce, { intervention, hitsMax: HITS_MAX })).outcome.failure === undefined;
+    return !passes && (await this.baseline(reproduce)).outcome.failure === undefined;
+  }
+
   async #run(reproduce: Reproducer, plan: ProbePlan): Promise<Experiment> {
     await this.#control([plan]);
     // A suite's own check may throw on the nonsense that an intervention produces.

@@ -2,7 +2,7 @@ import type { CodeHost } from '../../cluster/code-host.ts';
 import { isEndlessLoop } from '../../cluster/fault.ts';
 import type { RerunOutcome } from '../cause/trials.ts';
 import { findFaultyTurn, type FaultyTurn } from '../faulty-event.ts';
-import type { Cause, LineFindings } from '../findings.ts';
+import type { Cause, CodeFrame, LineFindings } from '../findings.ts';
 import { selectKeyEvents } from '../events/key-events.ts';
 import { buildFrame } from './build-frame.ts';
 import type { CaseLog, FailedTest } from './case-log.ts';
@@ -13,8 +13,9 @@ import { describeMissingWrite, findMissingAction } from './find-missing-action.t
 import { findDecisiveHit, findRepairs, type Repair } from './find-repairs.ts';
 import { listInterventions } from './list-interventions.ts';
 import { locateLoop } from './locate-loop.ts';
-import { exportsHit, toHits, unsavedChanges, type Observation } from './observation.ts';
+import { exportsHit, localNameOf, toHits, unsavedChanges, type Observation } from './observation.ts';
 import type { Probe, ProbeHit } from './probes.ts';
+import { vetRepairs, type VettedRepair } from './vet-repairs.ts';
 
 /** A submission with probes, loaded in a code host of its own. */
 export interface InstrumentedSubmission {
@@ -61,7 +62,8 @@ export async function locateLines(
     interventions.length === 0
       ? []
       : await findRepairs(experiments, test, interventions, await drawSample(experiments, cases, test));
-  const repairs = bestRepairs(observation, found);
+  const best = bestRepairs(observation, found);
+  const repairs = await vetRepairs(experiments, cases, best);
   // A finding, such as a promise in the state, is noticed on a later line than the one that causes it.
   const lines = chooseLines(observation, repairs, failure.finding === undefined ? stoppedAt : undefined);
   const decisiveHits: ProbeHit[] = [];
@@ -78,16 +80,39 @@ export async function locateLines(
           timeOf: timeIn(outcome, faulty ?? { turn }),
         })
       : undefined;
-  const cause = withMissingAction(observation, repairs[0], lines, exports);
+  // If a change of the existing code fixes the failure, even a harmful one, then no action is known to be missing.
+  const cause = withMissingAction(observation, repairs[0], lines.length + best.length === 0, exports);
   const markedEvents = frame?.marks.flatMap(({ at }) => at ?? []) ?? [];
   return {
     ...(cause && { cause }),
-    ...(frame && { frame }),
+    ...(frame && { frame: { ...frame, ...describeRepair(repairs[0], observation, exports) } }),
     ...(outcome.run &&
       faultyEvent !== undefined && {
         faultyEvent,
         keyEvents: selectKeyEvents(outcome.run, [faultyEvent, ...markedEvents]),
       }),
+  };
+}
+
+/** Says whether the best repair may be suggested, and which export it changes if that isn't the blamed one. */
+function describeRepair(
+  repair: VettedRepair | undefined,
+  { failure: { cause }, probes, hits }: Observation,
+  exports: readonly string[],
+): Pick<CodeFrame, 'isHarmless' | 'repairedExport'> {
+  if (!repair) return {};
+  const turns = new Set(hits.filter(({ probe }) => probe === repair.probe).map(({ turn }) => turn));
+  const callers = exportsHit(
+    hits.filter(({ turn }) => turns.has(turn)),
+    exports,
+  );
+  const repairedExport =
+    exports.find((name) => localNameOf(name) === probes[repair.probe]?.function) ??
+    callers.find((name) => name === cause?.function) ??
+    callers[0];
+  return {
+    ...(repair.isHarmless && { isHarmless: true }),
+    ...(cause && repairedExport !== undefined && repairedExport !== cause.function && { repairedExport }),
   };
 }
 
@@ -106,7 +131,7 @@ function timeIn(
 function withMissingAction(
   observation: Observation,
   repair: Repair | undefined,
-  lines: readonly number[],
+  isUnexplained: boolean,
   exports: readonly string[],
 ): Cause | undefined {
   const { cause } = observation.failure;
@@ -114,7 +139,7 @@ function withMissingAction(
     ({ probe }) => repair?.change === 'persist' && probe === repair.probe,
   );
   if (!unsaved) {
-    const missing = lines.length === 0 ? findMissingAction(observation) : undefined;
+    const missing = isUnexplained ? findMissingAction(observation) : undefined;
     return cause && missing !== undefined ? { ...cause, missing } : undefined;
   }
   const missing = describeMissingWrite(unsaved);
