@@ -25,7 +25,9 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   if (unresolved.length === 0) return null;
   if (unresolved.every(isNotWritten)) return unwrittenView(result);
   const failed = unresolved.filter((test) => !isNotWritten(test));
-  const located = failed.find(({ failure }) => failure?.location)?.failure?.location;
+  const location = failed.find(({ failure }) => failure?.location)?.failure?.location;
+  const marked = cause?.lines?.[0];
+  const located = marked === undefined || marked === location?.line ? location : undefined;
   const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
   const replay = { command: `npx grade replay ${rerunArgumentsOf(result)} --seed ${seed}`, does: 'the same run again' };
@@ -35,7 +37,7 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
   const replays = seed === undefined ? [] : [replay];
   return {
-    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, cause?.lines?.[0] ?? cause?.line))}.`,
+    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, marked ?? cause?.line))}.`,
     // The other commands use the learner's file and last result.
     commands: result.reference ? replays : [hint, ...replays, ...(canPlay ? [play] : []), debug],
   };
