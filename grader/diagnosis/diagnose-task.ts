@@ -1,5 +1,6 @@
 import { counterexampleOf } from '../results/counterexample.ts';
-import type { TaskResult, TestResult, FoundTypeError } from '../results/model.ts';
+import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts';
+import { withThrownLine } from '../results/thrown-line.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import type { Code } from './code.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
@@ -25,7 +26,8 @@ export interface TaskDiagnosisOptions extends Pick<NamingOptions, 'fromAllFailur
  * Also corrects the rule cited by a table-test row that failed because of a different rule.
  */
 export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
-  return withTypeErrors(await withMistakes(result, options), options.typeErrors ?? []);
+  const diagnosed = withTypeErrors(await withMistakes(result, options), options.typeErrors ?? []);
+  return withThrownLine(diagnosed, options.source);
 }
 
 async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
