@@ -155,12 +155,17 @@ function diagnosisLines(diagnoses: readonly DiagnosisView[], { width, paint }: R
 }
 
 export function nextLines({ sentence, commands }: NextView, { width, paint }: ReportOptions): readonly string[] {
-  const column = Math.max(0, ...commands.map(({ command }) => widthOf(command))) + COLUMN_GAP;
+  const room = width - 4 - COLUMN_GAP - Math.max(0, ...commands.map(({ does }) => widthOf(does)));
+  const widths = commands.map(({ command }) => widthOf(command));
+  const fitting = widths.filter((one) => one <= room);
+  const column = Math.max(0, ...(fitting.length > 0 ? fitting : widths)) + COLUMN_GAP;
+  // A command that leaves no room for the descriptions gets a line of its own.
+  const rows = commands.flatMap(({ command, does }) =>
+    widthOf(command) + COLUMN_GAP <= column ? [padTo(command, column) + does] : [command, padTo('', column) + does],
+  );
   return [
     '',
     ...(sentence === '' ? [] : wrap(sentence, width - 2).map((line) => `  ${paint.strong(line)}`)),
-    ...commands.flatMap(({ command, does }) =>
-      wrap(padTo(command, column) + does, width - 4).map((line) => `    ${line}`),
-    ),
+    ...rows.flatMap((row) => wrap(row, width - 4).map((line) => `    ${line}`)),
   ];
 }
