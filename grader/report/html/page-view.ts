@@ -56,8 +56,8 @@ export interface Chapter<Entry> {
 export interface OutcomeView extends Omit<TaskView, 'diagnoses' | 'results'> {
   readonly folder: string;
   /**
-   * Failures come first. On a single-task page, `isOpen` expands the failure that the terminal shows. `player` links to
-   * the run's interactive page, or is empty.
+   * Failures come first. On a single-task page, `isOpen` expands the failure that the terminal shows and the run to
+   * draw. `player` links to the run's interactive page, or is empty.
    */
   readonly results: readonly (TestView & { readonly isOpen: boolean; readonly player: string })[];
   readonly diagnoses: readonly (DiagnosisView & { readonly mistake: MistakeView | null })[];
@@ -185,14 +185,14 @@ function outcomeView(
     const mistake = mistakes.find(({ id }) => id === result?.diagnoses?.[i]?.mistake);
     return { ...diagnosis, mistake: mistake ? mistakeView(mistake) : null };
   });
-  const featured = view.counterexample && view.results[view.counterexample.testIndex];
+  const featured = [view.counterexample, view.featuredRun].map((one) => one && view.results[one.testIndex]);
   return {
     ...view,
     folder: result ? taskSubpath(result.task) : '',
     diagnoses,
     results: failuresFirst(view.results).map((test) => ({
       ...test,
-      isOpen: isOnly && test === featured,
+      isOpen: isOnly && featured.includes(test),
       player: playPages.get(test.anchor) ?? '',
     })),
   };

@@ -67,7 +67,7 @@ test('shows results before the map for one task, and after it for several', () =
   expect(order(html).slice(0, 3)).toEqual(['tasks-title', 'map', 'tests']);
 });
 
-test('expands the failure that the terminal shows for a single task', () => {
+test('expands the failure that the terminal shows, and the run to draw, for a single task', () => {
   const lines = runLines(
     { ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) },
     { root: workbook, width: 100, paint: plain },
@@ -78,7 +78,7 @@ test('expands the failure that the terminal shows for a single task', () => {
     singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g),
     ([, name = '']) => decode(name),
   );
-  expect(open).toEqual([shown?.name]);
+  expect(open).toEqual([shown?.name, 'survives Figure 8']);
 });
 
 test('shows only results, with no file links, when there is no output path', async () => {

@@ -103,6 +103,13 @@ test('shows a table row with its inputs before any run, and never the behaviour 
   expect(text).toContain('a cluster run that also fails');
 });
 
+test('offers the smallest run beside a table row', () => {
+  const task = taskOf(failing('large', { ...run, servers: 7 }), failing('small', run), failing('row', row));
+  expect(linesOf(task).join('\n')).toMatch(
+    / replay task-03 --seed 7 --test "small"\n {20,}a cluster run that also fails\n/,
+  );
+});
+
 test('shows the shortest run, unless diagnosis chose another', () => {
   const task = taskOf(failing('long', run), failing('short', { ...run, events: 3 }));
   expect(linesOf(task).join('\n')).toContain('Test: short');

@@ -69,18 +69,25 @@ function hasNoFailure({ results }: TaskView): boolean {
   return results.length > 0 && results.every(({ tone, status }) => tone === 'good' || status === 'not written yet');
 }
 
-function followUpCommands({ id, rerunArguments, isReference, results }: TaskView, shown: TestView): NextView {
+function followUpCommands(task: TaskView, shown: TestView): NextView {
+  const { id, rerunArguments, isReference, results } = task;
   const failing = results.filter(({ tone }) => tone === 'bad').length;
-  const run = [shown, ...results].find(({ replay }) => replay !== '');
-  const does = run === shown ? 'this run, event by event' : 'a cluster run that also fails';
   return {
     sentence: '',
     commands: [
       ...(isReference ? [] : [{ command: `npx grade hint ${id}`, does: 'a hint, one step at a time' }]),
-      ...(run
-        ? [{ command: `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`, does }]
-        : []),
+      ...replayCommands(task, shown),
       { command: `npx grade ${rerunArguments} --details`, does: `${plural(failing, 'failing test')} in full` },
     ],
   };
+}
+
+function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): NextView['commands'] {
+  const featured = featuredRun && results[featuredRun.testIndex];
+  const run = [shown, ...(featured ? [featured] : []), ...results].find(({ replay }) => replay !== '');
+  if (!run) return [];
+  const command = `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`;
+  if (run === shown) return [{ command, does: 'this run, event by event' }];
+  const isOnlyRun = results.every((other) => other === run || (other.replay === '' && other.sameAs === null));
+  return [{ command: isOnlyRun ? command : run.replay, does: 'a cluster run that also fails' }];
 }

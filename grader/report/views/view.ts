@@ -1,5 +1,6 @@
 import { INCOMPLETE_EXPLORATIONS } from '../../harness/suite/outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
+import { featuredRun } from '../../results/featured-run.ts';
 import { gradesReferences, REFERENCES_NOTICE } from '../../results/grades-references.ts';
 import { isUngraded } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
@@ -74,6 +75,8 @@ export interface TaskView {
   /** The function at fault, if identified. */
   readonly cause: CauseView | null;
   readonly counterexample: CounterexampleView | null;
+  /** The failing run to draw, by its index in `results`. */
+  readonly featuredRun: { readonly testIndex: number; readonly hasOtherCause: boolean } | null;
   readonly diagnoses: readonly DiagnosisView[];
   readonly scorecard: ScorecardView | null;
   readonly next: NextView | null;
@@ -187,10 +190,16 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     results: hasResults ? resultsOf(task, root) : [],
     cause: hasResults && cause ? causeView(cause, task.file) : null,
     counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
+    featuredRun: hasResults ? featuredRunView(task) : null,
     diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     scorecard: scorecardView(task),
     next: hasResults ? nextView(task, root) : null,
   };
+}
+
+function featuredRunView(result: TaskResult): TaskView['featuredRun'] {
+  const run = featuredRun(result);
+  return run ? { testIndex: result.tests.indexOf(run.test), hasOtherCause: run.hasOtherCause } : null;
 }
 
 export function titleOfTask({ title, reference }: TaskResult): string {
@@ -255,14 +264,14 @@ function describeFailingSolutions(standIns: readonly ReplacedPart[], tests: read
 /** Builds the test views. A repeated failure refers to its first occurrence. */
 function resultsOf(result: TaskResult, root: string): readonly TestView[] {
   const { task, tests } = result;
-  const counterexample = counterexampleOf(result);
+  const alwaysShown = new Set<TestResult | undefined>([counterexampleOf(result), featuredRun(result)?.test]);
   const byFailure = new Map<string, TestView>();
   return tests.map((test, i) => {
     const view = testView(test, anchorOf(task, i));
     if (!test.failure || isNotWritten(test)) return view;
     const key = failureKey(test.failure);
     const earlier = byFailure.get(key);
-    if (earlier && test !== counterexample) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
+    if (earlier && !alwaysShown.has(test)) return { ...view, sameAs: { name: earlier.name, anchor: earlier.anchor } };
     byFailure.set(key, view);
     const failure = failureView(test.failure, root);
     return { ...view, failure, replay: isRun(failure) ? replayCommandFor(result, test) : '' };

@@ -32,8 +32,8 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   readonly hasHints: boolean;
   readonly solved: SolvedLinks | null;
   readonly results: readonly ListedTest[];
-  /** The counterexample's run, or else the first cluster run that fails. */
-  readonly run: ListedTest | null;
+  /** The failing run that the buttons above the result draw and play. */
+  readonly run: (ListedTest & { readonly diagramLabel: string }) | null;
   readonly marks: readonly LineMark[];
 }
 
@@ -66,7 +66,6 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
   const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
   const view = taskView(result, task.folder, sitePointers);
   const results = listTests(view, result, playableTasks().includes(task.id) ? playUrl : '');
-  const runs = results.filter(({ hasDiagram, player }) => hasDiagram || player !== '');
   const hasStubsOnly = !view.problem && !view.counterexample && result.tests.some(isNotWritten);
   const marks = marksOf(result, view);
   const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
@@ -81,7 +80,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     solved: isSolved(result) ? solved : null,
     printed: [...printedInFailures(result), ...view.printed],
     results,
-    run: runs.find(({ isOpen }) => isOpen) ?? runs[0] ?? null,
+    run: offeredRun(view, results),
     marks,
     suspicion: view.counterexample && (mistake || marks[0]) ? { mistake, line: marks[0]?.line ?? null } : null,
   };
@@ -97,6 +96,14 @@ export function earlyFailureView(task: Task, line: TestLine): CounterexampleView
   const tests = [{ ...test, verdict: line.verdict, failure, runs: 0, events: 0 }];
   const result = { task: id, title: manifest.title, file: manifest.file, tests, points: 0, maxPoints: 0 };
   return counterexampleView(result, folder, sitePointers);
+}
+
+function offeredRun({ featuredRun, results }: TaskView, listed: readonly ListedTest[]): ResultView['run'] {
+  const featured = featuredRun && results[featuredRun.testIndex];
+  const run = listed.find(({ anchor }) => anchor === featured?.anchor);
+  if (!run) return null;
+  const other = featuredRun?.hasOtherCause ? 'Diagram of another failure' : 'Diagram of a failing run';
+  return { ...run, diagramLabel: run.isOpen ? 'Diagram' : other };
 }
 
 function toneOf(result: TaskResult, { problem, counterexample }: TaskView): ResultView['tone'] {
