@@ -57,3 +57,10 @@ test.each([
   const [, rule] = hintsForCounterexample(advice, result).hints;
   expect(rule).toContain(step === undefined ? 'Read the lesson' : `Read step ${step} of the lesson`);
 });
+
+test('a step with a new function counts as written once half of its tests pass', () => {
+  const result = resultWith(['exchanges', ...UNWRITTEN], undefined);
+  const withNewFunction = steps.with(3, { title: 'Compact', functions: ['compact'] });
+  expect(stepsView(result)).not.toBeNull();
+  expect(stepsView({ ...result, steps: withNewFunction })).toBeNull();
+});
