@@ -162,7 +162,7 @@ export const mutants = [
     ],
   },
   {
-    mistake: 'L10-RETRY-TWICE',
+    mistake: 'L10-NO-SESSION',
     edits: [
       {
         find: `      return { op: 'cas', key, expected: request.from, value: request.to, clientId, seq };`,

@@ -9,18 +9,18 @@ export const mistake: Mistake = {
   why:
     'Each attempt is a separate message, so a new seq for each message seems natural. But seq identifies the ' +
     'operation, and all attempts belong to the same operation.',
-  fix: 'Choose one clientId and seq for each operation, before its first attempt. Use them in every attempt, and in the command that goes into the log.',
+  fix: 'Choose one clientId and seq for each operation, before its first attempt. Use them in every attempt.',
   hints: [
     'The leader has executed your client’s request, but the reply is lost and the client retries. How does ' +
       'this leader, or the next one, detect the duplicate?',
     'A client gives each command a sequence number. The state machine stores each client’s latest number and ' +
       'its result. For a duplicate, it returns the stored result without executing the command again (Raft §8, ' +
       'thesis §6.3).',
-    'Increment state.seq once per operation, and build the request before the retry loop. At the server, copy ' +
-      'the request’s clientId and seq into the command. Task 7 uses only those two fields to detect duplicates.',
+    'Increment state.seq once per operation, and build the request before the retry loop. Task 7 uses only ' +
+      'clientId and seq to detect duplicates.',
   ],
   source: 'Raft §8; thesis §6.3',
-  affects: ['perform', 'onRequest'],
+  affects: ['perform'],
   signals: [
     {
       kind: 'trace',
@@ -30,17 +30,6 @@ export const mistake: Mistake = {
         clients.operations.some(
           ({ attempts }) => new Set(attempts.map(({ clientId, seq }) => `${clientId} ${seq}`)).size > 1,
         ),
-    },
-    {
-      kind: 'test',
-      weight: 4,
-      says: 'commands are appended to the log without clientId and seq',
-      seen: ({ rows }) =>
-        rows({
-          test: 'turns requests into commands of the client’s session',
-          kind: 'wrong-commands',
-          details: { lacksSeq: true },
-        }).length > 0,
     },
   ],
 };
