@@ -17,9 +17,8 @@ describe('an ok reply needs a committed command and carries its result (Raft §5
         .answer('S1', { command: put(1) }, ok())
         .violation(clientReplyChecker),
     ).toMatchObject({
-      summary:
-        'S1 replied ok to its client for {"key":"x","op":"put","value":1}, but that command is not committed; a crash now could lose it',
-      expected: 'no reply before the entry is committed and applied',
+      summary: 'S1 replied ok to its client for {"key":"x","op":"put","value":1}, but that command is not committed',
+      expected: 'an ok reply only for a command that is committed and applied',
     });
   });
 

@@ -43,9 +43,9 @@ export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
     const [first] = executions;
     if (!first) {
       return new Broken({
-        summary: `${node} replied ok to its client for ${canonicalText(command)}, but that command is not committed; a crash now could lose it`,
+        summary: `${node} replied ok to its client for ${canonicalText(command)}, but that command is not committed`,
         got: canonicalText(reply),
-        expected: 'no reply before the entry is committed and applied',
+        expected: 'an ok reply only for a command that is committed and applied',
         nodes: [node],
         subjects: [commandSubject(command)],
       });

@@ -58,7 +58,7 @@ describe('results match a sequential execution of the log (Raft §2)', () => {
   test('reports a wrong value', () => {
     expect(applyAll([put('x', 1), get('x')], [ok(), ok()]).violation(applyResultChecker)).toMatchObject({
       summary:
-        'S1 applied entry 2, {"key":"x","op":"get"}, and got the wrong result; executing the log in order gives a different result',
+        'S1 applied entry 2, {"key":"x","op":"get"}, and got the wrong result; the expected one follows from the entries before it',
       got: '{"ok":true,"value":null}',
       expected: 'ok, value 1',
       nodes: ['S1'],
@@ -91,9 +91,9 @@ describe('a request is executed once (Raft §8)', () => {
   test('requires a duplicate request to return its original result', () => {
     const commands = [put('x', 1), swap(1), swap(1), get('x')];
     expect(applyAll(commands, [ok(), ok(), ok(), ok(2)]).violation(applyResultChecker)).toBeUndefined();
-    expect(applyAll(commands, [ok(), ok(), failure, ok(2)]).violation(applyResultChecker)?.expected).toBe(
-      'ok, value null',
-    );
+    const violation = applyAll(commands, [ok(), ok(), failure, ok(2)]).violation(applyResultChecker);
+    expect(violation?.expected).toBe('ok, value null');
+    expect(violation?.summary).toMatch(/applied entry 3, .* the same request as entry 2,/);
   });
 
   test('requires duplicate and older requests to leave the state unchanged', () => {

@@ -6,6 +6,7 @@ import {
   matchesOutcome,
   outcomeText,
   type CommittedHistory,
+  type ExecutedCommand,
   recordSnapshots,
   recordCommits,
   recordApplied,
@@ -31,8 +32,17 @@ export const applyResultChecker = defineChecker<ApplyTypes, CommittedHistory>({
     const executed = updated.executed[applied.index - 1];
     // The expected result is unknown if a snapshot hides earlier entries. State Machine Safety reports wrong entries.
     if (!executed || matchesOutcome(applied.result, executed.outcome)) return updated;
+    const { clientId, seq } = executed.command;
+    const isSameRequest = ({ command }: ExecutedCommand): boolean =>
+      command.clientId === clientId && command.seq === seq;
+    const first =
+      clientId === undefined || seq === undefined ? applied.index : updated.executed.findIndex(isSameRequest) + 1;
+    const reason =
+      first < applied.index
+        ? `it is the same request as entry ${first}, so it must have that entry’s result`
+        : 'the expected one follows from the entries before it';
     return new Broken({
-      summary: `${node} applied entry ${applied.index}, ${canonicalText(executed.command)}, and got the wrong result; executing the log in order gives a different result`,
+      summary: `${node} applied entry ${applied.index}, ${canonicalText(executed.command)}, and got the wrong result; ${reason}`,
       got: canonicalText(applied.result),
       expected: outcomeText(executed.outcome),
       nodes: [node],
