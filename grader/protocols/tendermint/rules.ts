@@ -45,6 +45,11 @@ export const tendermintRules = {
     name: 'A timeout applies only to the height, round and step for which it was set',
     source: `${paper}, Algorithm 1, lines 57 to 67`,
   },
+  waiting: {
+    id: 'WAITING',
+    name: 'A validator starts each timeout as soon as its condition holds, and moves on when it expires',
+    source: `${paper}, Algorithm 1, lines 21, 34, 47 and 57 to 67`,
+  },
   patience: {
     id: 'PATIENCE',
     name: 'Timeouts grow with each round, so that a round is eventually long enough',

@@ -125,7 +125,7 @@ const timeoutGrows = (
     untilTimeout(
       [{ node: 'S6', field: 'step', is: nextStep }],
       `S6 must move from step ${waitingStep} to step ${nextStep} when its timeout for round 0 expires`,
-      tendermintRules.timeouts,
+      tendermintRules.waiting,
     ),
     wait(20),
     {
@@ -156,8 +156,8 @@ const precommitTimeoutGrows: Scenario = {
     ]),
     untilTimeout(
       [{ node: 'S6', field: 'round', is: 1 }],
-      'S6 must begin round 1 when its precommit timeout expires',
-      tendermintRules.timeouts,
+      'S6 has precommits for round 0 from more than two thirds, so it must start its precommit timeout, whatever its step, and begin round 1 when that expires',
+      tendermintRules.waiting,
     ),
     wait(20),
     {
@@ -390,7 +390,7 @@ const earlyUnjustifiedProposal = amongPuppets('S4', {
         { node: 'S4', field: 'step', is: 'prevote' },
       ],
       'S4 must enter round 1, and must prevote when its propose timeout expires',
-      tendermintRules.timeouts,
+      tendermintRules.waiting,
     ),
   ],
 });
@@ -727,7 +727,7 @@ const enterRound2: readonly ScriptStep[] = [
   until(
     [{ node: 'S3', field: 'round', is: 2 }],
     'S3 must begin round 2 when its precommit timeout for round 1 expires',
-    tendermintRules.timeouts,
+    tendermintRules.waiting,
   ),
   settle,
 ];
