@@ -339,6 +339,7 @@ entryPoints:
     - configured
     - connect
     - crash
+    - describeDifferences
     - digest
     - drawAdversaries
     - drawCluster

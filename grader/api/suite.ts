@@ -23,6 +23,7 @@ import { withValidation } from './validation/with-validation.ts';
 import { withDeprecatedVerbs } from './deprecated-suite.ts';
 
 export { canonicalText, isEqual } from '../harness/kernel/plain.ts';
+export { describeDifferences } from '../harness/protocol/value-differences.ts';
 export type * from './deprecated-suite.ts';
 // oxlint-disable-next-line typescript/no-deprecated
 export { mismatch } from '../harness/suite/mismatch.ts';

@@ -137,6 +137,7 @@ const row: Schema = object<Row>(
     // oxlint-disable-next-line typescript/no-deprecated
     judge: optional(),
     because: required,
+    explains: optional(),
     shown: optional(),
   },
   expectationProblems,

@@ -19,6 +19,8 @@ export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes> {
   readonly effectsMax?: number;
   /** Formats a field whose representation varies between solutions, or is too long to show. */
   readonly value?: (field: string, value: unknown) => string | undefined;
+  /** Formats an object for which the protocol has a notation, such as a ballot. It must show all of the object. */
+  readonly notation?: (value: Readonly<Record<string, unknown>>) => string | undefined;
   /** Summarizes a node's persistent state. */
   readonly disk: (state: Types['disk']) => string;
   /** Lists the changes of persistent fields that a crash loses. The default shows memory and disk in full. */

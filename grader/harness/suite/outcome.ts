@@ -50,7 +50,7 @@ export interface Failure extends LineFindings {
   readonly rows?: readonly FailedRow[];
   /** For a table row: `schedule` in the shorter form that the main report shows. */
   readonly example?: readonly ExampleLine[];
-  /** The `because` of a table row that failed before its outcome could be checked, for example with an error. */
+  /** A table row's `because`, if neither it nor `rule` is about this failure, as with an error. */
   readonly purpose?: string;
   /** Seed of the failing run; absent for tables and scripted schedules. */
   readonly seed?: number;
@@ -115,6 +115,8 @@ export interface FailedRow {
   readonly tags?: readonly string[];
   readonly inputs?: Facts;
   readonly mismatch?: Mismatch;
+  /** If the compared values are long, only their differing parts, one per line. */
+  readonly difference?: { readonly got: string; readonly expected: string };
   readonly got?: string;
   readonly expected?: string;
 }

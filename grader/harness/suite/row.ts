@@ -1,8 +1,10 @@
-import { canonicalText, isRecord } from '../kernel/plain.ts';
-import { abbreviate } from '../kernel/short.ts';
+import { isRecord } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
-import { describeMessage } from '../transcript/describe.ts';
-import type { EmittedEffect } from '../trace/events.ts';
+import { describeSide, differencesOf } from '../protocol/value-differences.ts';
+import { notationOf, valueText } from '../protocol/value-text.ts';
+import { simulatedSigner } from '../signing/simulated.ts';
+import { describeMessage, formatterOf } from '../transcript/describe.ts';
+import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from '../cluster/code-host.ts';
 import type { ExampleLine } from './outcome.ts';
@@ -28,7 +30,7 @@ export class Placeholder {
  * otherwise.
  */
 export function lookup<T>(values: readonly T[]): (index: number) => T | undefined {
-  return new Placeholder({ kind: 'lookup', values }, `${canonicalText(values)} by index`) as unknown as (
+  return new Placeholder({ kind: 'lookup', values }, `${valueText(values)} by index`) as unknown as (
     index: number,
   ) => T | undefined;
 }
@@ -102,6 +104,11 @@ export interface Row<State extends object = object> {
   judge?(outcomes: readonly CallOutcome<State>[]): string | undefined;
   /** The reason for the expectation, shown when the row fails. */
   readonly because: string;
+  /**
+   * The checks that `because` and the table's rule are about, if not all: `result`, `state` or one of its fields, and
+   * kinds of problems. If another check fails, reports show neither.
+   */
+  readonly explains?: readonly string[];
   /** Lines to show instead of the calls, if those are long or uninformative. Start step 3's line with `3. `. */
   readonly shown?: readonly string[];
 }
@@ -120,9 +127,11 @@ export function describeRow(row: Row): string[] {
 /** Lists a row's state and calls. Messages and notes refer to a call by its number. */
 export function rowLines(row: Row, lastCall = row.calls.length): readonly ExampleLine[] {
   const state = describeFields(row.state ?? {});
-  const callLines = row.calls.slice(0, lastCall).flatMap((call, i) => {
+  const calls = row.calls.slice(0, lastCall);
+  const texts = describeDistinctly(calls);
+  const callLines = calls.flatMap((call, i) => {
     const interruptsPrevious = row.calls[i - 1]?.timers !== undefined;
-    const text = `${describeCall(call)}${interruptsPrevious ? ', before the previous call finishes' : ''}`;
+    const text = `${texts[i]}${interruptsPrevious ? ', before the previous call finishes' : ''}`;
     return [
       ...(call.sets ? [{ text: `meanwhile ${describeFields(call.sets)}` }] : []),
       row.calls.length > 1 ? { call: i + 1, text } : { text },
@@ -131,11 +140,23 @@ export function rowLines(row: Row, lastCall = row.calls.length): readonly Exampl
   return [...(state === '' ? [] : [{ text: `${row.self ?? 'S1'} with ${state}` }]), ...callLines];
 }
 
+/** Describes calls. If different inputs have the same short form, each gets the parts that tell it from the others. */
+function describeDistinctly(calls: readonly Call[]): readonly string[] {
+  const texts = calls.map(describeCall);
+  return texts.map((text, i) => {
+    const parts = calls
+      .filter((_, other) => texts[other] === text)
+      .flatMap((other) => differencesOf(calls[i]?.with, other.with))
+      .map(({ path, got }) => describeSide(path, got));
+    return parts.length === 0 ? text : `${text} with ${[...new Set(parts)].join(', ')}`;
+  });
+}
+
 export function describeCall({ call, with: input, args, resultOf }: Call): string {
   const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
   const earlier = resultIndexes.map(([name, index]) => `${name} the result of call ${index + 1}`.trim());
   const argTexts = args
-    ? args.map((arg) => (arg instanceof Placeholder ? arg.text : canonicalText(arg)))
+    ? args.map((arg) => (arg instanceof Placeholder ? arg.text : valueText(arg)))
     : [...earlier, describeInput(input)].filter((text) => text !== '');
   return `${call}(${argTexts.join(', ')})`;
 }
@@ -144,36 +165,55 @@ export function describeCall({ call, with: input, args, resultOf }: Call): strin
 const FIELD_TEXT_MAX = 140;
 
 function describeFields(fields: object): string {
-  return Object.entries(fields)
-    .map(([field, value]) => `${field} ${describeStateField(field, value)}`)
+  return Object.keys(fields)
+    .map((field) => `${field} ${describeStateField(fields as StateCopy, field)}`)
     .join(', ');
 }
 
-function describeStateField(field: string, value: unknown): string {
+function describeStateField(fields: StateCopy, field: string): string {
+  const value = fields[field];
   if (isSigned(value)) return describeMessage(value);
-  if (field !== 'log') return abbreviate(value, FIELD_TEXT_MAX);
-  const terms = foldRuns(canonicalText(termsOf(value)));
-  return terms.length <= FIELD_TEXT_MAX ? terms : abbreviate(termsOf(value), FIELD_TEXT_MAX);
+  if (field === 'log' && Array.isArray(value)) {
+    const terms = describeTerms(value);
+    return terms.length <= FIELD_TEXT_MAX ? terms : `(length ${value.length})`;
+  }
+  const fitting = (depth: number): string | undefined => {
+    const text = valueText(value, depth);
+    return text.length <= FIELD_TEXT_MAX ? text : undefined;
+  };
+  return (
+    fitting(Infinity) ?? shortFormOf(fields, field) ?? fitting(3) ?? fitting(2) ?? fitting(1) ?? valueText(value, 0)
+  );
 }
 
-/** Shortens ten or more equal terms in a row, which nobody can count by eye: `[1 (20 times),2]`. */
-function foldRuns(terms: string): string {
-  return terms.replaceAll(/\b(\d+)(?:,\1\b){9,}/g, (run, term: string) => `${term} (${run.split(',').length} times)`);
+function shortFormOf(fields: StateCopy, field: string): string | undefined {
+  try {
+    const text = formatterOf(fields).value?.(field, fields[field]);
+    return text && (text.startsWith('{') ? text : `{${text}}`);
+  } catch {
+    // A row's state may come from the submission, which can store anything in the field.
+    return undefined;
+  }
+}
+
+/** Lists the terms of entries. Ten or more equal ones, which nobody can count by eye, become `[1 (20 times) 2]`. */
+function describeTerms(entries: readonly { readonly term?: unknown }[]): string {
+  return `[${entries.map(({ term }) => valueText(term)).join(' ')}]`.replaceAll(
+    /\b(\d+)(?: \1\b){9,}/g,
+    (run, term: string) => `${term} (${run.split(' ').length} times)`,
+  );
 }
 
 function isSigned(value: unknown): value is Message {
   return isRecord(value) && 'signature' in value && 'type' in value;
 }
 
-function termsOf(log: unknown): unknown {
-  return Array.isArray(log) ? log.map((entry: { term?: unknown }) => entry.term) : log;
-}
-
 function describeInput(input: unknown): string {
   if (input === undefined) return '';
-  if (!isRecord(input)) return canonicalText(input);
+  if (!isRecord(input) || notationOf(input) !== undefined) return valueText(input);
   // Use the protocol's format for a signed message, which omits the signature.
-  if (isSigned(input)) return describeMessage(input);
+  if (isSigned(input))
+    return `${describeMessage(input)}${simulatedSigner('').verify(input) ? '' : ', with an invalid signature'}`;
   return Object.entries(input)
     .map(([name, value]) => `${name} ${describeField(name, value)}`)
     .join(', ');
@@ -184,7 +224,7 @@ function describeField(name: string, value: unknown): string {
   // Format the request that a reply refers to as transcripts do.
   if (name === 'request' && isRecord(value) && typeof value['type'] === 'string')
     return describeMessage(value as unknown as Message);
-  return canonicalText(name === 'entries' ? termsOf(value) : value);
+  return name === 'entries' && Array.isArray(value) ? describeTerms(value) : valueText(value);
 }
 
 // Deprecated, kept for third-party protocols.

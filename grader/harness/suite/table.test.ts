@@ -207,7 +207,51 @@ describe('rows of pure functions', () => {
   });
 });
 
+describe('a row’s reason', () => {
+  const failureOf = async (onEvent: Parameters<typeof withHandler>[0], ...rows: Row[]) =>
+    (await runTable(withHandler(onEvent), rows, 'onEvent')).failure;
+
+  test.each<[string, Partial<Row>, boolean]>([
+    ['a listed field', { leaves: { currentTerm: 3 } }, true],
+    ['another field', { leaves: { commitIndex: 3 } }, false],
+    ['a listed kind of problem', { check: () => ({ kind: 'late', message: 'late' }) }, true],
+    ['a problem without a kind', { check: () => 'late' }, false],
+  ])('is the summary only if it explains the failed check: %s', async (_, checks, isExplained) => {
+    const failure = await failureOf(() => undefined, handlerRow({ ...checks, explains: ['currentTerm', 'late'] }));
+    expect([failure?.summary === 'It must.', failure?.purpose]).toEqual([
+      isExplained,
+      isExplained ? undefined : 'It must.',
+    ]);
+  });
+
+  test('is not the summary if no row of the table gets a result', async () => {
+    const rows = [1, 2].map((n) => handlerRow({ name: `${n}`, calls: [{ call: 'onEvent', with: n }], returns: n }));
+    expect((await failureOf(() => undefined, ...rows))?.summary).toMatch(/^onEvent returns nothing/);
+    expect((await failureOf((_, n) => (n === 2 ? n : undefined), ...rows))?.summary).toBe('It must.');
+  });
+
+  test('is not the summary if a number is sent as a string', async () => {
+    const summaryWith = async (input: object) => {
+      const row = handlerRow({ calls: [{ call: 'onEvent', with: input }], check: () => 'no such index' });
+      return (await failureOf((_state, _input, ctx) => ctx.send('S2', { type: 'Ask', index: '7' } as never), row))
+        ?.summary;
+    };
+    expect(await summaryWith({ index: 7 })).toBe('onEvent sends Ask with index "7", a string instead of the number 7.');
+    expect(await summaryWith({ index: 7, name: '7' })).toBe('It must.');
+  });
+});
+
 describe('rows of handlers', () => {
+  test('keep the differing part of a value that is too long to store', async () => {
+    const returns = Array.from({ length: 900 }, (_, i) => i);
+    const { failure } = await runTable(
+      withHandler(() => returns.with(500, -1)),
+      [handlerRow({ returns })],
+      'onEvent',
+    );
+    expect(failure?.rows?.[0]?.difference).toEqual({ got: 'result[500] -1', expected: 'result[500] 500' });
+  });
+
   test('can check the result, the state and the effects', async () => {
     const row = handlerRow({
       returns: { term: 3 },
@@ -258,8 +302,8 @@ describe('rows of handlers', () => {
       'onEvent',
     );
     expect(failure?.schedule).toEqual([
-      'S1 with machine (object)',
-      'onEvent(from "S2", request AppendEntries(term 2, prev 1 of term 1, no entries, commit 0), reply {"success":true,"term":2})',
+      'S1 with machine {…}',
+      'onEvent(from "S2", request AppendEntries(term 2, prev 1 of term 1, no entries, commit 0), reply {success: true, term: 2})',
     ]);
   });
 

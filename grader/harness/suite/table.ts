@@ -1,6 +1,8 @@
 import { isEndlessLoop } from '../cluster/fault.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
+import { differingParts } from '../protocol/value-differences.ts';
+import { valueText } from '../protocol/value-text.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
@@ -19,6 +21,7 @@ import { runCheckOrJudge } from './mismatch.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch } from './problem.ts';
 import { locateWrongStep, type WrongStep } from './steps.ts';
+import { summarizeUnexplained } from './unexplained.ts';
 
 /** A table-driven test of one rule. Each row is a test case: an initial state, calls and expectations. */
 export interface Table<State extends object = object> {
@@ -48,10 +51,15 @@ export function defineTable(session: Session) {
       const row = rows[first.indexOf(failed)] as Row;
       const wrongStep = failed instanceof RowFailure ? failed.wrongStep : undefined;
       const isUnchecked = !(failed instanceof RowFailure) && failed.failure.finding !== 'NOT-WRITTEN';
+      const summary =
+        failed instanceof RowFailure
+          ? summarizeUnexplained({ row, mismatch: failed.mismatch, wrongStep, rows, outcomes })
+          : undefined;
       return {
         ...failed.failure,
         example: exampleOf(row, outcomes.get(row) ?? [], wrongStep),
-        ...(isUnchecked && { purpose: row.because }),
+        ...(summary !== undefined && { summary }),
+        ...((isUnchecked || summary !== undefined) && { purpose: row.because }),
       };
     };
     const { pace } = session.paceChooser;
@@ -162,16 +170,18 @@ function toComparable(outcome: unknown): unknown {
 /** A row's failed expectation or custom assertion. */
 class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
+  readonly difference: FailedRow['difference'];
   readonly wrongStep: WrongStep | undefined;
 
-  constructor({ mismatch, wrongStep, ...failure }: Failure & Difference) {
+  constructor({ mismatch, difference, wrongStep, ...failure }: Failure & Difference) {
     super('fail', failure);
     this.mismatch = mismatch;
+    this.difference = difference;
     this.wrongStep = wrongStep;
   }
 }
 
-type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch'> & { readonly wrongStep?: WrongStep };
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> & { readonly wrongStep?: WrongStep };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
   const failed = rows.flatMap(({ tags, inputs }, i) => {
@@ -183,6 +193,7 @@ function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonl
       ...(tags && { tags }),
       ...(inputs && { inputs: toBoundedJson(inputs) }),
       ...(rowMismatch && { mismatch: rowMismatch }),
+      ...(outcome instanceof RowFailure && outcome.difference && { difference: outcome.difference }),
     };
   });
   const isStub = ({ mismatch }: FailedRow): boolean => mismatch?.kind === 'not-written';
@@ -349,6 +360,9 @@ function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Differe
   }
 }
 
+/** Of a longer value, reports show only the parts that differ. */
+const WHOLE_LENGTH_MAX = 56;
+
 /**
  * Returns the first mismatch between `expected` and `got`. Objects may have extra fields; all other values must be
  * equal.
@@ -370,7 +384,11 @@ function compare(
   }
   if (isEqual(expected, got)) return undefined;
   const subject = [kind === 'result' ? `result of ${call}` : 'the state afterwards', ...path].join(', ');
+  const isLong = typeof got === 'object' && [got, expected].some((value) => valueText(value).length > WHOLE_LENGTH_MAX);
   return {
+    ...(isLong && {
+      difference: differingParts(got, expected, [...(kind === 'result' ? [kind] : []), ...path].join('.')),
+    }),
     got: `${subject}: ${canonicalText(got)}`,
     expected: canonicalText(expected),
     mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },

@@ -112,11 +112,11 @@ function describeMessage(message: Message): string | undefined {
     case 'accept': {
       if (!('slot' in message)) return undefined;
       const { n, slot, v } = message as AcceptSlot;
-      return `accept(${ballotText(n)}, slot ${slot}, ${commandText(v)})`;
+      return `accept(${ballotText(n)}, slot ${short(slot)}, ${commandText(v)})`;
     }
     case 'decide': {
       const decide = message as Decide;
-      return `decide(${ballotText(decide.n)}, ${'chosenUpTo' in decide ? `chosen up to ${decide.chosenUpTo}` : `slot ${decide.slot}, ${commandText(decide.v)}`})`;
+      return `decide(${ballotText(decide.n)}, ${'chosenUpTo' in decide ? `chosen up to ${decide.chosenUpTo}` : `slot ${short(decide.slot)}, ${commandText(decide.v)}`})`;
     }
     case 'heartbeat': {
       const { n, knownUpTo } = message as Heartbeat;

@@ -41,6 +41,13 @@ function acceptedText({
   return acceptedN === null || acceptedN === undefined ? 'nothing' : `${ballotText(acceptedN)} ${valueText(acceptedV)}`;
 }
 
+/** Recognizes only a well-formed ballot, so that a malformed one is shown field by field. */
+function ballotNotation(value: Readonly<Record<string, unknown>>): string | undefined {
+  const { round, id, ...others } = value;
+  const isBallot = Number.isInteger(round) && typeof id === 'string' && /^[A-Z]\d+$/.test(id);
+  return isBallot && Object.keys(others).length === 0 ? ballotText(value) : undefined;
+}
+
 function describeDisk(state: StateCopy): string {
   if (isProposer(state)) return `last ballot ${ballotText(state['lastBallot'])}`;
   return `promised ${ballotText(state['promised'])}, accepted ${acceptedText(state)}`;
@@ -140,6 +147,7 @@ export const paxosFormatter: TraceFormatter = {
       : field === 'promises' && isRecord(value)
         ? `{${Object.keys(value).join(', ')}}`
         : undefined,
+  notation: ballotNotation,
   disk: describeDisk,
   changes: describeChanges,
   isTurningPoint,

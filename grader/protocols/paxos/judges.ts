@@ -1,4 +1,5 @@
-import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { describeDifferences } from '../../harness/protocol/value-differences.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { toJudgeResult } from '../../harness/suite/mismatch.ts';
 import type { CallOutcome, Row, RowStep } from '../../harness/suite/row.ts';
@@ -73,7 +74,5 @@ function checkWritesFirst(effects: CallOutcome['effects']): string | undefined {
 function findWrongField(subject: string, actual: unknown, expected: object): string | undefined {
   const fields = isRecord(actual) ? actual : {};
   const wrong = Object.entries(expected).find(([field, value]) => !isEqual(fields[field], value));
-  return (
-    wrong && `its ${subject} has ${wrong[0]} ${canonicalText(fields[wrong[0]])}; expected ${canonicalText(wrong[1])}`
-  );
+  return wrong && describeDifferences(`${subject}.${wrong[0]}`, fields[wrong[0]], wrong[1]);
 }

@@ -1,4 +1,5 @@
-import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
+import { isEqual } from '../../harness/kernel/plain.ts';
+import { describeDifferences } from '../../harness/protocol/value-differences.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import { toJudgeResult } from '../../harness/suite/mismatch.ts';
 import { describeRow, type Row, type StepOutcome as AnyStepOutcome } from '../../harness/suite/row.ts';
@@ -41,14 +42,14 @@ export function findWrongField(actual: unknown, expected: object, reason: string
 }
 
 function compare(name: string, got: unknown, wanted: unknown): string | undefined {
-  return isEqual(got, wanted) ? undefined : `${name} is ${canonicalText(got)}; expected ${canonicalText(wanted)}`;
+  return isEqual(got, wanted) ? undefined : describeDifferences(name, got, wanted);
 }
 
 /** Allows extra fields in an entry. */
 function compareLogs(got: readonly (LogEntry | undefined)[], wanted: readonly LogEntry[]): string | undefined {
   if (got.length !== wanted.length) return compare('the log’s length', got.length, wanted.length);
   const at = wanted.findIndex(({ term, command }, i) => got[i]?.term !== term || !isEqual(got[i].command, command));
-  return at < 0 ? undefined : compare(`entry ${at + 1}`, got[at], wanted[at]);
+  return at < 0 ? undefined : `in the log at index ${at + 1}, ${compare('entry', got[at], wanted[at])}`;
 }
 
 /** Requires a write, before any reply, if the step changed one of these persistent fields. */

@@ -226,9 +226,11 @@ test('falls back to the detailed report for a task that could not be judged', ()
     expect(linesOf(task)).toEqual(taskLines(task, options));
 });
 
-test('shows what an example tests if the code throws in it, and does not call that the reason', () => {
-  const failure = { summary: 'The code threw.', rows: [{ name: 'a tie' }], purpose: 'A tie elects nobody.' };
-  const text = linesOf(taskOf({ ...failing('row', failure), verdict: 'learner-error' })).join(' ');
-  expect(text).toMatch(/purpose +The example tests this, but the failure may be unrelated: A tie\s+elects\s+nobody\./);
-  expect(text).not.toContain('why');
+test.each(['fail', 'learner-error'] as const)('omits a rule and a reason that are not about the %s', (verdict) => {
+  const rule = { id: 'WIN', name: 'A majority elects', source: 'Raft §5.2' };
+  const rows = [{ name: 'a tie', got: 'no write' }];
+  const failure = { summary: 'It went wrong.', got: 'no write', rule, rows, purpose: 'A tie elects nobody.' };
+  const text = linesOf(taskOf({ ...failing('row', failure), verdict })).join(' ');
+  expect(text).toContain('✗ It went wrong.');
+  expect(text).not.toMatch(/why|elects/);
 });

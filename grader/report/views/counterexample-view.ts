@@ -12,6 +12,7 @@ import { describeDifference } from './difference.ts';
 import { describeCulprits, formatSourceLocation } from './failure-view.ts';
 import { frameView, type FrameView } from './frame-view.ts';
 import { terminalPointers, type PointersFor } from './pointers.ts';
+import { readableText } from './readable-text.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 /** The one failure that a report explains. Every field describes the same table row or cluster run. */
@@ -65,8 +66,8 @@ export function counterexampleView(
   return {
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
-    headline: escapeText(headlineOf(test)),
-    setting: escapeText(settingOf(test)),
+    headline: escapeText(readableText(headlineOf(test))),
+    setting: escapeText(readableText(settingOf(test))),
     steps: stepsOf(failure, omittedLines),
     ...(isWholeNodeTask(result.task) && { hasLinePerChange: true }),
     facts: factsOf(test, omittedLines),
@@ -84,15 +85,15 @@ function withKnownCalls(frame: CodeFrame, { events, example = [] }: Failure): Co
   return { ...frame, marks: frame.marks.map(({ at: _, ...mark }) => mark) };
 }
 
-/** For a table row with a wrong outcome, `summary` is the reason for the expectation, and not what happened. */
+/** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
 export function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
   return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
 }
 
 function headlineOf(test: FailedTestResult): string {
-  const { rule, violation, summary } = test.failure;
-  // An error is no violation of the rule that its test was written for.
-  if (!rule || test.verdict !== 'fail') return summary;
+  const { rule, violation, summary, purpose } = test.failure;
+  // An error or an incidental check's failure is no violation of the rule that the test was written for.
+  if (!rule || test.verdict !== 'fail' || purpose !== undefined) return summary;
   const citation = `${rule.name} (${rule.id}, ${rule.source})`;
   return isWrongRow(test) ? citation : `${citation}: ${violation === undefined ? summary : `${violation}.`}`;
 }
@@ -121,15 +122,15 @@ function stepsOf(
   if (!keyEvents)
     return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map(({ call, text }) => ({
       number: call === undefined ? '' : `${call}.`,
-      text: escapeText(text),
+      text: escapeText(readableText(text)),
       changes: [],
       isFaulty: false,
       isCited: call !== undefined && call === frame?.marks[0]?.at,
     }));
   return keyEvents.map(({ number, text, more, notes = [] }) => ({
     number: number === undefined ? '' : `#${number}`,
-    text: escapeText(text),
-    changes: [...more, ...notes.map((note) => `(${note})`)].map(escapeText),
+    text: escapeText(readableText(text)),
+    changes: [...more, ...notes.map((note) => `(${note})`)].map(readableText).map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
     isCited: false,
   }));
@@ -158,8 +159,7 @@ function factsOf(test: FailedTestResult, omittedLines: string): CounterexampleVi
   return Object.entries({
     expected,
     got,
-    why: isWrongRow(test) ? summary : undefined,
-    purpose: purpose && `The example tests this, but the failure may be unrelated: ${purpose}`,
+    why: isWrongRow(test) && purpose === undefined ? readableText(summary) : undefined,
     'at the end': stalledState.join('\n'),
     cause: culprits && describeCulprits(culprits),
     printed: printed.join('\n'),

@@ -5,6 +5,7 @@ import { escapeText } from '../../support/escape.ts';
 import { historyLines } from '../terminal/history-lines.ts';
 import { describeDifference } from './difference.ts';
 import { historyView } from './history-view.ts';
+import { readableText } from './readable-text.ts';
 import { plain } from '../terminal/paint.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { plural } from '../../support/plural.ts';
@@ -58,7 +59,7 @@ export function failureView(failure: Failure, root: string): FailureView {
   const schedule = parseSchedule(failure.schedule ?? []);
   const history = failure.history ? historyView(failure.history) : null;
   return {
-    summary: escapeText(failure.summary),
+    summary: escapeText(readableText(failure.summary)),
     facts: factsOf(failure, root),
     others: (failure.rows ?? []).slice(1).map(otherRow),
     history,
@@ -76,12 +77,12 @@ export function formatSourceLocation({ file, line, column }: NonNullable<Failure
 
 /** `during` names the failing row or scenario, and `finding` is a defect code such as `NOT-WRITTEN`. */
 function factsOf(failure: Failure, root: string): readonly Fact[] {
-  const { during, rows = [], rule, finding, location, culprits } = failure;
+  const { during, rows = [], rule, purpose, finding, location, culprits } = failure;
   const { got, expected } = describeDifference((failure.got === undefined ? undefined : rows[0]) ?? failure);
   const others = rows.length > 1 ? ` (and ${plural(rows.length - 1, 'other example')})` : '';
   return [
     ...fact('During', during === undefined ? undefined : during + others, false),
-    ...fact('Rule', rule && `${rule.name} (${rule.id}), ${rule.source}`, false),
+    ...fact('Rule', rule && purpose === undefined ? `${rule.name} (${rule.id}), ${rule.source}` : undefined, false),
     ...fact('Finding', finding, false),
     ...fact('Got', got, true),
     ...fact('Expected', expected, true),

@@ -1,4 +1,5 @@
-import { canonicalText, isEqual, isRecord } from '../../kernel/plain.ts';
+import { isEqual, isRecord } from '../../kernel/plain.ts';
+import { valueText, withShortHashes } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { formatterOf } from '../../transcript/describe.ts';
 import type { ProbeHit } from './probes.ts';
@@ -10,41 +11,21 @@ const ELEMENTS_MAX = 12;
 
 /** Formats a value for a note in a code frame. Returns undefined if it has no short form. */
 export function describeValue(value: unknown, lengthMax = VALUE_LENGTH_MAX): string | undefined {
-  const text = formatValue(value, 3);
+  const text = isSmall(value, 3) ? valueText(value) : undefined;
   if (text !== undefined && text.length <= lengthMax) return text;
   const size = Array.isArray(value) ? value.length : value instanceof Map || value instanceof Set ? value.size : null;
   return size === null ? undefined : `(${size} ${size === 1 ? 'item' : 'items'})`;
 }
 
-function formatValue(value: unknown, depth: number): string | undefined {
-  if (typeof value === 'string') return JSON.stringify(value);
-  if (typeof value === 'number' || typeof value === 'boolean' || value === null || value === undefined)
-    return String(value);
-  if (depth === 0) return undefined;
-  const format = (item: unknown): string | undefined => formatValue(item, depth - 1);
-  if (Array.isArray(value) || value instanceof Set) return formatList('[', [...value], format, ']');
-  const entries: [unknown, unknown][] | undefined =
-    value instanceof Map
-      ? [...value]
-      : isRecord(value) && !(Symbol.toStringTag in value)
-        ? Object.entries(value)
-        : undefined;
-  const formatEntry = ([key, item]: [unknown, unknown]): string | undefined => {
-    const text = format(item);
-    return text === undefined ? undefined : `${typeof key === 'string' ? key : canonicalText(key)}: ${text}`;
-  };
-  return entries && formatList(value instanceof Map ? 'Map {' : '{', entries, formatEntry, '}');
-}
-
-function formatList<T>(
-  open: string,
-  items: readonly T[],
-  format: (item: T) => string | undefined,
-  close: string,
-): string | undefined {
-  if (items.length > ELEMENTS_MAX) return undefined;
-  const texts = items.map(format);
-  return texts.includes(undefined) ? undefined : open + texts.join(', ') + close;
+/** Whether the value is plain data with at most `depth` levels of small collections. */
+function isSmall(value: unknown, depth: number): boolean {
+  if (typeof value === 'function' || typeof value === 'symbol') return false;
+  if (typeof value !== 'object' || value === null) return true;
+  if (depth === 0 || (isRecord(value) && Symbol.toStringTag in value)) return false;
+  const items: readonly unknown[] = isRecord(value) ? Object.values(value) : [...(value as Iterable<unknown>)];
+  // A Map's entries are pairs, which are no level of their own.
+  const innerDepth = value instanceof Map ? depth : depth - 1;
+  return items.length <= ELEMENTS_MAX && items.every((item) => isSmall(item, innerDepth));
 }
 
 /** A longer change, such as one of a long log, is summarized. */
@@ -68,7 +49,8 @@ export function describeChanges(before: StateCopy, after: StateCopy): ProbeHit['
 function describeChange(path: string, before: unknown, after: unknown): string {
   if (isRecord(before) && isRecord(after)) {
     const [key, ...others] = changedKeys(before, after);
-    if (key !== undefined && others.length === 0) return describeChange(`${path}.${key}`, before[key], after[key]);
+    if (key !== undefined && others.length === 0)
+      return describeChange(`${path}.${withShortHashes(key)}`, before[key], after[key]);
   }
   const [from, to] = [describeValue(before), describeValue(after)];
   return from === undefined || to === undefined || from === to ? `${path} changes` : `${path} ${from} → ${to}`;

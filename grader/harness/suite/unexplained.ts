@@ -1,0 +1,66 @@
+import { isRecord } from '../kernel/plain.ts';
+import type { Mismatch } from './problem.ts';
+import type { CallOutcome, Row } from './row.ts';
+import type { WrongStep } from './steps.ts';
+
+/** A row whose outcome is wrong, and its table. */
+export interface WrongRowInTable {
+  readonly row: Row;
+  readonly mismatch: Mismatch | undefined;
+  readonly wrongStep: WrongStep | undefined;
+  readonly rows: readonly Row[];
+  /** The outcomes of each failing row's calls. */
+  readonly outcomes: ReadonlyMap<Row, readonly CallOutcome[]>;
+}
+
+const NEUTRAL_SUMMARY = 'The code does not behave as this example requires.';
+
+/**
+ * Returns a summary to use instead of the row's reason, if that reason is not about the check that failed. Reports then
+ * leave out the table's rule too.
+ */
+export function summarizeUnexplained(wrong: WrongRowInTable): string | undefined {
+  const { row, mismatch, wrongStep, outcomes } = wrong;
+  if (neverReturnsResult(wrong)) return `${row.calls.at(-1)?.call} returns nothing where a result is required.`;
+  const stringified = describeStringifiedNumber(row, outcomes.get(row)?.slice(0, wrongStep?.lastCall) ?? []);
+  if (stringified !== undefined) return stringified;
+  const { kind = '', field = '' } = mismatch ?? {};
+  const names = kind === 'state' ? [kind, field.split('.')[0]] : [kind];
+  return row.explains?.some((name) => names.includes(name)) === false ? NEUTRAL_SUMMARY : undefined;
+}
+
+/** Whether several rows expect a result and none gets one, so that no row's particular situation is the reason. */
+function neverReturnsResult({ row, rows, outcomes }: WrongRowInTable): boolean {
+  const expecting = rows.filter(({ returns }) => returns !== undefined);
+  const returnedNothing = (one: Row): boolean => {
+    const last = outcomes.get(one)?.[one.calls.length - 1];
+    return last !== undefined && last.result === undefined;
+  };
+  return expecting.length > 1 && expecting.includes(row) && expecting.every(returnedNothing);
+}
+
+/** Finds a sent message with a field such as `slot: "1"`, where the row's inputs have only numbers in that field. */
+function describeStringifiedNumber(row: Row, outcomes: readonly CallOutcome[]): string | undefined {
+  const inputs = fieldsWithin([row.state, row.calls]);
+  const isNumeric = (name: string): boolean => {
+    const values = inputs.filter(([other]) => other === name);
+    return values.length > 0 && values.every(([, value]) => typeof value === 'number');
+  };
+  const isConverted = (value: unknown): boolean =>
+    typeof value === 'string' && /^\d+$/.test(value) && !inputs.some(([, input]) => input === value);
+  for (const [i, { effects }] of outcomes.entries()) {
+    for (const effect of effects) {
+      if (effect.kind !== 'send') continue;
+      const [name, value] =
+        Object.entries(effect.message).find(([field, item]) => isConverted(item) && isNumeric(field)) ?? [];
+      if (name !== undefined)
+        return `${row.calls[i]?.call} sends ${effect.message.type} with ${name} "${value}", a string instead of the number ${value}.`;
+    }
+  }
+  return undefined;
+}
+
+function fieldsWithin(value: unknown): readonly (readonly [string, unknown])[] {
+  if (Array.isArray(value)) return value.flatMap(fieldsWithin);
+  return isRecord(value) ? Object.entries(value).flatMap((field) => [field, ...fieldsWithin(field[1])]) : [];
+}
