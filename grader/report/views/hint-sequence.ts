@@ -203,7 +203,8 @@ function ruleFor(test: FailedTestResult, result: TaskResult, { lesson }: Pointer
     return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${lessonPointer}`;
   if (isRunaway(failure))
     return `If every message or timer causes another one at once, the exchange never ends. Send when something has changed, and wait before a retry. ${lessonPointer}`;
-  if (!rule || verdict !== 'fail') return `The test is “${titleOf(test)}” (${source}). ${lessonPointer}`;
+  if (!rule || verdict !== 'fail' || failure.purpose !== undefined)
+    return `The test is “${titleOf(test)}” (${source}). ${lessonPointer}`;
   const { expected } = describeDifference(rows?.[0] ?? failure);
   // A wrong row's summary is the reason for its expectation. Any other summary only repeats the failure.
   const requirement = isWrongRow(test) ? summary : expected && `Expected: ${expected}`;
