@@ -62,6 +62,7 @@ function electionRow(random: Random, hasPreVote: boolean, mayCampaign: boolean):
     servers,
     state,
     ...inSteps(script.steps),
+    explains: [],
     because: 'The rules for terms and votes must hold after every request, timeout and reply, in any order.',
   };
   const campaigns = peers.length > 0 && row.calls.some(({ call }) => call === campaign.call);

@@ -1,4 +1,4 @@
-import { canonicalText, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, describeDifferences, type CallOutcome, type Row } from '#harness/suite';
 import type { ApplyResult, Command, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 
 export type Check = NonNullable<Row['check']>;
@@ -57,7 +57,7 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
       if (index === undefined) return `${entryLabel}, is committed, but was not reported with ctx.apply`;
       if (index !== i + 1) return `ctx.apply reported entry ${index} next; expected ${entryLabel}`;
       if (canonicalText(entry) !== canonicalText(log[i]))
-        return `${entryLabel}, was reported as ${canonicalText(entry)}`;
+        return `${entryLabel}, was reported wrongly:\n${describeDifferences('entry', entry, log[i])}`;
       if (!matchesExpected(result, expected))
         return {
           kind: 'wrong-result',

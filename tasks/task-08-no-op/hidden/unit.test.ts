@@ -29,6 +29,7 @@ function winRow(name: string, term: Term, log: Log, because: string, overrides: 
     calls: [callOnElected],
     check: both(appendsOneEntry(term, log), persistsState),
     because,
+    explains: ['log-rewritten', 'no-entry', 'several-entries', 'entry-term'],
   };
 }
 

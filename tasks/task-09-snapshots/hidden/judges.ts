@@ -1,4 +1,4 @@
-import { isEqual, type CallOutcome, type Row } from '#harness/suite';
+import { describeDifferences, isEqual, type CallOutcome, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
 
 export type Check = NonNullable<Row['check']>;
@@ -44,6 +44,9 @@ export const logEndsAt =
     return `with lastDiscardedIndex ${lastDiscardedIndex}, state.log must hold the entries from index ${lastDiscardedIndex + 1} on; it holds different entries, with terms ${listTerms(log)}`;
   };
 
+export const describeWrongMachine = (lastApplied: Index, actual: unknown, expected: unknown): string =>
+  `the state machine is not as it was after entry ${lastApplied} (lastApplied):\n${describeDifferences('machine', actual, expected)}`;
+
 /** Requires lastApplied to be one of `indices`, with the matching machine and sessions. */
 export const appliedUpTo =
   ({ machineAt, sessionsAt }: History, ...indices: readonly Index[]): Check =>
@@ -60,7 +63,7 @@ export const appliedUpTo =
     if (!isEqual(machine, machineAt(lastApplied)))
       return {
         kind: 'wrong-machine',
-        message: `the state machine is ${stringify(machine)}; expected its state after entry ${lastApplied} (lastApplied)`,
+        message: describeWrongMachine(lastApplied, machine, machineAt(lastApplied)),
         details: {
           index: lastApplied,
         },
@@ -69,7 +72,7 @@ export const appliedUpTo =
       ? undefined
       : {
           kind: 'wrong-sessions',
-          message: `the sessions are ${stringify(sessions)}; expected the sessions as they were after entry ${lastApplied} (lastApplied)`,
+          message: `the sessions are not as they were after entry ${lastApplied} (lastApplied):\n${describeDifferences('sessions', sessions, sessionsAt(lastApplied))}`,
           details: {
             index: lastApplied,
           },

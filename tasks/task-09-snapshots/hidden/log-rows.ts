@@ -1,4 +1,13 @@
-import { allOf, drawCluster, drawList, isEqual, type Call, type Random, type Row } from '#harness/suite';
+import {
+  allOf,
+  describeDifferences,
+  drawCluster,
+  drawList,
+  isEqual,
+  type Call,
+  type Random,
+  type Row,
+} from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState } from '#tasks/task-09-snapshots';
 import { appliedState, drawHistory, drawNear, storedState } from './histories.ts';
 import {
@@ -10,16 +19,10 @@ import {
   last,
   logEndsAt,
   RETAINED_MAX,
-  stringify,
   trimsTo,
   type Check,
   type History,
 } from './judges.ts';
-
-const describeResult = (result: unknown): string =>
-  Array.isArray(result) && result.length > 3
-    ? `${result.length} entries, beginning with ${stringify(result[0])}`
-    : stringify(result);
 
 /** Requires the call at `callIndex` to return `expected`. */
 const returnsAt =
@@ -27,7 +30,7 @@ const returnsAt =
   (outcomes) =>
     isEqual(outcomes[callIndex]?.result, expected)
       ? undefined
-      : `${description} returned ${describeResult(outcomes[callIndex]?.result)}; expected ${describeResult(expected)}`;
+      : `${description}: ${describeDifferences('result', outcomes[callIndex]?.result, expected)}`;
 
 /**
  * Builds a row that appends to and truncates a log, and compares the results of the log's accessors with a plain array.

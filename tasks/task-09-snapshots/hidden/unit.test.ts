@@ -1,5 +1,6 @@
 import {
   allOf,
+  describeDifferences,
   isEqual,
   logOf,
   persistsBeforeReply,
@@ -27,6 +28,7 @@ import {
   appliedUpTo,
   commitIndexIs,
   compactTwice,
+  describeWrongMachine,
   followerState,
   hasBoundedLog,
   hasValidSnapshot,
@@ -386,7 +388,7 @@ const machineAsAfterCall =
       ? undefined
       : {
           kind: 'wrong-machine',
-          message: `the state machine is ${stringify(machine)}; expected its state after entry ${lastApplied} (lastApplied)`,
+          message: describeWrongMachine(lastApplied, machine, outcomes[callIndex]?.state.machine),
           details: {
             index: lastApplied,
           },
@@ -496,7 +498,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         ],
         check: machineAsAfterCall(0, 24),
         because:
-          'Restoring must bring back the state after entry 24, even though the state machine has applied entries 25 and 26 since.',
+          'Restoring must bring back exactly the state after entry 24, whatever has happened to the state machine since.',
       },
       {
         name: 'more client requests are executed after the snapshot is taken',
@@ -629,9 +631,7 @@ const sendsSnapshot: Check = (outcomes) => {
     lastIncludedTerm: 3,
     offset: 0,
   };
-  return stringify(actual) === stringify(expected)
-    ? undefined
-    : `result of makeInstallSnapshot: ${stringify(actual)}, not ${stringify(expected)}`;
+  return stringify(actual) === stringify(expected) ? undefined : describeDifferences('result', actual, expected);
 };
 const sendsNothing: Check = (outcomes) =>
   last(outcomes).result === undefined

@@ -140,6 +140,7 @@ export const acceptorTarget: FuzzTarget = {
       because:
         'An acceptor rejects ballots below its promise. For a higher ballot, it persists a promise and reports ' +
         'its accepted ballot and value.',
+      explains: [],
       ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
     };
     await table({ rule: paxosRules.promise, rows: [row], once: true });

@@ -129,6 +129,7 @@ export const acceptorTarget = (formats: readonly BallotFormat[]): FuzzTarget =>
         because:
           'An acceptor rejects ballots below its promise, as ordered by ctx.compare. It accepts and promises ' +
           'any other ballot, and persists its state before replying.',
+        explains: [],
         ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
       };
     },
@@ -246,6 +247,7 @@ export const learnerTarget = (formats: readonly BallotFormat[]): FuzzTarget => (
         'In each ballot, propose the value that the promises require. A value is chosen when a majority ' +
         'accepts it under one ballot. Report the chosen value only once.',
       ...setup,
+      explains: [],
       ...inSteps(steps),
     };
     await table({ rule: paxosRules.learning, rows: [row], once: true });

@@ -1,4 +1,4 @@
-import { canonicalText, type Call, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, describeDifferences, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type {
   AcceptSlot,
   Ballot,
@@ -103,6 +103,16 @@ export const accepted = (from: NodeId, n: Ballot, slot: Slot, v: Command): Call 
 
 export const covers = (prepares: readonly PrepareSlots[], slot: Slot): boolean =>
   prepares.some(({ fromSlot, toSlot }) => fromSlot <= slot && slot <= (toSlot ?? Infinity));
+
+/** Describes how a vote that a promise reports differs from the acceptor's vote in that slot. */
+export function describeWrongVote(reported: SlotVote, votes: ReplicaState['accepted']): string {
+  // The submission may report the slot as a string.
+  const slot = Number.parseInt(String(reported.slot), 10);
+  const vote = votes[slot];
+  return vote
+    ? `its promise reports a vote for slot ${slot} that differs from the one it accepted:\n${describeDifferences('vote', reported, { slot, ...vote })}`
+    : `its promise reports ${canonicalText(reported)}, although it has accepted nothing in that slot`;
+}
 
 interface ExecutionExample {
   readonly name: string;

@@ -24,8 +24,26 @@ import {
   type Random,
   type RowStep,
 } from '#harness/suite';
-import type { Ballot, Command, PrepareSlots, PromiseSlots, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
-import { accept, covers, executedRow, learn, ok, prepare, seeBallot, type Outcome } from './calls.ts';
+import type {
+  Ballot,
+  Command,
+  PrepareSlots,
+  PromiseSlots,
+  ReplicaState,
+  Slot,
+  SlotVote,
+} from '#tasks/task-14-multi-paxos';
+import {
+  accept,
+  covers,
+  describeWrongVote,
+  executedRow,
+  learn,
+  ok,
+  prepare,
+  seeBallot,
+  type Outcome,
+} from './calls.ts';
 import { drawLeaderRow } from './leader-rows.ts';
 import { commandIn, drawLogLength, learnUpTo, slotVotesOf, votesUpTo } from './logs.ts';
 
@@ -41,10 +59,10 @@ function checkReported(
   const reported = reply.accepted.map(canonicalText);
   const allVotes = slotVotesOf(votes);
   const missing = allVotes.find((vote) => covers([request], vote.slot) && !reported.includes(canonicalText(vote)));
-  if (missing) return `its promise omits ${canonicalText(missing)}`;
   const voteTexts = new Set(allVotes.map(canonicalText));
-  const invented = reported.find((text) => !voteTexts.has(text));
-  return invented && `its promise reports ${invented}, which is not its latest accepted value in that slot`;
+  const invented = (reply.accepted as readonly unknown[]).findIndex((vote) => !voteTexts.has(canonicalText(vote)));
+  if (invented >= 0) return describeWrongVote({ ...reply.accepted[invented] } as SlotVote, votes);
+  return missing && `its promise omits ${canonicalText(missing)}`;
 }
 
 /** An acceptor receives prepares and accept requests in any order, also for slots that it has executed. */
@@ -99,6 +117,7 @@ export const acceptorTarget: FuzzTarget = property<ReplicaState>({
       because:
         'An acceptor rejects ballots below its promise, and persists before it replies. A promise reports its ' +
         'last vote in every slot that the prepare covers.',
+      explains: [],
       ...inSteps([
         ...learnUpTo(lastExecuted).map((call) => ({ calls: [call] })),
         ...steps,

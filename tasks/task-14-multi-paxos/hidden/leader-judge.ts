@@ -1,4 +1,13 @@
-import { ballotText, canonicalText, highestVote, isEqual, noop, orderOf, type Call } from '#harness/suite';
+import {
+  ballotText,
+  canonicalText,
+  highestVote,
+  isEqual,
+  noop,
+  orderOf,
+  type Call,
+  type CheckResult,
+} from '#harness/suite';
 import type {
   AcceptedSlot,
   Ballot,
@@ -44,7 +53,7 @@ export class LeaderChecker {
     this.#majority = Math.floor(servers / 2) + 1;
   }
 
-  check(call: Call, outcome: Outcome): string | undefined {
+  check(call: Call, outcome: Outcome): CheckResult {
     if (call.call === 'startPrepare') return this.#checkStartPrepare(outcome);
     // The generator calls onBallot only with a higher ballot.
     if (call.call === 'onBallot') this.#leadership = undefined;
@@ -144,14 +153,19 @@ function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome
     : undefined;
 }
 
-function checkProposals(leadership: Leadership, outcome: Outcome): string | undefined {
+function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
   for (const {
     message: { n, slot, v },
   } of acceptsOf([outcome])) {
     if (!isEqual(n, leadership.n) || slot < leadership.fromSlot) continue;
     const allowed = allowedCommands(leadership, slot);
     if (!allowed.some((command) => isEqual(command, v)))
-      return `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`;
+      return typeof slot === 'number'
+        ? {
+            kind: 'wrong-proposal',
+            message: `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`,
+          }
+        : `it sent an accept request for slot ${canonicalText(slot)}; expected a number`;
     leadership.proposed.set(slot, v);
   }
   return undefined;

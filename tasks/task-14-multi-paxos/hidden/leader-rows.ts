@@ -160,6 +160,7 @@ export async function drawLeaderRow(random: Random): Promise<ReplicaRow> {
     because:
       'In each open slot, a new leader proposes the value with the highest reported ballot, or a no-op to fill ' +
       'a gap. New commands take later slots. The leader counts only replies for its current ballot.',
+    explains: ['wrong-proposal'],
     ...setup,
   };
 }

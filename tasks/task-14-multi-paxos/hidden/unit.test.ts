@@ -1,6 +1,7 @@
 import {
   ballotText,
   canonicalText,
+  describeDifferences,
   multiPaxosRules,
   noop,
   orderOf,
@@ -33,6 +34,7 @@ import {
   acceptsOf,
   covers,
   decidesOf,
+  describeWrongVote,
   executedRow,
   heartbeat,
   learn,
@@ -122,6 +124,8 @@ interface PrepareExample {
   readonly slots: readonly Slot[];
   /** The new ballot must exceed this one. */
   readonly above?: Ballot | null;
+  /** Set if `because` explains the new ballot, and not the slots. */
+  readonly isAboutBallot?: true;
   readonly because: string;
 }
 
@@ -131,6 +135,7 @@ function prepareRow({
   priorCalls = [],
   slots,
   above = state.promised ?? null,
+  isAboutBallot,
   because,
 }: PrepareExample): ReplicaRow {
   return {
@@ -160,7 +165,10 @@ function prepareRow({
           orderOf(message.n, sent[0]?.message.n ?? ballot1) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
       );
       if (wrong)
-        return `it sent a prepare with ballot ${ballotText(wrong.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`;
+        return {
+          kind: 'wrong-prepare-ballot',
+          message: `it sent a prepare with ballot ${ballotText(wrong.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`,
+        };
       const kinds = last.flatMap(({ effects }) => effects.map(({ kind }) => kind));
       const firstWrite = kinds.indexOf('persist');
       return firstWrite >= 0 && firstWrite < kinds.indexOf('send')
@@ -168,6 +176,7 @@ function prepareRow({
         : 'it sent the prepare before its own promise was on disk';
     },
     because,
+    explains: [isAboutBallot ? 'wrong-prepare-ballot' : 'slot-not-prepared'],
   };
 }
 
@@ -212,6 +221,7 @@ test('sends a prepare that covers all open slots', () =>
         name: 'the server has promised another server’s ballot',
         state: { promised: roundOf(9, 'S3') },
         slots: [1, 2],
+        isAboutBallot: true,
         because: 'A new ballot must be higher than the one that this server has promised.',
       }),
       prepareRow({
@@ -219,6 +229,7 @@ test('sends a prepare that covers all open slots', () =>
         priorCalls: [startPrepare, seeBallot(highBallot)],
         slots: [1, 2],
         above: highBallot,
+        isAboutBallot: true,
         because:
           'This server has seen ballot 90, so it needs a higher one. Servers that promised 90 reject lower ' +
           'ballots.',
@@ -228,6 +239,7 @@ test('sends a prepare that covers all open slots', () =>
         priorCalls: [seeBallot(highBallot)],
         slots: [1, 2],
         above: highBallot,
+        isAboutBallot: true,
         because: 'A new ballot must be higher than every ballot that this server has seen, in any role.',
       }),
     ],
@@ -262,6 +274,8 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
       if (!Array.isArray(list)) return `the accepted field of its promise is ${canonicalText(list)}; expected an array`;
       const slots = list as readonly SlotVote[];
       const missing = expected.find(({ slot }) => !slots.some((reported) => reported.slot === slot));
+      const asText = missing && slots.find(({ slot }) => (slot as unknown) === String(missing.slot));
+      if (asText) return describeWrongVote(asText, state.accepted ?? {});
       if (missing)
         return {
           kind: 'slot-not-reported',
@@ -274,14 +288,14 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
         (reported) =>
           canonicalText({ ...state.accepted?.[reported.slot], slot: reported.slot }) !== canonicalText(reported),
       );
-      if (wrong)
-        return `its promise reports ${canonicalText(wrong)}, which does not match what it accepted in that slot`;
+      if (wrong) return describeWrongVote(wrong, state.accepted ?? {});
       const kinds = outcome?.effects.map(({ kind }) => kind) ?? [];
       return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
         ? undefined
         : 'it did not write the promise to disk before replying';
     },
     because,
+    explains: [reportedSlots.length > 0 ? 'slot-not-reported' : 'result'],
   };
 }
 
@@ -453,7 +467,10 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
           };
         const other = matching.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
         if (other)
-          return `it has proposed ${canonicalText(other.message.v)} in slot ${slot}; expected ${canonicalText(v)}`;
+          return {
+            kind: 'wrong-proposal',
+            message: `it has proposed ${canonicalText(other.message.v)} in slot ${slot}; expected ${canonicalText(v)}`,
+          };
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
       if (wrong)
@@ -468,6 +485,7 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
       );
     },
     because,
+    explains: ['slot-not-proposed', 'wrong-proposal', 'state'],
   };
 }
 
@@ -968,13 +986,14 @@ const acceptanceRow = (
     const last = outcomes.at(-1);
     const storedVote = last?.state.accepted[slot];
     if (canonicalText(storedVote) !== canonicalText(vote(n, v)))
-      return `state.accepted[${slot}] is ${canonicalText(storedVote)}; expected ${canonicalText(vote(n, v))}`;
+      return { kind: 'wrong-vote', message: describeDifferences(`state.accepted[${slot}]`, storedVote, vote(n, v)) };
     const kinds = last?.effects.map(({ kind }) => kind) ?? [];
     return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
       ? undefined
       : 'it did not write the accepted value to disk before replying';
   },
   because,
+  explains: ['result', 'state', 'wrong-vote'],
 });
 
 test('keeps one accepted value per slot and one promise for all slots', () =>

@@ -1,6 +1,7 @@
 import {
   ballots,
   canonicalText,
+  describeDifferences,
   digest,
   isSignedBy,
   pbftRules,
@@ -82,6 +83,7 @@ interface Example {
   readonly state?: Partial<PbftState>;
   readonly calls: readonly Call[];
   readonly because: string;
+  readonly explains?: readonly string[];
 }
 
 /** Builds a row for one replica, by default S2 in a cluster of four. */
@@ -125,12 +127,14 @@ function assignmentRow(
             details: { seq },
           };
         const { message } = found;
-        if (
-          message.view !== view ||
-          message.digest !== digest(request) ||
-          canonicalText((message as unknown as PrePrepare).request) !== canonicalText(request)
-        )
-          return `the pre-prepare for number ${seq} is ${canonicalText(message)}; expected view ${view}, with request ${request.timestamp} of ${request.client} unchanged and its digest`;
+        const actual = {
+          view: message.view,
+          digest: message.digest,
+          request: (message as unknown as PrePrepare).request,
+        };
+        const required = { view, digest: digest(request), request };
+        if (canonicalText(actual) !== canonicalText(required))
+          return `the pre-prepare for number ${seq} must have view ${view}, and request ${request.timestamp} of ${request.client} unchanged with its digest:\n${describeDifferences('message', actual, required)}`;
         if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has no valid signature from ${self}`;
       }
     }
@@ -286,9 +290,13 @@ const preparedDigests = (outcomes: readonly Outcome[], view: number, seq: number
 function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
   const self = example.self ?? 'S2';
-  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(prePrepare)] }, (outcomes) => {
+  const calls = [...before, deliverPrePrepare(prePrepare)];
+  return replicaRow({ ...example, calls, explains: ['not-accepted'] }, (outcomes) => {
     if (!preparedDigests(outcomes, view, seq).includes(proposedDigest))
-      return `it sends no prepare for view ${view}, sequence number ${seq} and this digest`;
+      return {
+        kind: 'not-accepted',
+        message: `it sends no prepare for view ${view}, sequence number ${seq} and this digest`,
+      };
     const wrong = sentBy(outcomes, 'prepare').find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
@@ -494,7 +502,7 @@ test('accepts only one pre-prepare per view and sequence number', () =>
 function isPreparedRow(example: Example, isPrepared: boolean, expectedDigest = a.digest): ReplicaRow {
   const self = example.self ?? 'S2';
   const view = example.state?.view ?? 0;
-  return replicaRow(example, (outcomes) => {
+  return replicaRow({ ...example, explains: ['no-commit', 'unexpected-commit'] }, (outcomes) => {
     const commits = sentBy(outcomes, 'commit').filter(
       ({ message }) => message.view === view && message.seq === 1 && message.digest === expectedDigest,
     );
@@ -1257,7 +1265,12 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
         ([field, value]) => canonicalText(message[field as keyof PbftReply]) !== canonicalText(value),
       ),
   );
-  return wrong && `it sent C1 ${canonicalText(wrong.message)}; expected ${canonicalText(expected)}, signed by S2`;
+  if (!wrong) return undefined;
+  const fields = Object.keys(expected).map((field) => [field, wrong.message[field as keyof PbftReply]]);
+  return (
+    describeDifferences('reply', Object.fromEntries(fields), expected) ||
+    'its reply to C1 has no valid signature from S2'
+  );
 };
 
 test('executes each request once and replies to its client', () =>

@@ -211,6 +211,7 @@ function drawValidatorRow(random: Random, endsWithRestart = false): Row<Validato
       const check = createValidatorCheck(cluster);
       return inputs.map((input) => ({ calls: [callOf(input)], check: (outcome) => check(input, outcome) }));
     }),
+    explains: [],
     because: endsWithRestart
       ? 'A validator follows the rules. After a restart, it resends every message that it signed at its current height.'
       : 'A validator applies each rule as soon as its conditions hold, and signs nothing that no rule allows.',

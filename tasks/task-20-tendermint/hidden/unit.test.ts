@@ -28,6 +28,7 @@ interface TestCase {
   readonly state?: Partial<ValidatorState>;
   readonly calls: readonly (Call | readonly Call[])[];
   readonly because: string;
+  readonly explains?: readonly string[];
 }
 
 function validatorRow(
@@ -121,7 +122,7 @@ interface ExpectedVote {
 /** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
 function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): ValidatorRow {
   const { self = 'S4', servers = validatorIds(4) } = testCase;
-  return validatorRow(testCase, (outcomes) => {
+  return validatorRow({ ...testCase, explains: ['no-vote', 'wrong-vote', 'state'] }, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !allowed.includes(found[0] ?? 'none'))
       return {

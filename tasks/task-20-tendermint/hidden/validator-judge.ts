@@ -102,7 +102,7 @@ function describe(history: History, message: Message): string {
   if (message.type === 'proposal')
     return `proposal of ${canonicalText(message.value)} with validRound ${message.validRound} in round ${message.round}`;
   const proposal = proposalsIn(history).find(({ value }) => digest(value) === message.id);
-  return `${message.type} for ${proposal ? canonicalText(proposal.value) : (message.id ?? 'nil')} in round ${message.round}`;
+  return `${message.type} for ${proposal ? canonicalText(proposal.value) : message.id === null ? 'nil' : canonicalText(message.id)} in round ${message.round}`;
 }
 
 function isBroadcast({ servers, self }: History, { effects }: Outcome, { signature }: Message): boolean {
