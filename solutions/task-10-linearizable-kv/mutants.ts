@@ -175,6 +175,12 @@ export const mutants = [
     ],
   },
   {
+    mistake: 'L10-NO-SESSION',
+    design: 'forwarding',
+    second: true,
+    edits: [{ find: 'value: request.to, clientId, seq };', replace: 'value: request.to };' }],
+  },
+  {
     mistake: 'L10-RETRY-TWICE',
     design: 'event-client',
     second: true,
