@@ -45,11 +45,16 @@ const SIMPLE_RUN_EVENTS = 25;
 const COMPETING_RUNS_MAX = 3;
 
 /** Whether a test's failing run could be reported instead of the `earlier` failures, once it is shrunk. */
-export function mayBeSimplest(task: string, { step, isExample }: Priority, earlier: readonly Candidate[]): boolean {
+export function mayBeSimplest(
+  task: string,
+  { step, isExample, isStall }: Priority & { readonly isStall?: boolean },
+  earlier: readonly Candidate[],
+): boolean {
   const best = simplestFailure(task, earlier);
   if (!best || best.failure.culprits?.includes(task) === false) return true;
   if (best.step !== step) return (step ?? Infinity) < (best.step ?? Infinity);
   if (isExample || best.isExample) return !best.isExample;
+  if (isStall && isWholeNodeTask(task)) return false;
   const { rows, cause, events = Infinity } = best.failure;
   if (rows || (cause && events <= SIMPLE_RUN_EVENTS)) return false;
   return earlier.filter((test) => test.step === step).length < COMPETING_RUNS_MAX;
