@@ -18,3 +18,9 @@ test('keeps fewer events of a run with large states, so that its failure can sti
   expect(JSON.stringify(large).length).toBeLessThan(4_000_000);
   expect((decode(large) as TraceEvent[]).length).toBeGreaterThan(30);
 });
+
+test('a smaller limit shortens only a trace that is incomplete anyway', () => {
+  const long = runWithStatesOf(1000);
+  expect(JSON.stringify(encodeTraceTail(long, 100_000)).length).toBeLessThan(110_000);
+  expect(decode(encodeTraceTail(long.slice(0, 500), 100_000))).toHaveLength(500);
+});

@@ -16,7 +16,11 @@ import { TestFailure, type Session } from './session.ts';
 const TRACE_EVENTS_MAX = 600;
 /** Each step holds two whole states, so large states shorten the trace further, to about this many characters. */
 const TRACE_LENGTH_MAX = 3_000_000;
-const TRACE_EVENTS_MIN = 30;
+/** The smaller limit for a long run that is not the counterexample. Its trace is copied, drawn and saved all the same. */
+const BRIEF_TRACE_LENGTH_MAX = 300_000;
+const TRACE_EVENTS_MIN = 10;
+/** A trace's length is estimated from this many of its last events. */
+const SAMPLED_EVENTS = 30;
 /** How many lines of a shrunk run are shown in detail; normally enough for all of it. */
 const SHRUNK_LINES = 150;
 
@@ -52,7 +56,8 @@ export function failWithCounterexample(session: Session, run: Run, states: numbe
   return fail(session, run, { ...detailsOf(run, origin, true), states });
 }
 
-async function fail(session: Session, shown: Run, details: FailureDetails): Promise<never> {
+async function fail(session: Session, shown: Run, facts: FailureDetails): Promise<never> {
+  const details = { ...facts, ...evidenceOf(shown, session.mayReport(facts)) };
   const { during } = details;
   // Emit the run's transcript, if requested. Runs found by model checking have no seed.
   session.tell(shown, { during, ...(details.seed !== undefined && { seed: details.seed }) }, 'shown');
@@ -102,18 +107,26 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
     events: countEvents(run),
     ...breakpointOf(run),
     schedule: formatSchedule(run, events, isShort, stall),
-    keyEvents: selectKeyEvents(run),
     ...(stall && { stalledState: stall.lines }),
-    trace: encodeTraceTail(events),
     // A storm's schedule takes megabytes. Its seed still replays it.
     ...(stage && (isShort || !run.ceiling) && { playable: { stage, schedule: run.schedule } }),
   };
 }
 
-export function encodeTraceTail(events: Run['trace']['events']): Json {
-  const lastLength = JSON.stringify(encode(events.slice(-TRACE_EVENTS_MIN))).length;
-  const fitting = TRACE_EVENTS_MIN * Math.max(1, Math.floor(TRACE_LENGTH_MAX / lastLength));
-  return encode(traceTail(events, Math.min(TRACE_EVENTS_MAX, fitting)));
+/** Selecting the key events costs about as much as the run, and only the counterexample's are shown. */
+function evidenceOf(run: Run, mayBeReported: boolean): Pick<Failure, 'keyEvents' | 'trace'> {
+  const events = run.trace.events.slice(0, run.broken?.step);
+  return mayBeReported
+    ? { keyEvents: selectKeyEvents(run), trace: encodeTraceTail(events) }
+    : { trace: encodeTraceTail(events, BRIEF_TRACE_LENGTH_MAX) };
+}
+
+/** Encodes a short run in full, because diagnosis reads whole traces, and about `tailLength` characters of a long one. */
+export function encodeTraceTail(events: Run['trace']['events'], tailLength = TRACE_LENGTH_MAX): Json {
+  const eventLength = JSON.stringify(encode(events.slice(-SAMPLED_EVENTS))).length / SAMPLED_EVENTS;
+  const countFitting = (length: number): number =>
+    Math.min(TRACE_EVENTS_MAX, Math.max(TRACE_EVENTS_MIN, Math.floor(length / eventLength)));
+  return encode(events.length <= countFitting(TRACE_LENGTH_MAX) ? events : traceTail(events, countFitting(tailLength)));
 }
 
 /** Returns the debugger breakpoint saved at the moment of failure, since the run may have continued. */
@@ -123,7 +136,7 @@ function breakpointOf({ broken, error }: Run): Pick<Failure, 'stopBefore'> {
 }
 
 /** Whether an expectation went unmet, as opposed to an invariant being violated. */
-function isUnmetExpectation({ broken }: Run): boolean {
+export function isUnmetExpectation({ broken }: Run): boolean {
   return broken !== undefined && !broken.isInvariant;
 }
 

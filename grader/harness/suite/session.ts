@@ -10,7 +10,7 @@ import { condenseTrace } from '../transcript/scenes.ts';
 import { formatTranscript } from '../transcript/transcript.ts';
 import { learnerFilesOf, type SuiteBinding, type SuiteOptions } from './binding.ts';
 import { findCause } from '../localize/cause/find-cause.ts';
-import { mayBeSimplest } from '../localize/counterexamples.ts';
+import { mayBeSimplest, simplestFailure } from '../localize/counterexamples.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
@@ -470,15 +470,27 @@ export class Session {
    * Whether a failing run of the current test is worth shrinking. It is if it may become the counterexample, or if it is
    * the first failing run, which diagrams and `grade play` show. Other runs are shrunk when they are replayed.
    */
-  get shouldShrink(): boolean {
+  shouldShrink(isStall: boolean): boolean {
     const { untilFailure, shrinksAll, tell } = this.binding.options;
     if (untilFailure) return false;
-    return shrinksAll === true || tell !== undefined || this.#mayBeSimplest() || this.#isFirstFailingRun();
+    return shrinksAll === true || tell !== undefined || this.#mayBeSimplest(isStall) || this.#isFirstFailingRun();
   }
 
-  #mayBeSimplest(): boolean {
+  /** Whether a failing run of the current test may become the counterexample, which a report describes in full. */
+  mayReport(facts: Partial<Failure>): boolean {
+    const { task, cases, options, partlyWritten } = this.binding;
+    if (this.#isRerun || options.withoutReport) return false;
+    // In a partly written file, the earlier failures may yet be deferred to a later step.
+    if (!cases || partlyWritten || this.shouldShrink(facts.stalledState !== undefined)) return true;
+    // A run that is not shrunk gets no search for its cause, so its rank is final.
+    const { failure } = withCaveat({ verdict: 'fail', failure: { summary: '', ...facts } }, this.#host.caveat);
+    const candidate = { failure, ...cases.priorityOf(this.#test, failure) };
+    return simplestFailure(task, [...cases.failedTests, candidate]) === candidate;
+  }
+
+  #mayBeSimplest(isStall = false): boolean {
     const { task, cases } = this.binding;
-    return !cases || mayBeSimplest(task, cases.priorityOf(this.#test), cases.failedTests);
+    return !cases || mayBeSimplest(task, { isStall, ...cases.priorityOf(this.#test) }, cases.failedTests);
   }
 
   #isFirstFailingRun(): boolean {

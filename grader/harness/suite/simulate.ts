@@ -14,7 +14,7 @@ import type { Reproducer } from '../localize/cause/trials.ts';
 import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
-import { failWithRun, encodeTraceTail } from './failed-run.ts';
+import { failWithRun, encodeTraceTail, isUnmetExpectation } from './failed-run.ts';
 import type { SuiteBinding } from './binding.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
@@ -107,7 +107,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
-        const shrunk = session.shouldShrink ? await simulation.shrink(run) : null;
+        const shrunk = session.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
         const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
         session.canRepeat(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
         const shown = await simulation.withOutput(shrunk ?? run);

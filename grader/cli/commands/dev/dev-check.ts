@@ -127,6 +127,7 @@ async function check(
   const options: SuiteOptions = {
     ...suiteOptions(args),
     withoutLines: true,
+    withoutReport: true,
     shrinksAll: true,
     ...(brief && { withoutCauses: true }),
   };
