@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { residentMb } from '../isolate/process-stats.ts';
+import { endedChildrenCpuMs, residentMb } from '../isolate/process-stats.ts';
 import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 
@@ -32,6 +32,8 @@ export async function solvedWorkbook(): Promise<string> {
 
 export interface Cost {
   readonly ms: number;
+  /** The user and system time of all the command's processes, or NaN without `/proc`. */
+  readonly cpuMs: number;
   readonly mb: number;
 }
 
@@ -50,6 +52,7 @@ export interface Command {
 export function measureCommand({ cwd, file, args, exitCode = 0, hasOneCore }: Command): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const beganAt = performance.now();
+    const cpuBeforeMs = endedChildrenCpuMs();
     const [program = '', ...rest] = [...(hasOneCore ? ['taskset', '-c', '0'] : []), process.execPath, file, ...args];
     const child = spawn(program, rest, { cwd, stdio: 'ignore' });
     let mb = 0;
@@ -57,7 +60,8 @@ export function measureCommand({ cwd, file, args, exitCode = 0, hasOneCore }: Co
     child.once('error', reject);
     child.once('exit', (code) => {
       clearInterval(poll);
-      if (code === exitCode) resolve({ ms: performance.now() - beganAt, mb });
+      if (code === exitCode)
+        resolve({ ms: performance.now() - beganAt, cpuMs: endedChildrenCpuMs() - cpuBeforeMs, mb });
       else reject(new Error(`${basename(file)} ${args.join(' ')} exited with code ${code}.`));
     });
   });

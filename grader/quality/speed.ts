@@ -20,6 +20,10 @@ export const benchmarks: readonly Benchmark[] = [
     description: 'Wall time and peak memory of commands, against `vitest run` of one empty test',
   },
   {
+    name: 'failures',
+    description: 'Wall time and CPU time of grading mutants, against their reference',
+  },
+  {
     name: 'kernel',
     description: 'Simulator throughput, against a bare event heap',
   },
