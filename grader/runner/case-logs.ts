@@ -22,9 +22,18 @@ export class CaseLogs {
       rows: [],
       failedTests: [],
       passedRuns: [],
-      priorityOf: (name, failure) =>
-        priorityOf({ name, step: this.unit.tests.find((test) => test.name === name)?.step, failure }, this.unit.steps),
+      priorityOf: (name, failure) => {
+        const { tests, steps } = this.unit;
+        const priority = priorityOf({ name, step: tests.find((test) => test.name === name)?.step, failure }, steps);
+        return { ...priority, mayBeDeferred: this.#hasStubBefore(priority.step) };
+      },
     };
+  }
+
+  #hasStubBefore(step = 1): boolean {
+    const { partlyWritten, steps = [] } = this.unit;
+    const earlierFunctions = steps.slice(0, step - 1).flatMap(({ functions }) => functions);
+    return partlyWritten !== undefined && earlierFunctions.some((name) => !partlyWritten.written.includes(name));
   }
 
   get hasFailure(): boolean {

@@ -18,12 +18,16 @@ const TESTS = [
   'applies the same entries everywhere under partitions and lost messages',
 ];
 
-async function failuresOf(code: string, options: Partial<SuiteOptions> = {}): Promise<readonly Failure[]> {
+async function failuresOf(
+  code: string,
+  options: Partial<SuiteOptions> = {},
+  tests = TESTS,
+): Promise<readonly Failure[]> {
   const { result } = await gradeCode('whole-raft', code, {
-    wanted: (name) => TESTS.includes(name),
+    wanted: (name) => tests.includes(name),
     options: { seeds: 1, firstSeed: 1, ...options },
   });
-  return result.tests.flatMap(({ name, failure }) => (TESTS.includes(name) && failure) || []);
+  return result.tests.flatMap(({ name, failure }) => (tests.includes(name) && failure) || []);
 }
 
 const hasKeyEvents = ({ keyEvents }: Failure): boolean => keyEvents !== undefined;
@@ -48,4 +52,19 @@ test('a later run that outranks the stalls has its key events, although it is to
   const failures = await failuresOf(throwsLast);
   expect(failures.map(({ error }) => error !== undefined)).toEqual([false, false, false, true]);
   expect(failures.map(hasKeyEvents)).toEqual([true, false, false, true]);
+});
+
+test('in a partly written file, only a failure that can’t be deferred keeps later runs from being described', async () => {
+  const withStub = reference
+    .replace(HANDLES_REQUEST, 'return undefined;')
+    .replace(/export function durableFields.*\{/, "$& return notWritten('durableFields');");
+  const code = `import { notWritten } from '#harness';\n${withStub}`;
+  // The stub belongs to step 3.
+  const [step2 = '', step4, step5] = [
+    TESTS[0],
+    'executes a retried request only once',
+    'keeps its durable state small',
+  ];
+  expect((await failuresOf(code, {}, [step2, step5])).map(hasKeyEvents)).toEqual([true, false]);
+  expect((await failuresOf(code, {}, [step4, step5])).map(hasKeyEvents)).toEqual([true, true]);
 });

@@ -478,14 +478,14 @@ export class Session {
 
   /** Whether a failing run of the current test may become the counterexample, which a report describes in full. */
   mayReport(facts: Partial<Failure>): boolean {
-    const { task, cases, options, partlyWritten } = this.binding;
+    const { task, cases, options } = this.binding;
     if (this.#isRerun || options.withoutReport) return false;
-    // In a partly written file, the earlier failures may yet be deferred to a later step.
-    if (!cases || partlyWritten || this.shouldShrink(facts.stalledState !== undefined)) return true;
+    if (!cases || this.shouldShrink(facts.stalledState !== undefined)) return true;
     // A run that is not shrunk gets no search for its cause, so its rank is final.
     const { failure } = withCaveat({ verdict: 'fail', failure: { summary: '', ...facts } }, this.#host.caveat);
     const candidate = { failure, ...cases.priorityOf(this.#test, failure) };
-    return simplestFailure(task, [...cases.failedTests, candidate]) === candidate;
+    const rivals = cases.failedTests.filter(({ mayBeDeferred }) => !mayBeDeferred);
+    return simplestFailure(task, [...rivals, candidate]) === candidate;
   }
 
   #mayBeSimplest(isStall = false): boolean {
