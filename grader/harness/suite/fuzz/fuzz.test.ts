@@ -104,3 +104,8 @@ test.each([
   const base = { ...space.base, network: { loss: 1 }, ...settings };
   expect(await runTest(() => simulate(simulationOf({ ...space, base }, { servers: 2 })))).toMatchObject({ verdict });
 });
+
+test('a run whose faults are reactions is not named as one without faults', () => {
+  const reactive = { ...space, base: { ...space.base, reactions: () => [] } };
+  expect(simulationOf(reactive, { servers: 3 }).scenario.name).toBe('3 servers');
+});

@@ -69,7 +69,7 @@ export function simulationOf(space: ConfigurationSpace, configuration: Configura
   const owesProgress = settleWithinMs !== undefined && !safetyOnly;
   const idle = owesProgress ? configuration.idle : undefined;
   const scenario: Scenario = {
-    name: describeConfiguration({ ...configuration, servers: settings.servers, faults }, idle),
+    name: describeConfiguration(settings, configuration.levels ?? [], idle),
     messageLimitFactor: relativeSize({ ...settings, forMs: forMs + (idle ? idle.busyMs + idle.quietMs : 0) }),
     ...cluster,
     faults: {
@@ -110,11 +110,15 @@ function relativeSize({ servers, forMs, everyMs, burst = 1 }: Settings): number 
   return Math.ceil(ratios.reduce((product, ratio) => product * Math.max(1, ratio), 1));
 }
 
-function describeConfiguration({ servers, faults = [], levels = [] }: Configuration, idle?: IdleEnding): string {
+function describeConfiguration(
+  { servers, faults, reactions }: Settings,
+  levels: readonly string[],
+  idle?: IdleEnding,
+): string {
   const parts = [[servers === 1 ? 'a single server' : `${servers} servers`, ...levels].join(', ')];
   if (faults.length > 0) parts.push(`faults: ${[...new Set(faults)].join(', ')}`);
   if (idle) parts.push(describeIdleEnding(idle));
-  return (parts.length > 1 ? parts : [...parts, 'no injected faults']).join('; ');
+  return (parts.length > 1 || reactions ? parts : [...parts, 'no injected faults']).join('; ');
 }
 
 function describeIdleEnding({ outage, laterOutage }: IdleEnding): string {
