@@ -1,5 +1,12 @@
 import { canonicalText, raftRules, wait, type Scenario } from '#harness/suite';
-import type { KvOperation, KvOutcome, NodeId, Status } from '#tasks/electives/whole-raft';
+import type { KvOperation, KvOutcome, KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
+import {
+  connectedServers,
+  explainLostLeadership,
+  explainMissingLeader,
+  orderByDuty,
+  type Leadership,
+} from './stalls.ts';
 
 type Reactions = NonNullable<Scenario['reactions']>;
 type ObservedRun = Parameters<Reactions>[0];
@@ -14,6 +21,10 @@ export const ELECTION_MS = 10_000;
 export const PROGRESS_MS = 30_000;
 /** A leader may repair a log by one entry per heartbeat, first backwards and then forwards. */
 const MS_PER_REQUEST = 200;
+/** How long the lesson's clients wait for a reply. */
+const CLIENT_TIMEOUT_MS = 500;
+/** A heartbeat or a vote has fewer characters than this. */
+const LARGE_MESSAGE_LENGTH = 300;
 
 const electionRule = { ...raftRules.progress, source: 'Raft §5.2' };
 
@@ -24,8 +35,8 @@ export const driven =
     script(new Driver(run));
 
 /**
- * Steers a cluster of unknown design. It observes only the servers' statuses, the sizes of their disks, that they send
- * or write something, and the clients' outcomes. A `require…` method fails the run at its deadline, and
+ * Steers a cluster of unknown design. It observes only the servers' statuses, the sizes of their disks and messages,
+ * that they send or write something, and the clients' outcomes. A `require…` method fails the run at its deadline, and
  * a `waitFor…` method just returns.
  */
 export class Driver {
@@ -112,6 +123,26 @@ export class Driver {
     return (yield* this.waitForEvent(isSecondWrite, withinMs)) === true;
   }
 
+  /** Runs until the server has handled a message that is large enough for a part of a snapshot. */
+  *waitForLargeMessage(server: NodeId, withinMs: number): Steps {
+    yield* this.waitForEvent((step) => {
+      if (step.kind !== 'step' || step.node !== server || step.event.kind !== 'message') return undefined;
+      return canonicalText(step.event.message).length > LARGE_MESSAGE_LENGTH || undefined;
+    }, withinMs);
+  }
+
+  /** Runs until a write makes the server's disk smaller, as a snapshot does. Returns whether one did. */
+  *waitForCompaction(server: NodeId, withinMs: number): Steps<boolean> {
+    let size = this.diskSize(server);
+    const isCompaction = (event: TraceEvent): true | undefined => {
+      if (event.kind !== 'written' || event.node !== server) return undefined;
+      const before = size;
+      size = this.diskSize(server);
+      return size < before - LARGE_MESSAGE_LENGTH || undefined;
+    };
+    return (yield* this.waitForEvent(isCompaction, withinMs)) === true;
+  }
+
   /** Runs until the server's lastApplied rises. Returns whether it did. */
   *waitForApply(server: NodeId, withinMs: number): Steps<boolean> {
     const index = this.status(server).lastApplied;
@@ -139,43 +170,65 @@ export class Driver {
 
   /** Returns at the moment when a member becomes the leader, before its first messages arrive. */
   *requireLeader(group: readonly NodeId[] = this.servers): Steps<NodeId> {
+    const startMs = this.run.now();
     const leader = yield* this.waitFor(() => this.leaderOf(group), ELECTION_MS);
-    const expected = `a leader within ${ELECTION_MS} ms, because a majority is connected`;
-    return (
-      leader ?? (yield* this.fail(electionRule, group.slice(0, 1), `${group.join(', ')} elected no leader`, expected))
-    );
+    if (leader !== undefined) return leader;
+    const { nodes, summary } = explainMissingLeader(this, group, startMs);
+    const expected = `a leader of the newest term within ${ELECTION_MS} ms, because a majority is connected`;
+    return yield* this.fail(electionRule, nodes, summary, expected);
+  }
+
+  #leadershipOf(leader: NodeId): Leadership {
+    return { leader, term: this.status(leader).term, atMs: this.run.now() };
+  }
+
+  /** Fails if the leadership has ended without a fault, which explains a missed deadline better than its symptom. */
+  *#failIfLost(group: readonly NodeId[], leadership: Leadership | undefined, expected: string): Steps {
+    const lost = leadership && explainLostLeadership(this, group, leadership);
+    if (lost) yield* this.fail(electionRule, lost.nodes, lost.summary, expected);
   }
 
   /** Requires a leader whose term all members share for `forMs`. */
   *requireStableLeader(group: readonly NodeId[] = this.servers, forMs = 100): Steps<NodeId> {
     const endMs = this.run.now() + ELECTION_MS;
     let leader = yield* this.requireLeader(group);
+    let leadership: Leadership | undefined;
     while (this.run.now() < endMs) {
       const settled = yield* this.waitFor(() => this.settledLeaderOf(group), endMs - this.run.now());
       if (settled === undefined) break;
       leader = settled;
+      leadership = this.#leadershipOf(settled);
       if (!(yield* this.waitFor(() => this.settledLeaderOf(group) !== settled, forMs))) return settled;
     }
+    const expected = 'a leader that keeps its term while nothing fails, and followers that adopt that term';
+    yield* this.#failIfLost(group, leadership, expected);
+    leader = this.leaderOf(group) ?? leader;
     const lagging = group.find((server) => this.status(server).term !== this.status(leader).term);
     return yield* this.fail(
       electionRule,
-      [lagging ?? leader],
-      `${group.join(', ')} never stayed in one leader's term for ${forMs} ms`,
-      'a leader that keeps its term while nothing fails, and followers that adopt that term',
+      orderByDuty(this, leader, lagging ?? leader),
+      `${group.join(', ')} did not stay in one leader's term for ${forMs} ms`,
+      expected,
     );
   }
 
   /** Requires that the members apply what the leader has applied, without further requests. */
   *requireCaughtUp(group: readonly NodeId[] = this.servers): Steps {
     const leader = yield* this.requireStableLeader(group);
+    const leadership = this.#leadershipOf(leader);
     const index = this.status(leader).lastApplied;
     const findLagging = (): NodeId | undefined => group.find((server) => this.status(server).lastApplied < index);
     const withinMs = this.#progressMs;
     yield* this.waitFor(() => findLagging() === undefined, withinMs);
     const lagging = findLagging();
     if (lagging === undefined) return;
-    const expected = `every connected server catches up within ${withinMs} ms, even without a new request`;
-    yield* this.fail(raftRules.progress, [lagging], `${lagging} never applied entry ${index}`, expected);
+    yield* this.#failIfLost(group, leadership, `${leader} keeps leading, so that ${lagging} applies entry ${index}`);
+    yield* this.fail(
+      raftRules.progress,
+      orderByDuty(this, leader, lagging),
+      `${lagging} has not applied entry ${index}, which the leader ${leader} has applied`,
+      `every connected server catches up within ${withinMs} ms, even without a new request`,
+    );
   }
 
   /** Requires a result, and repeats the operation as a new one after any other outcome. */
@@ -187,10 +240,46 @@ export class Driver {
       yield* this.begin(client, operation);
       if ((yield* this.waitForOutcome(client, endMs - this.run.now()))?.type === 'ok') return;
     }
-    yield* this.fail(
+    yield* this.#failWithoutResult(`${client}'s ${operation.type} of ${operation.key}`, withinMs);
+  }
+
+  /**
+   * Requires that the group's leader acknowledges a write to z, and returns that leader at the moment when it does.
+   * Unlike a client, this wastes no time on the servers outside the group.
+   */
+  *requireCommit(group: readonly NodeId[], value: number | string): Steps<NodeId> {
+    const withinMs = this.#progressMs;
+    const endMs = this.run.now() + withinMs;
+    const clientIds = new Set<string>();
+    while (this.run.now() < endMs) {
+      const leader = yield* this.waitFor(() => this.leaderOf(group), endMs - this.run.now());
+      if (leader === undefined) break;
+      const request = this.newRequest({ type: 'write', key: 'z', value });
+      clientIds.add(request.clientId);
+      const firstNew = this.run.events.length;
+      const isAcknowledgement = (event: TraceEvent): boolean =>
+        event.kind === 'leave' &&
+        event.departure.kind === 'answer' &&
+        clientIds.has((event.departure.request as KvRequest).clientId) &&
+        (event.departure.reply as KvReply | null)?.type === 'write_ok';
+      yield { do: 'ask', node: leader, message: request };
+      if (this.run.events.slice(firstNew).some(isAcknowledgement)) return leader;
+      const isAcknowledged = yield* this.waitForEvent((event) => {
+        if (isAcknowledgement(event)) return true;
+        return this.status(leader).isLeader ? undefined : 'deposed';
+      }, CLIENT_TIMEOUT_MS);
+      if (isAcknowledged === true) return leader;
+    }
+    return yield* this.#failWithoutResult(`a write to the majority ${group.toSorted().join(', ')}`, withinMs);
+  }
+
+  *#failWithoutResult(request: string, withinMs: number): Steps<never> {
+    const group = connectedServers(this);
+    const leader = this.leaderOf(group);
+    return yield* this.fail(
       raftRules.progress,
-      [this.leaderOf() ?? client],
-      `${client}'s ${operation.type} of ${operation.key} never got a result`,
+      leader === undefined ? explainMissingLeader(this, group, this.run.now() - withinMs).nodes : [leader],
+      `${request} never got a result`,
       `a result within ${withinMs} ms, because a majority is connected`,
     );
   }
@@ -218,15 +307,16 @@ export class Driver {
     );
   }
 
+  /** Builds the only request of a new client. */
+  newRequest(operation: KvOperation): KvRequest {
+    return { ...operation, clientId: `D${++this.#submittedCount}`, seq: 1 };
+  }
+
   /** Hands writes directly to a server, each from a client of its own that never retries. No client reads their key. */
   *submit(server: NodeId, count = 1, valueOf: (n: number) => number | string = (n) => n): Steps {
     for (let i = 0; i < count; i++) {
-      const n = ++this.#submittedCount;
-      yield {
-        do: 'ask',
-        node: server,
-        message: { type: 'write', key: 'z', value: valueOf(n), clientId: `D${n}`, seq: 1 },
-      };
+      const value = valueOf(this.#submittedCount + 1);
+      yield { do: 'ask', node: server, message: this.newRequest({ type: 'write', key: 'z', value }) };
     }
   }
 
