@@ -51,7 +51,7 @@ export function* rebootSenders(driver: Driver, forMs: number): Steps {
 }
 
 /** Returns the server that has just acted. */
-function* waitForMoment(driver: Driver, leader: NodeId): Steps<NodeId> {
+export function* waitForMoment(driver: Driver, leader: NodeId): Steps<NodeId> {
   const { random } = driver.run;
   switch (random.pick(['elected', 'answered', 'applied', 'applied', 'later'] as const)) {
     case 'elected':
@@ -95,7 +95,7 @@ function* crashSome(driver: Driver, leader: NodeId, lastActive: NodeId): Steps {
   yield heal;
 }
 
-function* recover(driver: Driver): Steps {
+export function* recover(driver: Driver): Steps {
   yield heal;
   yield* driver.inject('resume', driver.servers);
   yield* driver.inject('restart', driver.servers);

@@ -1,5 +1,6 @@
 import { connect, idleRuns, note, simulateAll, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
+import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
@@ -53,6 +54,17 @@ const formerLeader = scripted(
   },
 );
 
+const winnerRestarts = twoCandidates(
+  'a candidate wins and restarts, and then a second candidate of that term asks for its vote',
+  'restart-after-vote',
+  function* (d, winner, voter) {
+    yield* waitForWin(d, winner, voter);
+    yield wait(10);
+    yield* d.reboot([winner]);
+  },
+  'rival',
+);
+
 test('remembers its term and its vote', async () => {
   await runAll(
     10,
@@ -72,6 +84,7 @@ test('remembers its term and its vote', async () => {
   );
   await runAll(8, voterKnowsTerm);
   await runAll(2, formerLeader);
+  await runAll(8, winnerRestarts);
 });
 
 /** An entry is committed on two of three servers. After a power cut, only one of those two returns. */
@@ -126,4 +139,5 @@ test('applies the same entries everywhere under crashes and partitions', async (
     { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
+  await runAll(3, changingMajorities(3, 'crashes'));
 });

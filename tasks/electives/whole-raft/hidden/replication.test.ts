@@ -1,5 +1,7 @@
 import { connect, heal, note, raftRules, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
+import { ELECTION_MS } from './driver.ts';
+import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
 
@@ -90,6 +92,24 @@ const partlyReplicated = scripted(
   },
 );
 
+const longerLog = scripted(
+  'a follower with a longer log of an earlier term answers heartbeats, and then the leader is cut off',
+  {},
+  function* (d) {
+    const old = yield* d.requireCommit(d.servers, 1);
+    yield* d.requireCaughtUp();
+    yield connect(d.except(old));
+    yield* d.submit(old, 4);
+    const second = yield* d.requireLeader(d.except(old));
+    yield connect([old, second]);
+    yield* d.waitFor(() => d.settledLeaderOf([old, second]), ELECTION_MS);
+    yield wait(120);
+    yield connect(d.except(second));
+    yield* d.submit(second);
+    yield* d.requireCommit(d.except(second), 2);
+  },
+);
+
 test('repairs the logs of servers that were cut off', () =>
   runAll(
     2,
@@ -99,6 +119,7 @@ test('repairs the logs of servers that were cut off', () =>
     divergedLogs(5, 12),
     partlyReplicated,
     halfOfTheServers,
+    longerLog,
   ));
 
 const shortLog = scripted(
@@ -136,7 +157,23 @@ const longOldLog = scripted(
   },
 );
 
-test('elects only a server that has every committed entry', () => runAll(3, shortLog, longOldLog));
+const newerTermOlderLog = scripted(
+  'of the two remaining servers, one has the newer term, and the other the newer log',
+  {},
+  function* (d) {
+    const old = yield* d.requireCommit(d.servers, 1);
+    const { term } = d.status(old);
+    yield connect(d.except(old));
+    const candidate = yield* d.waitFor(() => d.except(old).find((server) => d.status(server).term > term), ELECTION_MS);
+    if (candidate === undefined) return;
+    yield connect(d.except(candidate));
+    yield* d.requireCommit(d.except(candidate), 2);
+    yield connect(d.except(old));
+    yield* d.requireCommit(d.except(old), 3);
+  },
+);
+
+test('elects only a server that has every committed entry', () => runAll(3, shortLog, longOldLog, newerTermOlderLog));
 
 /** A design with a no-op shows this bug only if the old entries fill more than one message. */
 function figure8(oldEntries: number): Scenario {
@@ -230,7 +267,50 @@ const repliesOfEarlierTerm = scripted(
   },
 );
 
-test('is not misled by late and duplicated messages', () => runAll(2, lateRequests, lateReplies, repliesOfEarlierTerm));
+const duplicatedReplies = scripted(
+  'the leader reaches only two of five servers, and its follower’s replies arrive twice',
+  { servers: 5 },
+  function* (d) {
+    const leader = yield* d.requireCommit(d.servers, 0);
+    const [partner, ...rest] = d.except(leader) as [NodeId, ...NodeId[]];
+    const { lastApplied } = d.status(leader);
+    yield connect([leader, partner]);
+    yield* d.keepDuplicates([partner], [leader]);
+    yield* d.submit(leader);
+    yield wait(100);
+    yield* d.deliverHeld('oldest-first');
+    yield wait(20);
+    if (d.status(leader).lastApplied === lastApplied) return;
+    yield connect(rest);
+    yield* d.requireCommit(rest, 1);
+  },
+);
+
+const lateRejections = scripted(
+  'a follower has caught up, and its old rejections arrive again while the leader needs it for a majority',
+  {},
+  function* (d) {
+    const old = yield* d.requireCommit(d.servers, 1);
+    const [, behind] = d.except(old) as [NodeId, NodeId];
+    const pair = d.except(old);
+    yield connect(d.except(behind));
+    yield* d.requireCommit(d.except(behind), 2);
+    yield connect(pair);
+    const leader = yield* d.requireLeader(pair);
+    yield* d.keepDuplicates([behind], [leader]);
+    yield* d.allowOnly([leader, behind]);
+    yield wait(350);
+    yield connect(pair);
+    yield* d.requireCommit(pair, 3);
+    yield* d.deliverHeld('newest-first');
+    yield* d.requireCommit(pair, 4);
+  },
+);
+
+test('is not misled by late and duplicated messages', async () => {
+  await runAll(2, lateRequests, lateReplies, repliesOfEarlierTerm);
+  await runAll(1, duplicatedReplies, lateRejections);
+});
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
   const faults = ['split', 'isolate', 'one-way', 'bridge', 'pause'] as const;
@@ -239,4 +319,6 @@ test('applies the same entries everywhere under partitions and lost messages', a
     { servers: 3, levels: [LEADER_FAULTS] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
+  await runAll(2, changingMajorities(3, 'partitions'));
+  await runAll(1, changingMajorities(5, 'partitions'));
 });

@@ -77,9 +77,12 @@ test('executes a retried request only once', () =>
   ));
 
 /** C1 behaves as usual. Each other client sends its first request to a server of its own, and waits long for the reply. */
-function withClientPerServer(settings: ClientSettings = {}): Partial<Scenario> {
-  const start = [1, 2, 3].map((n) => [`C${n + 1}`, { leaderId: `S${n}`, timeoutMs: 2000, ...settings }] as const);
-  return { ...finalPhase, clients: 4, start: Object.fromEntries(start) };
+function withClientPerServer(settings: ClientSettings = {}, servers = 3): Partial<Scenario> {
+  const start = Array.from(
+    { length: servers },
+    (_, i) => [`C${i + 2}`, { leaderId: `S${i + 1}`, timeoutMs: 2000, ...settings }] as const,
+  );
+  return { ...finalPhase, servers, clients: servers + 1, start: Object.fromEntries(start) };
 }
 
 const clientOf = (server: NodeId): NodeId => `C${Number(server.slice(1)) + 1}`;
@@ -107,6 +110,24 @@ function staleRead(fault: 'cut off' | 'paused'): Scenario {
     yield* d.waitFor(() => d.run.isFree(clientOf(old)), 500);
   });
 }
+
+const readInMinority = scripted(
+  'a client reads from a replaced leader that still has one of four followers, whose replies arrive twice',
+  { ...withClientPerServer({}, 5), tags: ['stale-read'] },
+  function* (d) {
+    yield* d.requireStableLeader();
+    yield* d.requireResult('C1', write(1));
+    const old = yield* d.requireLeader();
+    const [partner, ...majority] = d.except(old) as [NodeId, ...NodeId[]];
+    yield connect([old, partner], majority);
+    yield* d.requireResult(clientOf(yield* d.requireLeader(majority)), write(2));
+    yield* d.keepDuplicates([partner], [old]);
+    yield* d.begin(clientOf(old), read());
+    yield wait(120);
+    yield* d.deliverHeld('oldest-first');
+    yield* d.waitFor(() => d.run.isFree(clientOf(old)), 100);
+  },
+);
 
 const readAtNewLeader = scripted(
   'a client reads from a new leader that does not yet know the last commit',
@@ -167,8 +188,8 @@ const duplicatedForward = scripted(
   },
 );
 
-test('gives no wrong reply when the leader changes', () =>
-  runAll(
+test('gives no wrong reply when the leader changes', async () => {
+  await runAll(
     2,
     staleRead('cut off'),
     staleRead('paused'),
@@ -176,7 +197,9 @@ test('gives no wrong reply when the leader changes', () =>
     duplicatedForward,
     pendingAtFormerLeader('overwritten'),
     pendingAtFormerLeader('committed'),
-  ));
+  );
+  await runAll(1, readInMinority);
+});
 
 test('stays linearizable with retries under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'pause', 'split', 'random-links'] as const;

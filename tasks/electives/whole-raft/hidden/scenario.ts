@@ -24,6 +24,8 @@ export const cas = (from: number | string, to: number | string, key = 'x'): KvOp
 /** The length of the values in step 5, which the lesson states. */
 const LARGE_VALUE_LENGTH = 1000;
 export const largeValue = (n: number): string => `${n}`.padEnd(LARGE_VALUE_LENGTH, '.');
+/** This many large entries exceed the lesson's limit on a disk, so every correct design takes a snapshot during them. */
+export const WRITES_PER_SNAPSHOT = 42;
 
 /** Settings of the workbook's client (grader/protocols/whole-raft/client.ts). */
 export interface ClientSettings {

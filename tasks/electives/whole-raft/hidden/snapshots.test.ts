@@ -1,15 +1,25 @@
 import { connect, heal, hold, note, release, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
+import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { lostReplies } from './retries.ts';
-import { cas, largeValue, read, runAll, runConfigurations, scripted, withRetries, write } from './scenario.ts';
+import {
+  cas,
+  largeValue,
+  read,
+  runAll,
+  runConfigurations,
+  scripted,
+  withRetries,
+  write,
+  WRITES_PER_SNAPSHOT,
+} from './scenario.ts';
 import { measureScorecard } from './scorecard.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
+import { followerAhead, interruptedTransfer, overtakenSnapshot, repeatedTransfer, singleServer } from './transfers.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
 const DISK_SIZE_MAX = 40_000;
-/** This many large writes exceed the limit, so every correct design takes a snapshot during them. */
-const WRITES_PER_SNAPSHOT = 42;
 
 const compaction = { id: 'COMPACTION', name: 'A snapshot replaces applied entries', source: 'Raft §7; thesis §5.1' };
 
@@ -168,6 +178,14 @@ test('recovers and catches up from snapshots', () =>
       yield* writeMany(d, 'C2');
       yield* d.reboot(d.servers);
     }),
+    lateSnapshot(8),
+    singleServer,
+    followerAhead,
+    overtakenSnapshot,
+    repeatedTransfer('its reply to a snapshot is lost'),
+    repeatedTransfer('it restarts as a snapshot arrives'),
+    interruptedTransfer('is cut off'),
+    interruptedTransfer('loses its leader'),
   ));
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {
@@ -177,5 +195,6 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, faults: ['isolate', 'pause'], levels: [SENDER_REBOOTS, 'lasting faults', 'five clients'] },
     { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
   ]);
+  await runAll(4, changingMajorities(3, 'snapshots'), unevenFollowers(3));
   await measureScorecard();
 });

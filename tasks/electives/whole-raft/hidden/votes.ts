@@ -6,8 +6,16 @@ import { scripted } from './scenario.ts';
 /** What happens between a voter's first vote and the other candidate's request. */
 type Interlude = (driver: Driver, winner: NodeId, voter: NodeId) => Steps;
 
-/** Two of three servers run for the same term. One request is delayed until the other candidate has won. */
-export function twoCandidates(name: string, tag: string, interlude: Interlude): Scenario {
+/**
+ * Two of three servers run for the same term. One request is delayed until the other candidate has won. `late` says whose
+ * old messages arrive then; the winner's include its heartbeats, which end the rival's candidacy.
+ */
+export function twoCandidates(
+  name: string,
+  tag: string,
+  interlude: Interlude,
+  late: 'all' | 'rival' = 'all',
+): Scenario {
   return scripted(name, { tags: [tag], disk: { writeMsMin: 2, writeMsMax: 4 } }, function* (d) {
     yield* d.keepDuplicates();
     const rival = yield* d.waitForSender((server) => d.status(server).term > 0, 3000);
@@ -21,7 +29,7 @@ export function twoCandidates(name: string, tag: string, interlude: Interlude): 
     if (winner === undefined || voter === undefined) return;
     yield* interlude(d, winner, voter);
     yield connect([rival, voter], [rival, winner]);
-    yield* d.deliverHeld('oldest-first');
+    yield* d.deliverHeld('oldest-first', late === 'rival' ? rival : undefined);
     yield wait(150);
   });
 }

@@ -1,0 +1,111 @@
+/**
+ * Generated runs in which a bare majority must make progress. No third server then hides a follower that is stuck, or
+ * replaces an entry that a server has lost.
+ */
+import { connect, note, shuffled, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { CheckedLoad } from './checked-load.ts';
+import type { Driver, Steps } from './driver.ts';
+import { recover, waitForMoment } from './nemesis.ts';
+import { finalPhase, scripted } from './scenario.ts';
+
+/** The latest feature that a run asks for. Each includes the earlier ones. */
+type Level = 'partitions' | 'crashes' | 'snapshots';
+
+const ROUND_COUNT = 8;
+
+const quorumOf = (d: Driver): number => (d.servers.length >> 1) + 1;
+
+/** Each majority shares as few servers as possible with the one before. Those alone carry the committed entries over. */
+export function changingMajorities(servers: number, level: Level): Scenario {
+  const details = { partitions: '', crashes: ', with crashes', snapshots: ', with crashes and snapshots' }[level];
+  const name = `one bare majority of ${servers} servers after another, and very old messages${details}`;
+  return scripted(name, { ...finalPhase, servers }, function* (d) {
+    const { random } = d.run;
+    const load = new CheckedLoad(d, level === 'snapshots' ? 'large' : 'small');
+    const crashes = level !== 'partitions';
+    const sizes = level === 'snapshots' ? [1, 3, 12, 22] : [0, 1, 2, 3, 12];
+    let group = shuffled(d.servers, random).slice(0, quorumOf(d));
+    yield* d.keepDuplicates();
+    yield connect(group);
+    for (let round = 0; round < ROUND_COUNT; round++) {
+      const leader = random.chance(0.6)
+        ? yield* load.requireCommit(group)
+        : yield* d.waitFor(() => d.leaderOf(group), 3000);
+      if (leader !== undefined) {
+        yield* load.submit(leader, random.pick(sizes));
+        yield* waitForMoment(d, leader);
+      }
+      const outsiders = d.except(...group);
+      const staying = shuffled(group, random).slice(0, quorumOf(d) - outsiders.length);
+      const leaving = group.filter((server) => !staying.includes(server));
+      if (random.chance(0.5)) yield* deliverOldMessages(d, random.pick(d.servers));
+      group = [...outsiders, ...staying];
+      yield connect(group);
+      if (leader !== undefined && leaving.includes(leader)) yield* load.submit(leader, random.pick([0, ...sizes]));
+      if (crashes && random.chance(0.4)) yield* d.reboot(staying);
+      // A server that is down doesn't raise its term, so the leader can survive its return.
+      if (crashes && random.chance(0.5)) yield* d.inject('crash', leaving);
+      yield* d.inject('restart', outsiders);
+    }
+    yield* requireEachMajority(d, load, group);
+  });
+}
+
+/** The followers learn of commits in batches of different sizes, so the servers' snapshots end at different indices. */
+export function unevenFollowers(servers: number): Scenario {
+  const name = `${servers} servers take snapshots at different times, get old messages, and continue as bare majorities`;
+  return scripted(name, { ...finalPhase, servers }, function* (d) {
+    const { random } = d.run;
+    const load = new CheckedLoad(d, 'large');
+    yield* d.keepDuplicates();
+    let group = d.servers;
+    for (let round = 0; round < 3; round++) {
+      const leader = yield* load.requireCommit(group);
+      yield* recover(d);
+      for (let count = random.between(3, 8); count > 0; count--) {
+        const follower = random.pick(d.except(leader));
+        yield { do: 'cut', links: [random.chance(0.6) ? [follower, leader] : [leader, follower]] };
+        yield* load.submit(leader, random.between(1, 5));
+        yield wait(random.between(15, 50));
+      }
+      for (const sender of shuffled(d.servers, random)) yield* deliverOldMessages(d, sender);
+      const followers = shuffled(d.except(leader), random);
+      group = (random.chance(0.75) ? [leader, ...followers] : followers).slice(0, quorumOf(d));
+      yield connect(group);
+      yield* d.inject('crash', d.except(...group));
+    }
+    yield* requireEachMajority(d, load, group);
+  });
+}
+
+/**
+ * Delivers copies of what the sender has sent since the last such delivery, lost messages included. It stops at a random
+ * one, because the remaining ones could repair what that one has broken. Leaves all links cut.
+ */
+function* deliverOldMessages(d: Driver, sender: NodeId): Steps {
+  const { random } = d.run;
+  let remaining = random.pick([2, 5, 10, 20, 40, Infinity]);
+  yield note(`old messages of ${sender} arrive`);
+  yield* d.allowOnly(...d.except(sender).map((to) => [sender, to] as const));
+  yield { do: 'release', order: random.pick(['oldest-first', 'newest-first'] as const), from: sender };
+  yield* d.waitForEvent(
+    (step) =>
+      (step.kind === 'step' && 'from' in step.event && step.event.from === sender && --remaining === 0) || undefined,
+    0,
+  );
+  yield* d.allowOnly();
+  yield wait(0);
+  yield* d.keepDuplicates([sender]);
+}
+
+/** Begins with `first`, which is connected. Of more than three servers, it tries as many majorities as there are servers. */
+function* requireEachMajority(d: Driver, load: CheckedLoad, first: readonly NodeId[]): Steps {
+  const order = [...first, ...d.except(...first)];
+  for (let start = 0; start < order.length; start++) {
+    const group = [...order, ...order].slice(start, start + quorumOf(d));
+    yield connect(group);
+    yield* d.inject('restart', group);
+    yield* load.submit(yield* load.requireCommit(group));
+  }
+}

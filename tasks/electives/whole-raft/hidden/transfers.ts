@@ -1,0 +1,145 @@
+/** Scenarios in which the servers' snapshots differ, or a snapshot is only partly transferred. */
+import { connect, heal, hold, note, wait, type Scenario } from '#harness/suite';
+import type { NodeId } from '#tasks/electives/whole-raft';
+import { CheckedLoad } from './checked-load.ts';
+import type { Driver, Steps } from './driver.ts';
+import { cas, finalPhase, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
+
+/** The lesson allows this long for a snapshot. */
+const COMPACTION_MS = 2000;
+/** How long a script waits for the leader to contact a follower that has returned. */
+const TRANSFER_MS = 3000;
+
+/** Submits `batchSize` entries at a time, and returns at the moment when the leader has saved a snapshot. */
+function* fillUntilSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, batchSize: number): Steps {
+  for (let count = 0; count < WRITES_PER_SNAPSHOT; count += batchSize) {
+    yield* load.submit(leader, batchSize);
+    if (yield* d.waitForCompaction(leader, 30)) return;
+  }
+  yield* d.waitForCompaction(leader, COMPACTION_MS);
+}
+
+export const singleServer = scripted('a single server restarts from its snapshot', { servers: 1 }, function* (d) {
+  const load = new CheckedLoad(d, 'large');
+  const server = yield* load.requireCommit(d.servers);
+  yield* fillUntilSnapshot(d, load, server, 4);
+  yield* load.submit(server);
+  yield wait(30);
+  yield* d.reboot([server]);
+  yield* load.requireCommit(d.servers);
+});
+
+/**
+ * Makes the follower apply `gap` entries at once just after the leader's snapshot, so that a design that counts entries
+ * takes its own at a later index. The follower's replies are lost from then on.
+ */
+function* staggerSnapshots(d: Driver, load: CheckedLoad, leader: NodeId, follower: NodeId, gap: number): Steps {
+  const [other] = d.except(leader, follower) as [NodeId];
+  yield { do: 'cut', links: [[other, leader]] };
+  yield* fillUntilSnapshot(d, load, leader, 1);
+  yield connect([leader, other]);
+  const index = d.status(leader).lastApplied + gap;
+  yield* load.submit(leader, gap);
+  yield* d.waitFor(() => d.status(leader).lastApplied >= index, 300);
+  yield note(`${follower}'s replies are lost`);
+  yield { do: 'cut', links: [[follower, leader]] };
+  yield* load.submit(leader);
+  yield* d.waitForCompaction(follower, 300);
+}
+
+export const followerAhead = scripted(
+  'a follower takes a later snapshot than the leader, its reply is lost, and the third server crashes',
+  finalPhase,
+  function* (d) {
+    const load = new CheckedLoad(d, 'large');
+    const leader = yield* load.requireCommit(d.servers);
+    const [follower, other] = d.except(leader) as [NodeId, NodeId];
+    yield* staggerSnapshots(d, load, leader, follower, 2);
+    yield* d.inject('crash', [other]);
+    yield wait(20);
+    yield heal;
+    yield* load.requireCommit([leader, follower]);
+  },
+);
+
+export const overtakenSnapshot = scripted(
+  'a late snapshot ends after the follower’s own, but before its last applied entry',
+  finalPhase,
+  function* (d) {
+    const load = new CheckedLoad(d, 'large');
+    const leader = yield* load.requireCommit(d.servers);
+    const [follower] = d.except(leader) as [NodeId];
+    yield* staggerSnapshots(d, load, leader, follower, 4);
+    yield* d.keepDuplicates([follower], [leader]);
+    yield* fillUntilSnapshot(d, load, leader, 1);
+    yield note(`${leader}'s messages to ${follower} are delayed, and arrive in reverse order`);
+    yield* hold([leader], [follower]);
+    yield heal;
+    yield* load.submit(leader);
+    yield* d.waitForApply(leader, 50);
+    yield* d.deliverHeld('oldest-first', follower);
+    yield* load.submit(leader);
+    yield wait(15);
+    yield* d.deliverHeld('newest-first');
+    yield* load.requireCommit(d.servers);
+  },
+);
+
+/** Keeps a follower down until the leader has taken a snapshot, and restarts it. */
+function* missSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, follower: NodeId): Steps {
+  yield* d.inject('crash', [follower]);
+  yield* fillUntilSnapshot(d, load, leader, 4);
+  yield* d.inject('restart', [follower]);
+}
+
+/** The leader can commit nothing, so no later snapshot gives the transfer a new start. */
+export function repeatedTransfer(
+  fault: 'its reply to a snapshot is lost' | 'it restarts as a snapshot arrives',
+): Scenario {
+  return scripted(`the leader needs a follower for its majority, and ${fault}`, finalPhase, function* (d) {
+    const load = new CheckedLoad(d, 'large');
+    const leader = yield* load.requireCommit(d.servers);
+    const [follower, other] = d.except(leader) as [NodeId, NodeId];
+    yield* missSnapshot(d, load, leader, follower);
+    yield* d.inject('crash', [other]);
+    if (fault === 'its reply to a snapshot is lost') {
+      yield* d.waitForApply(follower, TRANSFER_MS);
+      yield* d.allowOnly([leader, follower]);
+      yield wait(30);
+      yield heal;
+    } else {
+      yield* d.waitForLargeMessage(follower, TRANSFER_MS);
+      yield* d.reboot([follower]);
+    }
+    yield* load.submit(leader);
+    yield* load.requireCommit([leader, follower]);
+  });
+}
+
+/** The snapshots hold a falsy value and a session, which the follower must have afterwards. */
+export function interruptedTransfer(fault: 'is cut off' | 'loses its leader'): Scenario {
+  const name = `a follower ${fault} as a snapshot arrives, and then needs a later snapshot`;
+  return scripted(name, finalPhase, function* (d) {
+    const load = new CheckedLoad(d, 'large');
+    let leader = yield* load.requireCommit(d.servers);
+    const [follower] = d.except(leader) as [NodeId];
+    const others = d.except(follower);
+    yield* missSnapshot(d, load, leader, follower);
+    yield* d.keepDuplicates([follower], others);
+    yield* d.waitForLargeMessage(follower, TRANSFER_MS);
+    yield connect(others);
+    if (fault === 'loses its leader') yield* d.reboot([leader]);
+    leader = yield* load.requireCommit(others);
+    const retried = d.newRequest(cas(1, 0, 'y'));
+    for (const message of [d.newRequest(write(1, 'y')), retried]) yield { do: 'ask', node: leader, message };
+    yield* fillUntilSnapshot(d, load, leader, 6);
+    yield* d.allowOnly([follower, leader]);
+    yield* d.deliverHeld('oldest-first');
+    const pair = [leader, follower];
+    yield connect(pair);
+    leader = (yield* d.waitFor(() => d.settledLeaderOf(pair), TRANSFER_MS)) ?? leader;
+    yield* load.submit(leader);
+    for (const message of [retried, d.newRequest(cas(0, '', 'y'))]) yield { do: 'ask', node: leader, message };
+    yield* load.requireCommit(pair);
+  });
+}
