@@ -419,4 +419,454 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'does not restart the election timer as a candidate',
+    design: 'pre-vote',
+    edits: [{ find: 'restartElectionTimer(ctx);\n  const request', replace: 'const request' }],
+  },
+  {
+    about: 'takes half of the servers for a majority',
+    design: 'ticks',
+    edits: [
+      { find: 'Math.floor((state.peers.length + 1) / 2) + 1', replace: 'Math.ceil((state.peers.length + 1) / 2)' },
+    ],
+  },
+  {
+    about: 'counts the votes only when one arrives',
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) ctx.send(peer, request);\n  if (isMajority(state.votes.size, ctx)) becomeLeader(state, ctx);',
+        replace: 'for (const peer of ctx.peers) ctx.send(peer, request);',
+      },
+    ],
+  },
+  {
+    about: 'counts the votes only when one arrives',
+    design: 'handlers',
+    edits: [{ find: 'countVote(state, ctx.id, ctx);', replace: 'state.votes.add(ctx.id);' }],
+  },
+  {
+    about: 'keeps its election timer as the leader',
+    edits: [{ find: "ctx.cancelTimer('election');", replace: '' }],
+  },
+  {
+    about: 'keeps its election timer as the leader',
+    design: 'rpc-loops',
+    edits: [{ find: "if (state.role !== 'leader') void campaign(state, ctx);", replace: 'void campaign(state, ctx);' }],
+  },
+  {
+    about: 'sends only one heartbeat',
+    design: 'handlers',
+    edits: [{ find: "ctx.setTimer('heartbeat', HEARTBEAT_MS);", replace: '' }],
+  },
+  {
+    about: 'sends heartbeats less often than its followers time out',
+    design: 'ticks',
+    edits: [{ find: 'HEARTBEAT_TICKS = 5', replace: 'HEARTBEAT_TICKS = 50' }],
+  },
+  {
+    about: 'keeps leading when it adopts a higher term',
+    edits: [
+      { find: "if (state.role === 'leader') stopLeading(state, ctx);", replace: '' },
+      {
+        find: "state.role = 'follower';\n  state.leaderId = null;",
+        replace: "if (state.role !== 'leader') state.role = 'follower';\n  state.leaderId = null;",
+      },
+    ],
+  },
+  {
+    about: 'adopts a higher term only from a request for its vote',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'if (message.term > state.term) adoptTerm',
+        replace: "if (message.type === 'request_vote' && message.term > state.term) adoptTerm",
+      },
+    ],
+  },
+  {
+    about: 'ignores a higher term in a reply',
+    design: 'pre-vote',
+    edits: [{ find: 'adoptTerm(state, reply.term, ctx);', replace: '' }],
+  },
+  {
+    about: 'keeps sending heartbeats after stepping down',
+    design: 'handlers',
+    edits: [{ find: "ctx.cancelTimer('heartbeat');", replace: '' }],
+  },
+  {
+    about: "accepts entries from an earlier term's leader",
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'if (message.term < state.term) return',
+        replace: "if (message.type !== 'append' && message.term < state.term) return",
+      },
+    ],
+  },
+  {
+    about: "compares only the logs' lengths",
+    design: 'handlers',
+    edits: [
+      { find: 'if (candidate.lastTerm !== lastTerm(state)) return candidate.lastTerm > lastTerm(state);', replace: '' },
+    ],
+  },
+  {
+    about: "compares only the logs' last terms",
+    design: 'pre-vote',
+    edits: [{ find: 'return request.lastIndex >= lastIndex(state);', replace: 'return true;' }],
+  },
+  {
+    about: 'checks only that the previous entry exists',
+    design: 'pre-vote',
+    edits: [
+      { find: 'termAt(state, append.prevIndex) !== append.prevTerm', replace: 'append.prevIndex > lastIndex(state)' },
+    ],
+  },
+  {
+    about: 'takes matchIndex from its own log',
+    design: 'pre-vote',
+    edits: [{ find: 'Math.max(progress.matchIndex, endOf(sent))', replace: 'lastIndex(state)' }],
+  },
+  {
+    about: 'counts an acknowledgement from an earlier term',
+    design: 'handlers',
+    edits: [
+      {
+        find: "if (state.role !== 'leader' || message.term !== state.term) return;",
+        replace: "if (state.role !== 'leader') return;",
+      },
+    ],
+  },
+  {
+    about: "commits beyond the message's entries",
+    design: 'pre-vote',
+    edits: [
+      { find: 'MAX_ENTRIES_PER_MESSAGE = 64', replace: 'MAX_ENTRIES_PER_MESSAGE = 3' },
+      { find: 'Math.min(append.commit, endOf(append))', replace: 'Math.min(append.commit, lastIndex(state))' },
+    ],
+  },
+  {
+    about: 'takes a falsy value for a missing key',
+    edits: [
+      {
+        find: "if (value === undefined) return { type: 'error', code: KEY_MISSING };",
+        replace: "if (!value) return { type: 'error', code: KEY_MISSING };",
+      },
+    ],
+  },
+  {
+    about: 'takes a falsy value for a missing key',
+    design: 'ticks',
+    edits: [{ find: '!machine.data.has(request.key)', replace: '!machine.data.get(request.key)' }],
+  },
+  {
+    about: 'gives error 22 for a missing key',
+    design: 'handlers',
+    edits: [{ find: 'code: 20', replace: 'code: 22' }],
+  },
+  {
+    about: 'gives error 20 for a different value',
+    design: 'pre-vote',
+    edits: [{ find: 'code: 22', replace: 'code: 20' }],
+  },
+  {
+    about: 'learns of commits only along with new entries',
+    edits: [
+      {
+        find: 'commitUpTo(state, Math.min(leaderCommit,',
+        replace: 'if (firstNew >= 0) commitUpTo(state, Math.min(leaderCommit,',
+      },
+    ],
+  },
+  {
+    about: 'learns of commits only along with new entries',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'commitUpTo(state, Math.min(message.commit,',
+        replace: 'if (entries.length > 0) commitUpTo(state, Math.min(message.commit,',
+      },
+    ],
+  },
+  {
+    about: 'applies an entry as soon as it stores it',
+    edits: [
+      { find: 'Math.min(leaderCommit, prevLogIndex + entries.length)', replace: 'prevLogIndex + entries.length' },
+    ],
+  },
+  {
+    about: 'applies an entry as soon as it stores it',
+    design: 'ticks',
+    edits: [{ find: 'Math.min(append.commitIndex, matchIndex)', replace: 'matchIndex' }],
+  },
+  {
+    about: "replies with the result of another leader's entry",
+    design: 'pre-vote',
+    edits: [
+      {
+        find: "for (const replyTo of state.waiting.values()) ctx.reply({ type: 'error', code: 13 }, replyTo);",
+        replace: '',
+      },
+      { find: 'state.waiting.clear();', replace: '' },
+    ],
+  },
+  {
+    about: 'lowers nextIndex for every rejection, even an old one',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'if (progress === undefined || message.prevIndex !== progress.nextIndex - 1) return;\n  if (message.prevIndex <= progress.matchIndex) return;',
+        replace: 'if (progress === undefined) return;',
+      },
+    ],
+  },
+  {
+    about: 'has no durable term',
+    design: 'handlers',
+    edits: [{ find: "['term', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
+  },
+  {
+    about: 'has no durable log',
+    design: 'pre-vote',
+    edits: [{ find: "['term', 'votedFor', 'snapshot', 'log']", replace: "['term', 'votedFor', 'snapshot']" }],
+  },
+  {
+    about: 'has no durable log',
+    edits: [
+      { find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['currentTerm', 'votedFor', 'snapshot']" },
+    ],
+  },
+  {
+    about: 'does not save its new term and its vote for itself when it becomes a candidate',
+    design: 'handlers',
+    edits: [{ find: 'state.votes = new Set();\n  void ctx.persist();', replace: 'state.votes = new Set();' }],
+  },
+  {
+    about: "does not save the leader's new entries",
+    design: 'handlers',
+    edits: [
+      {
+        find: 'state.log.push({ term: state.term, request });\n  void ctx.persist();',
+        replace: 'state.log.push({ term: state.term, request });',
+      },
+    ],
+  },
+  {
+    about: 'starts no timer after a restart',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'return restartElectionTimer(ctx);',
+        replace: 'return state.term === 0 ? restartElectionTimer(ctx) : undefined;',
+      },
+    ],
+  },
+  {
+    about: 'has no sessions',
+    design: 'handlers',
+    edits: [
+      { find: 'executeOnce(state.machine, entry.request)', replace: 'execute(state.machine.values, entry.request)' },
+    ],
+  },
+  {
+    about: 'executes a request with a lower seq',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: "if (session !== undefined && request.seq < session.seq) return { type: 'error', code: 13 };",
+        replace: '',
+      },
+    ],
+  },
+  {
+    about: 'answers a retry with write_ok instead of the original reply',
+    edits: [{ find: 'return session.reply;', replace: "return { type: 'write_ok' };" }],
+  },
+  {
+    about: "refuses a seq that doesn't follow the last one",
+    edits: [{ find: 'session && request.seq < session.seq', replace: 'session && request.seq !== session.seq + 1' }],
+  },
+  {
+    about: "refuses a seq that doesn't follow the last one",
+    design: 'handlers',
+    edits: [{ find: 'request.seq < session.seq', replace: 'request.seq !== session.seq + 1' }],
+  },
+  {
+    about: 'takes a snapshot as the leader only when every follower has the entries',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'if (state.lastApplied - state.snapshot.index >= SNAPSHOT_EVERY)',
+        replace:
+          "const isNeeded = state.role === 'leader' && [...state.progress.values()].some(({ matchIndex }) => matchIndex === 0);\n  if (!isNeeded && state.lastApplied - state.snapshot.index >= SNAPSHOT_EVERY)",
+      },
+    ],
+  },
+  {
+    about: 'shares the state machine with its snapshot',
+    design: 'pre-vote',
+    edits: [{ find: 'machine: copyMachine(state.machine)', replace: 'machine: state.machine' }],
+  },
+  {
+    about: 'saves the trimmed log and the new snapshot in two separate writes',
+    edits: [{ find: 'state.snapshot = snapshot;', replace: 'void ctx.persist();\n  state.snapshot = snapshot;' }],
+  },
+  {
+    about: 'does not restore its snapshot after a restart',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'restoreSnapshot(state);\n      return',
+        replace: 'state.commitIndex = state.lastApplied = state.snapshot.index;\n      return',
+      },
+    ],
+  },
+  {
+    about: 'does not restore the indices of its snapshot after a restart',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'restoreSnapshot(state);\n  restartElectionTimer(ctx);',
+        replace: 'state.machine = copyMachine(state.snapshot.machine);\n  restartElectionTimer(ctx);',
+      },
+    ],
+  },
+  {
+    about: 'sends no snapshot',
+    design: 'handlers',
+    edits: [{ find: "return send(peer, { type: 'install', term, snapshot }, ctx);", replace: 'return;' }],
+  },
+  {
+    about: 'sends no snapshot',
+    edits: [{ find: 'ctx.send(peer, rpc);', replace: "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);" }],
+  },
+  {
+    about: 'does not save an installed snapshot',
+    design: 'pre-vote',
+    edits: [{ find: 'restoreSnapshot(state);\n    void ctx.persist();', replace: 'restoreSnapshot(state);' }],
+  },
+  {
+    about: 'keeps its own values when it installs a snapshot',
+    edits: [
+      {
+        find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot(state);',
+        replace:
+          'replaceSnapshot(state, snapshot, ctx);\n    const { values } = state.machine;\n    restoreSnapshot(state);\n    for (const [key, value] of values) state.machine.values.set(key, value);',
+      },
+    ],
+  },
+  {
+    about: 'keeps its own sessions when it installs a snapshot',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'saveSnapshot(state, snapshot, ctx);\n    restoreSnapshot(state);',
+        replace:
+          'saveSnapshot(state, snapshot, ctx);\n    const { sessions } = state.machine;\n    restoreSnapshot(state);\n    state.machine.sessions = sessions;',
+      },
+    ],
+  },
+  {
+    about: 'discards the entries after a snapshot that it installs',
+    edits: [
+      {
+        find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
+        replace: 'state.log = [];\n    replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
+      },
+    ],
+  },
+  {
+    about: 'keeps its whole log when it installs a snapshot',
+    design: 'handlers',
+    edits: [{ find: '- state.snapshot.index) : [];', replace: '- state.snapshot.index) : state.log;' }],
+  },
+  {
+    about: 'keeps its whole log when it installs a snapshot',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: '? entriesAfter(state, snapshot.index) : [];',
+        replace: '? entriesAfter(state, snapshot.index) : state.log;',
+      },
+    ],
+  },
+  {
+    about: 'installs a late snapshot',
+    design: 'handlers',
+    edits: [{ find: 'snapshot.index > state.lastApplied', replace: 'snapshot.index >= state.snapshot.index' }],
+  },
+  {
+    about: 'rejects entries that begin inside its snapshot',
+    edits: [{ find: 'prevLogIndex > lastIncludedIndex && termAt', replace: 'termAt' }],
+  },
+  {
+    about: 'rejects entries that begin inside its snapshot',
+    design: 'handlers',
+    edits: [{ find: 'prevIndex < state.snapshot.index || termAt', replace: 'termAt' }],
+  },
+  {
+    about: 'takes 0 for the last term of a compacted log',
+    design: 'pre-vote',
+    edits: [{ find: 'return termAt(state, lastIndex(state)) ?? 0;', replace: 'return state.log.at(-1)?.term ?? 0;' }],
+  },
+  {
+    about: 'acknowledges its whole log instead of the entries in the message',
+    design: 'handlers',
+    edits: [
+      {
+        find: "send(from, { type: 'accepted', term, matchIndex }, ctx);",
+        replace: "send(from, { type: 'accepted', term, matchIndex: lastIndex(state) }, ctx);",
+      },
+      {
+        find: 'progress.nextIndex = message.matchIndex + 1;',
+        replace: 'progress.nextIndex = Math.min(lastIndex(state), message.matchIndex) + 1;',
+      },
+    ],
+  },
+  {
+    about: 'does not tell a pre-candidate of its newer term',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'if (message.term < state.term) return { term: state.term, ok: false };',
+        replace:
+          "if (message.term < state.term) return { term: message.type === 'preVote' ? 0 : state.term, ok: false };",
+      },
+    ],
+  },
+  {
+    about: 'takes any one follower for a majority when it confirms a read',
+    design: 'ticks',
+    edits: [
+      {
+        find: "reachedByMajority(state, leader, 'round', leader.round)",
+        replace:
+          'state.peers.length > 0 ? Math.max(...[...leader.progress.values()].map(({ round }) => round)) : leader.round',
+      },
+    ],
+  },
+  {
+    about: 'compares a late snapshot with its own snapshot, not with its commit index',
+    edits: [
+      {
+        find: 'snapshot.lastIncludedIndex > state.commitIndex',
+        replace: 'snapshot.lastIncludedIndex > state.snapshot.lastIncludedIndex',
+      },
+    ],
+  },
+  {
+    about: 'rejects a snapshot that it already has',
+    edits: [
+      {
+        find: 'if (snapshot.lastIncludedIndex > state.commitIndex) {',
+        replace:
+          'if (snapshot.lastIncludedIndex <= state.commitIndex) return { term: state.currentTerm, success: false };\n  if (snapshot.lastIncludedIndex > state.commitIndex) {',
+      },
+    ],
+  },
+  {
+    about: 'takes matchIndex from its current snapshot, not from the one that it sent',
+    edits: [{ find: ': rpc.snapshot.lastIncludedIndex;', replace: ': state.snapshot.lastIncludedIndex;' }],
+  },
 ];
