@@ -13,6 +13,9 @@ export interface Message {
   readonly type: string;
 }
 
+/** A message that may be written as an object literal with fields of its own. */
+type OutgoingMessage = Message | (Message & Readonly<Record<string, unknown>>);
+
 export function isMessage(value: unknown): value is Message {
   return typeof value === 'object' && value !== null && typeof (value as { type?: unknown }).type === 'string';
 }
@@ -35,12 +38,12 @@ export interface Context {
   readonly disk: Readonly<Record<string, unknown>>;
 
   /** Sends a request. Its reply, if one comes, is a later event. The message is copied. */
-  send(to: NodeId, message: Message): void;
+  send(to: NodeId, message: OutgoingMessage): void;
   /**
    * Sends a request and resolves with its reply. Rejects with `RpcTimeout` if none arrives within `timeoutMs` of
    * virtual time (default 1,000).
    */
-  rpc(to: NodeId, message: Message, timeoutMs?: Milliseconds): Promise<unknown>;
+  rpc(to: NodeId, message: OutgoingMessage, timeoutMs?: Milliseconds): Promise<unknown>;
   /**
    * Answers the current request, or the one named by `request`. Returning a value from a
    * handler does the same at its end.
