@@ -29,3 +29,7 @@ test('keeps a line that the search or the type checker blames in front of it', (
 test('quotes nothing if another file threw', () => {
   expect(shownLines({ location: { ...location, file: '/book/tasks/votes.ts' } })).toBeUndefined();
 });
+
+test('quotes the line that changed a frozen message', () => {
+  expect(shownLines({ error: undefined, finding: 'G-ALIAS' } as never)).toEqual(['return entry.term;']);
+});

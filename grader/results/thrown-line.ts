@@ -8,9 +8,11 @@ const LINE_LENGTH_MAX = 400;
 export function withThrownLine(result: TaskResult, source: string | undefined): TaskResult {
   const test = counterexampleOf(result);
   if (!test || source === undefined) return result;
-  const { error, location, frame } = test.failure;
+  const { error, finding, location, frame } = test.failure;
+  // Changing a frozen message throws too.
+  const hasThrown = error !== undefined || finding === 'G-ALIAS';
   // A capstone's error may come from an earlier task's file.
-  if (!error || !location || fileNameOf(location.file) !== fileNameOf(result.file)) return result;
+  if (!hasThrown || !location || fileNameOf(location.file) !== fileNameOf(result.file)) return result;
   const texts = source.split(/\r\n|[\n\r\u2028\u2029]/);
   const suspects = frame?.marks ?? (result.cause?.lines ?? []).map((line) => ({ line, function: '', notes: [] }));
   const isMarked = suspects.some(({ line }) => line === location.line);
