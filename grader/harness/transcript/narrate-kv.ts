@@ -48,5 +48,7 @@ export function describeOutcome(answer: unknown): string | undefined {
 
 function formatValue(value: unknown): string {
   const full = canonicalText(value).replaceAll('"', '');
-  return full.length > 60 ? `${full.slice(0, 57)}…` : full;
+  // A value that is padded to fill a log differs from others only at its start.
+  const unpadded = full.replace(/(\.{7})\.+$/, '$1…');
+  return unpadded.length > 60 ? `${unpadded.slice(0, 57)}…` : unpadded;
 }

@@ -68,7 +68,8 @@ export function counterexampleView(
     isExample: failure.rows !== undefined,
     headline: escapeText(readableText(headlineOf(test))),
     setting: escapeText(readableText(settingOf(test))),
-    steps: stepsOf(failure, omittedLines),
+    // A whole node's events already have one notation, which is not JSON.
+    steps: stepsOf(failure, omittedLines, isWholeNodeTask(result.task) ? String : readableText),
     ...(isWholeNodeTask(result.task) && { hasLinePerChange: true }),
     facts: factsOf(test, omittedLines),
     missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
@@ -118,19 +119,20 @@ function settingOf(test: FailedTestResult): string {
 function stepsOf(
   { keyEvents, faultyEvent, example, frame, schedule = [] }: Failure,
   omittedLines: string,
+  rewrite: (text: string) => string,
 ): readonly StepView[] {
   if (!keyEvents)
     return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map(({ call, text }) => ({
       number: call === undefined ? '' : `${call}.`,
-      text: escapeText(readableText(text)),
+      text: escapeText(rewrite(text)),
       changes: [],
       isFaulty: false,
       isCited: call !== undefined && call === frame?.marks[0]?.at,
     }));
   return keyEvents.map(({ number, text, more, notes = [] }) => ({
     number: number === undefined ? '' : `#${number}`,
-    text: escapeText(readableText(text)),
-    changes: [...more, ...notes.map((note) => `(${note})`)].map(readableText).map(escapeText),
+    text: escapeText(rewrite(text)),
+    changes: [...more, ...notes.map((note) => `(${note})`)].map(rewrite).map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
     isCited: false,
   }));
