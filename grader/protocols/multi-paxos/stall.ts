@@ -57,9 +57,9 @@ function describeLeader(leader: Replica, slot: number): StuckNode {
     node: leader.id,
     situation: [
       describeProgress(leader),
-      leader.sent.some(isProposal)
+      replies.length > 0
         ? describeReceived(leader, `slot ${slot} under this ballot`, replies)
-        : `It has sent no accept for slot ${slot} under this ballot.`,
+        : `For slot ${slot} under this ballot, it has sent ${leader.sent.some(isProposal) ? 'an accept, but received no reply' : 'no accept'}.`,
       'It has not learned a chosen value for that slot.',
     ],
     evidence: replies,

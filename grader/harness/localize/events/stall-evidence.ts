@@ -19,6 +19,8 @@ import { historyOf, type ValueChange } from './value-history.ts';
 
 /** Leaves room for the stuck node's last changes. */
 const DELIVERIES_MAX = 3;
+/** A loop of retries is recognized among this many of a node's last deliveries. */
+const LOOP_LENGTH_MAX = 8;
 
 /** Explains a stall by what the node that must act next last received, sent and changed. */
 export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Explanation {
@@ -38,15 +40,21 @@ export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Ex
       .filter(({ subject }) => subject.name !== undefined)
       .slice(-1)
       .map(evidenceOfChange),
-    ...evidenceOf([...deliveries.reverse(), lastChange, isRepeated ? undefined : handling]),
+    ...evidenceOf([
+      ...deliveries.reverse(),
+      otherDeliveryInLoop(timeline, node),
+      lastChange,
+      isRepeated ? undefined : handling,
+    ]),
   ];
   const shownKinds = essential.flatMap(({ event }) => (event.kind === 'step' ? [kindOf(event)] : []));
   const isNewKind = (step: StepEvent): boolean => !shownKinds.includes(kindOf(step));
   return {
     essential,
     background: [
-      ...evidenceOf([lastCrashOf(timeline, [node]), refusersLastChange(timeline, deliveries)]),
+      ...evidenceOf([lastCrashOf(timeline, [node])]),
       ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
+      ...evidenceOf([refusersLastChange(timeline, deliveries)]),
       ...earlierChanges.filter(isNewKind).map((event): Evidence => ({ event, omitsEffects: true })),
       ...evidenceOf(lastChange ? [] : lastOfEachKind(timeline, node).filter(isNewKind)),
     ],
@@ -63,6 +71,17 @@ function unprovokedLoss(timeline: Timeline, loss: ValueChange | undefined): read
     .findLast(({ node, event }) => node === origin.node && 'from' in event && event.from === loss.node);
   const note = heard && `${origin.node} last heard from ${loss.node} ${origin.at - heard.at} ms earlier`;
   return [evidenceOfChange(loss), { event: origin, ...(note !== undefined && { note }) }];
+}
+
+/** If a node's last deliveries alternate between two kinds, such as a refusal and a snapshot, returns the other kind's last. */
+function otherDeliveryInLoop({ steps }: Timeline, receiver: NodeId): StepEvent | undefined {
+  const [last, ...earlier] = steps
+    .filter(({ node, event }) => node === receiver && 'from' in event && !isClient(event.from))
+    .slice(-LOOP_LENGTH_MAX)
+    .reverse();
+  const others = earlier.filter((step) => last && kindOf(step) !== kindOf(last));
+  const [other] = others;
+  return other && others.filter((step) => kindOf(step) === kindOf(other)).length > 2 ? other : undefined;
 }
 
 /** If the stuck node's last reply changed nothing, returns the last request of its kind that changed the other server. */

@@ -66,6 +66,7 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
       ...(contradiction ? [contradiction] : []),
       ...evidenceOf([...doubleSupport, lastLossOfMemory(timeline, crashed)]),
       ...stores.filter((store) => !isRoutine(store)).map(evidenceOfChange),
+      ...valueReadBy(lastStep, stores, earlierStores).map(evidenceOfChange),
       ...counted.slice(0, 1).flatMap((event) => [
         { event, names: event.changed },
         { event: lastStep, names: event.changed },
@@ -140,6 +141,17 @@ function turningPointsOf(histories: readonly (readonly ValueChange[])[], nodes: 
     stores: stores.flatMap((changes) => changes.slice(0, 1)),
     earlierStores: stores.flatMap((changes) => changes.slice(1)),
   };
+}
+
+/** If the violating step overwrites a key, returns the change that stored the value that it found there. */
+function valueReadBy(
+  step: TraceEvent,
+  stores: readonly ValueChange[],
+  earlier: readonly ValueChange[],
+): readonly ValueChange[] {
+  return stores
+    .filter(({ event, subject }) => event === step && subject.key !== undefined)
+    .flatMap(({ subject, node }) => earlier.find((other) => other.subject === subject && other.node === node) ?? []);
 }
 
 function storeBefore(loss: ValueChange, histories: readonly (readonly ValueChange[])[]): ValueChange | undefined {

@@ -14,6 +14,8 @@ import { countOf, formatValue } from './format-value.ts';
 
 type Node = FinalNode<WholeRaftTypes>;
 
+const NEGLECT_MS = 1000;
+
 /** States what the server that must act next reported, stored, received and sent. */
 export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRaftTypes>): StuckNode | undefined {
   const leader = leaderAmong(reachable);
@@ -28,6 +30,7 @@ export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRa
       ...(request ? describeRequestHandling(node, request.content) : [describeLastTimer(node)]),
       describeLastReceived(node, delivery),
       leader && leader !== node ? describeLeaderContact(leader, node) : describeLastSent(node),
+      ...(node === leader ? describeNeglectedFollower(leader, reachable) : []),
     ],
     ...(node.state.$durable?.length && { values: `Persistent fields: ${describeDisk(node.state)}` }),
     evidence: [delivery ?? [], request ?? []].flat(),
@@ -43,6 +46,20 @@ function leaderAmong(servers: readonly Node[]): Node | undefined {
 function furthestAmong(servers: readonly Node[], waiting: Node): Node | undefined {
   const termOf = ({ state }: Node): number => state.$status?.term ?? 0;
   return [...(isClient(waiting.id) ? [] : [waiting]), ...servers].sort((a, b) => termOf(b) - termOf(a))[0];
+}
+
+/** Names the reachable server to which the leader has sent nothing for longest, if that is much longer than a heartbeat. */
+function describeNeglectedFollower({ id, emitted }: Node, reachable: readonly Node[]): readonly string[] {
+  const lastSentAt = (to: string): number =>
+    emitted.findLast(({ effect }) => effect.kind === 'send' && effect.to === to)?.at ?? 0;
+  const contacts = reachable
+    .filter((other) => other.id !== id)
+    .map((other) => ({ to: other.id, at: lastSentAt(other.id) }))
+    .sort((a, b) => a.at - b.at);
+  const [oldest, newest] = [contacts[0], contacts.at(-1)];
+  return oldest && newest && newest.at - oldest.at > NEGLECT_MS
+    ? [`It has sent ${oldest.to} no request since ${oldest.at} ms.`]
+    : [];
 }
 
 function describeLeaderContact({ id, state, emitted, hasRestarted }: Node, follower: Node): string {
