@@ -145,7 +145,10 @@ function commandSection(): readonly string[] {
           '`scripts`',
           `false failures of scripted scenarios, on ${formatNumber(SWEEP_SEEDS)} seeds; only on request, because all tasks take hours`,
         ],
-        ['`speed`', 'the commands; add `kernel`, `linearizability`, `explore` or `site` for another benchmark'],
+        [
+          '`speed`',
+          'the commands; add `failures`, `kernel`, `linearizability`, `explore` or `site` for another benchmark',
+        ],
         ['`diagnoses`', 'nothing; lists the diagnoses of generated mutants for review (`--seed 7 --limit 100`)'],
         ['`page`', 'nothing; regenerates this page from [tallies.json](../quality/tallies.json)'],
       ],
