@@ -869,4 +869,23 @@ export const mutants = [
     about: 'takes matchIndex from its current snapshot, not from the one that it sent',
     edits: [{ find: ': rpc.snapshot.lastIncludedIndex;', replace: ': state.snapshot.lastIncludedIndex;' }],
   },
+  {
+    about: 'refuses a retry like an outdated request',
+    edits: [
+      {
+        find: 'if (session && request.seq === session.seq) return session.reply;',
+        replace: "if (session && request.seq === session.seq) return { type: 'error', code: OUTCOME_UNKNOWN };",
+      },
+    ],
+  },
+  {
+    about: 'refuses a retry like an outdated request',
+    design: 'handlers',
+    edits: [
+      {
+        find: 'request.seq === session.seq) return session.reply;',
+        replace: "request.seq === session.seq) return { type: 'error', code: 13 };",
+      },
+    ],
+  },
 ];

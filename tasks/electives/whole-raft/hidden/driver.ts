@@ -247,14 +247,20 @@ export class Driver {
    * Requires that the group's leader acknowledges a write to z, and returns that leader at the moment when it does.
    * Unlike a client, this wastes no time on the servers outside the group.
    */
-  *requireCommit(group: readonly NodeId[], value: number | string): Steps<NodeId> {
+  requireCommit(group: readonly NodeId[], value: number | string): Steps<NodeId> {
+    const name = `a write to the majority ${group.toSorted().join(', ')}`;
+    return this.requireAcknowledgement(group, name, () => this.newRequest({ type: 'write', key: 'z', value }));
+  }
+
+  /** Hands the group's leader one `nextWrite` after another, until it acknowledges one of them. Returns that leader. */
+  *requireAcknowledgement(group: readonly NodeId[], name: string, nextWrite: () => KvRequest): Steps<NodeId> {
     const withinMs = this.#progressMs;
     const endMs = this.run.now() + withinMs;
     const clientIds = new Set<string>();
     while (this.run.now() < endMs) {
       const leader = yield* this.waitFor(() => this.leaderOf(group), endMs - this.run.now());
       if (leader === undefined) break;
-      const request = this.newRequest({ type: 'write', key: 'z', value });
+      const request = nextWrite();
       clientIds.add(request.clientId);
       const firstNew = this.run.events.length;
       const isAcknowledgement = (event: TraceEvent): boolean =>
@@ -270,7 +276,7 @@ export class Driver {
       }, CLIENT_TIMEOUT_MS);
       if (isAcknowledged === true) return leader;
     }
-    return yield* this.#failWithoutResult(`a write to the majority ${group.toSorted().join(', ')}`, withinMs);
+    return yield* this.#failWithoutResult(name, withinMs);
   }
 
   *#failWithoutResult(request: string, withinMs: number): Steps<never> {

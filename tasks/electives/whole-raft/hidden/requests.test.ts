@@ -60,6 +60,13 @@ const lateFailedCas = scripted(
   },
 );
 
+/** The workbook's client gives up in the end, and an unknown outcome is always linearizable. */
+const answeredRetry = scripted('a client repeats a write that was acknowledged', {}, function* (d) {
+  const request = d.newRequest(write(1, 'z'));
+  for (const name of ['a write', 'the retry of an acknowledged write'])
+    yield* d.requireAcknowledgement(d.servers, name, () => request);
+});
+
 test('executes a retried request only once', () =>
   runAll(
     2,
@@ -74,6 +81,7 @@ test('executes a retried request only once', () =>
       yield* d.promote(d.except(old)[0] ?? old, d.servers);
     }),
     lostReplies('after all servers have restarted', 'retry-after-restart', (d) => d.reboot(d.servers)),
+    answeredRetry,
   ));
 
 /** C1 behaves as usual. Each other client sends its first request to a server of its own, and waits long for the reply. */
