@@ -84,6 +84,7 @@ export function compareRow(candidate: LogEnd, voter: LogEnd): Row {
     inputs: logDifference(candidate, voter),
     state: candidate as Partial<RaftState>,
     calls: [{ call: 'isUpToDate', with: voter }],
+    shown: [`isUpToDate(candidate ${JSON.stringify(candidate)}, voter ${JSON.stringify(voter)})`],
     returns,
     because,
   };
