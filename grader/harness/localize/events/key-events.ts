@@ -30,7 +30,10 @@ export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []):
   const stall = explainStall(run);
   // The last event of a stalled run is arbitrary, and that of a throw is not in the trace.
   const last = broken?.isInvariant === false || error?.event ? undefined : timeline.events.at(-1);
-  const required = evidenceOf([last, ...faultyEvents.map((number) => timeline.numbered(number))]);
+  const required = [
+    ...(last ? [endingOf(last)] : []),
+    ...evidenceOf(faultyEvents.map((number) => timeline.numbered(number))),
+  ];
   const { essential = [], background = [] } =
     attempt(() =>
       broken?.isInvariant ? violationEvidence(timeline, broken) : stall && stallEvidence(timeline, stall),
@@ -74,6 +77,12 @@ function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Sele
         : nodes.flatMap((node) => lastOfEachKind(timeline, node)),
     ),
   ];
+}
+
+/** A run stops at a violating message, so the step's further messages are missing. */
+function endingOf(event: TraceEvent): Evidence {
+  const isSend = event.kind === 'leave' && event.departure.kind === 'send';
+  return isSend ? { event, note: 'the run stops at this message' } : { event };
 }
 
 function nodeOf(event: TraceEvent): NodeId | undefined {

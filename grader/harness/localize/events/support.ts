@@ -1,5 +1,5 @@
 /** Finds the messages on whose strength a node acted, such as the votes that made it the leader. */
-import type { TraceEvent } from '../../trace/events.ts';
+import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { formatterOf } from '../../transcript/describe.ts';
@@ -37,10 +37,13 @@ export function isTakeover(step: StepEvent): boolean {
 
 /** If a node takes over without the subject, returns the support that it got from a node that has it. */
 export function supportFromHolder(timeline: Timeline, step: TraceEvent, subject: Subject): Evidence | undefined {
-  if (step.kind !== 'step' || !isTakeover(step)) return undefined;
-  if ([step.before, step.after].some((state) => readSubject(subject, state) !== undefined)) return undefined;
-  const origin = supportFor(timeline, step).find(({ after }) => readSubject(subject, after) !== undefined);
-  return origin && { event: origin, note: `${origin.node} has ${subject.name}, and ${step.node} doesn’t` };
+  const has = (state: StateCopy): boolean =>
+    readSubject(subject, state) !== undefined || subject.mayDiscard?.(state) === true;
+  if (step.kind !== 'step' || !isTakeover(step) || has(step.before) || has(step.after)) return undefined;
+  const origin = supportFor(timeline, step).find(({ after }) => has(after));
+  if (!origin) return undefined;
+  const place = readSubject(subject, origin.after) === undefined ? ' in its snapshot' : '';
+  return { event: origin, note: `${origin.node} has ${subject.name}${place}, and ${step.node} doesn’t` };
 }
 
 /** If one node supported both of two contradictory steps, as in a double vote, returns its two steps. */
@@ -53,4 +56,19 @@ export function supportForBoth(
   const [earlier, later] = [supportFor(timeline, first), supportFor(timeline, second)];
   const pairs = earlier.flatMap((a) => later.filter((b) => a !== b && a.node === b.node).map((b) => [a, b]));
   return pairs[0] ?? [];
+}
+
+/** Returns the last event between two steps of a node that may have erased the first: a crash, or a change of what the second sets. */
+export function erasureBetween(timeline: Timeline, [first, second]: readonly StepEvent[]): TraceEvent | undefined {
+  if (!first || !second) return undefined;
+  const [start = 0, end = 0] = [first, second].map((step) => timeline.positionOf(step)).sort((a, b) => a - b);
+  const { node, changed } = timeline.events[end] as StepEvent;
+  const between = timeline.events.slice(start + 1, end).filter((event) => 'node' in event && event.node === node);
+  // Deadlines and counters change in almost every step.
+  const isSetAgain = (step: StepEvent): boolean =>
+    changed.some((field) => step.changed.includes(field) && typeof step.after[field] !== 'number');
+  return (
+    between.findLast(({ kind }) => kind === 'crash') ??
+    between.findLast((event) => event.kind === 'step' && isSetAgain(event))
+  );
 }

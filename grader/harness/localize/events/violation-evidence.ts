@@ -13,7 +13,7 @@ import {
   partitionOf,
   type Explanation,
 } from './evidence.ts';
-import { deliveriesBehind, isTakeover, supportForBoth, supportFromHolder } from './support.ts';
+import { deliveriesBehind, erasureBetween, isTakeover, supportForBoth, supportFromHolder } from './support.ts';
 import type { Timeline } from './timeline.ts';
 import { historyOf, type ValueChange } from './value-history.ts';
 import { findWitnesses } from './witnesses.ts';
@@ -64,7 +64,7 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
         .map((event, i) => (i === 0 && holders ? { event, note: holders } : { event })),
       ...losses.map(evidenceOfChange),
       ...(contradiction ? [contradiction] : []),
-      ...evidenceOf([...doubleSupport, lastLossOfMemory(timeline, crashed)]),
+      ...evidenceOf([...doubleSupport, erasureBetween(timeline, doubleSupport), lastLossOfMemory(timeline, crashed)]),
       ...stores.filter((store) => !isRoutine(store)).map(evidenceOfChange),
       ...valueReadBy(lastStep, stores, earlierStores).map(evidenceOfChange),
       ...counted.slice(0, 1).flatMap((event) => [

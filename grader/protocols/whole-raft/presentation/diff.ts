@@ -49,7 +49,7 @@ function diff(member: Member, before: unknown, after: unknown): readonly Change[
   if (before === absent) return change('set', `= ${formatValue(after)}`);
   if (after === absent) return change('set', 'is deleted');
   if (Array.isArray(before) && Array.isArray(after))
-    return isTable(before, after)
+    return isTable(before, after) || isEditedInside(before, after)
       ? diffMembers(member, new Map(before.entries()), new Map(after.entries()), nameInBrackets)
       : change(...describeArrayChange(before, after));
   if (before instanceof Set && after instanceof Set) return change('items', describeSetChange(before, after));
@@ -87,6 +87,12 @@ function isBulkChange(before: Members, after: Members, keys: readonly string[]):
 /** Whether an array holds a fixed number of numbers or flags, such as one for each server. */
 function isTable(before: readonly unknown[], after: readonly unknown[]): boolean {
   return before.length === after.length && after.every((item) => typeof item === 'number' || typeof item === 'boolean');
+}
+
+/** Whether one item was replaced, while those after it stayed. */
+function isEditedInside(before: readonly unknown[], after: readonly unknown[]): boolean {
+  if (before.length !== after.length || !isEqual(before.at(-1), after.at(-1))) return false;
+  return before.filter((item, i) => !isEqual(item, after[i])).length === 1;
 }
 
 function describeArrayChange(before: readonly unknown[], after: readonly unknown[]): [Change['kind'], string] {

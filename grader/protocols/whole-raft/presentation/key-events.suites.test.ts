@@ -21,7 +21,7 @@ test('a lost entry is shown with the message that deletes it', async () => {
     find: 'return index > lastIncludedIndex && termAt(state, index) !== entry.term;',
     replace: 'return index > lastIncludedIndex;',
   });
-  expect(story).toMatch(/AppendEntries.*▶ (S\d)\n\1 .*log loses .*\n.*\n\1 no longer has the entry with write/);
+  expect(story).toMatch(/AppendEntries.*▶ (S\d)\n\1 .*log loses .* at its end/);
 });
 
 test('a wrong entry is shown with the message that stores it', async () => {
@@ -67,4 +67,12 @@ test('a throw is shown with the changes that came before it', async () => {
     replace: "state.votedFor = candidate; JSON.parse('');",
   });
   expect(story).toMatch(/RequestVote.*▶ (S\d)\n\1 currentTerm 0 → 1 · votedFor null → S\d$/);
+});
+
+test('a vote is shown if the voter has the lost entry only in its snapshot', async () => {
+  const story = await storyOf({
+    find: 'state.log.at(-1)?.term ?? state.snapshot.lastIncludedTerm',
+    replace: 'state.log.at(-1)?.term ?? 0',
+  });
+  expect(story).toMatch(/RequestVote.*▶ (S\d)\n(?:.*\n)+?\1 has the entry .* in its snapshot, and S\d doesn’t/);
 });

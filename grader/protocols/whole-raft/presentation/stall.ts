@@ -66,7 +66,7 @@ function describeLeaderContact({ id, state, emitted, hasRestarted }: Node, follo
   const last = emitted.findLast(({ effect }) => effect.kind === 'send' && effect.to === follower.id);
   const leader = `${id}, which leads term ${state.$status?.term},`;
   return last?.effect.kind === 'send'
-    ? `${leader} last sent it ${last.effect.message.type} at ${last.at} ms.`
+    ? `${leader} sent it its last request at ${last.at} ms: ${last.effect.message.type}.`
     : `${leader} has sent it no request${sinceRestart(hasRestarted)}.`;
 }
 

@@ -15,6 +15,7 @@ test.each([
   [['a', 'b', 'c'], ['a'], 'x loses [b, c] at its end (length 3 → 1)'],
   [['a', 'b'], ['a', 'c'], 'x loses b at its end and gains c (length 2)'],
   [['a', 'b', 'c'], ['c', 'd'], 'x loses its first 2 items and gains d (length 3 → 2)'],
+  [['a', 'b', 'c'], ['a', 'd', 'c'], 'x[1] b → d'],
   [new Set(['S1']), new Set(['S1', 'S2']), 'x Set{S1} → Set{S1, S2}'],
   [new Map([['S2', { next: 1 }]]), new Map([['S2', { next: 2 }]]), 'x[S2].next 1 → 2'],
   [new Map(), new Map([['k', 'v']]), 'x[k] = v'],
