@@ -38,35 +38,24 @@ function describeProvenance(tallies: Tallies): string {
 function newCodeSection(): readonly string[] {
   return [
     '## New code',
-    'Models that saw only the lessons wrote their own solutions to 16 tasks, and put typical bugs into them, a third of them omissions. Each three-bug file was graded three times, with one bug fixed after each round. The files are **model-labelled** and are not in this repository. They were graded once, at 7627df4b, and nothing was tuned to them. Another model then judged the names and sentences.',
+    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. The files are **model-labelled** and are not in this repository. They were graded once, at 27f88115. Other models then read each report with only the file beside it, and said what to change.',
     table(
       [
-        'Files',
-        'Reports',
-        'Bug found',
-        'Right function',
-        'First marked line: right, wrong, none',
-        'Missing action named',
-        'Named mistake: right, wrong, none',
-        'With a false sentence',
+        'Tasks',
+        'Bugs',
+        'Found',
+        'Right change',
+        'Led to it by the report',
+        'Median lines',
+        'With a misleading sentence',
       ],
       [
-        ['30 with one bug', 30, 30, 30, '14, 1, 15', 5, '13, 2, 15', 1],
-        ['10 with three bugs', 30, 30, 30, '13, 0, 17', 7, '20, 1, 9', 4],
+        ['Core', 20, 19, 19, 19, 23, 4],
+        ['`whole-raft`', 15, 12, 12, 8, 31, 3],
       ],
     ),
-    'In a file with several bugs, a function or line is right if it belongs to any bug that is left. All twelve missing actions led to the fix. The hints of the three-bug files were judged too: they had three of the false sentences, and in three rounds they described another bug or variant than the example. The wrong titles and false sentences have since been corrected, without a new measurement.',
-    'Bugs that are meant to be unexpected are found less often. A model that had read the references wrote 24, and grading at cf5961d3 missed five. Four of those now have tests; the fifth breaks no rule of its lesson.',
-    'For the elective `whole-raft`, four models each wrote a server from the lesson alone, and all four first drafts passed. Models that had not seen the suites then put three sets of **model-labelled** bugs into those servers. Each set was graded once, and the suites were extended after the first and the third.',
-    table(
-      ['Bugs', 'Graded at', 'Found'],
-      [
-        ['20, by the servers’ authors', '6b59a769', 16],
-        ['20, by another model; 11 resemble bugs of the first set', '8e7d78c3', 20],
-        ['20 that had to differ from all earlier bugs and mutants', '5de39549', 14],
-      ],
-    ),
-    'Nine of the ten missed bugs now have tests. The other needs a snapshot that later entries overtake, in a design with pipelining.',
+    'The readers know the protocols, so they overstate what a beginner would see. They judged for themselves whether the report had led them, and called no sentence false. In the core tasks, the grader named the right function in all 19 reports. It marked a line in six, and the first mark was right in five.',
+    'The missed core bug proposes again after a restart, which is harmless here, because task 20’s `ctx.getValue` returns the same value. Two missed `whole-raft` bugs still pass: an old heartbeat’s reply confirms a read, and a late snapshot lowers `lastApplied`. The third, a refused retry, now has a test. Some reports have also been improved since, without a new measurement.',
   ];
 }
 
