@@ -40,6 +40,12 @@ function describeProgress({ id, state: { role, ballot, lastApplied } }: Replica)
   return `${id}, ${standing}, has lastApplied ${short(lastApplied)}.`;
 }
 
+function describeGap({ state }: Replica, slot: number): string {
+  const later = Object.keys(state.chosen).find((other) => Number(other) > slot);
+  const contrast = later === undefined ? '' : `, although it has learned one for slot ${later}`;
+  return `It has not learned a chosen value for that slot${contrast}.`;
+}
+
 function describeCandidate(candidate: Replica): StuckNode {
   const replies = repliesTo(candidate, ({ type, n }) => type === 'prepare' && isEqual(n, candidate.state.ballot));
   return {
@@ -60,7 +66,7 @@ function describeLeader(leader: Replica, slot: number): StuckNode {
       replies.length > 0
         ? describeReceived(leader, `slot ${slot} under this ballot`, replies)
         : `For slot ${slot} under this ballot, it has sent ${leader.sent.some(isProposal) ? 'an accept, but received no reply' : 'no accept'}.`,
-      'It has not learned a chosen value for that slot.',
+      describeGap(leader, slot),
     ],
     evidence: replies,
   };
@@ -77,7 +83,7 @@ function describeFollower(follower: Replica, slot: number): StuckNode {
     situation: [
       describeProgress(follower),
       describeReceived(follower, `slot ${slot}`, messages),
-      'It has not learned a chosen value for that slot.',
+      describeGap(follower, slot),
     ],
     evidence: messages,
   };

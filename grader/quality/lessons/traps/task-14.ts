@@ -12,6 +12,6 @@ export const traps: readonly Trap[] = [
     writtenIn: 4,
     brokenIn: 7,
     test: 'settles what a dead leader has left open',
-    shows: [/S2 learns slot 3/, /S2 lastApplied = 1/, /an empty slot stays open/],
+    shows: [/For slot 2 .* sent no accept.* learned one for slot 3/, /S2 lastApplied = 1/, /an empty slot stays open/],
   },
 ];
