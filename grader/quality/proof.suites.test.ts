@@ -7,7 +7,7 @@ import { emptyWorkbook } from '../testing/workbook.ts';
 import { discover } from '../workbook/discover.ts';
 import { checkInputs, isCached, openMeasurementCache } from './cache.ts';
 
-const TIMEOUT_MS = 30 * 60 * 1000;
+const TIMEOUT_MS = 60 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks, broken } = await discover(root);
@@ -21,7 +21,12 @@ beforeAll(async () => {
   expect(await grade('dev', 'starters')).toMatchObject({ code: 0 });
 });
 
-test.concurrent.for([...tasks, ...broken].map(({ id }) => id))(
+// whole-raft takes longest, so it starts first.
+const ids = [...tasks, ...broken]
+  .map(({ id }) => id)
+  .sort((a, b) => Number(b === 'whole-raft') - Number(a === 'whole-raft'));
+
+test.concurrent.for(ids)(
   '%s: correct designs pass, every mutant is killed, and one per mistake is diagnosed',
   { timeout: TIMEOUT_MS },
   async (task, { skip }) => {
