@@ -14,6 +14,7 @@ import {
   type TypedFile,
   type Variable,
 } from './value-sources.ts';
+import { membersOf } from './slips/slip.ts';
 
 /** An object literal that lacks required fields. */
 export interface MissingFields {
@@ -153,10 +154,6 @@ function shapesOf(declared: ts.Type, fallback: string, checker: ts.TypeChecker):
   return membersOf(awaited)
     .filter(({ flags }) => flags & OBJECT_TYPES)
     .map((type) => ({ type, name: nameOf(type) ?? unionName ?? fallback }));
-}
-
-function membersOf(type: ts.Type): readonly ts.Type[] {
-  return type.isUnion() ? type.types : [type];
 }
 
 /** Whether the type allows only particular strings or booleans. */

@@ -64,18 +64,17 @@ export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []):
 
 /** Returns the nodes' last crash and last changes, or else the last events that they handled. */
 function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Selection): readonly Evidence[] {
-  const changes = [...new Set(nodes)].map((node) =>
-    lastChangesOf(timeline, node).filter((step) => !selection.has(step)),
-  );
-  const steps = [...changes.flatMap((steps) => steps.slice(0, 1)), ...changes.flatMap((steps) => steps.slice(1))];
+  const changesByNode = [...new Set(nodes)].map((node) => lastChangesOf(timeline, node));
+  const unselected = changesByNode.map((changes) => changes.filter((step) => !selection.has(step)));
+  const steps = [
+    ...unselected.flatMap((changes) => changes.slice(0, 1)),
+    ...unselected.flatMap((changes) => changes.slice(1)),
+  ];
+  const hasChanges = changesByNode.some((changes) => changes.length > 0);
   return [
     ...evidenceOf([lastCrashOf(timeline, nodes)]),
     ...steps.map((event): Evidence => ({ event, omitsEffects: true })),
-    ...evidenceOf(
-      nodes.some((node) => lastChangesOf(timeline, node).length > 0)
-        ? []
-        : nodes.flatMap((node) => lastOfEachKind(timeline, node)),
-    ),
+    ...evidenceOf(hasChanges ? [] : nodes.flatMap((node) => lastOfEachKind(timeline, node))),
   ];
 }
 

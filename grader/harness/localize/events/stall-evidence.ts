@@ -28,9 +28,10 @@ export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Ex
   const losses = subjects.flatMap((subject) => historyOf(subject, timeline.events).filter(({ isLoss }) => isLoss));
   const deliveries = evidence.slice(-DELIVERIES_MAX).map((number) => timeline.numbered(number));
   const [lastChange, ...earlierChanges] = lastChangesOf(timeline, node);
+  const lastHandled = lastOfEachKind(timeline, node);
   // A reply's delivery already shows the request and the answer.
-  const handling = lastOfEachKind(timeline, node).length > 0 ? lastHandlingElsewhere(timeline, node) : undefined;
-  const isRepeated = deliveries.some((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
+  const showsReply = deliveries.some((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
+  const handling = lastHandled.length > 0 && !showsReply ? lastHandlingElsewhere(timeline, node) : undefined;
   const essential = [
     ...unprovokedLoss(
       timeline,
@@ -40,12 +41,7 @@ export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Ex
       .filter(({ subject }) => subject.name !== undefined)
       .slice(-1)
       .map(evidenceOfChange),
-    ...evidenceOf([
-      ...deliveries.reverse(),
-      otherDeliveryInLoop(timeline, node),
-      lastChange,
-      isRepeated ? undefined : handling,
-    ]),
+    ...evidenceOf([...deliveries.reverse(), otherDeliveryInLoop(timeline, node), lastChange, handling]),
   ];
   const shownKinds = essential.flatMap(({ event }) => (event.kind === 'step' ? [kindOf(event)] : []));
   const isNewKind = (step: StepEvent): boolean => !shownKinds.includes(kindOf(step));
@@ -56,7 +52,7 @@ export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Ex
       ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
       ...evidenceOf([refusersLastChange(timeline, deliveries)]),
       ...earlierChanges.filter(isNewKind).map((event): Evidence => ({ event, omitsEffects: true })),
-      ...evidenceOf(lastChange ? [] : lastOfEachKind(timeline, node).filter(isNewKind)),
+      ...evidenceOf(lastChange ? [] : lastHandled.filter(isNewKind)),
     ],
   };
 }

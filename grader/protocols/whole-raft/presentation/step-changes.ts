@@ -25,9 +25,7 @@ export interface StepChanges {
 }
 
 export function changesOf(step: Step): StepChanges {
-  const all = step.changed
-    .filter((field) => !nodeFieldNames.includes(field))
-    .flatMap((field) => diffField(field, step.before, step.after));
+  const all = diffStep(step);
   const significant = all.filter((change) => !isBookkeeping(change, step));
   if (significant.length === 0 && !changesStatus(step)) return { shown: [], omitted: all, overflowCount: 0 };
   const shown: Change[] = [];
@@ -52,10 +50,7 @@ export function changesOf(step: Step): StepChanges {
 export function briefChangesOf(step: Step, names: readonly string[]): Omit<StepChanges, 'omitted'> {
   const isNamed = ({ path }: Change): boolean => path.some((key) => names.includes(String(key)));
   const isDurable = ({ path }: Change): boolean => step.after.$durable?.includes(path[0] as string) === true;
-  const all = step.changed
-    .filter((field) => !nodeFieldNames.includes(field))
-    .flatMap((field) => diffField(field, step.before, step.after, names))
-    .filter((change) => !isMessageQueue(change));
+  const all = diffStep(step, names).filter((change) => !isMessageQueue(change));
   if (!all.some(isNamed) && changesOf(step).shown.length === 0) return { shown: [], overflowCount: 0 };
   const shown = new Set(all.filter(isNamed).slice(0, CHANGES_PER_FIELD_MAX));
   const rank = (change: Change): number =>
@@ -69,6 +64,13 @@ export function briefChangesOf(step: Step, names: readonly string[]): Omit<StepC
     room -= change.text.length + ' · '.length;
   }
   return { shown: all.filter((change) => shown.has(change)), overflowCount: all.length - shown.size };
+}
+
+/** Lists every change of the learner's own fields. */
+function diffStep({ changed, before, after }: Step, keys?: readonly string[]): readonly Change[] {
+  return changed
+    .filter((field) => !nodeFieldNames.includes(field))
+    .flatMap((field) => diffField(field, before, after, keys));
 }
 
 export function isElection({ before, after }: Step): boolean {
