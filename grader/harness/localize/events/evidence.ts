@@ -1,6 +1,6 @@
 import { isEqual } from '../../kernel/plain.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
-import type { TraceEvent } from '../../trace/events.ts';
+import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { formatterOf } from '../../transcript/describe.ts';
@@ -47,10 +47,10 @@ function fieldsAffecting(subject: Subject, { before, after, changed }: StepEvent
 }
 
 /** Says which servers have a named subject just after an event, and which of them have it only in memory. */
-export function describeHolders(timeline: Timeline, subject: Subject, event: TraceEvent): string | undefined {
+export function describeCopies(timeline: Timeline, subject: Subject, event: TraceEvent): string | undefined {
   const data = [...timeline.dataBefore(event)].filter(([node]) => !isClient(node));
   const step = timeline.ownerOf(event);
-  const has = (state: Parameters<typeof readSubject>[1]): boolean => readSubject(subject, state) !== undefined;
+  const has = (state: StateCopy | undefined): boolean => readSubject(subject, state) !== undefined;
   const onDisk = data.filter(([, { disk }]) => has(disk)).map(([node]) => node);
   const inMemory = data
     .filter(([node, { memory }]) => has(memory) || (step.kind === 'step' && step.node === node && has(step.after)))
@@ -106,7 +106,7 @@ export function lastCrashOf({ events }: Timeline, nodes: readonly NodeId[]): Tra
 }
 
 /** Returns the last crash in which one of the nodes lost a change of a persistent field. */
-export function lastLossOfMemory(timeline: Timeline, nodes: readonly NodeId[]): TraceEvent | undefined {
+export function lastCrashWithUnwrittenChange(timeline: Timeline, nodes: readonly NodeId[]): TraceEvent | undefined {
   return timeline.events.findLast((event) => {
     if (event.kind !== 'crash' || !nodes.includes(event.node)) return false;
     const { memory = {} } = timeline.dataBefore(event).get(event.node) ?? {};

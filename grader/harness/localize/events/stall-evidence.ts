@@ -50,7 +50,7 @@ export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Ex
     background: [
       ...evidenceOf([lastCrashOf(timeline, [node])]),
       ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
-      ...evidenceOf([refusersLastChange(timeline, deliveries)]),
+      ...evidenceOf([lastChangeAtReplier(timeline, deliveries)]),
       ...earlierChanges.filter(isNewKind).map((event): Evidence => ({ event, omitsEffects: true })),
       ...evidenceOf(lastChange ? [] : lastHandled.filter(isNewKind)),
     ],
@@ -81,7 +81,7 @@ function otherDeliveryInLoop({ steps }: Timeline, receiver: NodeId): StepEvent |
 }
 
 /** If the stuck node's last reply changed nothing, returns the last request of its kind that changed the other server. */
-function refusersLastChange(
+function lastChangeAtReplier(
   timeline: Timeline,
   deliveries: readonly (TraceEvent | undefined)[],
 ): StepEvent | undefined {

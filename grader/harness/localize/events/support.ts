@@ -1,4 +1,4 @@
-/** Finds the messages on whose strength a node acted, such as the votes that made it the leader. */
+/** Finds the messages that led to a node's action, such as the votes that made it the leader. */
 import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
@@ -36,7 +36,7 @@ export function isTakeover(step: StepEvent): boolean {
 }
 
 /** If a node takes over without the subject, returns the support that it got from a node that has it. */
-export function supportFromHolder(timeline: Timeline, step: TraceEvent, subject: Subject): Evidence | undefined {
+export function supportDespiteSubject(timeline: Timeline, step: TraceEvent, subject: Subject): Evidence | undefined {
   const has = (state: StateCopy): boolean =>
     readSubject(subject, state) !== undefined || subject.mayDiscard?.(state) === true;
   if (step.kind !== 'step' || !isTakeover(step) || has(step.before) || has(step.after)) return undefined;

@@ -5,15 +5,15 @@ import type { TraceEvent } from '../../trace/events.ts';
 import { copiesOf, presenceOf, type Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import {
-  describeHolders,
+  describeCopies,
   evidenceOf,
   evidenceOfChange,
   lastCrashOf,
-  lastLossOfMemory,
+  lastCrashWithUnwrittenChange,
   partitionOf,
   type Explanation,
 } from './evidence.ts';
-import { deliveriesBehind, erasureBetween, isTakeover, supportForBoth, supportFromHolder } from './support.ts';
+import { deliveriesBehind, erasureBetween, isTakeover, supportForBoth, supportDespiteSubject } from './support.ts';
 import type { Timeline } from './timeline.ts';
 import { historyOf, type ValueChange } from './value-history.ts';
 import { findWitnesses } from './witnesses.ts';
@@ -36,8 +36,8 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
     .filter((event) => !isInvocation(event))
     .reverse()
     .slice(0, WITNESSES_MAX);
-  const service = serviceOf(timeline, last);
-  const nodes = [...new Set([...violation.nodes, ...service.map(({ node }) => node)])];
+  const serverSteps = serverStepsBehind(timeline, last);
+  const nodes = [...new Set([...violation.nodes, ...serverSteps.map(({ node }) => node)])];
   const given = [...(violation.subjects ?? []), ...(subjectsOf?.(events, false) ?? [])];
   const subjects = given.length > 0 ? given : reportedValuesOf(last);
   const named = subjects.find(({ name }) => name !== undefined);
@@ -46,32 +46,36 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
 
   // A named value explains more than the votes do, except for a vote that contradicts it.
   const decisive = [lastStep, ...stores.map(({ event }) => event)];
-  const contradiction = named && decisive.flatMap((step) => supportFromHolder(timeline, step, named) ?? [])[0];
+  const contradiction = named && decisive.flatMap((step) => supportDespiteSubject(timeline, step, named) ?? [])[0];
   const doubleSupport = named ? [] : supportForBoth(timeline, witnesses[0] && timeline.ownerOf(witnesses[0]), lastStep);
   const counted =
-    named || service.length + doubleSupport.length > 0 ? [] : deliveriesBehind(timeline, lastStep).slice(1, 3);
+    named || serverSteps.length + doubleSupport.length > 0 ? [] : deliveriesBehind(timeline, lastStep).slice(1, 3);
   const crashed = [...nodes, ...doubleSupport.map(({ node }) => node)];
-  const holders = named && witnesses[0] && describeHolders(timeline, named, witnesses[0]);
+  const copiesNote = named && witnesses[0] && describeCopies(timeline, named, witnesses[0]);
   // A wrong result contradicts the last completed operation, and the server's history explains more than earlier ones.
-  const essentialCount = service.length > 0 ? 1 : WITNESSES_MAX;
+  const essentialCount = serverSteps.length > 0 ? 1 : WITNESSES_MAX;
   // Where the value is intact, its storing is routine.
   const isRoutine = ({ subject }: ValueChange): boolean => subject === named || subject.isBackground === true;
   return {
     essential: [
-      ...evidenceOf([...(explainViolation?.(events) ?? []), ...service.slice(0, 1)]),
+      ...evidenceOf([...(explainViolation?.(events) ?? []), ...serverSteps.slice(0, 1)]),
       ...witnesses
         .slice(0, essentialCount)
-        .map((event, i) => (i === 0 && holders ? { event, note: holders } : { event })),
+        .map((event, i) => (i === 0 && copiesNote ? { event, note: copiesNote } : { event })),
       ...losses.map(evidenceOfChange),
       ...(contradiction ? [contradiction] : []),
-      ...evidenceOf([...doubleSupport, erasureBetween(timeline, doubleSupport), lastLossOfMemory(timeline, crashed)]),
+      ...evidenceOf([
+        ...doubleSupport,
+        erasureBetween(timeline, doubleSupport),
+        lastCrashWithUnwrittenChange(timeline, crashed),
+      ]),
       ...stores.filter((store) => !isRoutine(store)).map(evidenceOfChange),
       ...valueReadBy(lastStep, stores, earlierStores).map(evidenceOfChange),
       ...counted.slice(0, 1).flatMap((event) => [
         { event, names: event.changed },
         { event: lastStep, names: event.changed },
       ]),
-      ...evidenceOf(service.slice(1)),
+      ...evidenceOf(serverSteps.slice(1)),
     ],
     background: [
       ...evidenceOf(witnesses.slice(essentialCount)),
@@ -79,7 +83,7 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
       ...earlierStores.filter((store) => !isRoutine(store)).map(evidenceOfChange),
       ...stores.filter(isRoutine).reverse().map(evidenceOfChange),
       ...evidenceOf([lastCrashOf(timeline, crashed), partitionOf(timeline, nodes), ...counted]),
-      ...evidenceOf([service.length > 0 ? lastTakeover(timeline) : lastExchange(timeline, lastStep)]),
+      ...evidenceOf([serverSteps.length > 0 ? lastTakeover(timeline) : lastExchange(timeline, lastStep)]),
       ...histories.flatMap((history) => history.slice(0, 1)).map(evidenceOfChange),
     ],
   };
@@ -90,7 +94,7 @@ function isInvocation(event: TraceEvent): boolean {
 }
 
 /** If a client's result is the violation, returns the steps in which a server replied and received the request. */
-function serviceOf(timeline: Timeline, last: TraceEvent): readonly StepEvent[] {
+function serverStepsBehind(timeline: Timeline, last: TraceEvent): readonly StepEvent[] {
   if (last.kind !== 'leave' || last.departure.kind !== 'answer' || !isClient(last.node)) return [];
   const step = timeline.ownerOf(last);
   return [timeline.originOf(step) ?? [], timeline.requestHandlingOf(step) ?? []].flat();
