@@ -111,7 +111,7 @@ function layerRules(layer, index) {
       .flat()
       .filter((other) => other !== folder);
     return [0, 1, 2, 3].map((depth) => ({
-      files: [`grader/${folder}/${'*/'.repeat(depth)}*.ts`],
+      files: [`grader/${folder}/${'*/'.repeat(depth)}*.{ts,tsx}`],
       rules: noImport(
         `^(\\.\\./){${depth + 1}}(${forbidden.join('|')})/`,
         `${folder} may import only from lower layers.`,

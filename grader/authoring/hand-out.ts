@@ -36,7 +36,7 @@ const SITE_FILES = ['grader/site/**', 'grader/web/site/**', 'grader/web/shims/no
  * notes, is left out.
  */
 const LEARNER_FILES: FilePatterns = {
-  required: ['tsconfig.json', 'grader/package.json', 'grader/*/**/*.{css,js,ts}', 'templates/**/*.{hbs,css,js}'],
+  required: ['tsconfig.json', 'grader/package.json', 'grader/*/**/*.{css,js,ts,tsx}', 'templates/**/*.{hbs,css,js}'],
   optional: [
     'LICENSE',
     '.editorconfig',

@@ -9,6 +9,7 @@ import { fileCompiler } from '../runner/compile/file-compiler.ts';
 import { isUnplayable, readSource } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
+import { JSX_OPTIONS } from '../support/jsx-options.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { browserAliases } from './browser-aliases.ts';
 import { compileScripts } from './compile-scripts.ts';
@@ -113,6 +114,7 @@ async function bundleForBrowser(root: string, lines: readonly string[]): Promise
     charset: 'utf8',
     legalComments: 'none',
     logLevel: 'silent',
+    ...JSX_OPTIONS,
     plugins: [browserAliases(root), archivePlugin(root)],
   });
   return outputFiles[0]?.text.trim() ?? '';

@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
 import { browserAliases } from '../play/browser-aliases.ts';
+import { JSX_OPTIONS } from '../support/jsx-options.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { handlebarsPlugin } from './handlebars-plugin.ts';
 import type { SiteSource } from './site-source.ts';
@@ -20,6 +21,7 @@ export async function bundleForSite(
     minify: true,
     charset: 'utf8',
     logLevel: 'silent',
+    ...JSX_OPTIONS,
     ...options,
     write: false,
     plugins: [...plugins, handlebarsPlugin, browserAliases(root), archivePlugin(workbook)],

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { NamedDiagram } from '../../results/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
 import type { RunResult, TestResult } from '../../results/model.ts';
+import { JSX_OPTIONS } from '../../support/jsx-options.ts';
 import { historyView } from '../views/history-view.ts';
 import { anchorOf } from '../views/view.ts';
 
@@ -43,6 +44,7 @@ async function compileViewer(root: string): Promise<Viewer> {
       minify: true,
       charset: 'utf8',
       logLevel: 'silent',
+      ...JSX_OPTIONS,
     });
     return outputFiles[0]?.text.trim() ?? '';
   };
