@@ -1,0 +1,59 @@
+import { maskComments } from './mask-comments.ts';
+
+const STRING = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g;
+
+/**
+ * Returns the 1-based line on which a TypeScript file defines an exported function, or a method of an exported object,
+ * such as `log.termAt`. Reads the text without a parser, so it also works on a file that doesn't compile.
+ */
+export function lineOfFunction(source: string, name: string): number | undefined {
+  const code = maskComments(source).replace(STRING, (text) => ' '.repeat(text.length));
+  const [exported = '', method] = name.split('.');
+  const declaration = findDeclaration(code, localNameOf(code, exported));
+  const offset =
+    method === undefined || declaration === undefined ? declaration : findMethod(code, declaration, method);
+  return offset === undefined ? undefined : source.slice(0, offset).split('\n').length;
+}
+
+/** Resolves `export { local as exported }`. */
+function localNameOf(code: string, exported: string): string {
+  const alias = new RegExp(String.raw`\bexport\s*\{(?:[^{}]*[\s,])?([\w$]+)\s+as\s+${patternOf(exported)}`);
+  return alias.exec(code)?.[1] ?? exported;
+}
+
+/** Returns the offset of a top-level declaration. */
+function findDeclaration(code: string, name: string): number | undefined {
+  const declaration = String.raw`(?:async\s+)?(?:function|const|let|var)\s+${patternOf(name)}`;
+  // `export` marks the top level even if the brackets before it are unbalanced.
+  const exported = new RegExp(String.raw`\bexport\s+${declaration}`).exec(code);
+  return (exported ?? new RegExp(String.raw`\b${declaration}`).exec(maskNested(code)))?.index;
+}
+
+/** Returns the offset of a method in the object literal of the declaration at `start`. */
+function findMethod(code: string, start: number, name: string): number | undefined {
+  const opening = /^[^=]*=\s*\{/.exec(maskNested(code.slice(start)));
+  if (!opening) return undefined;
+  const bodyStart = start + opening[0].length;
+  const members = maskNested(code.slice(bodyStart));
+  const member = new RegExp(String.raw`((?:^|,)\s*)(?:async\s+)?${patternOf(name)}\s*([(<:]|,|$)`).exec(members);
+  if (!member) return undefined;
+  const [, separator = '', next = ''] = member;
+  const isShorthand = next === ',' || next === '';
+  return isShorthand ? findDeclaration(code, name) : bodyStart + member.index + separator.length;
+}
+
+/** Overwrites everything inside brackets with spaces, and ends the text at a bracket that closes none. */
+function maskNested(code: string): string {
+  let masked = '';
+  let depth = 0;
+  for (const character of code) {
+    if (')]}'.includes(character) && --depth < 0) break;
+    masked += depth === 0 ? character : ' '.repeat(character.length);
+    if ('([{'.includes(character)) depth++;
+  }
+  return masked;
+}
+
+function patternOf(identifier: string): string {
+  return String.raw`${identifier.replace(/\W/g, '\\$&')}(?![\w$])`;
+}
