@@ -1,22 +1,17 @@
-import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';
 import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
-import { exportedNames } from '../runner/compile/exported-names.ts';
-import { fileCompiler } from '../runner/compile/file-compiler.ts';
-import { isUnplayable, readSource } from '../runner/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
-import { newWorkFolder } from '../runner/work-folder.ts';
 import { JSX_OPTIONS } from '../support/jsx-options.ts';
 import { archivePlugin } from '../workbook/archive.ts';
 import { browserAliases } from './browser-aliases.ts';
-import { compileScripts } from './compile-scripts.ts';
+import { compileLearnerFiles } from './compile-learner-files.ts';
 import {
   describeCode,
   learnerModulesSource,
-  type LearnerScripts,
+  type LearnerCode,
   engineSetupOf,
   playSetupOf,
   type EngineSetup,
@@ -41,41 +36,18 @@ export async function compilePlay(
   options: PlayOptions = {},
 ): Promise<PlayScripts | LoadProblem> {
   const { puzzle } = options;
-  const isReference = await isUnplayable(task);
-  const learnerCode = isReference ? {} : await compileLearnerFiles(root, task, toolkit);
-  if ('message' in learnerCode) return learnerCode as LoadProblem;
+  const learnerCode = await compileLearnerFiles(root, task, toolkit);
+  if ('message' in learnerCode) return learnerCode;
   const references = referencesFor(task.manifest.part, puzzle ? [] : [task.id]);
-  const engine = await engineScript(root, references, engineSetupOf(task));
+  const engine = await engineScript(root, references, engineSetupOf(task, learnerCode));
   const page = await pageScript(root, playSetupOf(task, learnerCode, options));
   const introduction = describeCode(task, learnerCode, options);
   // The learner's code comes first and is not minified, so that it is readable in a debugger.
   return { engine: `${await learnerScript(learnerCode)}${engine}`, page, introduction };
 }
 
-async function compileLearnerFiles(root: string, task: Task, toolkit: Toolkit): Promise<LearnerScripts | LoadProblem> {
-  const folder = newWorkFolder();
-  try {
-    const target = {
-      root,
-      form: 'script',
-      harness: { file: toolkit.harness, names: await exportedNames(toolkit.harness) },
-    } as const;
-    const withSource = async (one: Task): Promise<Task> => ({
-      ...one,
-      handedIn: { source: await readSource(one.submission, one.submission), ignored: [] },
-    });
-    return await compileScripts(
-      { ...(await withSource(task)), own: await Promise.all((task.own ?? []).map(withSource)) },
-      fileCompiler(folder, target),
-      (url) => readFileSync(new URL(url), 'utf8'),
-    );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
-
-async function learnerScript(scripts: LearnerScripts): Promise<string> {
-  const source = `var yours = ${learnerModulesSource(scripts)};`;
+async function learnerScript(code: LearnerCode): Promise<string> {
+  const source = `var yours = ${learnerModulesSource(code)};`;
   return (await transform(source, { charset: 'utf8', legalComments: 'none' })).code;
 }
 

@@ -1,24 +1,47 @@
-import type { LoadProblem, Task } from '../results/model.ts';
+import { nodeFactoryOf } from '../harness/protocol/registry.ts';
+import type { PartlyWritten } from '../harness/suite/binding.ts';
+import type { LoadProblem, Task, TaskManifest } from '../results/model.ts';
 import type { CompiledScript } from '../runner/compile/compile-script.ts';
 import { prepareEarlierParts, type PartCompiler } from '../runner/prepare-job.ts';
-import type { LearnerScripts } from './play-setup.ts';
+import { REFERENCE_ONLY, type LearnerCode } from './play-setup.ts';
+import '../protocols/index.ts';
+
+/** Must produce scripts, because the engine can't import modules. */
+export interface PlayCompiler extends PartCompiler {
+  /** Whether every function of the task's file is a stub. */
+  readonly isStarter: (task: Task) => Promise<boolean>;
+  /** Returns what `compile` wrote to a URL. */
+  readonly readOutput: (url: string) => string;
+}
 
 /**
- * Compiles the learner's files for this task and the earlier tasks that it uses (`task.own`), keyed by task id. The
- * compiler must produce scripts, because the engine can't import modules. `readOutput` returns what it wrote to a URL.
+ * Compiles the learner's files for this task and the earlier tasks that it uses (`task.own`), and decides which
+ * functions the reference supplies. The pages and the terminal both decide here, so a run is the same in all of them.
  */
-export async function compileScripts(
-  task: Task,
-  compiler: PartCompiler,
-  readOutput: (url: string) => string,
-): Promise<LearnerScripts | LoadProblem> {
-  const { problem, url } = await compiler.compile(task, 'submission.json');
+export async function compileScripts(task: Task, compiler: PlayCompiler): Promise<LearnerCode | LoadProblem> {
+  const hasStubs = await compiler.hasStubs(task);
+  if (hasStubs && (await compiler.isStarter(task))) return REFERENCE_ONLY;
+  const { problem, url, partlyWritten } = await compiler.compile(task, 'submission.json');
   if (problem) return problem;
+  let standIns: readonly string[] = [];
+  // The reference can't stand in for a function of a whole node, whose design is the learner's own.
+  if (hasStubs && !nodeFactoryOf(task.manifest.part).isWholeNode) {
+    if (!partlyWritten) return REFERENCE_ONLY;
+    standIns = chooseStandIns(task.manifest, partlyWritten);
+  }
   const { own } = await prepareEarlierParts(task, compiler);
-  return Object.fromEntries(
-    Object.entries({ [task.id]: { url }, ...own }).map(([id, part]) => [
-      id,
-      (JSON.parse(readOutput(part.url)) as CompiledScript).code,
-    ]),
+  const scripts = Object.entries({ [task.id]: { url }, ...own }).map(
+    ([id, part]) => [id, (JSON.parse(compiler.readOutput(part.url)) as CompiledScript).code] as const,
   );
+  return { scripts: Object.fromEntries(scripts), standIns };
+}
+
+/**
+ * Returns the stubs, and the written functions that can only be replaced together with one. Unlike an early check, a
+ * cluster can't stop at a stub, so every stub gets a stand-in.
+ */
+function chooseStandIns({ part, exports }: TaskManifest, { written }: PartlyWritten): readonly string[] {
+  const stubs = exports.filter((name) => !written.includes(name));
+  const groups = (nodeFactoryOf(part).together ?? []).filter((group) => group.some((name) => stubs.includes(name)));
+  return exports.filter((name) => stubs.includes(name) || groups.some((group) => group.includes(name)));
 }

@@ -4,9 +4,10 @@ import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
-import type { Task } from '../results/model.ts';
+import type { Task, TaskManifest } from '../results/model.ts';
 import { HARNESS_NAME } from '../runner/compile/harness-name.ts';
 import { escapeText } from '../support/escape.ts';
+import { formatList } from '../support/format-list.ts';
 import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
 
 /**
@@ -17,6 +18,8 @@ export interface EngineSetup {
   readonly task: string;
   readonly part: string;
   readonly exports: readonly string[];
+  /** The functions that the reference supplies in a partly written file. */
+  readonly standIns?: readonly string[];
 }
 
 /** A cluster configuration from which the user can start playing. */
@@ -41,6 +44,11 @@ export interface PlaySetup {
   readonly runsLearnerCode: boolean;
   /** Set if the reference can't handle a step of the learner's design, so that the two can't be compared. */
   readonly isWholeNode?: true;
+  /**
+   * The functions that the reference supplies in a partly written file. Two correct designs need not fit together, so a
+   * violation may then be no fault of the learner's.
+   */
+  readonly standIns?: readonly string[];
   readonly puzzle?: PuzzleView;
 }
 
@@ -58,19 +66,34 @@ export interface PlayOptions {
   readonly failed?: readonly FailedRun[];
 }
 
-/** The learner's compiled files by task id. Empty if the reference solution plays instead. */
-export type LearnerScripts = Readonly<Record<string, string>>;
-
-export function engineSetupOf({ id, manifest }: Task): EngineSetup {
-  return { task: id, part: manifest.part, exports: manifest.exports };
+/** The learner's share of the code that a cluster runs. */
+export interface LearnerCode {
+  /** The compiled files by task id. */
+  readonly scripts: Readonly<Record<string, string>>;
+  /** The functions that the reference supplies, if the task's file is partly written. */
+  readonly standIns: readonly string[];
 }
 
-export function playSetupOf({ id, manifest }: Task, scripts: LearnerScripts, options: PlayOptions): PlaySetup {
+export const REFERENCE_ONLY: LearnerCode = { scripts: {}, standIns: [] };
+
+/** A description lists more of the learner's functions than this only if the stand-ins are no fewer. */
+const LISTED_FUNCTIONS_MAX = 3;
+
+export function engineSetupOf({ id, manifest }: Task, { standIns }: LearnerCode): EngineSetup {
+  return { task: id, part: manifest.part, exports: manifest.exports, ...(standIns.length > 0 && { standIns }) };
+}
+
+export function playSetupOf(
+  { id, manifest }: Task,
+  { scripts, standIns }: LearnerCode,
+  options: PlayOptions,
+): PlaySetup {
   const { puzzle } = options;
   return {
     task: id,
     startingPoints: startingPointsOf(manifest.part, options),
-    runsLearnerCode: id in scripts && !puzzle,
+    runsLearnerCode: id in scripts && standIns.length < manifest.exports.length && !puzzle,
+    ...(standIns.length > 0 && { standIns }),
     ...(isWholeNodeTask(id) && { isWholeNode: true }),
     ...(puzzle && { puzzle: toPuzzleView(puzzle) }),
   };
@@ -78,20 +101,37 @@ export function playSetupOf({ id, manifest }: Task, scripts: LearnerScripts, opt
 
 /** Says which code the cluster runs. */
 export function describeCode(
-  { id, manifest: { file } }: Task,
-  scripts: LearnerScripts,
+  { id, manifest }: Task,
+  { scripts, standIns }: LearnerCode,
   { puzzle }: PlayOptions,
 ): string {
+  const { file } = manifest;
   if (puzzle) return 'This cluster runs code with a deliberate bug. You control the network.';
   if (!(id in scripts)) return `${file} isn’t written yet, so the cluster runs the reference solution.`;
   if (isWholeNodeTask(id)) return `Every server runs your ${file}.`;
-  return Object.keys(scripts).length > 1
+  const hasEarlierParts = Object.keys(scripts).length > 1;
+  if (standIns.length > 0) return describePartlyWritten(manifest, standIns, hasEarlierParts);
+  return hasEarlierParts
     ? `The cluster runs your ${file} and your earlier solutions. Reference solutions replace any that you haven’t written.`
     : `The cluster runs your ${file}, with reference solutions for the other parts.`;
 }
 
+function describePartlyWritten(
+  { file, exports }: TaskManifest,
+  standIns: readonly string[],
+  hasEarlierParts: boolean,
+): string {
+  const own = exports.filter((name) => !standIns.includes(name));
+  if (own.length === 0)
+    return 'The functions that you have written share data with one that you haven’t, so the reference stands in for all of them.';
+  const earlierParts = hasEarlierParts ? ', with your earlier solutions' : '';
+  return own.length > Math.max(LISTED_FUNCTIONS_MAX, standIns.length)
+    ? `The cluster runs your ${file}${earlierParts}. The reference stands in for ${formatList(standIns)}.`
+    : `The cluster runs your ${formatList(own)}${earlierParts}. The reference stands in for the rest.`;
+}
+
 /** Generates an object literal that maps each task id to a function that evaluates its script. */
-export function learnerModulesSource(scripts: LearnerScripts): string {
+export function learnerModulesSource({ scripts }: LearnerCode): string {
   const loaders = Object.entries(scripts).map(
     ([id, code]) => `${JSON.stringify(id)}: (${HARNESS_NAME}) => {\n${code}\nreturn $exports;\n},\n`,
   );

@@ -14,18 +14,20 @@ export interface RunToReplay {
   readonly source: string;
   /** The cluster's settings. Defaults to the protocol's. */
   readonly stage?: RunSetup;
+  /** The functions that the reference supplies. */
+  readonly standIns?: readonly string[];
 }
 
 /** Calls `use` with a temporary copy of the task whose only test replays the given schedule. */
 export async function withReplayTask<T>(
   task: Task,
-  { schedule, source, stage }: RunToReplay,
+  { schedule, source, stage, standIns = [] }: RunToReplay,
   use: (task: Task) => Promise<T>,
 ): Promise<T> {
   const folder = newWorkFolder();
   try {
     await mkdir(join(folder, 'hidden'));
-    const text = `import { played, test } from '#harness/suite';\ntest(${JSON.stringify(TEST_NAME)}, () => played(${JSON.stringify(schedule)}, ${JSON.stringify(stage)}));\n`;
+    const text = `import { played, test } from '#harness/suite';\ntest(${JSON.stringify(TEST_NAME)}, () => played(${JSON.stringify(schedule)}, ${JSON.stringify(stage)}, ${JSON.stringify(standIns)}));\n`;
     await writeFile(join(folder, 'hidden', 'played.test.ts'), text);
     return await use({
       ...task,

@@ -1,7 +1,6 @@
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { decodeText } from '../support/decode-text.ts';
-import { isWholeNodeTask } from '../harness/protocol/registry.ts';
-import type { LoadProblem, Task } from '../results/model.ts';
+import type { LoadProblem } from '../results/model.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { taskIdOf } from '../workbook/task-folders.ts';
 
@@ -38,12 +37,11 @@ export async function hasStubs(source: string | LoadProblem): Promise<boolean> {
   return inspectSource(source).hasStubs;
 }
 
-/** Whether `grade play` runs the reference instead of the task's file. A whole node is playable from its first step. */
-export async function isUnplayable({ id, submission }: Task): Promise<boolean> {
-  const source = await readSource(submission, submission);
-  if (typeof source !== 'string' || !(await hasStubs(source))) return false;
+/** Whether every function of the file is a stub. */
+export async function isStarter(source: string | LoadProblem): Promise<boolean> {
+  if (typeof source !== 'string') return false;
   const { inspectSource } = await import('../workbook/inspect-source.ts');
-  return !isWholeNodeTask(id) || inspectSource(source).isStarter;
+  return inspectSource(source).isStarter;
 }
 
 export function missingFileProblem(displayPath: string, reason: string): LoadProblem {

@@ -18,6 +18,7 @@ import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
 import { fuzzOption, runOptions, suiteOptions, requireInteger, taskArgument } from '../options.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
+import { resolveStandIns } from '../actions/stand-ins.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -143,7 +144,9 @@ async function debugSavedRun(
     throw new UsageError(
       `This run belongs to the puzzle \`${puzzle.name}\` and does not use your code. To replay it: npx grade replay ${shortId(task.id)} --schedule ${args.schedule}`,
     );
-  return withReplayTask(task, run, (singleTestTask) => {
+  // A starter gets no stand-ins, so its run ends at the first stub.
+  const standIns = (await resolveStandIns(session, task)) ?? [];
+  return withReplayTask(task, { ...run, standIns }, (singleTestTask) => {
     const [test] = singleTestTask.manifest.tests;
     if (!test) throw new Error('Expected one test for the saved run, but found none.');
     return debugTest(session, singleTestTask, { test, seed: 1, pausesIfPassing: true }, port);

@@ -18,7 +18,7 @@ import { jsonReport } from '../../report/json.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
 import { renderReplay } from '../../report/html/replay-page.ts';
 import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
-import { isUnplayable, readSource } from '../../runner/read-source.ts';
+import { readSource } from '../../runner/read-source.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
@@ -26,6 +26,7 @@ import { resolveIsolation } from '../actions/isolation.ts';
 import { fuzzOption, runOptions, suiteOptions, type RunArguments, taskArgument } from '../options.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
+import { resolveStandIns } from '../actions/stand-ins.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -116,20 +117,19 @@ async function replaySavedRun(
 ): Promise<ExitCode> {
   const { puzzle, ...run } = await readSavedRun(session, task, { ...args, schedule });
   if (puzzle) return replayPuzzle(session, task, puzzle, run.schedule, args);
-  // As on the play page, use the reference if the learner's file can't be played yet.
-  const isUnwritten = await isUnplayable(task);
-  if (isUnwritten && !args.reference)
-    session.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
-  return withReplayTask(task, run, async (singleTestTask) =>
-    exitCodeOf(
-      await replay(session, singleTestTask, {
-        ...args,
-        seed: 1,
-        whole: true,
-        reference: args.reference || isUnwritten,
-      }),
-    ),
+  const standIns = args.reference ? [] : await resolveStandIns(session, task);
+  if (!standIns) session.terminal.note(`${task.manifest.file} isn't written yet, so the reference is used instead.`);
+  const result = await withReplayTask(task, { ...run, ...(standIns && { standIns }) }, (singleTestTask) =>
+    replay(session, singleTestTask, { ...args, seed: 1, whole: true, reference: args.reference || !standIns }),
   );
+  const hasFailedAfterLoading = result.tasks.some(({ tests }) =>
+    tests.some(({ failure }) => failure && !failure.atLoad),
+  );
+  if (hasFailedAfterLoading && standIns && standIns.length > 0)
+    session.terminal.note(
+      'This run mixes your functions with the reference’s, and two correct designs need not fit together. If you find no mistake, write the remaining functions and replay the run.',
+    );
+  return exitCodeOf(result);
 }
 
 /**

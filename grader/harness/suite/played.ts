@@ -10,10 +10,11 @@ import type { Session } from './session.ts';
 
 /**
  * Creates the suite function `played`, which replays as a test the steps that a user chose in `grade play`. `stage` is
- * the cluster configuration of that run.
+ * the cluster configuration of that run, and `standIns` are the functions that the reference supplied.
  */
 export function definePlayed(session: Session) {
-  return async function played(schedule: Schedule, stage?: RunSetup): Promise<void> {
+  return async function played(schedule: Schedule, stage?: RunSetup, standIns: readonly string[] = []): Promise<void> {
+    if (standIns.length > 0) session.useStandIns(standIns);
     const during = 'as it was played';
     // Load the primary copy (instance 0) of the submission.
     const host = await session.holding([0]);

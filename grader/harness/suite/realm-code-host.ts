@@ -42,7 +42,7 @@ export function referencesFor(part: string, learnerParts: readonly string[]): re
 }
 
 /** The code to load. `own` holds the learner's solutions to earlier tasks, if this task uses them. */
-interface Submission extends Pick<
+export interface Submission extends Pick<
   SuiteBinding,
   'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own'
 > {

@@ -21,6 +21,7 @@ import { MonitoredCodeHost } from './monitored-code-host.ts';
 import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
 import { endingOf } from './run-ending.ts';
+import { StandInCodeHost } from './stand-in-code-host.ts';
 import type { DeclaredCase, Failure, Measurement, Reach, SuiteFault, TestVerdict, RunTranscript } from './outcome.ts';
 
 /** Searching a longer run for the faulty function takes about a second. */
@@ -112,6 +113,9 @@ export class Session {
   #host: MonitoredCodeHost;
   readonly #reference: MonitoredCodeHost | undefined;
   #trialHost: CodeHost | undefined;
+  readonly #unmonitoredTrialHost: CodeHost | undefined;
+  /** The functions for which the reference runs in place of the submission. */
+  #standIns: readonly string[] = [];
   #reproduce: Reproducer | undefined;
   #otherRuns: readonly Reproducer[] = [];
   readonly #earlyChecker: EarlyChecker;
@@ -130,6 +134,17 @@ export class Session {
     this.#host = this.#monitor(submissionHost);
     this.#reference = reference && !binding.isReference ? this.#monitor(reference) : undefined;
     this.#trialHost = onTrial && !nodeFactoryOf(binding.part).isWholeNode ? this.#monitor(onTrial) : undefined;
+    this.#unmonitoredTrialHost = onTrial;
+  }
+
+  /** Runs the reference in place of these functions from now on. Such a session has no early check or faulty lines. */
+  useStandIns(standIns: readonly string[]): void {
+    const { task, exports, options } = this.binding;
+    if (!this.#unmonitoredTrialHost) throw new Error(`No reference solution for ${task}`);
+    const own = exports.filter((name) => !standIns.includes(name));
+    const host = new StandInCodeHost(this.#unmonitoredTrialHost, own);
+    [this.#standIns, this.#host, this.#trialHost] = [standIns, this.#monitor(host), this.#monitor(host)];
+    this.#host.begin(options.tell === 'whole');
   }
 
   #monitor(host: CodeHost): MonitoredCodeHost {
@@ -384,7 +399,7 @@ export class Session {
   }
 
   async #checkEarly(body: () => Promise<void>, failure?: Failure): Promise<void> {
-    if (!this.#trialHost || !this.#earlyChecker.isUseful(failure)) return;
+    if (!this.#trialHost || this.#standIns.length > 0 || !this.#earlyChecker.isUseful(failure)) return;
     const saved = [this.binding, this.#host, this.#stats] as const;
     const rerun: Rerun = async (binding, host) => {
       [this.binding, this.#host, this.#stats] = [binding, this.#monitor(host), emptyStats()];
@@ -428,7 +443,7 @@ export class Session {
     const outcome = await this.#withCause(failed, reproduce);
     const { cases } = this.binding;
     const priority = cases?.priorityOf(this.#test, outcome.failure);
-    if (isReproducible(outcome))
+    if (isReproducible(outcome) && this.#standIns.length === 0)
       cases?.failedTests.push({ name: this.#test, failure: outcome.failure, reproduce, unshrunk, ...priority });
     return outcome;
   }
@@ -446,7 +461,7 @@ export class Session {
         functionGroups: nodeFactoryOf(this.binding.part).together,
         otherRuns: this.#otherRuns,
       });
-      if (!found) return { verdict, failure };
+      if (!found || this.#standIns.includes(found.cause.function)) return { verdict, failure };
       // If the test is built from the submission's results, the function that produced them may be at fault instead.
       const { isAlone, ...cause } = found.cause;
       const isSure = !this.#stats.usesSubmissionResults;

@@ -1,24 +1,15 @@
-import * as harness from '../../api/harness.ts';
 import type { StepwiseRun } from '../../harness/cluster/replay.ts';
 import type { Schedule, ScheduleStep } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { hasFailed } from '../../harness/cluster/simulation.ts';
-import { playRandomSteps, openManualRun, playManualRun } from '../../harness/protocol/manual-run.ts';
+import { playRandomSteps, openManualRun } from '../../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
-import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
-import { compareWithReference } from '../../harness/localize/cause/compare-with-reference.ts';
-import { findCause } from '../../harness/localize/cause/find-cause.ts';
-import { repeatRun } from '../../harness/localize/cause/repeat-run.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
-import { createTrialHost, RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
+import { createPlayCode, type LearnerModules } from '../../play/play-code.ts';
 import type { EngineSetup } from '../../play/play-setup.ts';
 import { positionOf, type PlayPosition } from '../../play/position.ts';
-import '../../protocols/index.ts';
-
-/** Functions that evaluate the learner's files, by task id. */
-type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;
 
 export interface EngineRequest {
   /** The cluster's settings. Defaults to the protocol's. */
@@ -45,56 +36,25 @@ export type EngineMessage =
 
 /** Entry point of the web worker, which runs each schedule from the page on the learner's code. */
 export function start(
-  { task, part, exports }: EngineSetup,
+  setup: EngineSetup,
   learnerModules: LearnerModules,
   references: Readonly<Record<string, LoadedModule>>,
 ): void {
-  // Turns an error during evaluation into a rejection, as an import would.
-  const load = (id: string): Promise<LoadedModule> =>
-    Promise.resolve().then(() => learnerModules[id]?.(harness) ?? references[id] ?? {});
-  const earlierTasks = Object.keys(learnerModules).filter((id) => id !== task);
-  const submission = {
-    task,
-    part,
-    exports,
-    submissionFile: '',
-    submission: () => load(task),
-    own: Object.fromEntries(earlierTasks.map((id) => [id, { file: '', load: () => load(id) }])),
-    references: Object.fromEntries(
-      Object.entries(references).map(([id, reference]) => [id, () => Promise.resolve(reference)]),
-    ),
-  };
-  // A code host loads the learner's modules and creates nodes from them. It can hold several instances of a module;
-  // this worker uses only instance 0.
-  const host = new RealmCodeHost(submission);
-  const comparisonHost = createTrialHost(submission);
+  const code = createPlayCode(setup, learnerModules, references);
   const send = (message: EngineMessage): void => postMessage(message);
   // Kept between requests.
   let currentRun: StepwiseRun | undefined;
   let currentStage: RunSetup | undefined;
 
-  /** Returns the call that differs from the reference: null if none does, undefined if unknown. */
-  const findDifference = async (
-    { schedule, stage }: EngineRequest,
-    isFailed: boolean,
-  ): Promise<Cause | null | undefined> => {
-    if (!comparisonHost || (await comparisonHost.load(0))) return undefined;
-    const rerun = repeatRun(async (open) => {
-      send('heartbeat');
-      return (await playManualRun(part, schedule, open, stage)).run;
-    });
-    return isFailed
-      ? (await findCause(comparisonHost, rerun, { functionGroups: nodeFactoryOf(part).together }))?.cause
-      : compareWithReference(comparisonHost, rerun);
-  };
-
   const handleRequest = async (request: EngineRequest): Promise<void> => {
     const { schedule, stage, randomSteps } = request;
     send('heartbeat');
-    if (request.isComparison)
-      return send({ cause: await findDifference(request, currentRun !== undefined && hasFailed(currentRun.run)) });
-    const fault = await host.load(0);
-    if (fault) return send({ fault: fault.summary });
+    if (request.isComparison) {
+      const isFailed = currentRun !== undefined && hasFailed(currentRun.run);
+      return send({ cause: await code.findDifference(schedule, stage, isFailed, () => send('heartbeat')) });
+    }
+    const fault = await code.load();
+    if (fault !== undefined) return send({ fault });
     if (!isEqual(stage ?? null, currentStage ?? null)) {
       currentRun?.close();
       currentRun = undefined;
@@ -105,7 +65,7 @@ export function start(
     // Restart the cluster only if the schedule doesn't extend the current run.
     if (!currentRun || divergence >= 0) {
       currentRun?.close();
-      currentRun = await openManualRun(part, (init) => host.openNode(0, init), stage);
+      currentRun = await openManualRun(setup.part, code.open, stage);
     }
     const run = currentRun;
     for (let index = run.run.schedule.length; index < schedule.length; index++) {

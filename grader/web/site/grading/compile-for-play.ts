@@ -1,12 +1,18 @@
 import { compileScripts } from '../../../play/compile-scripts.ts';
-import type { LearnerScripts } from '../../../play/play-setup.ts';
+import type { LearnerCode } from '../../../play/play-setup.ts';
 import type { LoadProblem, Task } from '../../../results/model.ts';
-import type { Book, Sources } from '../book.ts';
+import { starterOf, type Book, type Sources } from '../book.ts';
+import { isStarter } from '../language/client.ts';
 import { memoryCompiler } from './memory-compiler.ts';
 
-export { hasStubs, isStarter } from '../language/client.ts';
-
-export function compileForPlay(book: Book, task: Task, sources: Sources): Promise<LearnerScripts | LoadProblem> {
+export function compileForPlay(book: Book, task: Task, sources: Sources): Promise<LearnerCode | LoadProblem> {
   const outputs = new Map<string, string>();
-  return compileScripts(task, memoryCompiler(book, sources, 'script', outputs), (url) => outputs.get(url) ?? '{}');
+  return compileScripts(task, {
+    ...memoryCompiler(book, sources, 'script', outputs),
+    isStarter: async ({ id }) => {
+      const source = sources[id];
+      return source === undefined || source === starterOf(book.tasks, id) || isStarter(source);
+    },
+    readOutput: (url) => outputs.get(url) ?? '{}',
+  });
 }

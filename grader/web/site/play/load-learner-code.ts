@@ -1,33 +1,27 @@
-import { isWholeNodeTask } from '../../../harness/protocol/registry.ts';
-import type { LearnerScripts } from '../../../play/play-setup.ts';
+import type { LearnerCode } from '../../../play/play-setup.ts';
 import type { LoadProblem, Task } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
 import { backToTask, button, notice, progressNote, type AppPage } from '../study/app-page.ts';
+import { compileLearnerCode } from './learner-scripts.ts';
 
 /**
  * Compiles the learner's files, and asks before returning any that were not graded in this browser. Returns null
  * after showing why they can't be compiled.
  */
-export async function loadLearnerScripts(page: AppPage, task: Task): Promise<LearnerScripts | null> {
+export async function loadLearnerCode(page: AppPage, task: Task): Promise<LearnerCode | null> {
   const { app, book, workspace } = page;
   const sources = workspace.sources();
-  const source = sources[task.id];
-  if (source === undefined) return {};
   app.replaceChildren(progressNote('Compiling your code…'));
-  // Imported on demand because it loads the compiler.
-  const { compileForPlay, hasStubs, isStarter } = await import('../grading/compile-for-play.ts');
-  // A whole node is playable from its first step.
-  if (await (isWholeNodeTask(task.id) ? isStarter : hasStubs)(source)) return {};
-  const scripts = await compileForPlay(book, task, sources);
-  if ('message' in scripts) {
-    app.replaceChildren(problemNotice(task, scripts as LoadProblem));
+  const code = await compileLearnerCode(book, task, sources);
+  if ('message' in code) {
+    app.replaceChildren(problemNotice(task, code));
     return null;
   }
   const ungraded: string[] = [];
   for (const { id, manifest } of [task, ...(task.own ?? [])])
-    if (id in scripts && (await workspace.lastGrading(id))?.source !== sources[id]) ungraded.push(manifest.file);
+    if (id in code.scripts && (await workspace.lastGrading(id))?.source !== sources[id]) ungraded.push(manifest.file);
   if (ungraded.length > 0) await askToRun(app, task, ungraded);
-  return scripts;
+  return code;
 }
 
 function problemNotice(task: Task, { message, frame }: LoadProblem): HTMLElement {

@@ -11,7 +11,7 @@ import { fetchPackedJson } from '../assets.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
 import { clusterControls, stageOfQuery } from './cluster-controls.ts';
-import { loadLearnerScripts } from './learner-scripts.ts';
+import { loadLearnerCode } from './load-learner-code.ts';
 import { puzzlesAsset } from './play-data.ts';
 import { showCluster } from './show-cluster.ts';
 import '../../../protocols/index.ts';
@@ -19,9 +19,9 @@ import '../../../protocols/index.ts';
 export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {
   const puzzle = (await fetchPackedJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
   if (!puzzle) throw new Error(`The puzzle ${name} could not be loaded.`);
-  const scripts = { [task.id]: puzzle.code };
-  await showCluster(page, task, scripts, playSetupOf(task, scripts, { puzzle }), [
-    html('p', {}, describeCode(task, scripts, { puzzle })),
+  const code = { scripts: { [task.id]: puzzle.code }, standIns: [] };
+  await showCluster(page, task, code, playSetupOf(task, code, { puzzle }), [
+    html('p', {}, describeCode(task, code, { puzzle })),
     link('All puzzles', pageUrl('puzzles')),
     backToTask(task),
     createStorageNotice(page.workspace),
@@ -43,10 +43,10 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
     return app.replaceChildren(notice(message, [backToTask(task), fromStart]));
   }
 
-  const scripts = await loadLearnerScripts(page, task);
-  if (!scripts) return;
+  const code = await loadLearnerCode(page, task);
+  if (!code) return;
   const stage = stageOfQuery(part, query);
-  const setup = playSetupOf(task, scripts, { ...(stage && { stage }) });
+  const setup = playSetupOf(task, code, { ...(stage && { stage }) });
   const savedStage = readRunSetup(isFailedRun ? '' : await decodeFragment(fragment)).stage;
   const otherPoints = [
     ...(failed.length > 0 ? startingPointsOf(part, { failed }) : []),
@@ -56,7 +56,7 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
   const hasOwnStage = isFailedRun || (savedStage !== undefined && !isEqual(savedStage, stage));
   const hasChanged = isFailedRun && grading?.source !== workspace.sources()[task.id];
   const status = html('p', { role: 'status' }, [
-    describeCode(task, scripts, {}),
+    describeCode(task, code, {}),
     hasChanged ? ' Your file has changed since this run failed.' : '',
   ]);
   const playedIds = [task, ...(task.own ?? [])].map(({ id }) => id);
@@ -67,7 +67,7 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
         button('Play this run with the new code', () => location.reload(), 'inline'),
       );
   });
-  await showCluster(page, task, scripts, { ...setup, startingPoints: [...setup.startingPoints, ...otherPoints] }, [
+  await showCluster(page, task, code, { ...setup, startingPoints: [...setup.startingPoints, ...otherPoints] }, [
     status,
     ...(hasOwnStage ? [fromStart] : clusterControls(task, stage)),
     backToTask(task),

@@ -1,4 +1,4 @@
-import { engineSetupOf, learnerModulesSource, type LearnerScripts, type PlaySetup } from '../../../play/play-setup.ts';
+import { engineSetupOf, learnerModulesSource, type LearnerCode, type PlaySetup } from '../../../play/play-setup.ts';
 import type { Task } from '../../../results/model.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { EngineThread } from '../../play/engine-thread.ts';
@@ -9,17 +9,17 @@ import { fetchPacked } from '../assets.ts';
 import { link, pageUrl, type AppPage } from '../study/app-page.ts';
 import { ENGINE_ASSET, ENGINE_GLOBAL } from './play-data.ts';
 
-/** Starts the engine on the scripts, and fills the page with the cluster below a bar of `barItems`. */
+/** Starts the engine on the code, and fills the page with the cluster below a bar of `barItems`. */
 export async function showCluster(
   page: AppPage,
   task: Task,
-  scripts: LearnerScripts,
+  code: LearnerCode,
   setup: PlaySetup,
   barItems: readonly HTMLElement[],
 ): Promise<void> {
   const engine = await fetchPacked(ENGINE_ASSET);
   // The engine comes first, because it removes the worker's storage and network APIs.
-  const script = `${engine}\n${ENGINE_GLOBAL}.start(${JSON.stringify(engineSetupOf(task))}, ${learnerModulesSource(scripts)}, ${ENGINE_GLOBAL}.references);`;
+  const script = `${engine}\n${ENGINE_GLOBAL}.start(${JSON.stringify(engineSetupOf(task, code))}, ${learnerModulesSource(code)}, ${ENGINE_GLOBAL}.references);`;
   const container = html('div');
   page.app.replaceChildren(html('div', { class: 'play-bar' }, barItems), html('div', { class: 'play' }, container));
   new PlayController(setup, new EngineThread(script), siteHost(page, task, container)).begin();

@@ -1,0 +1,101 @@
+import * as harness from '../api/harness.ts';
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
+import type { Schedule } from '../harness/cluster/schedule.ts';
+import { compareWithReference } from '../harness/localize/cause/compare-with-reference.ts';
+import { findCause } from '../harness/localize/cause/find-cause.ts';
+import { repeatRun } from '../harness/localize/cause/repeat-run.ts';
+import { playManualRun } from '../harness/protocol/manual-run.ts';
+import type { LoadedModule } from '../harness/protocol/node-factory.ts';
+import { nodeFactoryOf } from '../harness/protocol/registry.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
+import type { Cause } from '../harness/suite/outcome.ts';
+import { createTrialHost, RealmCodeHost, type Submission } from '../harness/suite/realm-code-host.ts';
+import { StandInCodeHost } from '../harness/suite/stand-in-code-host.ts';
+import type { EngineSetup } from './play-setup.ts';
+import '../protocols/index.ts';
+
+/** Functions that evaluate the learner's files, by task id. */
+export type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;
+
+/** The code that the nodes of a played cluster run. */
+export interface PlayCode {
+  /** Evaluates the files. Returns why that failed, if it did. */
+  load(): Promise<string | undefined>;
+  readonly open: OpenNode;
+  /**
+   * Returns the learner's own exported functions (never the reference's) that nodes have called since the last call of
+   * this method, in order of first call.
+   */
+  takeCalls(): readonly string[];
+  /**
+   * Returns the call that differs from the reference: the faulty one in a failed run, or else one of the last step.
+   * Returns null if none differs, and undefined if that is unknown. `onRun` is called before each rerun.
+   */
+  findDifference(
+    schedule: Schedule,
+    stage: RunSetup | undefined,
+    isFailed: boolean,
+    onRun: () => void,
+  ): Promise<Cause | null | undefined>;
+}
+
+export function createPlayCode(
+  setup: EngineSetup,
+  learnerModules: LearnerModules,
+  references: Readonly<Record<string, LoadedModule>>,
+): PlayCode {
+  const { task, part, exports, standIns = [] } = setup;
+  const submission = submissionOf(setup, learnerModules, references);
+  const own = standIns.length > 0 ? exports.filter((name) => !standIns.includes(name)) : undefined;
+  // Only a trial records calls, so the learner's file runs in one even if it needs no stand-ins.
+  const recordingHost =
+    task in learnerModules && task in references
+      ? new StandInCodeHost(new RealmCodeHost({ ...submission, isOnTrial: true }), own)
+      : undefined;
+  const host = recordingHost ?? new RealmCodeHost(submission);
+  // A separate evaluation of the files, so that reruns don't disturb the played cluster.
+  const trialHost = createTrialHost(submission);
+  const comparisonHost = trialHost && new StandInCodeHost(trialHost, own);
+  return {
+    load: async () => (await host.load(0))?.summary,
+    open: (init) => host.openNode(0, init),
+    takeCalls: () => {
+      const called = [...(recordingHost?.called ?? [])];
+      recordingHost?.called.clear();
+      return called.filter((name) => !standIns.includes(name));
+    },
+    findDifference: async (schedule, stage, isFailed, onRun) => {
+      if (!comparisonHost || (await comparisonHost.load(0))) return undefined;
+      const rerun = repeatRun(async (open) => {
+        onRun();
+        return (await playManualRun(part, schedule, open, stage)).run;
+      });
+      const cause = isFailed
+        ? (await findCause(comparisonHost, rerun, { functionGroups: nodeFactoryOf(part).together }))?.cause
+        : await compareWithReference(comparisonHost, rerun);
+      return cause && standIns.includes(cause.function) ? undefined : cause;
+    },
+  };
+}
+
+function submissionOf(
+  { task, part, exports }: EngineSetup,
+  learnerModules: LearnerModules,
+  references: Readonly<Record<string, LoadedModule>>,
+): Submission {
+  // Turns an error during evaluation into a rejection, as an import would.
+  const load = (id: string): Promise<LoadedModule> =>
+    Promise.resolve().then(() => learnerModules[id]?.(harness) ?? references[id] ?? {});
+  const earlierTasks = Object.keys(learnerModules).filter((id) => id !== task);
+  return {
+    task,
+    part,
+    exports,
+    submissionFile: '',
+    submission: () => load(task),
+    own: Object.fromEntries(earlierTasks.map((id) => [id, { file: '', load: () => load(id) }])),
+    references: Object.fromEntries(
+      Object.entries(references).map(([id, reference]) => [id, () => Promise.resolve(reference)]),
+    ),
+  };
+}
