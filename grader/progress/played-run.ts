@@ -40,7 +40,7 @@ const choiceFields: Readonly<Partial<Record<Choice['do'], Readonly<Record<string
   'disarm': { node: 'node' },
   'restart': { node: 'node' },
   'cut': { node: 'node', from: 'node?' },
-  'heal': { node: 'node' },
+  'heal': { node: 'node', from: 'node?' },
   'inject': { from: 'node', to: 'node', message: 'request' },
   'note': { text: 'text' },
 };

@@ -1,14 +1,17 @@
-import type { EraRole, DiagramValue } from '../harness/protocol/diagram-adapter.ts';
+import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../harness/protocol/diagram-adapter.ts';
 import type { HistoryView } from './history.ts';
 
 /**
- * The data for a run's sequence diagram: one column per node, one row per event, and arrows for messages. Nodes and
- * rows are referred to by index. Plain JSON, with all text already escaped.
+ * The data from which the cluster view and the sequence diagram draw a run: one row per event, and arrows for messages.
+ * Nodes and rows are referred to by index. Plain JSON, with all text already escaped. Results store it, so every field
+ * that a release adds is optional.
  */
 export interface Diagram {
   readonly nodes: readonly DiagramNode[];
   /** The terms, ballots, views or rounds, in order of appearance. An era's index determines its colour. */
   readonly eras: readonly string[];
+  /** The letters that stand for long values. */
+  readonly aliases?: readonly { readonly name: string; readonly value: string }[];
   /** The rows, in order of time. */
   readonly moments: readonly DiagramRow[];
   readonly arrows: readonly Arrow[];
@@ -17,6 +20,12 @@ export interface Diagram {
   readonly ending: DiagramEnding | null;
   /** The call that caused the failure, if known. */
   readonly fault?: FaultyCall;
+}
+
+/** Extends or rewrites a diagram: its rows from `firstRow` and its arrows from `firstArrow`, and all other fields. */
+export interface DiagramPatch extends Diagram {
+  readonly firstRow: number;
+  readonly firstArrow: number;
 }
 
 /** A diagram to display. `name` distinguishes runs that are compared, and is empty for a single run. */
@@ -45,6 +54,7 @@ export type RowKind =
   | 'pause'
   | 'resume'
   | 'links'
+  | 'loss'
   | 'note'
   | 'other';
 
@@ -61,11 +71,17 @@ export interface DiagramRow {
   readonly label: string;
   /** The event's effect on the node, in two or three words. */
   readonly effect?: string;
+  /** What the node did, as phrases that follow its name, such as `commits entry 4`. */
+  readonly outcomes?: readonly string[];
   /** The full transcript of the event and its effects. */
   readonly lines: readonly string[];
   /** Set if a disk write completed. */
   readonly writes?: true;
   readonly changes?: readonly NodeChange[];
+  /** In a played run, how many steps of the schedule have been taken by the end of this row. */
+  readonly stepCount?: number;
+  /** In a played run, the learner's functions that the event called. */
+  readonly calls?: readonly string[];
 }
 
 /** The changes to a node in one row. */
@@ -75,6 +91,29 @@ export interface NodeChange {
   readonly disk?: Fields;
   /** The node's current era and its role in it, such as leader. */
   readonly standing?: EraRole;
+  /** The node's row in the grid, from its memory and from its disk. */
+  readonly summary?: NodeSummary;
+  readonly diskSummary?: NodeSummary;
+  /** Whether a disk write is in progress. */
+  readonly isWriting?: boolean;
+  /** The node's latest tallies. */
+  readonly tallies?: readonly Tally[];
+  /** The node's timeout; null once it has none. Only played runs know it, because traces don't record timers. */
+  readonly timer?: RunningTimer | null;
+}
+
+/** The votes that a node has received or cast in one vote, such as `prepares 3`. */
+export interface Tally {
+  readonly place: string;
+  /** Orders the votes of all nodes by their first appearance. */
+  readonly order: number;
+  readonly values: readonly { readonly value: string; readonly voters: readonly string[] }[];
+}
+
+export interface RunningTimer {
+  readonly label: string;
+  readonly since: number;
+  readonly dueAt: number;
 }
 
 /** Values by field name, in display order. Null marks a removed field. */
@@ -93,6 +132,13 @@ export interface Arrow {
    * merely still in flight, or its delivery was removed when the run was minimized.
    */
   readonly fate?: 'lost' | 'cut' | 'held';
+  readonly token?: MessageToken;
+  /** The row in which the message was lost, if that is not the row that sent it. */
+  readonly lostIn?: number;
+  /** In a played run, the time at which the message arrives unless something happens to it. */
+  readonly dueAt?: number;
+  /** In a played run, the simulator's name for the message. Its copies share it. */
+  readonly key?: string;
 }
 
 /** A network partition, from row `from` up to but excluding row `to`. */
@@ -101,6 +147,8 @@ export interface Partition {
   readonly to: number;
   /** A group number per server; servers in one group can communicate. Null if groups can't express the broken links. */
   readonly groups: readonly number[] | null;
+  /** The one-way links that are cut. */
+  readonly cut?: readonly (readonly [from: number, to: number])[];
 }
 
 /** The call that caused a violation, possibly long before it was detected. */

@@ -1,4 +1,4 @@
-import { isEqual } from '../kernel/plain.ts';
+import { canonicalText } from '../kernel/plain.ts';
 import { isClient, type Message, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Fleet } from './fleet.ts';
 import type { Choice, MessageRef, Schedule, ScheduleStep } from './schedule.ts';
@@ -26,9 +26,10 @@ export type ForgeConflictingMessage = (
   received: readonly Message[],
 ) => Message | undefined;
 
-/** A pending event and the time at which it is due. */
+/** A pending event, the time at which it was planned (`since`), and the time at which it is due. */
 export interface PlannedEvent {
   readonly pending: PendingEvent;
+  readonly since: Milliseconds;
   readonly at: Milliseconds;
 }
 
@@ -102,8 +103,8 @@ function possibleForgeries({
     );
     return forged ? [{ do: 'inject', from, to, message: forged } as const] : [];
   });
-  const pastChoices = takenSteps.map(({ choice }) => choice);
-  return all.filter((forgery, i) => ![...pastChoices, ...all.slice(0, i)].some((one) => isEqual(one, forgery)));
+  const known = new Set(takenSteps.flatMap(({ choice }) => (choice.do === 'inject' ? [canonicalText(choice)] : [])));
+  return all.filter((forgery) => known.size < known.add(canonicalText(forgery)).size);
 }
 
 /** Lists the other possible steps: partitions, mid-step crashes, message loss and duplication. */

@@ -36,6 +36,8 @@ export interface StepwiseRunOptions extends Pick<
   readonly contradict?: ForgeConflictingMessage;
   /** Disables crash steps. */
   readonly neverCrashes?: true;
+  /** Called for each message that enters the network, right after the trace has recorded its effect. */
+  readonly onPost?: (envelope: Envelope) => void;
 }
 
 export interface ReplayOptions extends StepwiseRunOptions {
@@ -72,7 +74,7 @@ export class StepwiseRun implements FleetEnvironment {
   readonly #rpcTimeouts = new Map<string, PendingEvent>();
   readonly #immediateTimers: Extract<PendingEvent, { kind: 'timer' }>[] = [];
   readonly #writes = new Map<NodeId, Extract<PendingEvent, { kind: 'written' }>>();
-  readonly #planned: PlannedEvent[] = [];
+  #planned: PlannedEvent[] = [];
 
   /** Opens all nodes without starting them. */
   static async begin(options: StepwiseRunOptions): Promise<StepwiseRun> {
@@ -103,6 +105,18 @@ export class StepwiseRun implements FleetEnvironment {
     return { ...runOf(this.#options.seed, this.#judge, this.#fleet), schedule: this.#takenSteps };
   }
 
+  /** The nodes, for reading. Only steps may change them. */
+  get fleet(): Fleet {
+    return this.#fleet;
+  }
+
+  /** Returns the timers, RPC timeouts and writes that are still to come. */
+  plannedEvents(): readonly PlannedEvent[] {
+    const isPending = ({ pending }: PlannedEvent): boolean =>
+      this.#fleet.isAwaited(pending) && (pending.kind !== 'written' || this.#writes.get(pending.node.id) === pending);
+    return (this.#planned = this.#planned.filter(isPending));
+  }
+
   close(): void {
     this.#fleet.close();
   }
@@ -125,16 +139,15 @@ export class StepwiseRun implements FleetEnvironment {
   get #snapshot(): RunSnapshot {
     const { requests = () => [], contradict = () => undefined, neverCrashes = false } = this.#options;
     const envelopes = [...this.#envelopes.values()]
-      .filter((pending) => this.#fleet.isAwaited(pending) && !this.#isCut(pending.envelope.from, pending.envelope.to))
+      .filter((pending) => this.#fleet.isAwaited(pending) && !this.isCut(pending.envelope.from, pending.envelope.to))
       .map(({ envelope }) => envelope);
-    const planned = this.#planned.filter(({ pending }) => this.#fleet.isAwaited(pending));
     return {
       fleet: this.#fleet,
       now: this.#now,
       takenSteps: this.#takenSteps,
       envelopes,
-      planned,
-      isCut: (a, b) => this.#isCut(a, b),
+      planned: this.plannedEvents(),
+      isCut: (a, b) => this.isCut(a, b),
       requests,
       contradict,
       neverCrashes,
@@ -202,21 +215,21 @@ export class StepwiseRun implements FleetEnvironment {
         const others =
           choice.from === undefined ? fleet.servers.filter((other) => other !== choice.node) : [choice.from];
         const newCuts = others
-          .filter((other) => !this.#isCut(choice.node, other))
+          .filter((other) => !this.isCut(choice.node, other))
           .map((other) => [choice.node, other] as const);
         return this.#setCutLinks(choice, [...this.#cutLinks, ...newCuts]);
       }
       case 'heal':
         return this.#setCutLinks(
           choice,
-          this.#cutLinks.filter((link) => !link.includes(choice.node)),
+          this.#cutLinks.filter((link) => !(link.includes(choice.node) && link.includes(choice.from ?? choice.node))),
         );
     }
   }
 
   /** As in a simulation, a message in flight when its link was cut can arrive after the link heals. */
   #deliver(pending: Extract<PendingEvent, { kind: 'envelope' }> | undefined): void {
-    if (pending && !this.#isCut(pending.envelope.from, pending.envelope.to)) this.#fleet.handle(pending);
+    if (pending && !this.isCut(pending.envelope.from, pending.envelope.to)) this.#fleet.handle(pending);
   }
 
   #lose(pending: Extract<PendingEvent, { kind: 'envelope' }> | undefined, choice: Choice): void {
@@ -233,11 +246,11 @@ export class StepwiseRun implements FleetEnvironment {
     if (links.length === this.#cutLinks.length) return;
     this.#cutLinks = links;
     const all = cutBetween([], this.#fleet.servers);
-    const [cut, up] = [all.filter((link) => this.#isCut(...link)), all.filter((link) => !this.#isCut(...link))];
+    const [cut, up] = [all.filter((link) => this.isCut(...link)), all.filter((link) => !this.isCut(...link))];
     this.#fleet.pass(choice, { kind: 'links', at: this.#now, cut, up });
   }
 
-  #isCut(a: NodeId, b: NodeId): boolean {
+  isCut(a: NodeId, b: NodeId): boolean {
     return this.#cutLinks.some((link) => link.includes(a) && link.includes(b));
   }
 
@@ -264,13 +277,14 @@ export class StepwiseRun implements FleetEnvironment {
 
   /** Called when a node sends a message. Stores it until a step delivers it. */
   post(envelope: Envelope): void {
-    if (this.#isCut(envelope.from, envelope.to)) return this.#fleet.record(this.#networkEvent('cut', envelope));
+    if (this.isCut(envelope.from, envelope.to)) return this.#fleet.record(this.#networkEvent('cut', envelope));
     this.#envelopes.set(messageKey(envelope.name), { kind: 'envelope', envelope });
+    this.#options.onPost?.(envelope);
   }
 
   /** Called when a node starts a timer, an RPC timeout (`give-up`) or a disk write. */
   plan(afterMs: Milliseconds, pending: PendingEvent): void {
-    this.#planned.push({ pending, at: this.#now + afterMs });
+    this.#planned.push({ pending, since: this.#now, at: this.#now + afterMs });
     if (pending.kind === 'written') this.#writes.set(pending.node.id, pending);
     if (
       pending.kind === 'timer' &&

@@ -32,8 +32,8 @@ export type Choice =
   | { readonly do: 'restart'; readonly node: NodeId }
   /** Cuts `node` off from `from` in both directions, or from all servers if `from` is absent. */
   | { readonly do: 'cut'; readonly node: NodeId; readonly from?: NodeId }
-  /** Restores all of the node's links. */
-  | { readonly do: 'heal'; readonly node: NodeId }
+  /** Restores the link between `node` and `from`, or all of the node's links if `from` is absent. */
+  | { readonly do: 'heal'; readonly node: NodeId; readonly from?: NodeId }
   /** Adds a note to the printed account of the run. */
   | { readonly do: 'note'; readonly text: string };
 
@@ -49,3 +49,8 @@ export interface ScheduleStep {
  * be shrunk by removing steps.
  */
 export type Schedule = readonly ScheduleStep[];
+
+/** Returns the node that a choice affects: for a message, its receiver. */
+export function nodeOf(choice: Choice): NodeId | undefined {
+  return 'node' in choice ? choice.node : 'to' in choice ? choice.to : undefined;
+}

@@ -1,6 +1,7 @@
 import { short } from '../kernel/short.ts';
 import type { Message } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 
 /**
  * Supplies a protocol's labels for diagrams. It must tolerate malformed states and messages, because submissions
@@ -23,6 +24,50 @@ export interface DiagramAdapter {
   readonly vote?: (message: Message, nameOf: DigestNamer) => ReceivedVote | undefined;
   /** Like `vote`, for protocols that vote by replying. */
   readonly acceptance?: (reply: unknown, from: string) => ReceivedVote | undefined;
+  /** Returns a node's row in the cluster view's grid, for a state or for disk contents. The default is its `fields`. */
+  readonly summary?: (state: StateCopy, eraOf: EraOf, node: string) => NodeSummary | undefined;
+  /** Lists a step's important changes as phrases that follow the node's name, such as `commits entry 4`. */
+  readonly outcomes?: (step: StepEvent) => readonly string[];
+  /** How a message and a reply look on their way. The default is a `signal` with the message's type. */
+  readonly token?: (message: Message, nameOf: DigestNamer) => MessageToken | undefined;
+  readonly replyToken?: (request: Message, reply: unknown) => MessageToken | undefined;
+}
+
+export interface NodeSummary {
+  /** The protocol's word for the node's role, such as `primary`. */
+  readonly role?: string | undefined;
+  readonly log?: LogRow | undefined;
+  /** Values that get a column each, such as an acceptor's promise. */
+  readonly columns?: Readonly<Record<string, DiagramValue | undefined>> | undefined;
+  /** A few words at the end of the row. */
+  readonly note?: string | undefined;
+  /** While the node leads, these replace the notes of the other nodes. */
+  readonly peerNotes?: Readonly<Record<string, string>> | undefined;
+}
+
+export interface LogRow {
+  /** The name of a position, such as `index` or `slot`. */
+  readonly unit: string;
+  /** Explains an entry's text, as in `The number is the entry’s term.` */
+  readonly legend: string;
+  readonly spans: readonly EntrySpan[];
+}
+
+/** Consecutive log entries that look alike, from `first` to `last` inclusive. */
+export interface EntrySpan {
+  readonly first: number;
+  readonly last: number;
+  readonly text: string;
+  readonly era?: number | undefined;
+  /** `omitted` entries exist, but are too old to be listed. */
+  readonly status: 'uncommitted' | 'committed' | 'snapshot' | 'omitted';
+}
+
+/** A `value` carries entries or a proposed value. A `heartbeat` is routine, and is drawn as a dot. */
+export interface MessageToken {
+  readonly kind: 'value' | 'signal' | 'refusal' | 'heartbeat';
+  /** One or two words. */
+  readonly text: string;
 }
 
 /** Maps the name of an era, such as `term 2`, to its number. An era is a term, ballot, view or round. */

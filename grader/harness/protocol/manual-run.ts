@@ -1,7 +1,7 @@
 import { createForger } from '../adversary/forger.ts';
 import { clientsOf, serversOf } from '../cluster/circumstances.ts';
 import type { ForgeConflictingMessage, NextStep } from '../cluster/next-steps.ts';
-import { StepwiseRun } from '../cluster/replay.ts';
+import { StepwiseRun, type StepwiseRunOptions } from '../cluster/replay.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Choice, Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
@@ -41,7 +41,12 @@ export function initialSchedule(part: string, stage?: RunSetup): Schedule {
 }
 
 /** Starts a manual run. Settings in `stage` override the protocol's defaults. */
-export function openManualRun(part: string, open: OpenNode, stage: RunSetup = {}): Promise<StepwiseRun> {
+export function openManualRun(
+  part: string,
+  open: OpenNode,
+  stage: RunSetup = {},
+  onPost?: StepwiseRunOptions['onPost'],
+): Promise<StepwiseRun> {
   // `shell` holds the protocol's options for forging messages.
   const { byHand, shell = {} } = nodeFactoryOf(part);
   const [defaults, nodes] = [byHand?.(part), manualRunNodes(part, stage)];
@@ -59,6 +64,7 @@ export function openManualRun(part: string, open: OpenNode, stage: RunSetup = {}
     ...overrides,
     ...nodes,
     ...(atOnce && { atOnce: { mayFire } }),
+    ...(onPost && { onPost }),
     contradict,
     open,
     checkers: checkersNamed(checkers),
@@ -104,20 +110,14 @@ export function pickRandomStep(run: StepwiseRun, random: Random, faultRate: numb
     : random.pick(requests.length > 0 ? requests : next);
 }
 
-/** The probability that automatic play considers faults for a step. */
+/** The probability that random play considers faults for a step. */
 const FAULT_RATE = 0.08;
 
-/** Plays up to `steps` random steps. `onStep` is called before each one. */
-export async function playRandomSteps(
-  run: StepwiseRun,
-  random: Random,
-  steps: number,
-  onStep?: (step: ScheduleStep, index: number) => void,
-): Promise<void> {
+/** Plays up to `steps` random steps. */
+export async function playRandomSteps(run: StepwiseRun, random: Random, steps: number): Promise<void> {
   for (let index = 0; index < steps; index++) {
     const step = pickRandomStep(run, random, FAULT_RATE);
     if (!step) return;
-    onStep?.(step, index);
     await run.play([step]);
   }
 }

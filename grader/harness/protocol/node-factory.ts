@@ -78,4 +78,6 @@ export interface ManualPlaySetup {
   readonly checkers: readonly string[];
   /** Disables crashes, for protocols whose servers have no persistent state to recover from. */
   readonly neverCrashes?: true;
+  /** Set if no node ever leads, so that the cluster view doesn't offer to crash the leader. */
+  readonly isLeaderless?: true;
 }

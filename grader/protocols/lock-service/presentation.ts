@@ -5,6 +5,7 @@ import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/dia
 import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { raftOutcomes, raftSummary } from '../raft/cluster-view.ts';
 import { raftDiagram } from '../raft/diagram.ts';
 import { raftFormatter } from '../raft/formatter.ts';
 import { storageDurableFields } from './assemble.ts';
@@ -95,4 +96,16 @@ export const lockDiagram: DiagramAdapter = {
     };
   },
   standing: raftDiagram.standing,
+  summary: (state, eraOf) => {
+    if (isReplica(state)) return raftSummary(state, eraOf);
+    const { values, lockPhase, token } = state;
+    if (values !== undefined) return { role: 'storage', note: formatByLock(values) };
+    return { role: typeof token === 'number' ? `client, token ${token}` : formatIfDefined(lockPhase) };
+  },
+  outcomes: (step) => (changesStorage(step) ? [`stores ${describeStorage(step.after)}`] : raftOutcomes(step)),
+  token: ({ type }) => {
+    if (type === 'LockRequest') return { kind: 'value', text: 'lock request' };
+    if (type === 'StorageRead') return { kind: 'signal', text: 'read' };
+    return type === 'StorageWrite' ? { kind: 'value', text: 'write' } : undefined;
+  },
 };

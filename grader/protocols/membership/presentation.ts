@@ -4,6 +4,7 @@ import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { raftOutcomes, raftSummary } from '../raft/cluster-view.ts';
 import { raftDiagram } from '../raft/diagram.ts';
 import { raftFormatter } from '../raft/formatter.ts';
 import { configurationAt, formatConfiguration, formatMembers } from './configuration.ts';
@@ -63,6 +64,15 @@ export const membershipFormatter: TraceFormatter = {
 
 export const membershipDiagram: DiagramAdapter = {
   standing: raftDiagram.standing,
+  summary: (state, eraOf) => {
+    const summary = raftSummary(state, eraOf);
+    const members = 'configuration' in state ? configurationOf(state) : storedConfigurationOf(state);
+    return { ...summary, note: `members ${formatMembers(members.servers)}`, peerNotes: undefined };
+  },
+  outcomes: (step) => [
+    ...raftOutcomes(step),
+    ...(isReconfiguration(step) ? [`uses the members ${formatMembers(configurationOf(step.after).servers)}`] : []),
+  ],
   fields: (state, eraOf) => {
     const isRunning = 'configuration' in state && configurationOf(state).servers.length > 0;
     const configuration = isRunning ? configurationOf(state) : storedConfigurationOf(state);

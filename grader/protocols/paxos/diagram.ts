@@ -50,6 +50,30 @@ export const paxosDiagram: DiagramAdapter = {
     isRecord(reply) && reply['type'] === 'accepted' && 'v' in reply
       ? { place: 'accepted by', value: ballotText(reply['n']), voter: from }
       : undefined,
+  summary: (state, eraOf) => {
+    const { promised, accepted, proposal, chosen } = paxosDiagram.fields(state, eraOf);
+    return 'promised' in state
+      ? { role: 'acceptor', columns: { promised, accepted } }
+      : { role: 'proposer', columns: { proposal, chosen } };
+  },
+  outcomes: ({ after, changed }) => {
+    const { promised, acceptedN, acceptedV, ballot } = after;
+    if (changed.includes('acceptedN') || changed.includes('acceptedV'))
+      return [`accepts ${short(acceptedV)} in ballot ${ballotLabel(acceptedN)}`];
+    if (changed.includes('promised')) return [`promises ballot ${ballotLabel(promised)}`];
+    return changed.includes('ballot') && ballot ? [`starts ballot ${ballotLabel(ballot)}`] : [];
+  },
+  token: (message) =>
+    message.type === 'accept' && isRecord(message) && !('slot' in message)
+      ? { kind: 'value', text: `accept ${short(message['v'])}` }
+      : undefined,
+  replyToken: (_request, reply) => {
+    if (!isRecord(reply)) return undefined;
+    const { type, acceptedN, acceptedV } = reply;
+    if (type === 'nack') return { kind: 'refusal', text: type };
+    if (type === 'promise' && acceptedN) return { kind: 'value', text: `promise, ${short(acceptedV)}` };
+    return type === 'promise' || type === 'accepted' ? { kind: 'signal', text: type } : undefined;
+  },
 };
 
 /** Returns a node's current ballot and its role in it: leader (`leads`), candidate (`runs`) or follower. */

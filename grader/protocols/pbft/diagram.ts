@@ -48,7 +48,19 @@ export const pbftDiagram: DiagramAdapter = {
   // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isPbftMessage(message) || (message.type !== 'prepare' && message.type !== 'commit')) return undefined;
-    return { place: `${message.type}s ${message.seq}`, value: nameOf(message.digest), voter: message.signer };
+    const place = `${message.type}s ${message.seq}${message.view === 0 ? '' : `, view ${message.view}`}`;
+    return { place, value: nameOf(message.digest), voter: message.signer };
+  },
+  summary: (state, eraOf, node) => {
+    if (!('view' in state)) return {};
+    const role = pbftDiagram.standing(state, eraOf, node)?.role === 'leads' ? 'primary' : 'backup';
+    return { role, note: `lastExecuted ${short(state['lastExecuted'])}` };
+  },
+  token: (message, nameOf) => {
+    if (!isPbftMessage(message)) return undefined;
+    if (message.type === 'request') return { kind: 'value', text: message.type };
+    if (message.type === 'pre-prepare') return { kind: 'value', text: `pre-prepare ${nameOf(message.digest)}` };
+    return isBallot(message) ? { kind: 'signal', text: `${message.type} ${nameOf(message.digest)}` } : undefined;
   },
 };
 

@@ -3,6 +3,8 @@ import { formatIfDefined, type Cell, type EraOf, type DiagramAdapter } from '../
 import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 import type { RaftStateCopy } from './accessors.ts';
+import { raftOutcomes, raftReplyToken, raftSummary, raftToken } from './cluster-view.ts';
+import { formatEntryRange } from '../../harness/protocol/entry-spans.ts';
 
 /** Diagram labels for Raft servers and key-value clients. `eraOf` numbers the terms, so that each gets a colour. */
 export const raftDiagram: DiagramAdapter = {
@@ -53,12 +55,15 @@ export const raftDiagram: DiagramAdapter = {
     if (request.type === 'AppendEntries' && typeof success === 'boolean') return success ? 'success' : 'rejection';
     return request.type === 'InstallSnapshot' ? 'snapshot reply' : describeKvReply(reply);
   },
+  summary: raftSummary,
+  outcomes: raftOutcomes,
+  token: raftToken,
+  replyToken: raftReplyToken,
 };
 
 function appendLabel({ term, prevLogIndex, entries }: AppendEntries): string {
   if (!Array.isArray(entries) || entries.length === 0) return `heartbeat(term ${term})`;
-  const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
-  return `AppendEntries(${first === last ? `entry ${first}` : `entries ${first}–${last}`})`;
+  return `AppendEntries(${formatEntryRange(prevLogIndex + 1, prevLogIndex + entries.length)})`;
 }
 
 /** In logs longer than this, consecutive entries of one term share a cell. */

@@ -59,6 +59,27 @@ export const tendermintDiagram: DiagramAdapter = {
   // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isTendermintMessage(message) || message.type === 'proposal') return undefined;
-    return { place: `${message.type}s ${message.round}`, value: nameOf(message.id), voter: message.signer };
+    const place = `${message.type}s ${message.round}${message.height === 1 ? '' : `, height ${message.height}`}`;
+    return { place, value: nameOf(message.id), voter: message.signer };
+  },
+  summary: (state, eraOf, node) => {
+    const { locked, decided = '–' } = tendermintDiagram.fields(state, eraOf);
+    const isProposer = tendermintDiagram.standing(state, eraOf, node)?.role === 'leads';
+    return { role: isProposer ? 'proposer' : 'validator', columns: { locked, decided } };
+  },
+  outcomes: ({ after, changed }) => {
+    const { height, round, lockedRound, lockedValue } = after as Partial<ValidatorState>;
+    const isLocking = changed.includes('lockedRound') && lockedRound !== -1;
+    return [
+      ...(isLocking ? [`locks ${short(lockedValue)} in round ${short(lockedRound)}`] : []),
+      ...(changed.includes('height') ? [`starts height ${short(height)}`] : []),
+      ...(changed.includes('round') && !changed.includes('height') ? [`starts round ${short(round)}`] : []),
+    ];
+  },
+  token: (message, nameOf) => {
+    if (message.type === 'gossip') return { kind: 'heartbeat', text: message.type };
+    if (!isTendermintMessage(message)) return undefined;
+    if (message.type === 'proposal') return { kind: 'value', text: `proposal ${nameOf(digest(message.value))}` };
+    return { kind: message.id === null ? 'refusal' : 'signal', text: `${message.type} ${nameOf(message.id)}` };
   },
 };

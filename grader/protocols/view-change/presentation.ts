@@ -101,6 +101,11 @@ export const viewChangeDiagram: DiagramAdapter = {
       ? { ...standing, role: 'runs', text: describeView(state) }
       : standing;
   },
+  summary: (state, eraOf, node) => {
+    const summary = pbftDiagram.summary?.(state, eraOf, node);
+    return state['status'] === 'changing' ? { ...summary, role: 'changing view' } : summary;
+  },
+  outcomes: (step) => (changesView(step) ? [`is now ${describeView(step.after)}`] : []),
   label: (message) => {
     if (isViewChange(message)) return `view-change ${message.view} (${message.prepared.length} prepared)`;
     return isNewView(message) ? `new-view ${message.view} (${message.prePrepares.length} proposed)` : undefined;

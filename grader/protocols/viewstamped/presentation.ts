@@ -1,4 +1,5 @@
-import { isRecord } from '../../harness/kernel/plain.ts';
+import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { spansOf } from '../../harness/protocol/entry-spans.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
@@ -12,12 +13,12 @@ import type { VrTypes } from './trace-types.ts';
 
 const OPERATIONS_SHOWN = 8;
 
+const keyOf = (command: unknown): string => short(isRecord(command) ? command['key'] : command);
+
 /** Formats a log by its operations' keys. */
 export function formatLog(log: unknown): string {
   if (!Array.isArray(log)) return short(log);
-  const keys = log
-    .slice(-OPERATIONS_SHOWN)
-    .map((command: unknown) => short(isRecord(command) ? command['key'] : command));
+  const keys = log.slice(-OPERATIONS_SHOWN).map(keyOf);
   return `[${log.length > keys.length ? `(${log.length - keys.length} more) ` : ''}${keys.join(' ')}]`;
 }
 
@@ -87,4 +88,34 @@ export const vrDiagram: DiagramAdapter = {
     return { era, role: state.status === 'normal' ? 'follows' : 'runs', text: describeStatus(state) };
   },
   label: (message) => describeMessage(message, ['view', 'nonce', 'operations', 'opNumber']),
+  summary: (state, _eraOf, node) => {
+    if (!isReplica(state)) return undefined;
+    const { status, log, commitNumber } = state;
+    const spans = spansOf(
+      log.map((command: unknown, i) => ({
+        index: i + 1,
+        text: keyOf(command),
+        status: i < commitNumber ? 'committed' : 'uncommitted',
+      })),
+    );
+    return {
+      role: status === 'normal' ? (isActivePrimary(state, node) ? 'primary' : 'backup') : status,
+      log: { unit: 'op', legend: 'An operation shows its key.', spans },
+      note: `commitNumber ${short(commitNumber)}`,
+    };
+  },
+  outcomes: (step) => {
+    const { after, changed } = step;
+    if (!isReplica(after)) return [];
+    return [
+      ...(changesStatus(step) ? [`is now ${describeStatus(after)}`] : []),
+      ...(changed.includes('log') ? [`has a log of length ${after.log.length}`] : []),
+      ...(changed.includes('commitNumber') ? [`commits up to operation ${after.commitNumber}`] : []),
+    ];
+  },
+  token: (message) => {
+    if (!isWireMessage(message)) return undefined;
+    if ('operations' in message && isEqual(message.operations, [])) return { kind: 'heartbeat', text: 'heartbeat' };
+    return 'log' in message || 'operations' in message ? { kind: 'value', text: message.type } : undefined;
+  },
 };

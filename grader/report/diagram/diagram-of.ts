@@ -6,12 +6,14 @@ import type { TraceEvent } from '../../harness/trace/events.ts';
 import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
 import { causeView } from '../views/cause-view.ts';
-import { escapeText } from '../../support/escape.ts';
 import { faultMarkOf, type FaultMark } from '../views/fault-mark.ts';
 import type { Diagram, FaultyCall, DiagramRow } from '../../results/diagram.ts';
+import { diagramEndingOf } from './diagram-ending.ts';
 import { drawRun } from './draw-run.ts';
+import { escapeDeep } from './escape-deep.ts';
 import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
 import { ValueNames } from './value-names.ts';
+import '../../protocols/index.ts';
 
 type Fault = Pick<Failure, 'faultyEvent' | 'cause'>;
 
@@ -47,57 +49,27 @@ export function diagramOfTranscript(
   return tryDraw(trace, ending, fault);
 }
 
+/** Returns null if drawing fails. Submissions can put anything in states and messages, and that must not break the report. */
 function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, fault: Fault | undefined): Diagram | null {
-  return trace === undefined ? null : diagramOfEvents(() => decodeEvents(trace), ending, fault);
-}
-
-/**
- * Returns null if drawing fails. Submissions can put anything in states and messages, and that must not break the
- * report. Pass `names` if the events are only the end of a run whose values already have names.
- */
-export function diagramOfEvents(
-  read: () => readonly TraceEvent[],
-  ending?: RunEnding,
-  fault?: Fault,
-  names?: ValueNames,
-): Diagram | null {
   try {
-    const events = read();
-    return buildDiagram(events, ending, fault, names ?? new ValueNames(events));
+    return trace === undefined ? null : diagramOfEvents(decodeEvents(trace), ending, fault);
   } catch {
     return null;
   }
 }
 
-function buildDiagram(
-  events: readonly TraceEvent[],
-  ending: RunEnding | undefined,
-  fault: Fault | undefined,
-  names: ValueNames,
-): Diagram | null {
+/** Draws a whole trace, or the tail of one. Returns null if it has no beginning. */
+export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEnding, fault?: Fault): Diagram | null {
   if (events[0]?.kind !== 'begin') return null;
-  // `run.moments` are the diagram's rows.
-  const { lastRowByNode, ...run } = drawRun(events, names);
-  if (!ending) return escapeDeep({ ...run, ending: null });
-  const { rule, nodes, ...details } = renameEnding(ending, names);
-  const causes = [...new Set([run.moments.length - 1, ...nodes.flatMap((node) => lastRowByNode.get(node) ?? [])])];
-  const faultyCall = fault && locateFault(events, run.moments, fault, names);
+  const names = new ValueNames(events);
+  const drawn = drawRun(events, names);
+  const { firstRow: _firstRow, firstArrow: _firstArrow, lastRowByNode: _lastRowByNode, ...run } = drawn;
+  const faultyCall = ending && fault && locateFault(events, run.moments, fault, names);
   return escapeDeep({
     ...run,
-    ending: { ...details, ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }), causes },
+    ending: ending ? diagramEndingOf(ending, drawn, names) : null,
     ...(faultyCall && { fault: faultyCall }),
   });
-}
-
-/** Uses the diagram's value names in a failure message. */
-export function renameEnding(ending: RunEnding, { rename }: ValueNames): RunEnding {
-  const { summary, got, expected } = ending;
-  return {
-    ...ending,
-    summary: rename(summary),
-    ...(got !== undefined && { got: rename(got) }),
-    ...(expected !== undefined && { expected: rename(expected) }),
-  };
 }
 
 /** Finds the row (`moment`) of the faulty event. The end of a long run may not include it. */
@@ -132,13 +104,4 @@ function decodeEvents(trace: Json): readonly TraceEvent[] {
   return events.map((event) =>
     event.kind === 'step' ? { ...event, after: frozenCopy(event.after, event.before) } : event,
   );
-}
-
-function escapeDeep<T>(value: T): T {
-  if (typeof value === 'string') return escapeText(value) as T;
-  if (Array.isArray(value)) return value.map(escapeDeep) as T;
-  if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(
-    Object.entries(value).map(([key, item]) => [escapeText(key), escapeDeep(item as unknown)]),
-  ) as T;
 }

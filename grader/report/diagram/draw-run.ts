@@ -19,28 +19,32 @@ import {
   formatStep,
   formatTraceEvent,
 } from '../../harness/transcript/transcript.ts';
-import type { ReceivedVote, DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
-import type { Arrow, Diagram, Fields, RowKind, DiagramRow, NodeChange, Partition } from '../../results/diagram.ts';
-import { acceptanceIn, labelOf, replyLabelOf, timerLabelOf, voteIn } from './labels.ts';
-import { fieldsOf, eraRoleOf } from './node-state.ts';
+import type { ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
+import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer } from '../../results/diagram.ts';
+import { acceptanceIn, labelOf, replyLabelOf, replyTokenOf, timerLabelOf, tokenOf, voteIn } from './labels.ts';
+import { NodeChanges, type Change } from './node-changes.ts';
+import { outcomesOf } from './node-state.ts';
 import { groupsOf } from './partition.ts';
 import { MessageTracker } from './message-tracker.ts';
 import { OwnVotes } from './own-votes.ts';
 import { RAW_INDENT } from './raw-lines.ts';
 import { messageIn, ValueNames } from './value-names.ts';
-import '../../protocols/index.ts';
 import { presentationOf } from '../../harness/protocol/registry.ts';
 import type { Mutable } from '../../harness/kernel/mutable.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[] };
-type DrawnRun = Omit<Diagram, 'ending'> & { readonly lastRowByNode: ReadonlyMap<string, number> };
+export type DrawnRun = Omit<DiagramPatch, 'ending'> & { readonly lastRowByNode: ReadonlyMap<string, number> };
+
+/** A sentence about one row has room for this many. */
+const OUTCOMES_MAX = 3;
 
 /** Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. */
 export function drawRun(events: readonly TraceEvent[], names = new ValueNames(events)): DrawnRun {
   const builder = new DiagramBuilder(names, createNodeFilter(events));
   for (const event of events) builder.add(event);
-  return builder.finish();
+  builder.showLastSend();
+  return builder.take();
 }
 
 /** Returns a filter that accepts all servers and any client that isn't idle. */
@@ -51,7 +55,9 @@ function createNodeFilter(events: readonly TraceEvent[]): (node: string) => bool
   return (node) => !isClient(node) || busy.has(node);
 }
 
-class DiagramBuilder {
+/** Draws a trace one event at a time. */
+export class DiagramBuilder {
+  readonly messages = new MessageTracker();
   readonly #names: ValueNames;
   /** The value names that a row has already explained. */
   readonly #explained = new Set<string>();
@@ -60,15 +66,12 @@ class DiagramBuilder {
   readonly #nodes: { readonly id: string; readonly faulty?: string }[] = [];
   readonly #rows: RowDraft[] = [];
   readonly #lastRowByNode = new Map<string, number>();
-  /** The terms, ballots, views or rounds seen so far. An era's index determines its colour. */
-  readonly #eras: string[] = [];
-  readonly #messages = new MessageTracker();
-  readonly #injected: Arrow[] = [];
+  readonly #nodeChanges: NodeChanges;
   readonly #partitions: Partition[] = [];
-  /** The fields last displayed, keyed by `state <node>` or `disk <node>`. */
-  readonly #shown = new Map<string, Readonly<Record<string, DiagramValue>>>();
-  /** Vote tallies: observing node → slot → value → voters. */
-  readonly #tallies = new Map<string, Map<string, Map<string, string[]>>>();
+  /** The rows before this one have been taken, and can't change. */
+  #firstNewRow = 0;
+  /** The rows before this one belong to earlier steps of a played run, so no event joins them. */
+  #firstOpenRow = 0;
   /** The current event number, as reports count events. */
   #eventNumber = 0;
 
@@ -80,6 +83,7 @@ class DiagramBuilder {
   constructor(names: ValueNames, isShown: (node: string) => boolean) {
     this.#names = names;
     this.#isShown = isShown;
+    this.#nodeChanges = new NodeChanges(names.rename);
   }
 
   add(event: TraceEvent): void {
@@ -95,11 +99,9 @@ class DiagramBuilder {
         return this.#onEffect(event);
       case 'written':
         this.#continueRow(event, 'write', 'written').writes = true;
-        return this.#show(event.node, 'disk', event.disk);
+        return this.#recordChange(event.node, this.#nodeChanges.ofDisk(event.node, event.disk));
       case 'network':
-        this.#messages.recordFate(event);
-        this.#appendDescription(event);
-        return;
+        return this.#onNetworkFault(event);
       case 'links':
         return this.#onLinks(event);
       case 'note':
@@ -107,34 +109,74 @@ class DiagramBuilder {
         return;
       case 'crash':
         this.#startRow(event, 'crash', 'crashes');
-        this.#tallies.delete(event.node);
-        this.#show(event.node, 'state', {});
-        return this.#show(event.node, 'disk', event.disk);
+        return this.#recordChange(event.node, this.#nodeChanges.ofCrash(event.node, event.disk));
       case 'restart':
         this.#startRow(
           event,
           'restart',
           presentationOf(event.state).formatter.isDiskless ? 'restarts' : 'restarts from its disk',
         );
-        return this.#show(event.node, 'state', event.state);
+        return this.#recordChange(event.node, this.#nodeChanges.ofState(event.node, event.state));
       default:
         this.#startRow(event, event.kind, event.kind === 'pause' ? 'pauses' : 'resumes');
     }
   }
 
-  finish(): DrawnRun {
+  /** Whether an event has started a row since `endStep`. */
+  get hasOpenRow(): boolean {
+    return this.#rows.length > this.#firstOpenRow;
+  }
+
+  /** Adds a row for a step of a played run that left no event in the trace. */
+  addRow(at: number, node: string, label: string, lines: readonly string[]): void {
+    this.#rows.push({ at, mark: 'other', node: this.#column(node), label, lines: [...lines], rawLines: [] });
+  }
+
+  /** Adds an arrow from the last row, for a message that could not be described. */
+  addArrow({ from, to, label }: { readonly from: string; readonly to: string; readonly label: string }): void {
+    const [sender, receiver] = [this.#column(from), this.#column(to)];
+    this.messages.addArrow({ from: this.#rows.length - 1, sender, receiver, label });
+  }
+
+  /** Marks a message as lost in the last row, although the trace has no event for that. */
+  loseArrow(index: number): void {
+    this.messages.markLost(index, 'lost', this.#rows.length - 1);
+  }
+
+  showTimer(node: string, timer: RunningTimer | null): void {
+    this.#recordChange(node, this.#nodeChanges.ofTimer(node, timer));
+  }
+
+  /** Ends a step of a played run. The next event starts a new row. */
+  endStep(stepCount: number, calls: readonly string[]): void {
+    for (const row of this.#rows.slice(this.#firstOpenRow))
+      Object.assign(row, { stepCount }, calls.length > 0 && { calls });
+    this.#firstOpenRow = this.#rows.length;
+  }
+
+  /** If the last event sent a message, labels its row with that. Call it when the run has ended. */
+  showLastSend(): void {
     if (this.#sending !== undefined) this.#lastRow.effect = `sends ${this.#sending}`;
-    this.#endPartition();
+  }
+
+  /** Returns what has been drawn or changed since the last call. */
+  take(): DrawnRun {
+    const firstRow = this.#firstNewRow;
+    this.#firstNewRow = this.#rows.length;
     return {
       nodes: this.#nodes,
-      eras: this.#eras,
-      moments: this.#rows.map(({ rawLines, ...row }) => ({
+      eras: this.#nodeChanges.eras,
+      ...(this.#names.aliases.length > 0 && {
+        aliases: this.#names.aliases.map(({ name, value }) => ({ name, value })),
+      }),
+      firstRow,
+      moments: this.#rows.slice(firstRow).map(({ rawLines, ...row }) => ({
         ...row,
         ...(row.effect !== undefined && { effect: this.#names.rename(row.effect) }),
         lines: [...row.lines, ...rawLines.map((line) => RAW_INDENT + line)],
       })),
-      arrows: [...this.#messages.arrows(), ...this.#injected],
-      partitions: this.#partitions,
+      ...this.messages.take(),
+      partitions: this.#partitions.map((one) => (one.from === one.to ? { ...one, to: this.#rows.length } : one)),
       lastRowByNode: this.#lastRowByNode,
     };
   }
@@ -147,8 +189,8 @@ class DiagramBuilder {
     this.#startRow(event, 'begin', after ? `after ${after.events} events` : 'the run starts');
     for (const [node, state] of Object.entries(states).filter(([id]) => this.#isShown(id))) {
       this.#lastRowByNode.set(node, 0);
-      this.#show(node, 'state', state);
-      this.#show(node, 'disk', disks[node] ?? {});
+      this.#recordChange(node, this.#nodeChanges.ofState(node, state));
+      this.#recordChange(node, this.#nodeChanges.ofDisk(node, disks[node] ?? {}));
     }
     for (const [node, mark] of Object.entries(after?.stopped ?? {})) {
       const status = mark === 'crash' ? 'is down' : 'is paused';
@@ -161,15 +203,16 @@ class DiagramBuilder {
   #onStep(event: EventOf<'step'>): void {
     const { node, event: trigger, after, changed } = event;
     const isQuiet =
-      (trigger.kind === 'start' && (this.#rows.length === 1 || this.#lastRow.mark === 'restart')) ||
-      (trigger.kind === 'durable' && changed.length === 0);
+      this.hasOpenRow &&
+      ((trigger.kind === 'start' && (this.#rows.length === 1 || this.#lastRow.mark === 'restart')) ||
+        (trigger.kind === 'durable' && changed.length === 0));
     const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(trigger), this.#labelOf(node, trigger));
     const index = this.#rows.length - 1;
     if (trigger.kind === 'message' || trigger.kind === 'reply') {
-      const from = this.#messages.recordArrival(trigger, node, index);
+      const from = this.messages.recordArrival(trigger, node, index);
       // A message injected by the test scenario has no send event.
       if (from === undefined)
-        this.#injected.push({
+        this.messages.addArrow({
           from: index,
           to: index,
           sender: this.#column(trigger.from),
@@ -186,7 +229,8 @@ class DiagramBuilder {
     if (isQuiet && changed.length === 0) return;
     const effect = headlineOf(event);
     if (effect !== undefined) row.effect = effect;
-    this.#show(node, 'state', after);
+    if (row.node === this.#column(node)) this.#addOutcomes(outcomesOf(event));
+    this.#recordChange(node, this.#nodeChanges.ofState(node, after));
   }
 
   #labelOf(node: string, trigger: NodeEvent): string {
@@ -217,19 +261,23 @@ class DiagramBuilder {
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
       const takesPriority = departure.kind === 'decide' || row.effect === undefined;
       if (takesPriority && row.label !== effectLabel(departure)) row.effect = effectLabel(departure);
-      return;
+      return this.#addOutcomes([effectLabel(departure)]);
     }
-    if (departure.kind === 'persist') return;
+    if (departure.kind === 'persist') return this.#recordChange(node, this.#nodeChanges.ofWriteStart(node));
     const label =
       departure.kind === 'send'
         ? this.#messageLabel(departure.message)
         : replyLabelOf(departure.request, departure.reply);
     this.#sending = label;
-    this.#messages.recordSend(departure, node, {
+    this.messages.recordSend(departure, node, {
       from: this.#rows.length - 1,
       sender: this.#column(node),
       receiver: this.#column(departure.to),
       label,
+      token:
+        departure.kind === 'send'
+          ? tokenOf(departure.message, this.#names.nameOf)
+          : replyTokenOf(departure.request, departure.reply),
     });
     if (departure.kind !== 'send') return;
     const vote = voteIn(departure.message, this.#names.nameOf);
@@ -238,9 +286,16 @@ class DiagramBuilder {
     const conflict = this.#ownVotes.record(departure.message, vote);
     if (conflict === undefined) return;
     row.effect = conflict;
+    this.#addOutcomes([conflict]);
     this.#sending = undefined;
     // The line about the send stays last, so that further receivers can join it.
     row.lines.splice(-1, 0, `${node} ${conflict}`);
+  }
+
+  #onNetworkFault(event: EventOf<'network'>): void {
+    if (this.hasOpenRow) this.#appendDescription(event);
+    else this.#startRow(event, 'loss', `${event.message} from ${event.from} to ${event.to} is lost`);
+    this.messages.recordFate(event, this.#rows.length - 1);
   }
 
   #onLinks(event: EventOf<'links'>): void {
@@ -251,7 +306,8 @@ class DiagramBuilder {
     const sides = [...new Set(groups)].map((group) => servers.filter((_, i) => groups?.[i] === group).join(' '));
     this.#startRow(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
     const from = this.#rows.length - 1;
-    if (event.cut.length > 0) this.#partitions.push({ from, to: from, groups });
+    const cut = event.cut.map(([sender, receiver]) => [this.#column(sender), this.#column(receiver)] as const);
+    if (cut.length > 0) this.#partitions.push({ from, to: from, groups, cut });
   }
 
   #endPartition(): void {
@@ -265,7 +321,8 @@ class DiagramBuilder {
 
   /** Adds the event to the last row if that belongs to the same node; otherwise starts a new row. */
   #continueRow(event: EventOf<'leave' | 'written'>, mark: RowKind, label: string): RowDraft {
-    if (this.#lastRowByNode.get(event.node) !== this.#rows.length - 1) return this.#startRow(event, mark, label);
+    if (!this.hasOpenRow || this.#lastRowByNode.get(event.node) !== this.#rows.length - 1)
+      return this.#startRow(event, mark, label);
     this.#appendDescription(event);
     return this.#lastRow;
   }
@@ -316,70 +373,30 @@ class DiagramBuilder {
     return this.#nodes.findIndex(({ id }) => id === node);
   }
 
-  readonly #eraOf = (name: string): number => {
-    const known = this.#eras.indexOf(name);
-    return known >= 0 ? known : this.#eras.push(name) - 1;
-  };
-
-  #show(node: string, section: 'state' | 'disk', state: StateCopy): void {
-    const fields = {
-      ...fieldsOf(state, this.#eraOf, this.#names.rename),
-      ...(section === 'state' && this.#tallyFields(node)),
-    };
-    const eraRole = section === 'state' ? eraRoleOf(state, this.#eraOf, node) : undefined;
-    this.#recordChanges(node, section, fields, eraRole);
-  }
-
-  /** Records in the last row the fields that differ from those displayed before. */
-  #recordChanges(
-    node: string,
-    section: 'state' | 'disk',
-    fields: Readonly<Record<string, DiagramValue>>,
-    eraRole?: NodeChange['standing'],
-  ): void {
-    const key = `${section} ${node}`;
-    const before = this.#shown.get(key) ?? {};
-    this.#shown.set(key, fields);
-    const changed = Object.entries(fields).filter(
-      ([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]),
-    );
-    const gone = Object.keys(before).filter((name) => !(name in fields));
-    if (changed.length + gone.length === 0) return;
-    const different: Fields = Object.fromEntries<DiagramValue | null>([
-      ...changed,
-      ...gone.map((name) => [name, null] as const),
-    ]);
+  #recordChange(node: string, change: Change): void {
+    if (Object.keys(change).length === 0) return;
     const column = this.#column(node);
-    const changes = [...(this.#lastRow.changes ?? [])];
-    const index = changes.findIndex((one) => one.node === column);
-    const earlier = changes[index] ?? { node: column };
-    changes.splice(index < 0 ? changes.length : index, 1, {
+    const changes = this.#lastRow.changes ?? [];
+    const earlier = changes.find((one) => one.node === column) ?? { node: column };
+    const merged: NodeChange = {
       ...earlier,
-      [section]: { ...earlier[section], ...different },
-      ...(eraRole && { standing: eraRole }),
-    });
-    this.#lastRow.changes = changes;
+      ...change,
+      ...(change.state && { state: { ...earlier.state, ...change.state } }),
+      ...(change.disk && { disk: { ...earlier.disk, ...change.disk } }),
+    };
+    this.#lastRow.changes = changes.includes(earlier)
+      ? changes.with(changes.indexOf(earlier), merged)
+      : [...changes, merged];
   }
 
-  /** Adds a vote to a node's tally. `vote.place` names the slot that is being voted on. */
   #recordVote(node: string, vote: ReceivedVote | undefined): void {
-    if (!vote) return;
-    const slots = this.#tallies.get(node) ?? new Map<string, Map<string, string[]>>();
-    const values = slots.get(vote.place) ?? new Map<string, string[]>();
-    const voters = values.get(vote.value) ?? [];
-    if (!voters.includes(vote.voter)) voters.push(vote.voter);
-    this.#tallies.set(node, slots.set(vote.place, values.set(vote.value, voters)));
-    this.#recordChanges(node, 'state', { ...this.#shown.get(`state ${node}`), ...this.#tallyFields(node) });
+    if (vote) this.#recordChange(node, this.#nodeChanges.ofVote(node, vote));
   }
 
-  #tallyFields(node: string): Readonly<Record<string, DiagramValue>> {
-    const slots = [...(this.#tallies.get(node) ?? [])];
-    return Object.fromEntries(
-      slots.map(([slot, values]) => [
-        slot,
-        [...values].map(([value, voters]) => `${value}: ${[...voters].sort().join(' ')}`).join(', '),
-      ]),
-    );
+  #addOutcomes(outcomes: readonly string[]): void {
+    const row = this.#lastRow;
+    if (outcomes.length > 0)
+      row.outcomes = [...(row.outcomes ?? []), ...outcomes.map(this.#names.rename)].slice(0, OUTCOMES_MAX);
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Message } from '../../harness/node/node.ts';
 import { findInPresentations } from '../../harness/protocol/registry.ts';
-import type { ReceivedVote, DigestNamer } from '../../harness/protocol/diagram-adapter.ts';
+import type { ReceivedVote, DigestNamer, MessageToken } from '../../harness/protocol/diagram-adapter.ts';
 import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
 import { describeTimer } from '../../harness/transcript/narrate.ts';
 
@@ -15,6 +15,16 @@ export function labelOf(message: Message, nameOf: DigestNamer): string {
 
 export function replyLabelOf(request: Message, reply: unknown): string {
   return findInPresentations(({ diagram }) => diagram.replyLabel?.(request, reply)) ?? describeReply(request, reply);
+}
+
+export function tokenOf(message: Message, nameOf: DigestNamer): MessageToken {
+  const token = findInPresentations(({ diagram }) => diagram.token?.(message, nameOf), message);
+  return token ?? { kind: 'signal', text: message.type };
+}
+
+export function replyTokenOf(request: Message, reply: unknown): MessageToken {
+  const token = findInPresentations(({ diagram }) => diagram.replyToken?.(request, reply), request);
+  return token ?? { kind: 'signal', text: 'reply' };
 }
 
 export function timerLabelOf(node: string, timer: string): string {

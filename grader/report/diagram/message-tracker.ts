@@ -1,4 +1,5 @@
 import { canonicalText } from '../../harness/kernel/plain.ts';
+import type { Mutable } from '../../harness/kernel/mutable.ts';
 import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import type { NodeEvent } from '../../harness/node/node.ts';
 import type { Arrow } from '../../results/diagram.ts';
@@ -8,11 +9,10 @@ type Received = Extract<NodeEvent, { kind: 'message' | 'reply' }>;
 type NetworkEvent = Extract<TraceEvent, { kind: 'network' }>;
 
 interface TrackedMessage {
-  readonly arrow: Omit<Arrow, 'to' | 'fate'>;
+  readonly index: number;
+  readonly arrow: Mutable<Arrow>;
   readonly type: string;
   readonly link: string;
-  to?: number;
-  fate?: NonNullable<Arrow['fate']>;
 }
 
 /**
@@ -25,17 +25,32 @@ export class MessageTracker {
   /** The last message sent; cleared when any message arrives. */
   #latest: TrackedMessage | undefined;
   readonly #byContent = new Map<string, TrackedMessage[]>();
+  /** The message that the next arrival or loss is about, if the caller knows it. */
+  #expected: TrackedMessage | undefined;
+  #firstChanged = 0;
 
-  recordSend(sent: Sent, from: string, arrow: TrackedMessage['arrow']): void {
+  get count(): number {
+    return this.#messages.length;
+  }
+
+  recordSend(sent: Sent, from: string, arrow: Arrow): void {
     const link = `${from} ${sent.to}`;
     const type = sent.kind === 'send' ? sent.message.type : `${sent.request.type} reply`;
-    const tracked: TrackedMessage = { arrow, type, link };
-    this.#messages.push(tracked);
-    this.#latest = tracked;
+    const tracked = (this.#latest = this.#add({ arrow, type, link }));
     const key = `${link} ${contentOf(sent)}`;
     const equalMessages = this.#byContent.get(key);
     if (equalMessages) equalMessages.push(tracked);
     else this.#byContent.set(key, [tracked]);
+  }
+
+  /** Adds an arrow that no later event is matched to by its content. */
+  addArrow(arrow: Arrow): void {
+    this.#add({ arrow, type: '', link: '' });
+  }
+
+  /** Tells which message the next arrival or loss is about, so that it isn't matched by its content. */
+  expect(index: number | undefined): void {
+    this.#expected = index === undefined ? undefined : this.#messages[index];
   }
 
   /**
@@ -46,33 +61,69 @@ export class MessageTracker {
     this.#latest = undefined;
     const equalMessages = this.#byContent.get(`${received.from} ${to} ${contentOf(received)}`) ?? [];
     const tracked =
-      equalMessages.findLast((one) => one.to === undefined && one.fate !== 'lost' && one.fate !== 'cut') ??
+      this.#takeExpected() ??
+      equalMessages.findLast(({ arrow }) => arrow.to === undefined && arrow.fate !== 'lost' && arrow.fate !== 'cut') ??
       equalMessages.at(-1);
     if (!tracked) return undefined;
-    if (tracked.to === undefined) tracked.to = row;
     // A duplicate gets its own arrow.
-    else this.#messages.push({ ...tracked, to: row });
-    return tracked.arrow.from;
+    const index = tracked.arrow.to === undefined ? tracked.index : this.duplicate(tracked.index);
+    const arrow = this.edit(index);
+    arrow.to = row;
+    delete arrow.fate;
+    delete arrow.lostIn;
+    return arrow.from;
   }
 
   /**
    * Records that a message was lost, dropped on a cut link or held back. The network event directly follows the send
    * or, if the link was cut in transit, occurs when the message was due.
    */
-  recordFate({ what, from, to, message }: NetworkEvent): void {
+  recordFate({ what, from, to, message }: NetworkEvent, row: number): void {
     if (what === 'doubled') return;
-    const matches = (one: TrackedMessage): boolean =>
-      one.link === `${from} ${to}` && one.type === message && one.to === undefined && one.fate === undefined;
-    const tracked = this.#latest && matches(this.#latest) ? this.#latest : this.#messages.find(matches);
-    if (tracked) tracked.fate = what;
+    const matches = ({ link, type, arrow }: TrackedMessage): boolean =>
+      link === `${from} ${to}` && type === message && arrow.to === undefined && arrow.fate === undefined;
+    const tracked =
+      this.#takeExpected() ?? (this.#latest && matches(this.#latest) ? this.#latest : this.#messages.find(matches));
+    if (tracked) this.markLost(tracked.index, what, row);
   }
 
-  arrows(): readonly Arrow[] {
-    return this.#messages.map(({ arrow, to, fate }) => ({
-      ...arrow,
-      ...(to !== undefined && { to }),
-      ...(to === undefined && fate !== undefined && { fate }),
-    }));
+  markLost(index: number, fate: NonNullable<Arrow['fate']>, row: number): void {
+    const arrow = this.edit(index);
+    if (arrow.to !== undefined) return;
+    arrow.fate = fate;
+    if (row > arrow.from) arrow.lostIn = row;
+  }
+
+  /** Adds an undelivered copy of a message, and returns its index. */
+  duplicate(index: number): number {
+    const { arrow, ...original } = this.#messages[index] as TrackedMessage;
+    const { to: _to, fate: _fate, lostIn: _lostIn, ...undelivered } = arrow;
+    return this.#add({ ...original, arrow: undelivered }).index;
+  }
+
+  /** Returns an arrow for changing. */
+  edit(index: number): Mutable<Arrow> {
+    this.#firstChanged = Math.min(this.#firstChanged, index);
+    return (this.#messages[index] as TrackedMessage).arrow;
+  }
+
+  /** Returns the arrows from the first that was added or changed since the last call. */
+  take(): { readonly firstArrow: number; readonly arrows: readonly Arrow[] } {
+    const firstArrow = this.#firstChanged;
+    this.#firstChanged = this.#messages.length;
+    return { firstArrow, arrows: this.#messages.slice(firstArrow).map(({ arrow }) => ({ ...arrow })) };
+  }
+
+  #add(message: Omit<TrackedMessage, 'index'>): TrackedMessage {
+    const tracked = { ...message, index: this.#messages.length };
+    this.#messages.push(tracked);
+    return tracked;
+  }
+
+  #takeExpected(): TrackedMessage | undefined {
+    const expected = this.#expected;
+    this.#expected = undefined;
+    return expected;
   }
 }
 

@@ -1,7 +1,8 @@
 import { short } from '../../harness/kernel/short.ts';
 import { presentationOf } from '../../harness/protocol/registry.ts';
-import type { EraOf, EraRole, DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
+import type { EraOf, EraRole, DiagramValue, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
 
 /**
  * Returns the fields of a node's state to show in a diagram; none for an empty state, such as an unused disk. `eraOf`
@@ -40,5 +41,23 @@ export function eraRoleOf(state: StateCopy, eraOf: EraOf, node: string): EraRole
     return presentationOf(state).diagram.standing(state, eraOf, node);
   } catch {
     return undefined;
+  }
+}
+
+/** Returns the node's row in the grid; undefined if the state is empty or malformed. */
+export function summaryOf(state: StateCopy, eraOf: EraOf, node: string): NodeSummary | undefined {
+  try {
+    return Object.keys(state).length === 0 ? undefined : presentationOf(state).diagram.summary?.(state, eraOf, node);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns what a step did, as phrases that follow the node's name; none if a state is malformed. */
+export function outcomesOf(step: StepEvent): readonly string[] {
+  try {
+    return step.changed.length === 0 ? [] : (presentationOf(step.after).diagram.outcomes?.(step) ?? []);
+  } catch {
+    return [];
   }
 }

@@ -23,29 +23,40 @@ export interface ValueAlias {
  */
 export class ValueNames {
   /** The letters whose value a message has revealed. */
-  readonly aliases: readonly ValueAlias[];
+  readonly aliases: ValueAlias[] = [];
   /** Names by abbreviated digest, and by the text of a long value. */
   readonly #names = new Map<string, string>();
-  readonly #pattern: RegExp | undefined;
+  /** The short values, which no letter may repeat. */
+  readonly #taken = new Set<string | undefined>();
+  #letterCount = 0;
+  #pattern: RegExp | undefined;
 
   constructor(events: readonly TraceEvent[]) {
+    this.learn(events);
+  }
+
+  /** Names the values that further events of the run refer to. A name never changes. */
+  learn(events: readonly TraceEvent[]): void {
     const values = collectValues(events);
-    const taken = new Set(values.values());
-    const aliases: ValueAlias[] = [];
-    let count = 0;
+    const countBefore = this.#names.size;
+    for (const value of values.values()) this.#taken.add(value);
     for (const [digest, value] of values) {
-      if (value !== undefined && value.length <= NAME_LENGTH_MAX) {
-        this.#names.set(digest, value);
-        continue;
-      }
-      while (taken.has(letterAt(count))) count++;
-      const name = letterAt(count++);
+      const isShort = value !== undefined && value.length <= NAME_LENGTH_MAX;
+      const name = this.#names.get(digest) ?? (isShort ? value : this.#nextLetter());
       this.#names.set(digest, name);
-      if (value === undefined) continue;
-      aliases.push({ name, value, digest });
+      if (value === undefined || value === name || this.aliases.some((alias) => alias.digest === digest)) continue;
+      this.aliases.push({ name, value, digest });
       this.#names.set(value, name).set(JSON.stringify(value), name);
     }
-    this.aliases = aliases;
+    if (this.#names.size > countBefore) this.#updatePattern();
+  }
+
+  #nextLetter(): string {
+    while (this.#taken.has(letterAt(this.#letterCount))) this.#letterCount++;
+    return letterAt(this.#letterCount++);
+  }
+
+  #updatePattern(): void {
     // Longest first, because one value may begin with another.
     const texts = [...this.#names.keys()].filter((text) => text.length >= DIGEST_PREFIX);
     const alternatives = texts.sort((a, b) => b.length - a.length).map((text) => text.replaceAll(/[^\w\s]/g, '\\$&'));

@@ -1,7 +1,8 @@
-import { isRecord } from '../../../harness/kernel/plain.ts';
-import type { DiagramAdapter } from '../../../harness/protocol/diagram-adapter.ts';
+import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
+import type { Message } from '../../../harness/node/node.ts';
+import type { DiagramAdapter, MessageToken } from '../../../harness/protocol/diagram-adapter.ts';
 import { logCells } from '../../raft/diagram.ts';
-import { isWrappedMessage, nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
+import { isNewLeader, isWrappedMessage, nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { formatKey, formatValue } from './format-value.ts';
 
 const FIELD_LENGTH_MAX = 48;
@@ -29,7 +30,41 @@ export const wholeRaftDiagram: DiagramAdapter = {
     if (!isWrappedMessage(request)) return undefined;
     return isRecord(reply) ? labelOf('reply', reply) : `reply ${formatValue(reply, LABEL_LENGTH_MAX)}`;
   },
+  // The indexes of a design's own log are unknown, so the grid numbers only what the server reports as applied.
+  summary: (state: WholeRaftTypes['state'], eraOf) => {
+    const { $status } = state;
+    const lists = Object.entries(state).flatMap(([field, value]) =>
+      isLog(value) ? [[`terms in ${field}`, logCells(value, 0, eraOf)] as const] : [],
+    );
+    const columns = Object.fromEntries(lists.slice(0, 1));
+    if (!$status) return { columns };
+    const applied = { first: 1, last: $status.lastApplied, text: '✓', status: 'committed' } as const;
+    return {
+      role: $status.isLeader ? 'leader' : 'not leader',
+      log: { unit: 'index', legend: 'The grid shows the applied entries.', spans: applied.last > 0 ? [applied] : [] },
+      columns,
+    };
+  },
+  outcomes: ({ before, after }) => {
+    const [old, now] = [(before as WholeRaftTypes['state']).$status, (after as WholeRaftTypes['state']).$status];
+    if (!old || !now) return [];
+    if (isNewLeader(old, now)) return [`becomes the leader of term ${now.term}`];
+    return [
+      ...(old.isLeader && !now.isLeader ? ['steps down'] : []),
+      ...(now.term === old.term ? [] : [`enters term ${now.term}`]),
+    ];
+  },
+  token: tokenOf,
+  replyToken: (request) => (tokenOf(request)?.kind === 'heartbeat' ? { kind: 'heartbeat', text: 'reply' } : undefined),
 };
+
+/** A message with entries carries a value, and one with an empty list is taken for a heartbeat. */
+function tokenOf(message: Message): MessageToken | undefined {
+  if (!isWrappedMessage(message)) return undefined;
+  const values: readonly unknown[] = Object.values(message.$message);
+  if (values.some(isLog)) return { kind: 'value', text: message.type };
+  return { kind: values.some((value) => isEqual(value, [])) ? 'heartbeat' : 'signal', text: message.type };
+}
 
 /** Whether a value is a list of entries that each have a term. Messages, which have a type, are not entries. */
 function isLog(value: unknown): value is readonly { readonly term: number }[] {

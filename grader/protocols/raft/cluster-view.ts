@@ -1,0 +1,98 @@
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { short } from '../../harness/kernel/short.ts';
+import { isKvRequest } from '../../harness/node/kv.ts';
+import type { Message } from '../../harness/node/node.ts';
+import type { EraOf, LogRow, MessageToken, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
+import { formatEntryRange, spansOf } from '../../harness/protocol/entry-spans.ts';
+import type { StateCopy } from '../../harness/trace/events.ts';
+import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { firstDifference, lastIndexOf, snapshotIndexOf, type RaftStateCopy } from './accessors.ts';
+import type { AppendEntries, RequestVote } from './messages.ts';
+
+export function raftSummary(state: StateCopy, eraOf: EraOf): NodeSummary | undefined {
+  const { role, log, lastDiscardedIndex = 0, commitIndex, nextIndex, matchIndex } = state as Partial<RaftStateCopy>;
+  if (log === undefined) return undefined;
+  const peerNotes = Object.entries(nextIndex ?? {}).map(
+    ([peer, next]) => [peer, `match ${short(matchIndex?.[peer])} · next ${short(next)}`] as const,
+  );
+  return {
+    role,
+    log: termLogRow(log, lastDiscardedIndex, commitIndex ?? 0, eraOf),
+    note: commitIndex === undefined ? undefined : `commitIndex ${short(commitIndex)}`,
+    peerNotes: role === 'leader' ? Object.fromEntries(peerNotes) : undefined,
+  };
+}
+
+/** Shows a log as in the paper. Its first entry follows the `discarded` ones, which a snapshot has replaced. */
+export function termLogRow(
+  log: readonly { readonly term: number }[],
+  discarded: number,
+  commitIndex: number,
+  eraOf: EraOf,
+): LogRow {
+  const spans = spansOf(
+    log.map(({ term }, i) => {
+      const index = discarded + i + 1;
+      const status = index <= commitIndex ? 'committed' : 'uncommitted';
+      return { index, text: short(term), era: eraOf(`term ${term}`), status };
+    }),
+  );
+  const snapshot = discarded > 0 ? [{ first: 1, last: discarded, text: '', status: 'snapshot' } as const] : [];
+  return { unit: 'index', legend: 'An entry shows its term.', spans: [...snapshot, ...spans] };
+}
+
+export function raftOutcomes({ node, changed, ...step }: StepEvent): readonly string[] {
+  const [before, after] = [step.before as RaftStateCopy, step.after as RaftStateCopy];
+  const { role, currentTerm, votedFor, commitIndex } = after;
+  if (!('log' in step.after)) return [];
+  const isNewTerm = changed.includes('currentTerm');
+  const outcomes: string[] = [];
+  if (isNewTerm || changed.includes('role')) {
+    if (role === 'leader') outcomes.push(`becomes the leader of term ${currentTerm}`);
+    else if (role === 'candidate') outcomes.push(`stands for election in term ${currentTerm}`);
+    else
+      outcomes.push(
+        changed.includes('role') ? `becomes a follower in term ${currentTerm}` : `enters term ${currentTerm}`,
+      );
+  }
+  if ((isNewTerm || changed.includes('votedFor')) && votedFor !== null && votedFor !== node)
+    outcomes.push(`votes for ${votedFor}`);
+  if (changed.includes('snapshot')) outcomes.push(`stores a snapshot up to entry ${snapshotIndexOf(after)}`);
+  else if (changed.includes('log')) outcomes.push(...describeLogChange(before, after));
+  if (commitIndex > before.commitIndex) {
+    const range = formatEntryRange(before.commitIndex + 1, commitIndex);
+    outcomes.push(role === 'leader' ? `commits ${range}` : `marks ${range} as committed`);
+  } else if (changed.includes('commitIndex')) outcomes.push(`sets commitIndex to ${short(commitIndex)}`);
+  return outcomes;
+}
+
+function describeLogChange(before: RaftStateCopy, after: RaftStateCopy): readonly string[] {
+  const first = firstDifference(before, after);
+  return [
+    ...(first <= lastIndexOf(before) ? [`deletes ${formatEntryRange(first, lastIndexOf(before))}`] : []),
+    ...(first <= lastIndexOf(after) ? [`appends ${formatEntryRange(first, lastIndexOf(after))}`] : []),
+  ];
+}
+
+export function raftToken(message: Message): MessageToken | undefined {
+  if (message.type === 'RequestVote')
+    return { kind: 'signal', text: (message as RequestVote).preVote ? 'pre-vote?' : 'vote?' };
+  if (message.type === 'InstallSnapshot') return { kind: 'value', text: 'snapshot' };
+  if (isKvRequest(message)) return { kind: message.type === 'read' ? 'signal' : 'value', text: message.type };
+  if (message.type !== 'AppendEntries') return undefined;
+  const { prevLogIndex, entries } = message as AppendEntries;
+  return Array.isArray(entries) && entries.length > 0
+    ? { kind: 'value', text: formatEntryRange(prevLogIndex + 1, prevLogIndex + entries.length) }
+    : { kind: 'heartbeat', text: 'heartbeat' };
+}
+
+export function raftReplyToken(request: Message, reply: unknown): MessageToken | undefined {
+  if (!isRecord(reply)) return undefined;
+  if (request.type === 'RequestVote')
+    return reply['voteGranted'] ? { kind: 'signal', text: 'yes' } : { kind: 'refusal', text: 'no' };
+  if (request.type !== 'AppendEntries') return undefined;
+  if (!reply['success']) return { kind: 'refusal', text: 'rejection' };
+  return raftToken(request)?.kind === 'heartbeat'
+    ? { kind: 'heartbeat', text: 'heartbeat reply' }
+    : { kind: 'signal', text: 'success' };
+}

@@ -1,0 +1,13 @@
+import { escapeText } from '../../support/escape.ts';
+
+/** Returns a copy in which every key and string is escaped, and no field is undefined. */
+export function escapeDeep<T>(value: T): T {
+  if (typeof value === 'string') return escapeText(value) as T;
+  if (Array.isArray(value)) return value.map(escapeDeep) as T;
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([key, item]) =>
+      item === undefined ? [] : [[escapeText(key), escapeDeep(item as unknown)]],
+    ),
+  ) as T;
+}
