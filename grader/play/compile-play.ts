@@ -57,7 +57,7 @@ function engineScript(root: string, references: readonly string[], setup: Engine
   return bundleForBrowser(root, [
     // Must come first: the engine uses these globals while it loads.
     `import ${browserSourceLiteral(root, 'shims/node-globals.ts')};`,
-    `import { start } from ${browserSourceLiteral(root, 'play/engine.ts')};`,
+    `import { start } from ${browserSourceLiteral(root, 'play/task-engine.ts')};`,
     ...references.map((id, i) => `import * as reference${i} from ${JSON.stringify(files.get(id))};`),
     `start(${JSON.stringify(setup)}, yours, { ${references.map((id, i) => `${JSON.stringify(id)}: reference${i}`).join(', ')} });`,
   ]);
@@ -65,7 +65,7 @@ function engineScript(root: string, references: readonly string[], setup: Engine
 
 function pageScript(root: string, setup: PlaySetup): Promise<string> {
   return bundleForBrowser(root, [
-    `import { start } from ${browserSourceLiteral(root, 'play/standalone.ts')};`,
+    `import { start } from ${browserSourceLiteral(root, 'play/standalone.tsx')};`,
     `start(${JSON.stringify(setup)});`,
   ]);
 }

@@ -1,73 +1,221 @@
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { loadMutant } from '../authoring/load-mutant.ts';
 import { loadPuzzles } from '../authoring/puzzles.ts';
-import { randomFor } from '../harness/kernel/random.ts';
-import { initialSchedule, openManualRun, playRandomSteps } from '../harness/protocol/manual-run.ts';
-import { nodeFactoryOf, playableTasks } from '../harness/protocol/registry.ts';
+import type { Choice } from '../harness/cluster/schedule.ts';
+import { initialSchedule, playManualRun } from '../harness/protocol/manual-run.ts';
+import { checkersNamed, nodeFactoryOf, playableTasks } from '../harness/protocol/registry.ts';
+import { readPlayedRun } from '../progress/played-run.ts';
+import { DiagramIndex } from '../web/cluster/diagram-index.ts';
+import { frameAt, leaderIn } from '../web/cluster/frame.ts';
+import { gridAt } from '../web/cluster/grid-model.ts';
+import { sentenceOf } from '../web/cluster/sentence.ts';
 import { discover } from '../workbook/discover.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
-import { positionOf, type PlayPosition } from './position.ts';
+import type { Workload } from './autopilot.ts';
+import { LiveRun, type LiveRunSetup } from './live-run.ts';
 import '../protocols/index.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks } = await discover(root);
-const partOf = new Map(tasks.map(({ id, manifest }) => [id, manifest.part]));
+const partOf = (task: string): string => tasks.find(({ id }) => id === task)?.manifest.part ?? '';
 const puzzles = await loadPuzzles(root, playableTasks());
+const CALM: Workload = { hasRequests: true, hasFaults: false };
+const QUIET: Workload = { hasRequests: false, hasFaults: false };
 
 /** Matches a digest or signature, a raw object, and cut-off text. */
-const UNREADABLE = /\b(?=\d*[a-f])[\da-f]{6,}\b|\{[^}]*(?::|=>)|\{\}|…/;
+const UNREADABLE = /\b(?=\d*[a-f])[\da-f]{6,}\b|\{[^}]*(?::|=>)|\{\}|…|undefined/;
 
 /** A whole node's data has the learner's own form, and is shown as it is. Only the grader's wrappers must not show. */
 const WRAPPER = /\$[a-z]+/;
 
-/** Returns the position after each step of the stored solution. */
-async function playSolution({ task, code, breaks, schedule }: Puzzle): Promise<readonly PlayPosition[]> {
-  const part = partOf.get(task) ?? '';
-  const run = await openManualRun(part, await loadMutant(root, part, code), { checkers: [breaks] });
-  const positions: PlayPosition[] = [];
-  for (const step of schedule) {
-    await run.play([step]);
-    positions.push(positionOf(run));
-  }
-  run.close();
-  return positions;
+/** Opens a run, together with the page's view of it. */
+async function openRun(task: string, setup: LiveRunSetup = { hasClock: true }, code?: string) {
+  const part = partOf(task);
+  const open = await loadMutant(root, part, code);
+  const run = await LiveRun.open({ part, open, takeCalls: () => [], onStep: () => undefined }, setup);
+  await run.replay(initialSchedule(part, setup.stage));
+  const index = new DiagramIndex();
+  const update = (workload = CALM) => {
+    const result = run.takeUpdate(workload);
+    index.apply(result.patch);
+    return result;
+  };
+  update();
+  const now = () => index.diagram.moments.at(-1)?.at ?? 0;
+  const frame = () => frameAt(index, { row: index.last, fraction: 0, timeMs: now(), stepwiseUntil: 0 });
+  const runUntil = async (isDone: () => boolean, workload = CALM) => {
+    for (let step = 0; step < 2000 && !isDone(); step++) {
+      await run.advance(workload);
+      update(workload);
+    }
+    expect(isDone()).toBe(true);
+  };
+  const choose = async (choice: Choice) => {
+    await run.act({ do: 'choose', choices: [choice] }, now());
+    update();
+  };
+  return { run, index, part, open, update, now, frame, runUntil, choose };
 }
 
-/** Returns the narration, the buttons and the labels of the diagram's last row. */
-function textsOf({ lines, options, faults, diagram }: PlayPosition): readonly string[] {
-  const { label, effect = '' } = diagram?.moments.at(-1) ?? expect.fail('The run has no diagram');
-  return [...lines, ...[...options, ...faults].map((option) => option.label), label, effect];
+const rowsOf = (index: DiagramIndex) => [...index.diagram.moments.keys()];
+
+/** Returns the sentences, the transcripts and the messages' labels. */
+function textsOf(index: DiagramIndex): readonly string[] {
+  const { moments, arrows } = index.diagram;
+  return [
+    ...rowsOf(index).map((row) => sentenceOf(index, row)),
+    ...moments.slice(1).flatMap(({ lines }) => lines.filter((line) => !line.startsWith('    '))),
+    ...arrows.flatMap(({ label, token }) => [label, token?.text ?? '']),
+  ];
 }
 
-test.each(puzzles)('$name: the narration and the buttons show no digest or raw object', async (puzzle) => {
-  const texts = new Set((await playSolution(puzzle)).flatMap(textsOf));
-  expect([...texts].filter((text) => UNREADABLE.test(text))).toEqual([]);
-});
-
-const tasksWithoutPuzzles = playableTasks().filter((id) => puzzles.every(({ task }) => task !== id));
-
-test.each(tasksWithoutPuzzles)('%s: random play shows no digest or raw object', async (task) => {
-  const part = partOf.get(task) ?? '';
-  const run = await openManualRun(part, await loadMutant(root, part));
-  await run.play(initialSchedule(part));
-  const random = randomFor(1, 'narration');
-  const texts = new Set<string>();
-  for (let step = 0; step < 120; step++) {
-    await playRandomSteps(run, random, 1);
-    for (const text of textsOf(positionOf(run))) texts.add(text);
+/** Plays a puzzle's stored solution, and collects the button that takes each step. */
+async function playSolution({ task, code, breaks, schedule, opening }: Puzzle) {
+  const played = await openRun(task, { hasClock: false, stage: { checkers: [breaks] } }, code);
+  await played.run.replay(schedule.slice(played.run.schedule.length, opening));
+  const buttons: (string | undefined)[] = [];
+  for (const { choice } of schedule.slice(opening)) {
+    buttons.push(played.run.labelOf(choice));
+    await played.choose(choice);
   }
-  run.close();
-  const unreadable = nodeFactoryOf(part).isWholeNode ? WRAPPER : UNREADABLE;
-  expect([...texts].filter((text) => unreadable.test(text))).toEqual([]);
+  return { ...played, buttons };
+}
+
+test.each(puzzles)('$name: buttons solve the puzzle, and no text shows a digest or raw object', async (puzzle) => {
+  const { index, buttons } = await playSolution(puzzle);
+  expect(buttons).not.toContain(undefined);
+  expect(index.diagram.ending?.rule).toContain(checkersNamed([puzzle.breaks])[0]?.name);
+  expect([...new Set([...textsOf(index), ...buttons])].filter((text) => UNREADABLE.test(text ?? ''))).toEqual([]);
 });
 
 test('names a block by a letter, points out a conflicting vote and keeps the full state available', async () => {
-  const positions = await playSolution(puzzles.find(({ name }) => name === 'late-timeout') ?? expect.fail());
-  const { lines, aliases, ending, states } = positions.at(-1) ?? expect.fail();
-  expect(lines).toContain('S2 prevotes nil after prevoting A');
-  expect(aliases).toEqual(['A = block 1 of S1, round 0']);
-  expect(ending?.summary).toMatch(/\bA\b/);
-  expect(positions.flatMap(textsOf)).toContain('prevote r0: A from S1');
-  expect(states[1]?.fields.find((field) => field.startsWith('signed: '))).toMatch(/"type":"prevote"\}\}$/);
+  const { run, index, buttons } = await playSolution(
+    puzzles.find(({ name }) => name === 'late-timeout') ?? expect.fail(),
+  );
+  expect(sentenceOf(index, index.last)).toContain('prevotes nil after prevoting A');
+  expect(index.diagram.aliases).toEqual([{ name: 'A', value: 'block 1 of S1, round 0' }]);
+  expect(index.diagram.ending?.summary).toMatch(/\bA\b/);
+  expect(buttons).toContain('S2: Deliver proposal r0: A from S1');
+  const { details } = run.inspect({ kind: 'node', node: 'S2' });
+  expect(details.find((field) => field.startsWith('signed: '))).toMatch(/"type":"prevote"\}\}$/);
+});
+
+test.each(playableTasks())('%s: runs by itself, survives random faults, and replays alike', async (task) => {
+  const { run, index, part, open, update, runUntil } = await openRun(task);
+  const hasProgress = () => /\b(?:applies|decides|executes|returns|commits)\b/.test(sentenceOf(index, index.last));
+  await runUntil(hasProgress);
+  const faulty = { hasRequests: true, hasFaults: true };
+  for (let step = 0; step < 150; step++) await run.advance(faulty);
+  const { hash, patch } = update(faulty);
+  expect(patch.ending).toBeNull();
+  expect(run.schedule.some(({ choice }) => choice.do === 'crash' || choice.do === 'cut')).toBe(true);
+  const unreadable = nodeFactoryOf(part).isWholeNode ? WRAPPER : UNREADABLE;
+  expect([...new Set(textsOf(index))].filter((text) => unreadable.test(text))).toEqual([]);
+
+  const nodes = index.diagram.nodes.map(({ id }) => id);
+  expect(readPlayedRun(JSON.stringify({ task, schedule: run.schedule }), '', { task, nodes })).toEqual(run.schedule);
+  expect((await playManualRun(part, run.schedule, open)).run.trace.hash()).toBe(hash);
+  // Rewinding draws the run again from its schedule.
+  const replayed = await openRun(task);
+  await replayed.run.replay(run.schedule.slice(replayed.run.schedule.length));
+  replayed.update();
+  expect(replayed.index.diagram).toEqual(index.diagram);
+});
+
+describe('a Raft cluster', () => {
+  const task = 'task-01-log-replication';
+  const statusesOf = (index: DiagramIndex, row = index.last) =>
+    gridAt(index, row).rows.map(({ entries }) => entries[0]?.status);
+
+  async function withEntryInFlight() {
+    const played = await openRun(task);
+    const carriers = () => played.frame().messages.filter(({ token }) => token.kind === 'value');
+    await played.runUntil(() => carriers().length === 2);
+    const { arrow, index: arrowIndex } = carriers()[0] ?? expect.fail();
+    const click = async (label: string) => {
+      const { actions } = played.run.inspect({ kind: 'message', key: arrow.key ?? '', dueAt: arrow.dueAt });
+      await played.run.act(
+        actions.find((one) => one.label.startsWith(label))?.action ?? expect.fail(label),
+        played.now(),
+      );
+      played.update();
+    };
+    const arrivals = () => played.index.diagram.arrows.filter(({ key, to }) => key === arrow.key && to !== undefined);
+    return { ...played, arrow, arrowIndex, click, arrivals };
+  }
+
+  test('shows an entry as unwritten, then as stored, then as committed', async () => {
+    const { index, frame, runUntil } = await openRun(task);
+    await runUntil(() => statusesOf(index).every((status) => status === 'committed'));
+    const follower = frame().nodes.findIndex(({ role }) => role === 'follower');
+    const history = new Set(rowsOf(index).map((row) => statusesOf(index, row)[follower]));
+    expect([...history]).toEqual([undefined, 'unwritten', 'uncommitted', 'committed']);
+    expect(frame().nodes.map(({ timeout }) => timeout?.label)).toEqual(
+      frame().nodes.map(({ role }) => (role === 'leader' ? undefined : 'election timer')),
+    );
+  });
+
+  test('elects another leader after a crash, and shows the old one’s disk', async () => {
+    const { index, frame, runUntil, choose } = await openRun(task);
+    await runUntil(() => statusesOf(index).includes('committed'));
+    const { id = '', era } = leaderIn(frame().nodes) ?? {};
+    await choose({ do: 'crash', node: id });
+    expect(sentenceOf(index, index.last)).toBe(`${id} crashes.`);
+    await runUntil(() => leaderIn(frame().nodes) !== undefined);
+    expect(leaderIn(frame().nodes)?.era).not.toBe(era);
+    const row = gridAt(index, index.last).rows.find((one) => one.id === id);
+    expect(row).toMatchObject({ isDown: true, entries: { 0: { text: '1', status: 'uncommitted' } } });
+    expect(index.milestones.map(({ kind }) => kind)).toEqual(['election', 'crash', 'election']);
+  });
+
+  test('reconnects one link and leaves the others cut', async () => {
+    const { index, run, choose } = await openRun(task);
+    await choose({ do: 'cut', node: 'S1' });
+    await run.act(run.inspect({ kind: 'link', nodes: ['S1', 'S2'] }).actions[0]?.action ?? expect.fail(), 0);
+    await choose({ do: 'note', text: 'only S1 and S3 are apart' });
+    expect(index.cutLinksAt(index.last)).toEqual([
+      [0, 2],
+      [2, 0],
+    ]);
+  });
+
+  test.each([
+    ['Drop', 0],
+    ['Deliver now', 1],
+    ['Duplicate', 2],
+  ])('delivers a message as often as “%s” says', async (label, count) => {
+    const { click, arrivals, runUntil, now, arrow } = await withEntryInFlight();
+    await click(label);
+    await runUntil(() => now() > (arrow.dueAt ?? 0) + 40, QUIET);
+    expect(arrivals()).toHaveLength(count);
+  });
+
+  test('lets later messages overtake a delayed one', async () => {
+    const { click, arrivals, runUntil, index, arrow } = await withEntryInFlight();
+    await click('Delay');
+    await runUntil(() => arrivals().length > 0, QUIET);
+    expect(index.diagram.moments.at(-1)?.at).toBe((arrow.dueAt ?? 0) + 100);
+    const overtakers = index.diagram.arrows.filter(
+      ({ from, to, receiver }) => receiver === arrow.receiver && from > arrow.from && to !== undefined,
+    );
+    expect(overtakers).not.toEqual([]);
+  });
+
+  test('loses a message whose link is cut on its way', async () => {
+    const { choose, runUntil, index, arrow, arrowIndex, now } = await withEntryInFlight();
+    await choose({ do: 'cut', node: index.diagram.nodes[arrow.receiver]?.id ?? '' });
+    await runUntil(() => now() > (arrow.dueAt ?? 0), QUIET);
+    expect(index.diagram.arrows[arrowIndex]).toMatchObject({ fate: 'lost' });
+  });
+
+  test('after a failed run, doesn’t deliver the messages that the run never delivered', async () => {
+    const { run: first, runUntil, frame } = await openRun(task);
+    await runUntil(() => frame().messages.length === 2);
+    const { run, index, update } = await openRun(task, { hasClock: true, failedSchedule: first.schedule });
+    await run.replay(first.schedule.slice(run.schedule.length));
+    for (let step = 0; step < 5; step++) await run.advance(QUIET);
+    update();
+    expect(index.diagram.arrows.slice(0, 2)).toMatchObject([{ fate: 'lost' }, { fate: 'lost' }]);
+  });
 });

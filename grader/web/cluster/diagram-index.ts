@@ -1,5 +1,13 @@
 import type { DiagramValue, EraRole, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
-import type { Arrow, Diagram, DiagramPatch, DiagramRow, NodeChange, RunningTimer, Tally } from '../../results/diagram.ts';
+import type {
+  Arrow,
+  Diagram,
+  DiagramPatch,
+  DiagramRow,
+  NodeChange,
+  RunningTimer,
+  Tally,
+} from '../../results/diagram.ts';
 
 type FieldValues = Readonly<Record<string, DiagramValue>>;
 
@@ -115,7 +123,9 @@ export class DiagramIndex {
   cutLinksAt(row: number): readonly (readonly [from: number, to: number])[] {
     const { cut, groups } = this.#diagram.partitions.findLast(({ from, to }) => from <= row && row < to) ?? {};
     if (cut || !groups) return cut ?? [];
-    return groups.flatMap((group, from) => groups.flatMap((other, to) => (group === other ? [] : [[from, to] as const])));
+    return groups.flatMap((group, from) =>
+      groups.flatMap((other, to) => (group === other ? [] : [[from, to] as const])),
+    );
   }
 
   /**
@@ -146,7 +156,8 @@ export class DiagramIndex {
     if (mark === 'crash' || mark === 'links') this.#milestones.push({ row: from, kind: mark });
     for (const [node, segments] of this.#segments.entries()) {
       const change = changes.find((one) => one.node === node);
-      const condition = row.node === node && mark in CONDITIONS ? CONDITIONS[mark as keyof typeof CONDITIONS] : undefined;
+      const condition =
+        row.node === node && mark in CONDITIONS ? CONDITIONS[mark as keyof typeof CONDITIONS] : undefined;
       if (!change && !condition) continue;
       const before = segments.at(-1)?.nodeState ?? INITIAL_STATE;
       const nodeState = applyChange(before, change ?? { node }, condition ?? before.condition);

@@ -1,84 +1,107 @@
-import type { StepwiseRun } from '../../harness/cluster/replay.ts';
-import type { Schedule, ScheduleStep } from '../../harness/cluster/schedule.ts';
-import { isEqual } from '../../harness/kernel/plain.ts';
-import { randomFor } from '../../harness/kernel/random.ts';
-import { hasFailed } from '../../harness/cluster/simulation.ts';
-import { playRandomSteps, openManualRun } from '../../harness/protocol/manual-run.ts';
-import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
-import type { RunSetup } from '../../harness/protocol/stage.ts';
+import type { Schedule } from '../../harness/cluster/schedule.ts';
+import type { NodeId } from '../../harness/node/node.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
-import { createPlayCode, type LearnerModules } from '../../play/play-code.ts';
-import type { EngineSetup } from '../../play/play-setup.ts';
-import { positionOf, type PlayPosition } from '../../play/position.ts';
+import type { Workload } from '../../play/autopilot.ts';
+import {
+  LiveRun,
+  type InspectedObject,
+  type Inspection,
+  type LiveRunSetup,
+  type RunUpdate,
+} from '../../play/live-run.ts';
+import type { Action } from '../../play/offered-actions.ts';
+import type { PlayCode } from '../../play/play-code.ts';
 
-export interface EngineRequest {
-  /** The cluster's settings. Defaults to the protocol's. */
-  readonly stage?: RunSetup | undefined;
-  readonly schedule: Schedule;
-  /** Taken after the schedule. */
-  readonly randomSteps?: { readonly steps: number; readonly seed: number };
-  /**
-   * Compare with the reference solution instead of returning the run's state. For a failed run, find the faulty call.
-   */
-  readonly isComparison?: true;
+/** Each command, and its result. */
+export interface EngineCommands {
+  readonly update: { readonly command: Record<never, never>; readonly result: RunUpdate };
+  readonly advance: { readonly command: { readonly untilMs: number | undefined }; readonly result: RunUpdate };
+  readonly act: { readonly command: { readonly action: Action; readonly atMs: number }; readonly result: RunUpdate };
+  readonly inspect: { readonly command: { readonly object: InspectedObject }; readonly result: Inspection };
+  /** Finds the call that differs from the reference: null if none does, undefined if that is unknown. */
+  readonly compare: { readonly command: Record<never, never>; readonly result: Cause | null | undefined };
+  /** Takes further steps, and returns the buttons that would take them, such as `S2: Crash`. */
+  readonly label: { readonly command: { readonly steps: Schedule }; readonly result: readonly string[] };
 }
 
-/**
- * A message from the worker. `begins` announces a step, so that the page can identify a step that hangs. `position`,
- * `fault` and `cause` are final results.
- */
+export type EngineCommand = {
+  readonly [Name in keyof EngineCommands]: { readonly do: Name } & EngineCommands[Name]['command'];
+}[keyof EngineCommands];
+
+export interface EngineRequest {
+  /** If set, a new run replaces the worker's. Otherwise its run goes on, so that no step is taken twice. */
+  readonly setup?: LiveRunSetup;
+  /** The recorded steps to take before the command. */
+  readonly replay: Schedule;
+  readonly workload: Workload;
+  readonly command: EngineCommand;
+}
+
+/** A step that has begun, and may hang. `index` is its place in the schedule. */
+export interface StartedStep {
+  readonly index: number;
+  readonly node: NodeId | undefined;
+}
+
+/** A message from the worker. `result` and `loadError` end a request. */
 export type EngineMessage =
   | 'heartbeat'
-  | { readonly begins: ScheduleStep; readonly stepIndex: number }
-  | { readonly position: PlayPosition }
-  | { readonly fault: string }
-  | { readonly cause: Cause | null | undefined };
+  | { readonly started: StartedStep }
+  | { readonly result: EngineCommands[keyof EngineCommands]['result'] }
+  | { readonly loadError: string }
+  | { readonly internalError: string };
 
-/** Entry point of the web worker, which runs each schedule from the page on the learner's code. */
-export function start(
-  setup: EngineSetup,
-  learnerModules: LearnerModules,
-  references: Readonly<Record<string, LoadedModule>>,
-): void {
-  const code = createPlayCode(setup, learnerModules, references);
+/** Runs in a web worker, and answers the page's requests with a cluster of this code. */
+export function serveEngine(part: string, code: PlayCode): void {
   const send = (message: EngineMessage): void => postMessage(message);
-  // Kept between requests.
-  let currentRun: StepwiseRun | undefined;
-  let currentStage: RunSetup | undefined;
+  let current: { readonly run: LiveRun; readonly setup: LiveRunSetup } | undefined;
 
-  const handleRequest = async (request: EngineRequest): Promise<void> => {
-    const { schedule, stage, randomSteps } = request;
+  const handle = async ({ setup, replay, workload, command }: EngineRequest): Promise<void> => {
     send('heartbeat');
-    if (request.isComparison) {
-      const isFailed = currentRun !== undefined && hasFailed(currentRun.run);
-      return send({ cause: await code.findDifference(schedule, stage, isFailed, () => send('heartbeat')) });
-    }
-    const fault = await code.load();
-    if (fault !== undefined) return send({ fault });
-    if (!isEqual(stage ?? null, currentStage ?? null)) {
-      currentRun?.close();
-      currentRun = undefined;
-      currentStage = stage;
-    }
-    const executedSteps = currentRun?.run.schedule ?? [];
-    const divergence = executedSteps.findIndex((step, index) => !isEqual(step, schedule[index]));
-    // Restart the cluster only if the schedule doesn't extend the current run.
-    if (!currentRun || divergence >= 0) {
-      currentRun?.close();
-      currentRun = await openManualRun(setup.part, code.open, stage);
-    }
-    const run = currentRun;
-    for (let index = run.run.schedule.length; index < schedule.length; index++) {
-      // Replayed steps are known to terminate, so an occasional heartbeat is enough.
-      if (index >= divergence) send({ begins: schedule[index] as ScheduleStep, stepIndex: index });
-      else if (index % 100 === 0) send('heartbeat');
-      await run.play(schedule.slice(index, index + 1));
-    }
-    if (randomSteps)
-      await playRandomSteps(run, randomFor(randomSteps.seed, 'goes on by itself'), randomSteps.steps, (step, index) =>
-        send({ begins: step, stepIndex: schedule.length + index }),
+    const loadError = await code.load();
+    if (loadError !== undefined) return send({ loadError });
+    if (setup) {
+      current?.run.close();
+      const { open } = code;
+      const run = await LiveRun.open(
+        { part, open, takeCalls: () => code.takeCalls(), onStep: (index, node) => send({ started: { index, node } }) },
+        setup,
       );
-    send({ position: positionOf(run) });
+      current = { run, setup };
+    }
+    if (!current) throw new Error('No run is open.');
+    const { run } = current;
+    await run.replay(replay);
+    switch (command.do) {
+      case 'inspect':
+        return send({ result: run.inspect(command.object) });
+      case 'compare':
+        return send({
+          result: await code.findDifference(run.schedule, current.setup.stage, run.hasFailed, () => send('heartbeat')),
+        });
+      case 'label':
+        return send({ result: await labelSteps(run, command.steps) });
+      case 'advance':
+        await run.advance(workload, command.untilMs);
+        break;
+      case 'act':
+        await run.act(command.action, command.atMs);
+        break;
+      case 'update':
+    }
+    send({ result: run.takeUpdate(workload) });
   };
-  self.addEventListener('message', ({ data }: MessageEvent<EngineRequest>) => void handleRequest(data));
+  self.addEventListener('message', ({ data }: MessageEvent<EngineRequest>) => {
+    handle(data).catch((error: unknown) => send({ internalError: String(error) }));
+  });
+}
+
+async function labelSteps(run: LiveRun, steps: Schedule): Promise<readonly string[]> {
+  const labels: string[] = [];
+  for (const step of steps) {
+    const label = run.labelOf(step.choice);
+    if (label !== undefined) labels.push(label);
+    await run.replay([step]);
+  }
+  return labels;
 }

@@ -1,7 +1,7 @@
 import type { Arrow, DiagramRow } from '../../results/diagram.ts';
 import { routeArrow, routeStub, routeUndelivered, shorten, type Point } from './arrow-route.ts';
 import { html, svg } from './elements.ts';
-import type { DiagramIndex, Segment } from './diagram-index.ts';
+import type { DiagramIndex, Segment } from '../cluster/diagram-index.ts';
 
 /** A diagram's dimensions in pixels. */
 export interface Layout {
@@ -99,9 +99,8 @@ export class SequenceDiagram {
       this.#currentRow(),
       ...nodes.flatMap((_, node) =>
         this.#run
-          .segmentsOf(node)
-          .filter((one) => isVisible(one.from, one.to))
-          .flatMap((one) => this.#lifeline(node, one)),
+          .segmentsOf(node, from, to)
+          .flatMap((one, i, all) => this.#lifeline(node, one, all[i + 1]?.from ?? to + 1)),
       ),
       ...visibleArrows.flatMap((arrow) => this.#arrow(arrow)),
       ...rows.flatMap(([i, row]) => this.#mark(i, row)),
@@ -156,7 +155,7 @@ export class SequenceDiagram {
   }
 
   /** Draws a lifeline segment: thick while the node leads, dashed while it is down. */
-  #lifeline(node: number, { from, to, nodeState }: Segment): readonly SVGElement[] {
+  #lifeline(node: number, { from, nodeState }: Segment, to: number): readonly SVGElement[] {
     const position = { x1: this.#x(node), x2: this.#x(node), y1: this.#y(from), y2: this.#y(to) };
     const { eraRole, condition } = nodeState;
     const isFaulty = this.#run.diagram.nodes[node]?.faulty !== undefined;

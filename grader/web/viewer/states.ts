@@ -1,7 +1,7 @@
 import type { DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
 import { html } from './elements.ts';
 import { eraClass, type Layout } from './sequence-diagram.ts';
-import type { NodeState, DiagramIndex } from './diagram-index.ts';
+import type { NodeState, DiagramIndex } from '../cluster/diagram-index.ts';
 
 /**
  * Renders every node's state after one row of a sequence diagram, aligned with the diagram's columns. Changed fields

@@ -1,7 +1,7 @@
 import type { Diagram } from '../../results/diagram.ts';
 import { html } from './elements.ts';
 import { eraClass, computeLayout, SequenceDiagram, SCROLLBAR_WIDTH, type Layout } from './sequence-diagram.ts';
-import { DiagramIndex } from './diagram-index.ts';
+import { DiagramIndex } from '../cluster/diagram-index.ts';
 import { renderStateTable } from './states.ts';
 import { renderTranscriptLines, renderFailure } from './transcript.ts';
 

@@ -13,7 +13,7 @@ import { backToTask, button, link, notice, pageUrl, type AppPage } from '../stud
 import { clusterControls, stageOfQuery } from './cluster-controls.ts';
 import { loadLearnerCode } from './load-learner-code.ts';
 import { puzzlesAsset } from './play-data.ts';
-import { showCluster } from './show-cluster.ts';
+import { showCluster } from './show-cluster.tsx';
 import '../../../protocols/index.ts';
 
 export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {

@@ -2,6 +2,6 @@
 import '../../shims/node-globals.ts';
 import { removeWebApis } from '../../shims/remove-web-apis.ts';
 
-export { start } from '../../play/engine.ts';
+export { start } from '../../play/task-engine.ts';
 
 removeWebApis();

@@ -1,16 +1,15 @@
+import type { ComponentChildren } from 'preact';
+
 /** What differs between the page that `grade play` writes and the site's page. */
 export interface PlayHost {
-  /** The element that the run and its controls fill. */
-  readonly container: Element;
-  readonly adviceAfterFailure: string;
   /** Replaces the default advice for a run in the URL that can't be read. */
   readonly adviceForDamagedRun?: string;
-  /** Renders the notice that follows "Save run". */
-  readonly savedNotice: () => HTMLElement;
+  /** Follows the notice that the run was saved. */
+  readonly afterSaving: ComponentChildren;
   /** Whether a solved puzzle shows where its bug is. The engine then needs the task's reference solution. */
   readonly explainsPuzzles: boolean;
   readonly bestStepCount: (puzzle: string) => number | undefined;
   readonly saveBest: (puzzle: string, steps: number) => void;
   /** Renders what to do after solving a puzzle. `encodedRun` is the value for `grade replay --schedule`. */
-  readonly afterSolving: (encodedRun: string) => readonly HTMLElement[];
+  readonly afterSolving: (encodedRun: string) => ComponentChildren;
 }

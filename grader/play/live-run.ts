@@ -1,0 +1,292 @@
+import type { OpenNode } from '../harness/cluster/hosted-node.ts';
+import { messageKey } from '../harness/cluster/next-steps.ts';
+import type { StepwiseRun } from '../harness/cluster/replay.ts';
+import { nodeOf, type Choice, type Schedule, type ScheduleStep } from '../harness/cluster/schedule.ts';
+import { canonicalText, isEqual } from '../harness/kernel/plain.ts';
+import type { Milliseconds, NodeId } from '../harness/node/node.ts';
+import { openManualRun } from '../harness/protocol/manual-run.ts';
+import { nodeFactoryOf } from '../harness/protocol/registry.ts';
+import type { RunSetup } from '../harness/protocol/stage.ts';
+import { formatterOf } from '../harness/transcript/describe.ts';
+import { escapeDeep } from '../report/diagram/escape-deep.ts';
+import { timerLabelOf } from '../report/diagram/labels.ts';
+import type { DiagramPatch, RunningTimer } from '../results/diagram.ts';
+import { Autopilot, type Workload } from './autopilot.ts';
+import { MessagesInFlight } from './messages-in-flight.ts';
+import { DELAY_MS, formatFull, OfferedActions, type Action, type OfferedAction } from './offered-actions.ts';
+import { RunRecorder } from './run-recorder.ts';
+
+/** A run keeps its whole history for undoing and replaying, so these limits bound its memory. */
+export const STEPS_MAX = 20_000;
+export const MESSAGES_IN_FLIGHT_MAX = 1000;
+/** One `advance` takes at most this many steps, because faulty code may never let time pass. */
+const STEPS_PER_ADVANCE_MAX = 200;
+/** Shorter timers pace a node's own work, and are not drawn as timeouts. */
+const TIMEOUT_MIN_MS = 60;
+const BOOKKEEPING_FUNCTIONS = ['fresh', 'status', 'durableFields', 'digest'];
+
+/** The settings of a played run, as plain data. */
+export interface LiveRunSetup {
+  /** Defaults to the protocol's cluster. */
+  readonly stage?: RunSetup | undefined;
+  /** False in a puzzle, where nothing happens unless the player chooses it. */
+  readonly hasClock: boolean;
+  /** The failed run that is being replayed. The messages that it sends and never delivers count as lost. */
+  readonly failedSchedule?: Schedule | undefined;
+}
+
+export interface LiveRunCode {
+  readonly part: string;
+  readonly open: OpenNode;
+  /** Returns the learner's functions that were called since the last call. */
+  readonly takeCalls: () => readonly string[];
+  /** Called before each step, so that a step that hangs can be named. */
+  readonly onStep: (index: number, node: NodeId | undefined) => void;
+}
+
+/** What has changed in a run since its last update. */
+export interface RunUpdate {
+  readonly patch: DiagramPatch;
+  /** The schedule's steps from `firstStep`. */
+  readonly firstStep: number;
+  readonly steps: Schedule;
+  /** The time of the autopilot's next step. Undefined if there is none. */
+  readonly nextAt: Milliseconds | undefined;
+  readonly limitReached: 'steps' | 'messages' | undefined;
+  readonly abilities: { readonly canRequest: boolean; readonly canCrash: boolean; readonly hasLeader: boolean };
+  /** The trace hash, as printed by `grade replay`. */
+  readonly hash: string;
+}
+
+export type InspectedObject =
+  | { readonly kind: 'node'; readonly node: NodeId }
+  | { readonly kind: 'link'; readonly nodes: readonly [NodeId, NodeId] }
+  /** `dueAt` tells a message's copies apart. */
+  | { readonly kind: 'message'; readonly key: string; readonly dueAt: Milliseconds | undefined };
+
+export interface Inspection {
+  readonly actions: readonly OfferedAction[];
+  /** Every field in a node's memory, or a message in full. */
+  readonly details: readonly string[];
+}
+
+/** A run that the learner watches and interferes with. Everything that happens in it is a step of its schedule. */
+export class LiveRun {
+  readonly #code: LiveRunCode;
+  readonly #setup: LiveRunSetup;
+  readonly #run: StepwiseRun;
+  readonly #recorder: RunRecorder;
+  readonly #messages = new MessagesInFlight();
+  readonly #autopilot: Autopilot;
+  readonly #failedStepById: ReadonlyMap<number, ScheduleStep>;
+  readonly #deliveredInFailure: ReadonlySet<string>;
+  /** Whether every step so far is one of the failed run. */
+  #isReplayingFailure: boolean;
+  #reportedStepCount = 0;
+
+  static async open(code: LiveRunCode, setup: LiveRunSetup): Promise<LiveRun> {
+    const recorder = new RunRecorder();
+    const run: StepwiseRun = await openManualRun(code.part, code.open, setup.stage, (envelope) =>
+      recorder.onPost(envelope, run.run.trace.events),
+    );
+    recorder.draw(run.run);
+    return new LiveRun(code, setup, run, recorder);
+  }
+
+  private constructor(code: LiveRunCode, setup: LiveRunSetup, run: StepwiseRun, recorder: RunRecorder) {
+    this.#code = code;
+    this.#setup = setup;
+    this.#run = run;
+    this.#recorder = recorder;
+    this.#autopilot = new Autopilot(code.part, run, this.#messages);
+    this.#isReplayingFailure = setup.failedSchedule !== undefined;
+    this.#failedStepById = new Map(setup.failedSchedule?.map((step) => [step.id, step]));
+    this.#deliveredInFailure = new Set(
+      setup.failedSchedule?.flatMap(({ choice }) => (choice.do === 'deliver' ? [messageKey(choice)] : [])),
+    );
+  }
+
+  get schedule(): Schedule {
+    return this.#run.run.schedule;
+  }
+
+  get hasFailed(): boolean {
+    return this.#run.fleet.hasStopped();
+  }
+
+  close(): void {
+    this.#run.close();
+  }
+
+  /** Takes recorded steps. It skips those that are impossible, as they can be if the code has changed. */
+  async replay(steps: Schedule): Promise<void> {
+    for (const [i, step] of steps.entries()) {
+      if (this.hasFailed) break;
+      if (step.choice.do !== 'start') this.#endRow();
+      this.#isReplayingFailure &&= isEqual(this.#failedStepById.get(step.id), step);
+      await this.#take(step);
+      if (steps[i + 1]?.choice.do !== 'start') this.#endRow();
+    }
+    this.#endRow();
+  }
+
+  /** Takes the steps that are due by `untilMs`. Without a time, it takes one. */
+  async advance(workload: Workload, untilMs?: Milliseconds): Promise<void> {
+    for (let count = 0; count < (untilMs === undefined ? 1 : STEPS_PER_ADVANCE_MAX); count++) {
+      const next = this.#next(workload);
+      if (!next || next.at > (untilMs ?? Infinity)) return;
+      await this.#choose(next.choice, next.at, next.arrow);
+    }
+  }
+
+  /** `atMs` is the time on the learner's screen, which may lie between two steps. */
+  async act(action: Action, atMs: Milliseconds): Promise<void> {
+    if (this.hasFailed) return;
+    const now = Math.max(this.#run.now(), Math.floor(atMs));
+    if (action.do === 'delay' || action.do === 'duplicate') return this.#reschedule(action.do, action.arrow, now);
+    const request = action.do === 'request' ? this.#autopilot.request() : undefined;
+    for (const choice of action.do === 'choose' ? action.choices : request ? [request] : [])
+      await this.#choose(
+        choice,
+        this.#setup.hasClock ? now : this.#timeWithoutClock(choice),
+        'arrow' in action ? action.arrow : undefined,
+      );
+  }
+
+  inspect(object: InspectedObject): Inspection {
+    const offered = new OfferedActions(this.#run, this.#messages, this.#recorder.names);
+    if (object.kind === 'link') return { actions: offered.ofLink(...object.nodes), details: [] };
+    if (object.kind === 'node')
+      return escapeLabels({ actions: offered.ofNode(object.node), details: this.#fieldsOf(object.node) });
+    const copies = this.#messages.all.filter(({ envelope }) => messageKey(envelope.name) === object.key);
+    const message = copies.find(({ dueAt }) => dueAt === object.dueAt) ?? copies[0];
+    return escapeLabels({
+      actions: message ? offered.ofMessage(message, this.#setup.hasClock) : [],
+      details: message ? [this.#recorder.names.rename(formatFull(message.envelope))] : [],
+    });
+  }
+
+  /** Returns the object and the button that make a choice, as in `S2: Crash`. Undefined if it isn't offered. */
+  labelOf(choice: Choice): string | undefined {
+    const node = nodeOf(choice);
+    const [copy] = choice.do === 'lose' ? this.#messages.copiesOf(choice) : [];
+    if (copy)
+      return escapeDeep(
+        `the message ${this.#recorder.names.rename(formatFull(copy.envelope))} to ${copy.envelope.to}: Drop`,
+      );
+    const { actions = [] } = node === undefined ? {} : this.inspect({ kind: 'node', node });
+    const { label } = actions.find(({ action }) => action.do === 'choose' && isEqual(action.choices, [choice])) ?? {};
+    return label && `${node}: ${label}`;
+  }
+
+  takeUpdate(workload: Workload): RunUpdate {
+    const { run } = this.#run;
+    const { part } = this.#code;
+    const { requests, neverCrashes, isLeaderless } = nodeFactoryOf(part).byHand?.(part) ?? {};
+    const firstStep = this.#reportedStepCount;
+    this.#reportedStepCount = run.schedule.length;
+    return {
+      patch: this.#recorder.take(run),
+      firstStep,
+      steps: run.schedule.slice(firstStep),
+      nextAt: this.#next(workload)?.at,
+      limitReached: this.#limitReached,
+      abilities: { canRequest: (requests?.(0).length ?? 0) > 0, canCrash: !neverCrashes, hasLeader: !isLeaderless },
+      hash: run.trace.hash(),
+    };
+  }
+
+  get #limitReached(): RunUpdate['limitReached'] {
+    if (this.#messages.count > MESSAGES_IN_FLIGHT_MAX) return 'messages';
+    return this.schedule.length >= STEPS_MAX ? 'steps' : undefined;
+  }
+
+  #next(workload: Workload): ReturnType<Autopilot['next']> {
+    return this.#setup.hasClock && !this.hasFailed && !this.#limitReached ? this.#autopilot.next(workload) : undefined;
+  }
+
+  /** Each step takes a millisecond, and a timer waits until it is due. */
+  #timeWithoutClock(choice: Choice): Milliseconds {
+    const offered = this.#run.next().find(({ step }) => isEqual(step.choice, choice));
+    return offered?.step.at ?? this.#run.now() + 1;
+  }
+
+  async #choose(choice: Choice, at: Milliseconds, arrow: number | undefined): Promise<void> {
+    this.#isReplayingFailure = false;
+    await this.#take({ id: this.#run.fleet.nextStep, at, choice }, arrow);
+    this.#endRow();
+  }
+
+  async #take(step: ScheduleStep, chosenArrow?: number): Promise<void> {
+    const { choice } = step;
+    const { builder } = this.#recorder;
+    const index = this.schedule.length;
+    const copies = choice.do === 'deliver' || choice.do === 'lose' ? this.#messages.copiesOf(choice) : [];
+    const arrow = chosenArrow ?? copies[0]?.arrow;
+    this.#code.onStep(index, nodeOf(choice));
+    await this.#run.play([step]);
+    if (this.schedule.length === index) return;
+    this.#autopilot.observe(step);
+    const sent = this.#recorder.draw(this.#run.run, step, arrow);
+    // The simulator knows one message, so a loss takes all of its copies.
+    for (const copy of copies.filter((one) => one.arrow === arrow || choice.do === 'lose')) {
+      this.#messages.remove(copy.arrow);
+      if (copy.arrow !== arrow) builder.loseArrow(copy.arrow);
+    }
+    for (const { arrow: sentArrow, envelope } of sent) {
+      const isLost =
+        this.#isReplayingFailure && !this.hasFailed && !this.#deliveredInFailure.has(messageKey(envelope.name));
+      if (isLost) builder.loseArrow(sentArrow);
+      else builder.messages.edit(sentArrow).dueAt = this.#messages.add(sentArrow, envelope, step.at).dueAt;
+    }
+    if (this.#setup.hasClock)
+      for (const node of this.#run.fleet.nodes.keys()) builder.showTimer(node, this.#timeoutOf(node));
+  }
+
+  #endRow(): void {
+    const { builder } = this.#recorder;
+    if (builder.hasOpenRow) builder.endStep(this.schedule.length, handlersIn(this.#code.takeCalls()));
+  }
+
+  #reschedule(change: 'delay' | 'duplicate', arrow: number, now: Milliseconds): void {
+    const { messages } = this.#recorder.builder;
+    const original = this.#messages.get(arrow);
+    if (!original) return;
+    const { envelope, sentAt, dueAt } = original;
+    const message = change === 'delay' ? original : this.#messages.add(messages.duplicate(arrow), envelope, sentAt);
+    // A copy follows its original at a visible distance.
+    message.dueAt = Math.max(dueAt, now) + (change === 'delay' ? DELAY_MS : DELAY_MS / 10);
+    messages.edit(message.arrow).dueAt = message.dueAt;
+  }
+
+  /** Returns the node's timeout that expires first. */
+  #timeoutOf(node: NodeId): RunningTimer | null {
+    const timers = this.#run.plannedEvents().flatMap((event) => {
+      const { pending, since, at } = this.#autopilot.timingOf(event);
+      const isTimeout = pending.kind === 'timer' && pending.node.id === node && pending.name !== 'heartbeat';
+      return isTimeout && at - since >= TIMEOUT_MIN_MS
+        ? [{ label: timerLabelOf(node, pending.name), since, dueAt: at }]
+        : [];
+    });
+    return timers.sort((a, b) => a.dueAt - b.dueAt)[0] ?? null;
+  }
+
+  #fieldsOf(node: NodeId): readonly string[] {
+    const { isUp, recorded } = this.#run.fleet.node(node);
+    return Object.entries(isUp ? recorded : {})
+      .filter(([field]) => !formatterOf(recorded).hiddenFields?.includes(field))
+      .map(([field, value]) => `${field}: ${canonicalText(value)}`);
+  }
+}
+
+/** Escapes the texts, but not the actions, which go back to the run as they are. */
+function escapeLabels({ actions, details }: Inspection): Inspection {
+  return { actions: actions.map((one) => ({ ...one, label: escapeDeep(one.label) })), details: escapeDeep(details) };
+}
+
+/** Leaves out the functions that a node calls after every step, and puts helpers such as `log.termAt` last. */
+function handlersIn(calls: readonly string[]): readonly string[] {
+  return calls
+    .filter((name) => !BOOKKEEPING_FUNCTIONS.includes(name))
+    .sort((a, b) => Number(a.includes('.')) - Number(b.includes('.')));
+}

@@ -1,0 +1,157 @@
+import type { Envelope } from '../harness/cluster/fleet-environment.ts';
+import { messageKey, type NextStep } from '../harness/cluster/next-steps.ts';
+import type { StepwiseRun } from '../harness/cluster/replay.ts';
+import type { Choice } from '../harness/cluster/schedule.ts';
+import { isClient, type NodeId } from '../harness/node/node.ts';
+import { describeMessage, describeReply, describeRequest } from '../harness/transcript/describe.ts';
+import { labelOf, replyLabelOf, timerLabelOf } from '../report/diagram/labels.ts';
+import type { ValueNames } from '../report/diagram/value-names.ts';
+import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
+
+export const DELAY_MS = 100;
+/** How many past messages per node are offered for another delivery. */
+const REDELIVERIES_MAX = 6;
+
+/** What the learner can do to a played run. Delaying and duplicating change only when the autopilot delivers. */
+export type Action =
+  | { readonly do: 'choose'; readonly choices: readonly Choice[]; readonly arrow?: number }
+  | { readonly do: 'request' }
+  | { readonly do: 'delay' | 'duplicate'; readonly arrow: number };
+
+export interface OfferedAction {
+  /** The button's text. */
+  readonly label: string;
+  readonly action: Action;
+  /** Set for the less common actions, which stay folded away. */
+  readonly isRare: boolean;
+}
+
+type Payload = Pick<Envelope, 'message' | 'reply' | 'from'>;
+
+/** Lists what can be done next to one node, link or message of a played run. */
+export class OfferedActions {
+  readonly #run: StepwiseRun;
+  readonly #messages: MessagesInFlight;
+  readonly #names: ValueNames;
+
+  constructor(run: StepwiseRun, messages: MessagesInFlight, names: ValueNames) {
+    this.#run = run;
+    this.#messages = messages;
+    this.#names = names;
+  }
+
+  ofNode(node: NodeId): readonly OfferedAction[] {
+    const keysInFlight = new Set(this.#messages.all.map(({ envelope }) => messageKey(envelope.name)));
+    const isPastMessage = ({ step: { choice } }: NextStep): boolean =>
+      choice.do === 'inject' || (choice.do === 'deliver' && !keysInFlight.has(messageKey(choice)));
+    const next = this.#run.next().filter((one) => one.node === node);
+    const faults = this.#run.faults().filter((one) => one.node === node && one.step.choice.do !== 'lose');
+    const common = next.filter((one) => !isPastMessage(one));
+    const forgeries = latestDistinct(next.filter(({ step }) => step.choice.do === 'inject'));
+    const redeliveries = latestDistinct([...next, ...faults].filter((one) => one.envelope && isPastMessage(one)));
+    const rare = [...faults.filter(({ envelope }) => !envelope), ...redeliveries];
+    const steps = [...common, ...forgeries, ...rare];
+    const labels = steps.map((one) => this.#labelsOf(one, redeliveries.includes(one)));
+    return steps.map((one, i) => {
+      const { short, full } = labels[i] as { short: string; full: string };
+      // Two different messages may have the same short label.
+      const isAmbiguous = labels.some((other) => other.short === short && other.full !== full);
+      return { label: isAmbiguous ? full : short, action: choose(one.step.choice), isRare: rare.includes(one) };
+    });
+  }
+
+  ofLink(node: NodeId, from: NodeId): readonly OfferedAction[] {
+    if (this.#run.fleet.hasStopped()) return [];
+    return [
+      this.#run.isCut(node, from)
+        ? { label: 'Reconnect', action: choose({ do: 'heal', node, from }), isRare: false }
+        : { label: 'Cut the link', action: choose({ do: 'cut', node, from }), isRare: false },
+    ];
+  }
+
+  /** Without a clock, a message waits anyway, and its receiver offers to deliver it again. */
+  ofMessage({ arrow, envelope }: MessageInFlight, hasClock: boolean): readonly OfferedAction[] {
+    const { fleet } = this.#run;
+    if (fleet.hasStopped()) return [];
+    const { name, from, to } = envelope;
+    const canArrive = fleet.isAwaited({ kind: 'envelope', envelope }) && !this.#run.isCut(from, to);
+    // The network never duplicates a client's request.
+    const canDuplicate = hasClock && !isClient(from) && this.#messages.copiesOf(name).length === 1;
+    const actions: readonly (readonly [isOffered: boolean, label: string, action: Action])[] = [
+      [canArrive, 'Deliver now', { do: 'choose', choices: [{ do: 'deliver', ...name }], arrow }],
+      [true, 'Drop', { do: 'choose', choices: [{ do: 'lose', ...name }], arrow }],
+      [hasClock, `Delay by ${DELAY_MS} ms`, { do: 'delay', arrow }],
+      [canDuplicate, 'Duplicate', { do: 'duplicate', arrow }],
+    ];
+    return actions.flatMap(([isOffered, label, action]) => (isOffered ? [{ label, action, isRare: false }] : []));
+  }
+
+  #labelsOf(step: NextStep, isRedelivery: boolean): { readonly short: string; readonly full: string } {
+    const { nameOf, rename } = this.#names;
+    const formatShort = ({ message, reply, from }: Payload): string =>
+      `${reply ? replyLabelOf(message, reply.value) : labelOf(message, nameOf)} from ${from}`;
+    const [short, full] = [formatShort, formatFull].map((format) => rename(labelFor(step, format, isRedelivery)));
+    return { short: short ?? '', full: full ?? '' };
+  }
+}
+
+export function formatFull({ message, reply, from }: Payload): string {
+  return `${reply ? describeReply(message, reply.value) : describeMessage(message)} from ${from}`;
+}
+
+function choose(choice: Choice): Action {
+  return { do: 'choose', choices: [choice] };
+}
+
+/** Keeps the latest distinct messages. Otherwise the list would grow with every step. */
+function latestDistinct(steps: readonly NextStep[]): readonly NextStep[] {
+  const byText = new Map<string, NextStep>();
+  for (const one of steps.toReversed()) {
+    if (byText.size === REDELIVERIES_MAX) break;
+    const text = labelFor(one, formatFull, true);
+    if (!byText.has(text)) byText.set(text, one);
+  }
+  return [...byText.values()].reverse();
+}
+
+function labelFor(
+  { step: { choice }, node, envelope }: NextStep,
+  format: (payload: Payload) => string,
+  isRedelivery: boolean,
+): string {
+  switch (choice.do) {
+    case 'deliver':
+      return `Deliver ${isRedelivery ? 'a copy of ' : ''}${envelope ? format(envelope) : ''}`;
+    case 'inject':
+      return `Deliver a forged ${format(choice)}`;
+    case 'fire':
+      return timerActionLabel(timerLabelOf(node, choice.timer));
+    case 'give-up':
+      return `Time out the RPC to ${choice.to}`;
+    case 'written':
+      return 'Finish the disk write';
+    case 'ask':
+      return `${isClient(node) ? 'Start' : 'Request'}: ${describeRequest(choice.message)}`;
+    case 'crash':
+      return choice.afterEffects === undefined ? 'Crash' : `Crash ${formatEffectCount(choice.afterEffects)}`;
+    case 'disarm':
+      return 'Cancel the crash';
+    case 'cut':
+      return choice.from === undefined ? 'Cut all links' : `Cut the link to ${choice.from}`;
+    case 'heal':
+      return 'Reconnect';
+    case 'restart':
+      return 'Restart';
+    default:
+      return choice.do;
+  }
+}
+
+/** The timers behind `ctx.after` and `ctx.work` are labelled by what happens, as in `delay ends`. */
+function timerActionLabel(timer: string): string {
+  return timer.endsWith(' timer') ? `Fire the ${timer}` : `Continue: ${timer}`;
+}
+
+export function formatEffectCount(count: number): string {
+  return count === 1 ? 'after 1 more effect' : `after ${count} more effects`;
+}

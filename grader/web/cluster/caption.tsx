@@ -1,0 +1,118 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { isRawLine } from '../../report/diagram/raw-lines.ts';
+import type { DiagramIndex } from './diagram-index.ts';
+import { importanceOf, sentenceOf } from './sentence.ts';
+import { Facts } from './values.tsx';
+
+/** Links the sentence to the learner's functions. */
+export interface CodeLinks {
+  readonly lineOf: (name: string) => number | undefined;
+  readonly goToLine: (line: number) => void;
+}
+
+interface CaptionProps {
+  readonly index: DiagramIndex;
+  /** The row at the cursor, and the row to describe. They differ while the run moves. */
+  readonly row: number;
+  readonly describedRow: number;
+  readonly isMoving: boolean;
+  readonly showsCalls: boolean;
+  readonly codeLinks: CodeLinks | undefined;
+  /** Shown below the failure that ends the run. */
+  readonly afterEnding: ComponentChildren;
+}
+
+const CALLS_SHOWN_MAX = 3;
+
+/** Says what has just happened. It also explains the faulty call and the failure, when the cursor is on them. */
+export function Caption({
+  index,
+  row,
+  describedRow,
+  isMoving,
+  showsCalls,
+  codeLinks,
+  afterEnding,
+}: CaptionProps): JSX.Element {
+  const { moments, ending, fault } = index.diagram;
+  const { calls = [], lines = [], number } = moments[describedRow] ?? {};
+  const sentence = sentenceOf(index, describedRow);
+  const shownEnding = row === index.last ? ending : null;
+  const shownFault = fault?.moment === row ? fault : undefined;
+  const prints = lines.filter((line) => /^ {2}\w+ prints: /.test(line));
+  // A screen reader can't keep up with a moving run.
+  const announcement = !isMoving || importanceOf(index, describedRow) === 3 ? sentence : '';
+  return (
+    <div
+      class={`cluster-caption${shownEnding || shownFault ? ' has-failure' : ''}`}
+      tabIndex={0}
+      role="group"
+      aria-label="Last event"
+    >
+      <p class="unseen" aria-live="polite">
+        {shownEnding ? `${sentence} ${shownEnding.summary}` : announcement}
+      </p>
+      {shownEnding && (
+        <div class="cluster-ending">
+          <p class="cluster-wrong">✗ {shownEnding.summary}</p>
+          <Facts
+            facts={[
+              ['Rule', shownEnding.rule],
+              ['Expected', shownEnding.expected],
+              ['Got', shownEnding.got],
+            ]}
+          />
+          {afterEnding}
+        </div>
+      )}
+      {shownFault && (
+        <div class="cluster-ending">
+          <p class="cluster-wrong">Where it goes wrong: {shownFault.place}</p>
+          <Facts
+            facts={[
+              ['Your code', shownFault.did],
+              ['Reference', shownFault.should],
+            ]}
+          />
+        </div>
+      )}
+      <p class="cluster-sentence" translate={false}>
+        {sentence}
+      </p>
+      {prints.map((line) => (
+        <p class="cluster-print" translate={false}>
+          {line.trim()}
+        </p>
+      ))}
+      <div class="cluster-footnote">
+        {showsCalls &&
+          calls.slice(0, CALLS_SHOWN_MAX).map((name) => <Call key={name} name={name} codeLinks={codeLinks} />)}
+        {!isMoving && lines.length > 0 && (
+          <details>
+            <summary>{number === undefined ? 'Details' : `Details of event ${number}`}</summary>
+            {lines.map((line) => (
+              <p class={isRawLine(line) || line.startsWith('  ') ? 'is-change' : undefined} translate={false}>
+                {line.trim()}
+              </p>
+            ))}
+          </details>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Call({ name, codeLinks }: { readonly name: string; readonly codeLinks: CodeLinks | undefined }): JSX.Element {
+  const line = codeLinks?.lineOf(name);
+  const text = (
+    <>
+      Your <code>{name}</code>
+    </>
+  );
+  if (line === undefined) return <span>{text}</span>;
+  return (
+    <button type="button" class="cluster-link" onClick={() => codeLinks?.goToLine(line)}>
+      {text}, line {line}
+    </button>
+  );
+}

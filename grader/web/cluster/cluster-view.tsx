@@ -1,0 +1,184 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { Caption, type CodeLinks } from './caption.tsx';
+import { frameAt } from './frame.ts';
+import { prefersReducedMotion, useChanges } from './hooks.ts';
+import { Inspector } from './inspector.tsx';
+import { isReservedKey, timeActionFor } from './keys.ts';
+import { LogGrid } from './log-grid.tsx';
+import type { Playback } from './playback.ts';
+import { Ring } from './ring.tsx';
+import type { Selection, SelectionMenu } from './selection.ts';
+import { rowToDescribe } from './sentence.ts';
+import { SequenceTab } from './sequence-tab.tsx';
+import { TimeControls } from './time-controls.tsx';
+
+const EMPTY_MENU: SelectionMenu = { commands: [], details: [] };
+const TABS = ['Ring', 'Timeline'] as const;
+
+export interface ClusterViewProps {
+  readonly playback: Playback;
+  /** Names the view for a screen reader. */
+  readonly label: string;
+  /** False in a puzzle, where time moves only by the player's steps. */
+  readonly hasClock?: boolean;
+  /** Fetches what can be done to an object at the cursor. Without it, objects can only be inspected. */
+  readonly menuOf?: ((selection: Selection) => Promise<SelectionMenu>) | undefined;
+  /** Whether the run's calls are those of the learner's own code. */
+  readonly showsCalls?: boolean;
+  readonly codeLinks?: CodeLinks | undefined;
+  /** Whether the view takes the keys that are pressed anywhere on the page, and not only within it. */
+  readonly ownsPageKeys?: boolean | undefined;
+  /** Further actions by key. */
+  readonly keys?: Readonly<Record<string, () => void>>;
+  readonly initialTab?: (typeof TABS)[number];
+  /** Shown above the caption. */
+  readonly notice?: ComponentChildren;
+  /** Shown below the failure that ends the run. */
+  readonly afterEnding?: ComponentChildren;
+  /** The buttons below the time controls. */
+  readonly children?: ComponentChildren;
+}
+
+/** Shows a run at its cursor: a ring or a timeline, the logs, a sentence about the last event, and the time controls. */
+export function ClusterView(props: ClusterViewProps): JSX.Element {
+  const { playback, label, hasClock = true, menuOf, codeLinks, notice, afterEnding, children } = props;
+  useChanges(playback);
+  const element = useRef<HTMLDivElement>(null);
+  const [tab, setTab] = useState(props.initialTab ?? 'Ring');
+  const { selection, menu, select } = useSelection(playback, element, menuOf);
+  const [isMotionReduced] = useState(prefersReducedMotion);
+  const { index, cursor, isMoving, stepwiseUntil } = playback;
+  const { row } = cursor;
+  const { version, diagram } = index;
+
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) =>
+      playback.hold('hidden', entries.at(-1)?.isIntersecting === false),
+    );
+    if (element.current) observer.observe(element.current);
+    return () => {
+      observer.disconnect();
+      playback.pause();
+    };
+  }, [playback]);
+
+  const handleKey = (event: KeyboardEvent): void => {
+    if (event.defaultPrevented || isReservedKey(event)) return;
+    const { key } = event;
+    const timeAction = timeActionFor(event, playback, hasClock);
+    const node = diagram.nodes.findIndex(({ id }) => id === `S${key}`);
+    if (key === 'Escape' && selection) select(undefined);
+    else if (node >= 0) select({ kind: 'node', node });
+    else if (timeAction) {
+      if (menuOf) select(undefined);
+      timeAction();
+    } else if (props.keys?.[key]) props.keys[key]();
+    else return;
+    event.preventDefault();
+  };
+  const latestKeyHandler = useRef(handleKey);
+  latestKeyHandler.current = handleKey;
+  useLayoutEffect(() => {
+    const target = props.ownsPageKeys ? document.documentElement : element.current;
+    const listener = (event: KeyboardEvent): void => latestKeyHandler.current(event);
+    target?.addEventListener('keydown', listener);
+    return () => target?.removeEventListener('keydown', listener);
+  }, [props.ownsPageKeys]);
+
+  const [fraction, timeMs] = isMotionReduced ? [0, diagram.moments[row]?.at ?? 0] : [cursor.fraction, playback.timeMs];
+  const frame = frameAt(index, { row, fraction, timeMs, stepwiseUntil });
+  // After a pause between two events, the sentence stays the one that the viewer was reading.
+  const isFleeting = row >= stepwiseUntil && (playback.isRunning || cursor.fraction > 0);
+  const describedRow = isFleeting ? rowToDescribe(index, row, timeMs) : row;
+  // These parts change only from one row to the next, and the ring changes with each frame.
+  const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, version, row]);
+  const timeline = useMemo(
+    () => <SequenceTab index={index} version={version} row={row} onPick={(picked) => playback.goTo(picked)} />,
+    [playback, version, row],
+  );
+  return (
+    <div ref={element} class="cluster-view" role="group" aria-label={label} tabIndex={-1}>
+      <div class="cluster-layout">
+        <div class="cluster-picture">
+          <div class="cluster-tabs" role="group" aria-label="Picture">
+            {TABS.map((name) => (
+              <button key={name} type="button" aria-pressed={name === tab} onClick={() => setTab(name)}>
+                {name}
+              </button>
+            ))}
+          </div>
+          {tab === 'Timeline' ? (
+            timeline
+          ) : (
+            <Ring
+              frame={frame}
+              actor={diagram.moments[describedRow]?.node}
+              selection={selection}
+              isMoving={isMoving}
+              onSelect={select}
+            />
+          )}
+        </div>
+        <div class="cluster-details">
+          {grid}
+          {notice}
+          <Caption
+            index={index}
+            row={row}
+            describedRow={describedRow}
+            isMoving={isMoving}
+            showsCalls={props.showsCalls === true}
+            codeLinks={codeLinks}
+            afterEnding={afterEnding}
+          />
+          {selection && (
+            <Inspector
+              index={index}
+              row={row}
+              frame={frame}
+              selection={selection}
+              menu={menu}
+              onClose={() => select(undefined)}
+            />
+          )}
+        </div>
+        <div class="cluster-controls">
+          <TimeControls playback={playback} hasClock={hasClock} onMove={() => menuOf && select(undefined)} />
+          {children && <div class="cluster-actions">{children}</div>}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+interface SelectionState {
+  readonly selection: Selection | undefined;
+  readonly menu: SelectionMenu | undefined;
+  readonly select: (selection: Selection | undefined) => void;
+}
+
+/** Time stands still while something is selected. Afterwards the focus returns to where it was. */
+function useSelection(
+  playback: Playback,
+  view: { readonly current: HTMLElement | null },
+  menuOf: ClusterViewProps['menuOf'],
+): SelectionState {
+  const [state, setState] = useState<{ readonly selection?: Selection; readonly menu?: SelectionMenu }>({});
+  const opener = useRef<Element | null>(null);
+  const select = (selection: Selection | undefined): void => {
+    if (JSON.stringify(selection) === JSON.stringify(state.selection)) return;
+    const isFocusInside = document.activeElement?.closest('.inspector') instanceof Element;
+    if (!isFocusInside) opener.current = document.activeElement;
+    playback.hold('selection', selection !== undefined);
+    setState(selection ? { selection, ...(!menuOf && { menu: EMPTY_MENU }) } : {});
+    if (selection)
+      return void menuOf?.(selection).then((menu) =>
+        setState((now) => (now.selection === selection ? { selection, menu } : now)),
+      );
+    // A message may be gone in a moment.
+    const target = opener.current?.closest<HTMLElement>('.ring-node') ?? view.current;
+    if (isFocusInside) target?.focus({ preventScroll: true });
+  };
+  return { selection: state.selection, menu: state.menu, select };
+}

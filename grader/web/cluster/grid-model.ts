@@ -1,0 +1,93 @@
+import { isClient } from '../../harness/node/node.ts';
+import type { DiagramValue, EntrySpan, LogRow, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
+import type { Tally } from '../../results/diagram.ts';
+import type { DiagramIndex, NodeState } from './diagram-index.ts';
+
+/** The grid has at least `min` index columns, and at most the last `max`. */
+const INDEX_COLUMNS = { min: 8, max: 48 };
+const TALLY_COLUMNS_MAX = 4;
+
+export type EntryStatus = EntrySpan['status'] | 'unwritten';
+
+export interface GridEntry extends Pick<EntrySpan, 'text' | 'era'> {
+  readonly status: EntryStatus;
+}
+
+export interface GridRow {
+  readonly id: string;
+  /** A node that is down shows its disk. */
+  readonly isDown: boolean;
+  /** One for each of the grid's indexes; undefined where the log has no entry. */
+  readonly entries: readonly (GridEntry | undefined)[];
+  readonly values: readonly (DiagramValue | undefined)[];
+  readonly tallies: readonly (Tally | undefined)[];
+  readonly note: string;
+}
+
+/** One row per node, under columns for log indexes, for named values and for tallies. */
+export interface Grid {
+  readonly log: Omit<LogRow, 'spans'> | undefined;
+  readonly indexes: readonly number[];
+  readonly valueNames: readonly string[];
+  readonly places: readonly string[];
+  readonly rows: readonly GridRow[];
+}
+
+export function gridAt(index: DiagramIndex, row: number): Grid {
+  const nodes = index.diagram.nodes
+    .map(({ id }, node) => {
+      const nodeState = index.at(node, row);
+      return { id, nodeState, summary: shownSummary(nodeState) };
+    })
+    .filter(({ id, nodeState }) => !isClient(id) || nodeState.summary?.columns);
+  const logs = nodes.flatMap(({ summary }) => summary.log ?? []);
+  const indexes = logs.length === 0 ? [] : indexesOf(logs);
+  const valueNames = [...new Set(nodes.flatMap(({ summary }) => Object.keys(summary.columns ?? {})))];
+  const tallies = nodes.flatMap(({ nodeState }) => nodeState.tallies).sort((a, b) => a.order - b.order);
+  // A log shows the outcome of its votes.
+  const places = logs.length > 0 ? [] : [...new Set(tallies.map(({ place }) => place))].slice(-TALLY_COLUMNS_MAX);
+  const [leader] = nodes
+    .filter(({ summary }) => summary.peerNotes)
+    .sort((a, b) => (b.nodeState.eraRole?.era ?? 0) - (a.nodeState.eraRole?.era ?? 0));
+  const rows = nodes.map(({ id, nodeState, summary }): GridRow => {
+    const isDown = nodeState.condition === 'down';
+    return {
+      id,
+      isDown,
+      entries: indexes.map((at) => entryAt(summary.log, isDown ? undefined : nodeState.diskSummary?.log, at)),
+      values: valueNames.map((name) => summary.columns?.[name]),
+      tallies: places.map((place) => nodeState.tallies.find((tally) => tally.place === place)),
+      note: isDown ? describeDisk(nodeState) : (leader?.summary.peerNotes?.[id] ?? summary.note ?? ''),
+    };
+  });
+  return { log: logs[0], indexes, valueNames, places, rows };
+}
+
+function shownSummary({ condition, summary, diskSummary, state, disk }: NodeState): NodeSummary {
+  if (condition === 'down') return diskSummary ?? { columns: disk };
+  return summary ?? { columns: state };
+}
+
+function describeDisk({ disk }: NodeState): string {
+  return Object.keys(disk).length === 0 ? 'down' : 'down; its disk';
+}
+
+/** Leaves one free column after the longest log. */
+function indexesOf(logs: readonly LogRow[]): readonly number[] {
+  const last = Math.max(INDEX_COLUMNS.min, ...logs.map(({ spans }) => (spans.at(-1)?.last ?? 0) + 1));
+  const length = Math.min(last, INDEX_COLUMNS.max);
+  return Array.from({ length }, (_, i) => last - length + 1 + i);
+}
+
+function entryAt(log: LogRow | undefined, diskLog: LogRow | undefined, index: number): GridEntry | undefined {
+  const [span, onDisk] = [spanAt(log, index), spanAt(diskLog, index)];
+  if (!span) return undefined;
+  // Only an entry with an era is one that the disk would store in the same form.
+  const isComparable = diskLog !== undefined && span.era !== undefined && (!onDisk || onDisk.era !== undefined);
+  const isUnwritten = isComparable && (onDisk?.era !== span.era || onDisk.text !== span.text);
+  return { text: span.text, era: span.era, status: isUnwritten ? 'unwritten' : span.status };
+}
+
+function spanAt(log: LogRow | undefined, index: number): EntrySpan | undefined {
+  return log?.spans.find(({ first, last }) => first <= index && index <= last);
+}

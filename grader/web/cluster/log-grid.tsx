@@ -1,0 +1,130 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Tally } from '../../results/diagram.ts';
+import type { DiagramIndex } from './diagram-index.ts';
+import { eraClass } from './era-class.ts';
+import { gridAt, type EntryStatus, type Grid, type GridEntry } from './grid-model.ts';
+import { useSize } from './hooks.ts';
+import { Value } from './values.tsx';
+
+const STATUS_NAMES: Readonly<Record<Exclude<EntryStatus, 'uncommitted'>, string>> = {
+  committed: 'known to be committed',
+  unwritten: 'not on disk yet',
+  snapshot: 'in a snapshot',
+  omitted: 'not shown',
+};
+
+/** Shows every node's log under one row of indexes, or else its promises, votes and tallies. */
+export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly row: number }): JSX.Element {
+  const grid = gridAt(index, row);
+  const { log, indexes, valueNames, places, rows } = grid;
+  const hasNotes = rows.some(({ note }) => note !== '');
+  const scroller = useRef<HTMLDivElement>(null);
+  const { width } = useSize(scroller);
+  useLayoutEffect(() => {
+    // The newest entries and votes are on the right.
+    if (scroller.current && (log || places.length > 0)) scroller.current.scrollLeft = scroller.current.scrollWidth;
+  }, [indexes.at(-1), places.at(-1), width]);
+  return (
+    <div class="log-grid">
+      <div ref={scroller} class="log-scroller" tabIndex={0} role="group" aria-label={log ? 'Logs' : 'Votes'}>
+        <table translate={false}>
+          <thead>
+            <tr>
+              <th scope="col">{log?.unit ?? <span class="unseen">Node</span>}</th>
+              {[...indexes, ...valueNames, ...places].map((name) => (
+                <th key={name} scope="col" class={typeof name === 'number' ? undefined : 'is-named'}>
+                  {name}
+                </th>
+              ))}
+              {hasNotes && <td class="log-note" />}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(({ id, isDown, entries, values, tallies, note }) => (
+              <tr key={id} class={isDown ? 'is-down' : undefined}>
+                <th scope="row">{id}</th>
+                {entries.map((entry, i) => (
+                  <td key={indexes[i]}>
+                    <Entry entry={entry} />
+                  </td>
+                ))}
+                {values.map((value, i) => (
+                  <td key={valueNames[i]} class="is-named">
+                    <Value value={value} />
+                  </td>
+                ))}
+                {tallies.map((tally, i) => (
+                  <td key={places[i]} class="is-named">
+                    {tally && <TallyCell tally={tally} />}
+                  </td>
+                ))}
+                {hasNotes && <td class="log-note">{note}</td>}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <Legend grid={grid} aliases={index.diagram.aliases ?? []} />
+    </div>
+  );
+}
+
+function Entry({ entry }: { readonly entry: GridEntry | undefined }): JSX.Element {
+  if (!entry) return <span class="log-entry" />;
+  const { text, era, status } = entry;
+  return (
+    <span class={`log-entry is-${status} ${eraClass(era)}`}>
+      {text}
+      <span class="unseen">, {status}</span>
+    </span>
+  );
+}
+
+function TallyCell({ tally }: { readonly tally: Tally }): JSX.Element {
+  return (
+    <>
+      {tally.values.map(({ value, voters }) => (
+        <span class="log-tally" title={voters.join(' ')}>
+          {value} <span aria-hidden="true">{'●'.repeat(voters.length)}</span>
+          <span class="unseen">from {voters.join(', ')}</span>
+        </span>
+      ))}
+    </>
+  );
+}
+
+interface LegendProps {
+  readonly grid: Grid;
+  readonly aliases: readonly { readonly name: string; readonly value: string }[];
+}
+
+function Legend({ grid: { log, places, rows }, aliases }: LegendProps): JSX.Element {
+  const statuses = new Set(rows.flatMap(({ entries }) => entries.flatMap((entry) => entry?.status ?? [])));
+  // These come and go within moments, and the legend should stand still.
+  const shown = new Set<EntryStatus>(['committed', 'unwritten', ...statuses]);
+  const values = new Set(
+    rows.flatMap(({ tallies }) => tallies.flatMap((tally) => tally?.values.map(({ value }) => value) ?? [])),
+  );
+  return (
+    <p class="log-legend">
+      {log && <span>{log.legend}</span>}
+      {log &&
+        [...shown]
+          .filter((status) => status !== 'uncommitted')
+          .map((status) => (
+            <span key={status}>
+              <span class={`log-entry is-${status}`} /> {STATUS_NAMES[status]}
+            </span>
+          ))}
+      {places.length > 0 && <span>● a vote that the node has received or cast</span>}
+      {aliases
+        .filter(({ name }) => values.has(name))
+        .map(({ name, value }) => (
+          <span key={name} translate={false}>
+            {name} = {value}
+          </span>
+        ))}
+    </p>
+  );
+}

@@ -1,0 +1,123 @@
+import type { FrameMessage } from './frame.ts';
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Positions in pixels, so that text keeps its size on any screen. */
+export interface RingLayout {
+  readonly centres: readonly Point[];
+  readonly radius: number;
+  readonly middle: Point;
+}
+
+export interface PlacedMessage extends Point {
+  readonly message: FrameMessage;
+  /** The direction of travel, in degrees. */
+  readonly angle: number;
+}
+
+/** The room above and below the ring for a node's role. */
+const LABEL_HEIGHT = 26;
+const SIDE_MARGIN = 46;
+const CLIENT_COLUMN_WIDTH = 84;
+/** A wider ring would have links that are almost parallel. */
+const ASPECT_RATIO_MAX = 2.3;
+/** Messages keep to the right of their link. */
+const LANE_OFFSET = 11;
+const TOKEN = { height: 21, characterWidth: 6.4, padding: 26, dotSize: 14 };
+
+/** Puts the servers on an ellipse with the first at the top, and the clients in a column on its left. */
+export function layOutRing(isClient: readonly boolean[], width: number, height: number): RingLayout {
+  const clientCount = isClient.filter(Boolean).length;
+  const serverCount = isClient.length - clientCount;
+  const radius = Math.round(Math.max(22, Math.min(34, height / (serverCount > 5 ? 11.5 : 9), width / 15)));
+  const left = clientCount > 0 ? Math.min(CLIENT_COLUMN_WIDTH, width / 6) : 0;
+  const halfHeight = Math.max(0, height / 2 - radius - LABEL_HEIGHT);
+  const halfWidth = Math.min((width - left) / 2 - Math.max(SIDE_MARGIN, radius + 8), halfHeight * ASPECT_RATIO_MAX);
+  const middle = { x: (width + left) / 2, y: height / 2 };
+  const points = unitRing(serverCount).map(({ x, y }) => ({
+    x: middle.x + x * halfWidth,
+    y: middle.y + y * Math.min(halfHeight, halfWidth * 1.25),
+  }));
+  const clientX = Math.max(radius + 10, middle.x - halfWidth - CLIENT_COLUMN_WIDTH * 1.5);
+  let [server, client] = [0, 0];
+  const centres = isClient.map((is) =>
+    is
+      ? { x: clientX, y: middle.y + halfHeight * (clientCount === 1 ? -1 : (2 * client++) / (clientCount - 1) - 1) }
+      : (points[server++] as Point),
+  );
+  return { centres, radius, middle };
+}
+
+/** Returns points in clockwise order that span the square from −1 to 1. */
+function unitRing(count: number): readonly Point[] {
+  const angles = Array.from({ length: count }, (_, i) => (2 * Math.PI * i) / count - (count === 2 ? Math.PI / 2 : 0));
+  const [xs, ys] = [angles.map(Math.sin), angles.map((angle) => -Math.cos(angle))];
+  const stretch = (values: readonly number[], value: number): number => {
+    const [low, high] = [Math.min(...values), Math.max(...values)];
+    return high - low < 0.01 ? 0 : (2 * (value - low)) / (high - low) - 1;
+  };
+  return xs.map((x, i) => ({ x: stretch(xs, x), y: stretch(ys, ys[i] ?? 0) }));
+}
+
+/** Puts each message on its link. Those that travel the same way queue up instead of covering each other. */
+export function placeMessages(
+  messages: readonly FrameMessage[],
+  { centres, radius }: RingLayout,
+  isDot: (message: FrameMessage) => boolean,
+): readonly PlacedMessage[] {
+  const lanes = new Map<string, FrameMessage[]>();
+  for (const message of messages) {
+    const key = `${message.arrow.sender} ${message.arrow.receiver}`;
+    lanes.set(key, [...(lanes.get(key) ?? []), message]);
+  }
+  const placed = [...lanes.values()].flatMap((lane) => {
+    const { sender, receiver } = (lane[0] as FrameMessage).arrow;
+    const [from, to] = [centres[sender], centres[receiver]];
+    if (!from || !to) return [];
+    const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+    const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+    const widthOf = (message: FrameMessage): number =>
+      isDot(message) ? TOKEN.dotSize : message.token.text.length * TOKEN.characterWidth + TOKEN.padding;
+    const extentOf = (message: FrameMessage): number =>
+      Math.min(widthOf(message) / Math.abs(dx), TOKEN.height / Math.abs(dy));
+    const queue = lane.toSorted((a, b) => a.progress - b.progress || b.index - a.index);
+    const distances = queueUp(
+      queue.map(({ progress }) => progress),
+      queue.map(extentOf),
+      radius + 8,
+      length - radius - 8,
+    );
+    return queue.map((message, i) => {
+      const distance = distances[i] ?? 0;
+      return {
+        message,
+        x: from.x + dx * distance - dy * LANE_OFFSET,
+        y: from.y + dy * distance + dx * LANE_OFFSET,
+        angle: (Math.atan2(dy, dx) * 180) / Math.PI,
+      };
+    });
+  });
+  return placed.sort((a, b) => a.message.index - b.message.index);
+}
+
+/** Returns the centres of items between `start` and `end`, near their progress. They overlap only if they don't fit. */
+function queueUp(
+  progresses: readonly number[],
+  extents: readonly number[],
+  start: number,
+  end: number,
+): readonly number[] {
+  const total = extents.reduce((sum, extent) => sum + extent, 0);
+  const room = Math.max(0, end - start);
+  const scale = Math.min(1, room / total);
+  const slack = room - total * scale;
+  let used = 0;
+  return progresses.map((progress, i) => {
+    const extent = (extents[i] ?? 0) * scale;
+    used += extent;
+    return start + slack * progress + used - extent / 2;
+  });
+}

@@ -1,0 +1,196 @@
+import type { JSX } from 'preact';
+import { useMemo, useRef } from 'preact/hooks';
+import { eraClass } from './era-class.ts';
+import type { Frame, FrameMessage, FrameNode } from './frame.ts';
+import { useSize } from './hooks.ts';
+import { layOutRing, placeMessages, type PlacedMessage, type Point, type RingLayout } from './ring-layout.ts';
+import type { Selection } from './selection.ts';
+
+/** With more messages than fit, they become dots, and a line counts them. */
+const PIXELS_PER_LABELLED_MESSAGE = 11_000;
+const MESSAGES_DRAWN_MAX = 150;
+/** A longer era name goes beside the role instead of into the circle. */
+const ERA_LENGTH_MAX = 8;
+const TOKEN_LENGTH_MAX = 18;
+
+interface RingProps {
+  readonly frame: Frame;
+  /** The node that the sentence is about. */
+  readonly actor: number | undefined;
+  readonly selection: Selection | undefined;
+  /** Messages that move can't take the keyboard's focus. */
+  readonly isMoving: boolean;
+  readonly onSelect: (selection: Selection | undefined) => void;
+}
+
+/** Draws the nodes in a ring, with their links and the messages on them. */
+export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(element);
+  const { nodes, messages } = frame;
+  const clientFlags = nodes.map(({ isClient }) => isClient);
+  const layout = useMemo(() => layOutRing(clientFlags, width, height), [clientFlags.join(), width, height]);
+  const labelled = messages.filter(({ token }) => token.kind !== 'heartbeat');
+  const isCrowded = labelled.length > (width * height) / PIXELS_PER_LABELLED_MESSAGE;
+  const isDot = ({ token }: FrameMessage): boolean => isCrowded || token.kind === 'heartbeat';
+  return (
+    <div
+      ref={element}
+      class={`ring-area${isMoving ? '' : ' is-still'}`}
+      style={{ '--radius': `${layout.radius}px` }}
+      translate={false}
+      onClick={({ target }) => (target as Element).matches('.ring-links') && onSelect(undefined)}
+    >
+      {width > 0 && (
+        <>
+          <Links frame={frame} layout={layout} selection={selection} onSelect={onSelect} />
+          {nodes.map((node, i) => (
+            <NodeButton
+              key={node.id}
+              node={node}
+              layout={layout}
+              centre={layout.centres[i] as Point}
+              isActor={i === actor}
+              isSelected={selection?.kind === 'node' && selection.node === i}
+              onClick={() => onSelect({ kind: 'node', node: i })}
+            />
+          ))}
+          {placeMessages(messages.slice(-MESSAGES_DRAWN_MAX), layout, isDot).map((placed) => (
+            <MessageButton
+              key={placed.message.index}
+              placed={placed}
+              nodes={nodes}
+              isDot={isDot(placed.message)}
+              isMoving={isMoving}
+              isSelected={selection?.kind === 'message' && selection.arrow === placed.message.index}
+              onSelect={() => onSelect({ kind: 'message', arrow: placed.message.index })}
+            />
+          ))}
+          <p class="ring-traffic">{countMessages(messages.filter(isDot))}</p>
+        </>
+      )}
+    </div>
+  );
+}
+
+interface LinksProps extends Pick<RingProps, 'frame' | 'selection' | 'onSelect'> {
+  readonly layout: RingLayout;
+}
+
+/** A server's inspector has the same actions as its links, for the keyboard. */
+function Links({ frame: { nodes, cutLinks }, layout: { centres }, selection, onSelect }: LinksProps): JSX.Element {
+  const servers = nodes.flatMap(({ isClient }, i) => (isClient ? [] : [i]));
+  const pairs = servers.flatMap((a) => servers.filter((b) => b > a).map((b) => [a, b] as const));
+  return (
+    <svg class="ring-links" aria-hidden="true">
+      {pairs.map(([a, b]) => {
+        const [from, to] = [centres[a] as Point, centres[b] as Point];
+        const cutCount = cutLinks.filter((link) => link.includes(a) && link.includes(b)).length;
+        const isSelected = selection?.kind === 'link' && selection.nodes[0] === a && selection.nodes[1] === b;
+        const ends = { x1: from.x, y1: from.y, x2: to.x, y2: to.y };
+        return (
+          <g
+            key={`${a} ${b}`}
+            class={`ring-link${cutCount > 0 ? ' is-cut' : ''}${isSelected ? ' is-selected' : ''}`}
+            data-link={`${nodes[a]?.id ?? ''} ${nodes[b]?.id ?? ''}`}
+            onClick={() => onSelect({ kind: 'link', nodes: [a, b] })}
+          >
+            <line class="ring-link-target" {...ends} />
+            <line {...ends} />
+            {cutCount > 0 && (
+              <text x={(from.x + to.x) / 2} y={(from.y + to.y) / 2}>
+                {cutCount === 1 ? '✕ one way' : '✕ cut'}
+              </text>
+            )}
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+interface NodeButtonProps {
+  readonly node: FrameNode;
+  readonly layout: RingLayout;
+  readonly centre: Point;
+  readonly isActor: boolean;
+  readonly isSelected: boolean;
+  readonly onClick: () => void;
+}
+
+function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: NodeButtonProps): JSX.Element {
+  const { id, role, standing, condition, era, eraName, timeout, isClient, isWriting, faulty } = node;
+  const shortEra = eraName.slice(eraName.lastIndexOf(',') + 1).trim();
+  const isEraInside = shortEra.length <= ERA_LENGTH_MAX;
+  const caption = [faulty === undefined ? '' : 'Byzantine', role, isEraInside ? '' : shortEra].filter(Boolean);
+  const classes = [
+    `is-${standing}`,
+    `is-${condition}`,
+    eraClass(era),
+    isClient && 'is-client',
+    isActor && 'is-actor',
+    faulty !== undefined && 'is-faulty',
+  ];
+  return (
+    <button
+      type="button"
+      class={`ring-node ${classes.filter(Boolean).join(' ')}`}
+      style={{ left: `${centre.x}px`, top: `${centre.y}px` }}
+      data-node={id}
+      aria-expanded={isSelected}
+      onClick={onClick}
+    >
+      {timeout && (
+        <svg class="ring-timeout" viewBox="-50 -50 100 100" aria-hidden="true">
+          <circle r="46" pathLength="100" stroke-dasharray={`${(timeout.share * 100).toFixed(1)} 100`} />
+        </svg>
+      )}
+      <b>{id}</b> {isEraInside && shortEra !== '' && <small>{shortEra}</small>}{' '}
+      <span class={`ring-role ${centre.y < layout.middle.y - 1 ? 'is-above' : 'is-below'}`}>{caption.join(' · ')}</span>{' '}
+      {isWriting && <span class="ring-writing">writing</span>}
+    </button>
+  );
+}
+
+interface MessageButtonProps {
+  readonly placed: PlacedMessage;
+  readonly nodes: readonly FrameNode[];
+  readonly isDot: boolean;
+  readonly isMoving: boolean;
+  readonly isSelected: boolean;
+  readonly onSelect: () => void;
+}
+
+function MessageButton({ placed, nodes, isDot, isMoving, isSelected, onSelect }: MessageButtonProps): JSX.Element {
+  const { message, x, y, angle } = placed;
+  const { arrow, token, era, isLost } = message;
+  const text = token.text.length > TOKEN_LENGTH_MAX ? `${token.text.slice(0, TOKEN_LENGTH_MAX - 1)}…` : token.text;
+  const route = `from ${nodes[arrow.sender]?.id ?? ''} to ${nodes[arrow.receiver]?.id ?? ''}`;
+  const name = `${isDot ? '' : `${text}: `}${arrow.label} ${route}${isLost ? ', lost' : ''}`;
+  return (
+    <button
+      type="button"
+      class={`ring-message is-${token.kind} ${eraClass(era)}${isDot ? ' is-dot' : ''}${isLost ? ' is-lost' : ''}`}
+      style={{
+        transform: `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%)`,
+        '--angle': `${Math.round(angle)}deg`,
+      }}
+      tabIndex={isMoving ? -1 : 0}
+      aria-label={name}
+      aria-expanded={isSelected}
+      // A moving message would leave the pointer before the click ends.
+      onPointerDown={() => isMoving && onSelect()}
+      onClick={onSelect}
+    >
+      {isDot ? '' : text}
+    </button>
+  );
+}
+
+/** Says what the dots are, as in `heartbeat × 4`. */
+function countMessages(messages: readonly FrameMessage[]): string {
+  const counts = new Map<string, number>();
+  for (const { token } of messages) counts.set(token.text, (counts.get(token.text) ?? 0) + 1);
+  const parts = [...counts].map(([text, count]) => `${text} × ${count}`);
+  return parts.length === 0 ? '' : `▸ ${parts.join(', ')}`;
+}

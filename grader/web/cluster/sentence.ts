@@ -1,0 +1,102 @@
+import { isClient } from '../../harness/node/node.ts';
+import type { DiagramRow } from '../../results/diagram.ts';
+import type { DiagramIndex } from './diagram-index.ts';
+
+/** While a run moves, its sentence is about the most important row of the last simulated milliseconds. */
+const RECENT_MS = 25;
+const ROWS_SEARCHED_MAX = 400;
+const SENDS_NAMED_MAX = 2;
+
+/** Describes one row in a sentence: the event, what the node did, and what it sent. */
+export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
+  const { moments, nodes } = index.diagram;
+  const row = moments[rowIndex];
+  if (!row) return '';
+  const name = nodes[row.node ?? -1]?.id;
+  if (name === undefined) return `${capitalize(row.mark === 'links' ? describeLinks(index, rowIndex) : row.label)}.`;
+  const trigger = describeTrigger(index, rowIndex, row, name);
+  const outcomes = (row.outcomes ?? []).filter((outcome) => outcome !== trigger);
+  const sends = describeSends(index, rowIndex);
+  // A protocol without outcomes of its own has only the changed field.
+  const change =
+    !row.outcomes && row.effect !== undefined && !row.effect.startsWith('sends ') ? ` (${row.effect})` : '';
+  const phrases = trigger === 'sends' ? [] : [trigger + change];
+  return `${name} ${joinWithAnd([...phrases, ...outcomes, ...sends])}.`;
+}
+
+/** How much a row matters to someone who watches: 0 for routine, up to 3 for a fault or a change of leadership. */
+export function importanceOf(index: DiagramIndex, rowIndex: number): number {
+  const { mark, node, outcomes, effect } = index.diagram.moments[rowIndex] ?? {};
+  if (mark === 'crash' || mark === 'restart' || mark === 'links' || mark === 'note') return 3;
+  if (
+    node === undefined ||
+    (!outcomes && mark !== 'client' && (effect === undefined || index.at(node, rowIndex).summary?.log))
+  )
+    return 0;
+  const [before, after] = [index.at(node, rowIndex - 1).eraRole, index.at(node, rowIndex).eraRole];
+  if (after && after.role !== 'follows' && (after.role !== before?.role || after.era !== before.era)) return 3;
+  return mark === 'client' || after?.role === 'leads' ? 2 : 1;
+}
+
+/** Chooses the row to describe while a run moves too fast for a sentence about each. */
+export function rowToDescribe(index: DiagramIndex, row: number, timeMs: number): number {
+  let [best, bestImportance] = [row, 0];
+  for (let earlier = row; earlier >= Math.max(0, row - ROWS_SEARCHED_MAX); earlier--) {
+    const isRecent = timeMs - (index.diagram.moments[earlier]?.at ?? 0) <= RECENT_MS;
+    if (!isRecent && bestImportance > 0) break;
+    const importance = importanceOf(index, earlier);
+    if (importance > bestImportance) [best, bestImportance] = [earlier, importance];
+  }
+  return best;
+}
+
+function describeTrigger(index: DiagramIndex, rowIndex: number, { mark, label }: DiagramRow, name: string): string {
+  switch (mark) {
+    case 'message': {
+      const sender = index.diagram.nodes[index.arrivalsAt(rowIndex)[0]?.sender ?? -1]?.id;
+      return `receives ${label}${sender === undefined ? '' : ` from ${sender}`}`;
+    }
+    case 'timer':
+      return label.endsWith(' timer') ? `reaches the end of its ${label}` : `continues (${label})`;
+    case 'client':
+      return isClient(name) ? `starts “${label}”` : `gets a client’s “${label.replace(/^client: /, '')}”`;
+    case 'write':
+      return 'finishes writing to its disk';
+    default:
+      return label;
+  }
+}
+
+function describeSends(index: DiagramIndex, rowIndex: number): readonly string[] {
+  const receiversByLabel = new Map<string, Set<string>>();
+  for (const { label, receiver, to } of index.sendsAt(rowIndex)) {
+    // A message that a test injected arrives in the row in which it starts.
+    if (to === rowIndex) continue;
+    const id = index.diagram.nodes[receiver]?.id ?? '';
+    receiversByLabel.set(label, (receiversByLabel.get(label) ?? new Set<string>()).add(id));
+  }
+  const all = new Set([...receiversByLabel.values()].flatMap((receivers) => [...receivers]));
+  if (receiversByLabel.size > SENDS_NAMED_MAX) return [`sends messages to ${[...all].join(', ')}`];
+  return [...receiversByLabel].map(([label, receivers]) => `sends ${label} to ${[...receivers].join(', ')}`);
+}
+
+function describeLinks(index: DiagramIndex, rowIndex: number): string {
+  const { nodes, partitions, moments } = index.diagram;
+  const { groups } = partitions.find(({ from }) => from === rowIndex) ?? {};
+  if (!groups) return moments[rowIndex]?.label ?? '';
+  const sides = [...new Set(groups)].map((group) =>
+    groups.flatMap((other, node) => (other === group ? [nodes[node]?.id ?? ''] : [])).join(' '),
+  );
+  return `the network is split into ${joinWithAnd(sides.map((side) => `{${side}}`))}`;
+}
+
+function joinWithAnd(phrases: readonly string[]): string {
+  return phrases.length <= 2
+    ? phrases.join(' and ')
+    : `${phrases.slice(0, -1).join(', ')}, and ${phrases.at(-1) ?? ''}`;
+}
+
+/** Leaves a message type or another name from code as it is. */
+function capitalize(text: string): string {
+  return /^(?:the|all|only|links|after|plan)\b/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}

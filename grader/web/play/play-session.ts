@@ -1,0 +1,248 @@
+import type { Schedule, ScheduleStep } from '../../harness/cluster/schedule.ts';
+import type { Cause } from '../../harness/suite/outcome.ts';
+import type { Workload } from '../../play/autopilot.ts';
+import type { InspectedObject, LiveRunSetup, RunUpdate } from '../../play/live-run.ts';
+import type { Action } from '../../play/offered-actions.ts';
+import { DiagramIndex } from '../cluster/diagram-index.ts';
+import { Playback, type LiveSource } from '../cluster/playback.ts';
+import type { Selection, SelectionMenu } from '../cluster/selection.ts';
+import type { EngineCommand, EngineCommands, StartedStep } from './engine.ts';
+import type { EngineThread } from './engine-thread.ts';
+
+type ResultOf<Command extends EngineCommand> = EngineCommands[Command['do']]['result'];
+
+type RunStatus = Omit<RunUpdate, 'patch' | 'firstStep' | 'steps'>;
+
+/** Why the run can't go on. After a hang, `skipHungStep` recovers. */
+export type SessionProblem =
+  | { readonly kind: 'hang'; readonly step: StartedStep | undefined }
+  | { readonly kind: 'load' | 'internal'; readonly message: string };
+
+export interface RunToOpen extends LiveRunSetup {
+  readonly schedule: Schedule;
+  /** The first steps, such as the nodes' starts, can't be undone. */
+  readonly fixedStepCount: number;
+}
+
+/**
+ * A run that the learner can watch, rewind and change. The page keeps its schedule and its diagram, so looking at the
+ * past costs nothing. The worker replays the schedule only to inspect or change the past.
+ */
+export class PlaySession implements LiveSource {
+  readonly playback: Playback = new Playback(new DiagramIndex(), this);
+  problem: SessionProblem | undefined;
+  /** The faulty call of the failure that ends the run, once it has been found. */
+  cause: Cause | undefined;
+  /** Called when an action has changed the schedule. */
+  onAction: () => void = () => undefined;
+  readonly #engine: EngineThread;
+  readonly #findsCauses: boolean;
+  #setup: LiveRunSetup = { hasClock: true };
+  #schedule: ScheduleStep[] = [];
+  #status: RunStatus | undefined;
+  #workload: Workload = { hasRequests: true, hasFaults: false };
+  /** How many steps of the schedule the worker's run has taken. Undefined if it has no such run. */
+  #engineStepCount: number | undefined;
+  /** Runs requests one at a time, in input order. */
+  #queue: Promise<unknown> = Promise.resolve();
+  #isClosed = false;
+
+  /** With `findsCauses`, a failure is compared with the reference solution. */
+  constructor(engine: EngineThread, findsCauses: boolean) {
+    this.#engine = engine;
+    this.#findsCauses = findsCauses;
+  }
+
+  get schedule(): Schedule {
+    return this.#schedule;
+  }
+
+  /** Undefined until a run is open. */
+  get status(): RunStatus | undefined {
+    return this.#status;
+  }
+
+  get nextAt(): number | undefined {
+    return this.#status?.nextAt;
+  }
+
+  get hasClock(): boolean {
+    return this.#setup.hasClock;
+  }
+
+  get workload(): Workload {
+    return this.#workload;
+  }
+
+  /** How many steps have been taken at the cursor. */
+  get stepCount(): number {
+    const { index, cursor } = this.playback;
+    return index.diagram.moments[cursor.row]?.stepCount ?? 0;
+  }
+
+  /** Replaces the run, and pauses at its end. */
+  open({ schedule, fixedStepCount, ...setup }: RunToOpen): Promise<void> {
+    this.skipHungStep();
+    return this.#enqueue(async () => {
+      const { playback } = this;
+      playback.pause();
+      [this.#setup, this.#schedule, this.#engineStepCount] = [setup, [...schedule], undefined];
+      let update = await this.#send({ do: 'update' }, schedule.length);
+      // The steps before one that hung can still be shown.
+      if (!update && this.#schedule.length > 0 && this.#schedule.length < schedule.length)
+        update = await this.#send({ do: 'update' }, this.#schedule.length);
+      if (!update)
+        return this.#report(this.problem ?? { kind: 'load', message: 'it hangs. Is there an infinite loop?' });
+      this.#apply(update);
+      const { index } = playback;
+      playback.firstRow = Math.max(0, this.rowAfter(fixedStepCount));
+      playback.stepwiseUntil = !setup.hasClock ? Infinity : setup.failedSchedule ? index.last + 1 : 0;
+      playback.goTo(index.last);
+    });
+  }
+
+  /** Returns the last row of the first steps. */
+  rowAfter(stepCount: number): number {
+    return this.playback.index.diagram.moments.findLastIndex((row) => (row.stepCount ?? 0) <= stepCount);
+  }
+
+  advance(untilMs?: number): Promise<void> {
+    return this.#enqueue(async () => {
+      const { playback } = this;
+      const isAtEnd = (): boolean => playback.cursor.row === playback.index.last;
+      const update = isAtEnd() ? await this.#send({ do: 'advance', untilMs }, this.#schedule.length) : undefined;
+      if (!update) return;
+      const isFollowing = isAtEnd();
+      this.#apply(update);
+      if (isFollowing) playback.moveTo(playback.index.last);
+    });
+  }
+
+  /** Acts at the cursor, and discards what came after it. */
+  act(action: Action): Promise<void> {
+    return this.#enqueue(async () => {
+      const { playback } = this;
+      const { cursor, timeMs } = playback;
+      playback.hold('action', true);
+      const update = await this.#send({ do: 'act', action, atMs: timeMs }, this.stepCount);
+      if (update) {
+        this.#apply(update);
+        if (this.hasClock) playback.stepwiseUntil = Math.min(playback.stepwiseUntil, cursor.row + 1);
+        playback.moveTo(playback.index.last);
+        this.onAction();
+      }
+      playback.hold('action', false);
+    });
+  }
+
+  setWorkload(workload: Workload): Promise<void> {
+    this.#workload = workload;
+    return this.#enqueue(async () => {
+      const update = this.#status && (await this.#send({ do: 'update' }, this.#schedule.length));
+      if (update) this.#apply(update);
+      this.playback.refresh();
+    });
+  }
+
+  readonly menuOf = (selection: Selection): Promise<SelectionMenu> =>
+    this.#enqueue(() => this.#send({ do: 'inspect', object: this.#objectOf(selection) }, this.stepCount)).then(
+      ({ actions = [], details = [] } = { actions: [], details: [] }) => ({
+        commands: actions.map(({ label, isRare, action }) => ({ label, isRare, run: () => void this.act(action) })),
+        details,
+      }),
+    );
+
+  /** Returns the call at the cursor that differs from the reference: null if none does, undefined if that is unknown. */
+  compare(): Promise<Cause | null | undefined> {
+    return this.#enqueue(() => this.#send({ do: 'compare' }, this.stepCount));
+  }
+
+  /** Returns the buttons that take `steps` after `before`, which need not be this run's steps. */
+  labelSteps(before: Schedule, steps: Schedule): Promise<readonly string[] | undefined> {
+    return this.#enqueue(async () => {
+      this.#engineStepCount = undefined;
+      const request = { setup: this.#setup, replay: before, workload: this.#workload };
+      const response = await this.#engine.send({ ...request, command: { do: 'label', steps } }, () =>
+        this.#engine.abort(),
+      );
+      return 'result' in response ? (response.result as readonly string[]) : undefined;
+    });
+  }
+
+  /** Gives up a step that hangs. The run stays as it was before that step. */
+  skipHungStep(): void {
+    if (this.problem?.kind === 'hang') this.#engine.abort();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.playback.pause();
+    this.#engine.close();
+  }
+
+  #objectOf(selection: Selection): InspectedObject {
+    const { nodes, arrows } = this.playback.index.diagram;
+    const idOf = (node: number): string => nodes[node]?.id ?? '';
+    if (selection.kind === 'node') return { kind: 'node', node: idOf(selection.node) };
+    if (selection.kind === 'link') return { kind: 'link', nodes: [idOf(selection.nodes[0]), idOf(selection.nodes[1])] };
+    const { key = '', dueAt } = arrows[selection.arrow] ?? {};
+    return { kind: 'message', key, dueAt };
+  }
+
+  #enqueue<T>(work: () => Promise<T>): Promise<T | undefined> {
+    const result = this.#queue
+      .then(() => (this.#isClosed ? undefined : work()))
+      .catch((error: unknown) => void this.#report({ kind: 'internal', message: String(error) }));
+    this.#queue = result;
+    return result;
+  }
+
+  /** Runs a command after the first `stepCount` steps. Returns undefined if the code didn't load, or hung. */
+  async #send<Command extends EngineCommand>(
+    command: Command,
+    stepCount: number,
+  ): Promise<ResultOf<Command> | undefined> {
+    const taken = this.#engineStepCount ?? Infinity;
+    const [setup, firstStep] = taken > stepCount ? [{ setup: this.#setup }, 0] : [{}, taken];
+    const replay = this.#schedule.slice(firstStep, stepCount);
+    this.#engineStepCount = undefined;
+    const response = await this.#engine.send({ ...setup, replay, workload: this.#workload, command }, (step) =>
+      // A comparison is optional, so it ends without involving the user.
+      command.do === 'compare' ? this.#engine.abort() : this.#report({ kind: 'hang', step }),
+    );
+    if (this.problem) this.#report(undefined);
+    if ('loadError' in response) return void this.#report({ kind: 'load', message: response.loadError });
+    if ('result' in response) {
+      this.#engineStepCount = stepCount;
+      return response.result;
+    }
+    if (command.do === 'update') this.#schedule.length = Math.min(this.#schedule.length, response.aborted?.index ?? 0);
+    this.playback.goTo(this.playback.cursor.row);
+    return undefined;
+  }
+
+  #report(problem: SessionProblem | undefined): void {
+    this.problem = problem;
+    if (problem && problem.kind !== 'hang') this.playback.pause();
+    else this.playback.refresh();
+  }
+
+  #apply({ patch, firstStep, steps, ...status }: RunUpdate): void {
+    const isChanged =
+      status.hash !== this.#status?.hash || patch.ending?.summary !== this.playback.index.diagram.ending?.summary;
+    this.#schedule.length = firstStep;
+    for (const step of steps) this.#schedule.push(step);
+    this.#engineStepCount = this.#schedule.length;
+    this.#status = status;
+    this.playback.index.apply(patch);
+    if (!isChanged) return;
+    this.cause = undefined;
+    if (patch.ending && this.#findsCauses) void this.#enqueue(() => this.#findCause());
+  }
+
+  async #findCause(): Promise<void> {
+    if (!this.playback.index.diagram.ending) return;
+    this.cause = (await this.#send({ do: 'compare' }, this.#schedule.length)) ?? undefined;
+    this.playback.refresh();
+  }
+}

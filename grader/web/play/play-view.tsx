@@ -1,0 +1,139 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Cause } from '../../harness/suite/outcome.ts';
+import type { PlaySetup, StartingPoint } from '../../play/play-setup.ts';
+import { causeView } from '../../report/views/cause-view.ts';
+import { escapeText } from '../../support/escape.ts';
+import type { CodeLinks } from '../cluster/caption.tsx';
+import { ClusterView } from '../cluster/cluster-view.tsx';
+import { useChanges } from '../cluster/hooks.ts';
+import { Facts } from '../cluster/values.tsx';
+import type { PlaySession } from './play-session.ts';
+import { QuickActions } from './quick-actions.tsx';
+import { sessionNotice } from './session-notice.tsx';
+
+const STAND_IN_CAVEAT =
+  'The reference stands in for the functions that you haven’t written. Two correct designs need not fit together, so this may be no mistake of yours.';
+
+export interface PlayViewProps {
+  readonly session: PlaySession;
+  readonly setup: Pick<PlaySetup, 'runsLearnerCode' | 'isWholeNode' | 'standIns' | 'puzzle'>;
+  /** The failed run that was opened, if any. */
+  readonly failed?: StartingPoint['failed'];
+  readonly codeLinks?: CodeLinks | undefined;
+  readonly ownsPageKeys?: boolean;
+  /** A message that stays until the cursor moves. */
+  readonly notice?: ComponentChildren;
+  readonly keys?: Readonly<Record<string, () => void>>;
+  readonly onStartOver: () => void;
+  /** Further links in the last line. */
+  readonly children?: ComponentChildren;
+}
+
+/** The cluster view of a run that the learner can interfere with. */
+export function PlayView({
+  session,
+  setup,
+  failed,
+  notice,
+  keys,
+  onStartOver,
+  children,
+  ...view
+}: PlayViewProps): JSX.Element {
+  const { playback, cause, hasClock } = session;
+  useChanges(playback);
+  const { runsLearnerCode, isWholeNode, standIns, puzzle } = setup;
+  const { index, cursor } = playback;
+  const position = `${index.version} ${cursor.row}`;
+  const [comparison, setComparison] = useState<{ readonly position: string; readonly text: string }>();
+  const canCompare = runsLearnerCode && !isWholeNode;
+  const compare = async (): Promise<void> => {
+    playback.goTo(cursor.row);
+    const difference = await session.compare();
+    setComparison({ position: `${index.version} ${playback.cursor.row}`, text: describeComparison(difference) });
+  };
+  // A run that fails by never doing something violates no rule when it is replayed.
+  const isAtUnmetExpectation =
+    failed &&
+    !index.diagram.ending &&
+    cursor.row === playback.stepwiseUntil - 1 &&
+    session.stepCount === failed.schedule.length;
+  const shownNotice =
+    sessionNotice(session) ??
+    (comparison?.position === position ? <p>{comparison.text}</p> : notice) ??
+    (isAtUnmetExpectation && <p class="cluster-wrong">✗ {failed.summary}</p>);
+  if (!session.status)
+    return (
+      <div class="cluster-view">
+        <div class="cluster-notice" role="status">
+          {shownNotice || <p>Starting the cluster…</p>}
+        </div>
+      </div>
+    );
+  return (
+    <div class="play-view" data-hash={session.status.hash} data-steps={session.stepCount}>
+      <ClusterView
+        {...view}
+        playback={playback}
+        label="Cluster"
+        hasClock={hasClock}
+        showsCalls={runsLearnerCode}
+        menuOf={session.menuOf}
+        keys={{ ...keys, ...(canCompare && { '=': () => void compare() }) }}
+        notice={
+          <div class="cluster-notice" role="status">
+            {shownNotice}
+          </div>
+        }
+        afterEnding={
+          <>
+            {cause && <CauseFacts cause={cause} isPuzzle={puzzle !== undefined} />}
+            {standIns && <p>{STAND_IN_CAVEAT}</p>}
+          </>
+        }
+      >
+        {hasClock && <QuickActions session={session} />}
+        <p class="play-footer">
+          <span>Click a server, a link or a message.</span>
+          <button type="button" class="cluster-link" onClick={onStartOver}>
+            Start over
+          </button>
+          {canCompare && (
+            <button
+              type="button"
+              class="cluster-link"
+              aria-keyshortcuts="="
+              title="Compare the last step with the reference solution (=)"
+              onClick={() => void compare()}
+            >
+              Compare with reference
+            </button>
+          )}
+          {children}
+        </p>
+      </ClusterView>
+    </div>
+  );
+}
+
+/** A puzzle's code is not the learner's. */
+function CauseFacts({ cause, isPuzzle }: { readonly cause: Cause; readonly isPuzzle: boolean }): JSX.Element {
+  const { place, facts } = causeView(cause);
+  return (
+    <>
+      <p class="cluster-wrong">Where it goes wrong: {place}</p>
+      <Facts facts={facts.map(({ label, text }) => [isPuzzle && label === 'Your code' ? 'The bug' : label, text])} />
+    </>
+  );
+}
+
+/** `difference` is null if the reference would do the same, and undefined if that is unknown. */
+function describeComparison(difference: Cause | null | undefined): string {
+  if (difference === undefined) return 'The reference can’t be compared at this step.';
+  if (difference === null) return 'The reference would do the same here.';
+  const { did, should } = difference;
+  if (did === undefined || should === undefined)
+    return 'The reference behaves differently here. Your code may still be correct.';
+  return `${causeView(difference).place}: ${escapeText(did)}. The reference: ${escapeText(should)}. This may not be a bug, because correct solutions can differ.`;
+}

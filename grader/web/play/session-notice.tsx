@@ -1,0 +1,35 @@
+import type { JSX } from 'preact';
+import type { PlaySession, SessionProblem } from './play-session.ts';
+
+/** Returns what stops the run, if the cursor is where it stops. */
+export function sessionNotice(session: PlaySession): JSX.Element | undefined {
+  const { problem, status, playback } = session;
+  if (problem)
+    return (
+      <p class="cluster-wrong">
+        {describeProblem(problem)}{' '}
+        {problem.kind === 'hang' && (
+          <button type="button" onClick={() => session.skipHungStep()}>
+            {problem.step ? 'Undo this step' : 'Stop'}
+          </button>
+        )}
+      </p>
+    );
+  if (!session.hasClock || !status || playback.hasNext || playback.isFinished) return undefined;
+  if (status.limitReached === 'messages')
+    return (
+      <p>The run has stopped, because too many messages are on their way. Does each message cause several more?</p>
+    );
+  if (status.limitReached === 'steps')
+    return <p>This run is as long as a run can be. You can still look back, or start over.</p>;
+  return <p>No message or timer is left, so nothing more happens by itself.</p>;
+}
+
+function describeProblem(problem: SessionProblem): string {
+  if (problem.kind !== 'hang')
+    return problem.kind === 'load'
+      ? `Your file can’t be loaded: ${problem.message}`
+      : `The simulator failed: ${problem.message}. Reload the page.`;
+  const { step } = problem;
+  return `${step ? `${step.node ?? 'A server'}’s code hangs in the next step` : 'Your file hangs while it loads'}. Is there an infinite loop?`;
+}
