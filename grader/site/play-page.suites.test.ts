@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { buttonFor, makeMove, readTraceHash } from '../cli/testing/board.ts';
+import { choose, readTraceHash } from '../cli/testing/cluster-page.ts';
 import { failedRuns } from '../play/failed-runs.ts';
 import { accessibilityProblems, hasBrowser } from '../testing/browser.ts';
 import { addLearner, type SiteLearner } from '../testing/site-learner.ts';
@@ -11,7 +11,6 @@ import type { SiteServer } from './serve-site.ts';
 const task = 'task-05-election-restriction';
 const reference = readFileSync(new URL(`../../solutions/${task}/election.ts`, import.meta.url), 'utf8');
 
-const choose = (page: Page, choice: string) => makeMove(page, () => buttonFor(page, choice).click());
 const noticeOf = (page: Page) => page.locator('#app .notice').textContent();
 
 describe.runIf(hasBrowser())('the play and puzzle pages', () => {
@@ -24,16 +23,16 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
   });
 
   test('runs ungraded code only when asked, and without the storage and network APIs', async () => {
-    const { page, problems } = await openSitePage(site, 'play/');
+    const { page, problems } = await openSitePage(site, 'play/', { reducedMotion: 'reduce' });
     const print = "console.log('<b>mine</b>', typeof indexedDB, typeof fetch, atLoad);";
     const source = `const atLoad = typeof caches;\n${reference.replace('state.currentTerm += 1;', `$& ${print}`)}`;
     await learner.save(page, task, source);
     await page.getByRole('link', { name: 'Task 5' }).click();
     expect(await noticeOf(page)).toContain('You haven’t graded this version of election.ts');
-    expect(await page.locator('.play').count()).toBe(0);
+    expect(await page.locator('.play-page').count()).toBe(0);
     await page.getByRole('button', { name: 'Run this code' }).click();
     await choose(page, 'S1 election');
-    expect(await page.locator('.told').textContent()).toContain('<b>mine</b> undefined undefined undefined');
+    expect(await page.locator('.cluster-print').textContent()).toContain('<b>mine</b> undefined undefined undefined');
     expect(await accessibilityProblems(page)).toEqual([]);
 
     const editor = await openSitePage(site, 'puzzles/', page.context());
@@ -48,9 +47,9 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     const result = await learner.grade(page, task, reference.replace('isCurrentTerm && canVote', 'isCurrentTerm'));
     const [run] = failedRuns(result);
     await page.goto(`${site.url}play/?task=${task}#${run?.name}`);
-    await page.locator('.told', { hasText: 'This run failed in your last grading' }).waitFor();
-    await makeMove(page, () => page.keyboard.press('ArrowRight'));
-    await page.locator('.ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
+    await page.locator('.cluster-notice', { hasText: 'This run failed in your last grading' }).waitFor();
+    await page.keyboard.press('ArrowRight');
+    await page.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
     expect(await accessibilityProblems(page)).toEqual([]);
 
     const hash = await readTraceHash(page);
@@ -67,10 +66,12 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     expect(await page.getByRole('button', { name: 'Play a random puzzle' }).count()).toBe(0);
     await page.getByRole('link', { name: 'two-leaders' }).click();
     const steps =
-      'S1 election, S1 write, S2 RequestVote, S2 write, S1 from S2, S2 crash, S2 restart, S3 election, S3 write, S2 from S3, S3 from S2';
-    for (const choice of steps.split(', ')) await choose(page, choice);
-    expect(await page.locator('.solved').textContent()).toContain('Solved: par 11, you took 11.');
-    await page.locator('.ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
+      'S1 election, S1 disk write, S2 RequestVote, S2 disk write, S1 from S2, S2 crash, S2 restart, S3 election, S3 disk write, S2 from S3, S3 from S2';
+    await choose(page, ...steps.split(', '));
+    expect(await page.locator('.puzzle-solved', { hasText: 'Solved' }).textContent()).toContain(
+      'Solved: par 11, you took 11.',
+    );
+    await page.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
     expect(await page.locator('#app').textContent()).not.toMatch(/npx|Your code/);
     expect(await accessibilityProblems(page)).toEqual([]);
 
@@ -84,9 +85,10 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     const { page, problems } = await openSitePage(site, 'play/?task=task-20&servers=99&byzantine=S2');
     await page.getByText('the cluster runs the reference solution').waitFor();
     await page.getByLabel('Servers').selectOption('5');
-    await page.locator('.board .names', { hasText: 'S5' }).waitFor();
+    await page.locator('[data-node="S5"]').waitFor();
     expect(await page.getByLabel('Byzantine').inputValue()).toBe('S2');
-    await makeMove(page, () => page.keyboard.press('+'));
+    await page.locator('[data-node="S2"]', { hasText: 'Byzantine' }).waitFor();
+    await page.locator('.log-tally').first().waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -106,7 +108,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
     await page.getByRole('link', { name: 'Play from the start' }).click();
     await readTraceHash(page);
     await page.goto(`${site.url}play/?task=${task}#cut-off`);
-    await page.locator('.told', { hasText: 'Check that you copied the whole address' }).waitFor();
+    await page.locator('.cluster-notice', { hasText: 'Check that you copied the whole address' }).waitFor();
     expect(problems).toEqual([]);
   });
 });

@@ -1,7 +1,8 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
+import { deflateRawSync } from 'node:zlib';
+import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 import { saveLastRun } from '../../report/last-run.ts';
@@ -9,7 +10,7 @@ import { run } from '../../runner/run.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { buttonFor, readTraceHash, makeMove } from '../testing/board.ts';
+import { buttonFor, choose, makeMove, readTraceHash, sentenceOn } from '../testing/cluster-page.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const task = 'task-05-election-restriction';
@@ -23,12 +24,15 @@ const write = (text: string): void => book.write(`tasks/${task}/election.ts`, te
 /** A faulty solution that ignores its earlier vote. */
 const forgetful = reference.replace(/const canVote = .*;/, 'const canVote = true;');
 
-/** Clicks a choice. A leading dot, as in `.S1 drop`, first presses the `.` key, which shows the fault choices. */
-function choose(tab: Page, choice: string): Promise<void> {
-  return makeMove(tab, async () => {
-    if (choice.startsWith('.')) await tab.keyboard.press('.');
-    await buttonFor(tab, choice.replace('.', '')).click();
-  });
+/** With reduced motion, the cluster waits for the test's steps. */
+const openPaused = (options: BrowserContextOptions = {}) => openPage(page, { reducedMotion: 'reduce', ...options });
+
+async function replayInTerminal(tab: Page) {
+  const [saved] = await Promise.all([tab.waitForEvent('download'), tab.keyboard.press('Control+s')]);
+  await saved.saveAs(join(book.root, 'run.json'));
+  const replay = await grade('replay', '5', '--schedule', 'run.json', '--all');
+  expect(replay.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${await readTraceHash(tab)}`);
+  return replay;
 }
 
 const matching = (pattern: RegExp): unknown => expect.stringMatching(pattern);
@@ -37,85 +41,70 @@ describe.runIf(hasBrowser())('the play page', () => {
   test("runs the learner's code, shows the violated rule and replays with the same trace in the terminal", async () => {
     write(forgetful);
     expect(await grade('play', '5')).toMatchObject({ code: 0, err: '' });
-    const { page: tab, problems } = await openPage(page, { viewport: { width: 1280, height: 800 } });
-    for (const choice of [
-      'S1 election',
-      'S1 write',
-      'S3 election',
-      'S3 write',
-      '.S1 drop RequestVote',
-      'S2 RequestVote',
-      'S2 write',
-      '.S2 disconnect from S1',
-      'S2 RequestVote',
-    ])
-      await choose(tab, choice);
-    const before = await readTraceHash(tab);
-    await tab.keyboard.press('=');
-    const comparison = tab.locator('.told', { hasText: 'The reference' });
-    expect(await comparison.textContent()).toMatch(
-      /^onRequestVote, at S2: votedFor becomes S3\.The reference: votedFor stays S1\./,
+    const { page: tab, problems } = await openPaused({ viewport: { width: 1280, height: 720 } });
+    await choose(tab, 'S1 election', 'S1 disk write', 'S3 election', 'S3 disk write');
+    await tab.getByRole('button', { name: /RequestVote.* from S3 to S1/ }).click();
+    await makeMove(tab, () => tab.getByRole('button', { name: 'Drop' }).click());
+    await choose(tab, 'S2 Deliver RequestVote(term 1) from S1', 'S2 disk write');
+    await tab.locator('[data-link="S1 S2"]').dispatchEvent('click');
+    await makeMove(tab, () => tab.getByRole('button', { name: 'Cut the link' }).click());
+    await choose(tab, 'S2 Deliver RequestVote(term 1) from S3');
+    expect(await tab.locator('.cluster-caption').textContent()).toMatch(
+      /S2 receives .* votes for S3\..*Your onRequestVote/,
     );
-    await choose(tab, 'S2 write');
-    expect(await tab.locator('.ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
-    await tab.locator('.ending', { hasText: 'Where it goes wrong: onRequestVote, at S2' }).waitFor();
-    const hash = await readTraceHash(tab);
+    await tab.keyboard.press('=');
+    expect(await tab.locator('.cluster-notice', { hasText: 'The reference' }).textContent()).toMatch(
+      /^onRequestVote, at S2: votedFor becomes S3\. The reference: votedFor stays S1\./,
+    );
+    await choose(tab, 'S2 disk write');
+    expect(await tab.locator('.cluster-ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
+    await tab.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote, at S2' }).waitFor();
 
-    const [saved] = await Promise.all([tab.waitForEvent('download'), tab.keyboard.press('Control+s')]);
-    const file = join(book.root, 'run.json');
-    await saved.saveAs(file);
-    const replay = await grade('replay', '5', '--schedule', 'run.json', '--all');
-    expect(replay.err).toBe('');
-    expect(replay.code).toBe(1);
-    expect(replay.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
+    const replay = await replayInTerminal(tab);
+    expect(replay).toMatchObject({ code: 1, err: '' });
     expect(replay.out).toContain('Where it goes wrong: onRequestVote');
     expect(replay.out).toMatch(/S3 ──RequestVote──✕ S1 .*\(lost\).*links cut: S1↔S2/s);
 
-    // Undo one step and take another branch. A reload restores the run from the URL.
+    // Go back one step and take another branch. A reload restores the run from the URL.
     await tab.keyboard.press('Backspace');
-    await tab.waitForSelector(`.board[data-hash="${before}"]`);
-    for (const choice of ['S1 reconnect', 'S1 from S2']) await choose(tab, choice);
+    await choose(tab, 'S1 Reconnect to S2', 'S1 from S2');
     await tab.keyboard.press('=');
-    await tab.locator('.told', { hasText: 'would do the same' }).waitFor();
-    expect(await tab.locator('.choices h3').first().textContent()).toBe('S1 leads term 1');
+    await tab.locator('.cluster-notice', { hasText: 'would do the same' }).waitFor();
+    expect(await tab.locator('[data-node="S1"]').textContent()).toMatch(/^S1 term 1 leader/);
     const branchHash = await readTraceHash(tab);
     await tab.reload();
     expect(await readTraceHash(tab)).toBe(branchHash);
-
-    // `+` plays random steps and `-` undoes all of them. Repeat until a rule is violated.
-    const press = (key: string): Promise<void> => makeMove(tab, () => tab.keyboard.press(key));
-    await press('Home');
-    const start = await readTraceHash(tab);
-    for (await press('+'); (await tab.locator('.ending').count()) === 0; await press('+')) {
-      await press('-');
-      expect(await readTraceHash(tab)).toBe(start);
-    }
-    expect(await tab.locator('.ending').textContent()).toContain('One vote');
     expect(problems).toEqual([]);
   });
 
-  test('updates the URL by the time a step is shown', async () => {
+  test('runs by itself, takes faults while it runs, and replays with the same trace', async () => {
     write(reference);
     await grade('play', '5');
-    const { page: tab } = await openPage(page);
-    await readTraceHash(tab);
-    await tab.evaluate(
-      'new MutationObserver(() => (window.addressThen = location.hash)).observe(document.querySelector(".board"), { attributeFilter: ["data-hash"] })',
-    );
-    await choose(tab, 'S1 election');
-    expect(await tab.evaluate('addressThen')).toMatch(/^#.+/);
+    const { page: tab, problems } = await openPage(page);
+    await tab.getByLabel('Speed').selectOption('4');
+    await tab.locator('td .log-entry.is-committed').first().waitFor();
+    await tab.getByRole('button', { name: 'Crash the leader' }).click();
+    await tab.locator('.ring-node.is-down').waitFor();
+    await tab.locator('.ring-node.is-leads:not(:has-text("term 1"))').waitFor();
+    await tab.getByRole('button', { name: 'Pause' }).click();
+    await tab.getByLabel('Position in the run').fill('0');
+    expect(await tab.locator('.ring-node:is(.is-down, .is-leads)').count()).toBe(0);
+    expect((await replayInTerminal(tab)).code).toBe(0);
+    expect(problems).toEqual([]);
   });
 
-  test('shows what the code prints, formatted as in the terminal', async () => {
+  test('shows what the code prints as text, formatted as in the terminal', async () => {
     const prints =
-      'console.count("campaigns"); console.log(new Map([[ctx.id, undefined]])); process.stdout.write("x");';
+      'console.count("campaigns"); console.log(new Map([[ctx.id, undefined]])); process.stdout.write("<b>x</b>");';
     write(reference.replace('state.votesGranted = [ctx.id];', `$& ${prints}`));
     await grade('play', '5');
-    const { page: tab, problems } = await openPage(page);
+    const { page: tab, problems } = await openPaused();
     await choose(tab, 'S1 election');
-    expect(await tab.locator('.told').textContent()).toMatch(
-      /S1 prints: campaigns: 1.*S1 prints: Map\(1\) \{ 'S1' => undefined \}.*S1 prints: x/s,
-    );
+    expect(await tab.locator('.cluster-print').allTextContents()).toEqual([
+      'S1 prints: campaigns: 1',
+      "S1 prints: Map(1) { 'S1' => undefined }",
+      'S1 prints: <b>x</b>',
+    ]);
     expect(problems).toEqual([]);
   });
 
@@ -127,17 +116,26 @@ describe.runIf(hasBrowser())('the play page', () => {
       ),
     );
     await grade('play', '5');
-    const { page: tab, problems } = await openPage(page);
-    for (const choice of ['S1 election', 'S1 write']) await choose(tab, choice);
+    const { page: tab, problems } = await openPaused();
+    await choose(tab, 'S1 election', 'S1 disk write');
     const before = await readTraceHash(tab);
-    await tab.locator('.deliver').first().click();
-    await tab.waitForSelector('.told .wrong');
-    expect(await tab.locator('.told').textContent()).toMatch(/^S2’s code hangs in this step: RequestVote.* from S1\./);
-    await tab.keyboard.press('ArrowLeft');
-    await tab.locator('.told', { hasText: 'S1 begins to write' }).waitFor();
+    await (await buttonFor(tab, 'S2 Deliver')).click();
+    await tab.locator('.cluster-notice', { hasText: 'S2’s code hangs in the next step' }).waitFor();
+    await tab.getByRole('button', { name: 'Undo this step' }).click();
+    await sentenceOn(tab, 'S1 finishes writing').waitFor();
     expect(await readTraceHash(tab)).toBe(before);
-    await choose(tab, 'S2 crash');
+    await choose(tab, 'S2 Crash');
     expect(problems).toEqual([]);
+  });
+
+  test('opens a run that an earlier release saved', async () => {
+    write(reference);
+    await grade('play', '5');
+    const { page: tab } = await openPaused();
+    await readTraceHash(tab);
+    await tab.goto(`${tab.url()}#${deflateRawSync(JSON.stringify(savedRun)).toString('base64url')}`);
+    await sentenceOn(tab, 'S2 restarts from its disk').waitFor();
+    expect((await replayInTerminal(tab)).out).toContain('6 events');
   });
 
   test('--failure opens the last failing run before its final step, and saves it with its servers', async () => {
@@ -160,29 +158,21 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(await grade('play', '5', '--failure')).toMatchObject({ code: 0, err: '' });
     const { page: tab, problems } = await openPage(page);
     await readTraceHash(tab);
-    expect(await tab.locator('.told').textContent()).toContain('failed in your last grading');
-    expect(await tab.locator('.ending').count()).toBe(0);
+    await tab.locator('.cluster-notice', { hasText: 'failed in your last grading' }).waitFor();
+    expect(await tab.locator('main').textContent()).not.toContain('Broken');
+    expect(await tab.locator('.cluster-ending').count()).toBe(0);
     await tab.keyboard.press('ArrowRight');
-    await tab.waitForSelector('.ending');
-    expect(await tab.locator('.ending').textContent()).toContain('One vote');
+    expect(await tab.locator('.cluster-ending').textContent()).toContain('One vote');
     // The scenario has more servers than the default, so the saved run must record them.
     const hash = await readTraceHash(tab);
-    const [saved] = await Promise.all([tab.waitForEvent('download'), tab.keyboard.press('Control+s')]);
-    await saved.saveAs(join(root, 'run.json'));
-    const replay = await grade('replay', '5', '--schedule', 'run.json', '--all');
-    expect(replay.out.replaceAll(/\s+/g, ' ')).toContain(`sha-256 ${hash}`);
+    await replayInTerminal(tab);
     expect(problems).toEqual([]);
 
     // The HTML report links to the same run.
     expect(await grade('report', '5')).toMatchObject({ code: 0 });
     await tab.goto(pathToFileURL(join(root, '.grade/report.html')).href);
     await tab.locator('details[open] a', { hasText: 'Play this run' }).click();
-    await readTraceHash(tab);
-    expect(await tab.locator('.told').textContent()).toMatch(
-      /^Broken at event \d+: S3 votes for itself.*failed in your last grading/,
-    );
-    await tab.keyboard.press('ArrowRight');
-    await tab.waitForSelector('.ending');
+    await tab.locator('.cluster-notice', { hasText: 'failed in your last grading' }).waitFor();
     expect(await readTraceHash(tab)).toBe(hash);
 
     write(reference);
@@ -202,36 +192,32 @@ describe.runIf(hasBrowser())('the play page', () => {
       join(book.root, 'tasks', capstone, 'linearizable-kv.ts'),
     );
     await grade('play', '10');
-    const { page: tab, problems } = await openPage(page);
-    for (const choice of [
-      'S1 election',
-      'S1 write',
-      'S3 election',
-      'S3 write',
-      'S2 RequestVote',
-      'S2 write',
-      'S2 RequestVote',
-      'S2 write',
-    ])
-      await choose(tab, choice);
-    expect(await tab.locator('.ending').textContent()).toContain('One vote');
+    const { page: tab, problems } = await openPaused();
+    await choose(tab, 'S1 election', 'S1 disk write', 'S3 election', 'S3 disk write');
+    await choose(tab, 'S2 RequestVote', 'S2 disk write', 'S2 RequestVote', 'S2 disk write');
+    expect(await tab.locator('.cluster-ending').textContent()).toContain('One vote');
     expect(problems).toEqual([]);
   });
 
   test.each(['light', 'dark'] as const)('is accessible on a phone in the %s colour scheme', async (colorScheme) => {
-    const { page: tab } = await openPage(page, { colorScheme, viewport: { width: 390, height: 844 } });
-    await makeMove(tab, () => tab.keyboard.press('1'));
+    const { page: tab } = await openPaused({
+      colorScheme,
+      viewport: { width: 390, height: 844 },
+      hasTouch: true,
+      isMobile: true,
+    });
+    await choose(tab, 'S1 election', 'S1 disk write');
     expect(await accessibilityProblems(tab)).toEqual([]);
-    await tab.keyboard.press('.');
-    await tab.locator('#next', { hasText: 'Choose a fault' }).waitFor();
+    await tab.locator('[data-node="S2"]').tap();
+    await tab.getByText('More faults').tap();
     expect(await accessibilityProblems(tab)).toEqual([]);
-    // The page fits the screen without scrolling, and every button is a large enough touch target.
+    // The page fits the screen without scrolling, and the nodes and the controls are large enough touch targets.
     expect(await tab.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]')).toEqual(
       [390, 844],
     );
     expect(
       await tab.evaluate(
-        'Math.min(...[...document.querySelectorAll("button")].flatMap((button) => (button.checkVisibility() ? [button.offsetHeight] : [])))',
+        'Math.min(...[...document.querySelectorAll(".ring-node, .cluster-controls button, .inspector button")].flatMap((button) => (button.checkVisibility() ? [button.offsetHeight] : [])))',
       ),
     ).toBeGreaterThanOrEqual(44);
   });

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
-import { buttonFor, makeMove } from '../testing/board.ts';
+import { makeMove, readTraceHash } from '../testing/cluster-page.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
 const task = 'task-05-election-restriction';
@@ -14,25 +14,32 @@ const { grade } = gradeIn(book);
 copyTask(book, task);
 const page = join(book.root, '.grade/play.html');
 
-/** Presses the shortcut key of a choice, such as `S2 crash`. */
-function press(tab: Page, choice: string): Promise<void> {
-  return makeMove(tab, async () =>
-    tab.keyboard.press((await buttonFor(tab, choice).locator('kbd').textContent()) ?? ''),
-  );
+/** Takes a step by keyboard: a server's number selects it, and Tab leads to the button. `step` looks like `S2: Crash`. */
+function press(tab: Page, step: string): Promise<void> {
+  const [, server = '', label = ''] = /^S(\d): (.*)$/.exec(step) ?? [];
+  return makeMove(tab, async () => {
+    await tab.keyboard.press(server);
+    await tab.locator('.inspector-actions button:focus').waitFor();
+    for (let count = 0; !(await tab.locator(':focus').textContent())?.includes(label); count++) {
+      expect(count).toBeLessThan(20);
+      await tab.keyboard.press('Tab');
+    }
+    await tab.keyboard.press('Enter');
+  });
 }
 
 const solutionSteps = [
-  'S1 election',
-  'S1 write',
-  'S2 RequestVote',
-  'S2 write',
-  'S1 from S2',
-  'S2 crash',
-  'S2 restart',
-  'S3 election',
-  'S3 write',
-  'S2 from S3',
-  'S3 from S2',
+  'S1: election',
+  'S1: disk write',
+  'S2: RequestVote',
+  'S2: disk write',
+  'S1: from S2',
+  'S2: Crash',
+  'S2: Restart',
+  'S3: election',
+  'S3: disk write',
+  'S2: from S3',
+  'S3: from S2',
 ];
 
 describe.runIf(hasBrowser())('a puzzle on the play page', () => {
@@ -47,14 +54,14 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
     for (const hint of [
       /Election Safety \(Raft §5\.2/,
       /votes for another candidate in the same term.* S2 crashes/,
-      /First steps: S1 election timer; S1 write/,
+      /First steps: S1: Fire the election timer; S1: Finish the disk write/,
     ]) {
       await tab.keyboard.press('?');
       await tab.locator('.puzzle li', { hasText: hint }).waitFor();
     }
     expect(await tab.locator('.puzzle').textContent()).toContain('Par 11 (shortest known solution) · 2 steps taken');
     for (const choice of solutionSteps.slice(2)) await press(tab, choice);
-    const solved = tab.locator('.solved');
+    const solved = tab.locator('.puzzle-solved', { hasText: 'Solved' });
     expect(await solved.textContent()).toContain('par 11, you took 11');
     expect(await accessibilityProblems(tab)).toEqual([]);
     const line = (await solved.locator('code').textContent()) ?? '';
@@ -72,8 +79,8 @@ test.runIf(hasBrowser())('following the hints solves a puzzle, even when two mes
   expect(await grade('play', '--puzzle', 'wrong-client')).toMatchObject({ code: 0, err: '' });
   const { page: tab } = await openPage(page);
   const hints = tab.locator('.puzzle li');
-  await tab.waitForSelector('.choices button');
-  while (await tab.locator('.puzzle .tools button').isEnabled()) {
+  await readTraceHash(tab);
+  while (await tab.getByRole('button', { name: 'Hint' }).isEnabled()) {
     const hintCount = await hints.count();
     await tab.keyboard.press('?');
     await hints.nth(hintCount).waitFor();
@@ -82,7 +89,9 @@ test.runIf(hasBrowser())('following the hints solves a puzzle, even when two mes
     .slice(2)
     .flatMap((hint) => hint.replace(/^[^:]*: |\.$/g, '').split('; '));
   for (const step of steps) await press(tab, step);
-  expect(await tab.locator('.solved').textContent()).toContain(`par ${steps.length}, you took ${steps.length}`);
+  expect(await tab.locator('.puzzle-solved', { hasText: 'Solved' }).textContent()).toContain(
+    `par ${steps.length}, you took ${steps.length}`,
+  );
 });
 
 /** Writes the first `steps` steps of the stored solution to run.json and returns the arguments that replay it. */
