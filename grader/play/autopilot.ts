@@ -126,12 +126,12 @@ export class Autopilot {
       ...down.map((node) => ({ do: 'restart', node }) as const),
       ...(mostCut === undefined ? [] : [{ do: 'heal', node: mostCut } as const]),
     ];
-    const mayCrash = nodeFactoryOf(this.#part).byHand?.(this.#part)?.neverCrashes !== true;
+    const { neverCrashes, hasPassiveServers } = nodeFactoryOf(this.#part).byHand?.(this.#part) ?? {};
     const faults = servers
       .filter((node) => !down.includes(node))
       .flatMap((node): readonly Choice[] => [
-        ...(mayCrash ? [{ do: 'crash', node } as const] : []),
-        ...(cutCount(node) < servers.length - 1 ? [{ do: 'cut', node } as const] : []),
+        ...(neverCrashes ? [] : [{ do: 'crash', node } as const]),
+        ...(!hasPassiveServers && cutCount(node) < servers.length - 1 ? [{ do: 'cut', node } as const] : []),
       ]);
     const isRepairDue = repairs.length > 1 || faults.length === 0 || (repairs.length > 0 && random.chance(0.7));
     const choices = isRepairDue ? repairs : faults;

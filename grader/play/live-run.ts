@@ -5,6 +5,7 @@ import { nodeOf, type Choice, type Schedule, type ScheduleStep } from '../harnes
 import { canonicalText, isEqual } from '../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../harness/node/node.ts';
 import { openManualRun } from '../harness/protocol/manual-run.ts';
+import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
 import { formatterOf } from '../harness/transcript/describe.ts';
@@ -157,7 +158,10 @@ export class LiveRun {
     const offered = new OfferedActions(this.#run, this.#messages, this.#recorder.names);
     if (object.kind === 'link') return { actions: offered.ofLink(...object.nodes), details: [] };
     if (object.kind === 'node')
-      return escapeLabels({ actions: offered.ofNode(object.node), details: this.#fieldsOf(object.node) });
+      return escapeLabels({
+        actions: offered.ofNode(object.node, this.#playSetup?.hasPassiveServers === true),
+        details: this.#fieldsOf(object.node),
+      });
     const copies = this.#messages.all.filter(({ envelope }) => messageKey(envelope.name) === object.key);
     const message = copies.find(({ dueAt }) => dueAt === object.dueAt) ?? copies[0];
     return escapeLabels({
@@ -181,8 +185,7 @@ export class LiveRun {
 
   takeUpdate(workload: Workload): RunUpdate {
     const { run } = this.#run;
-    const { part } = this.#code;
-    const { requests, neverCrashes, isLeaderless } = nodeFactoryOf(part).byHand?.(part) ?? {};
+    const { requests, neverCrashes, hasPassiveServers } = this.#playSetup ?? {};
     const firstStep = this.#reportedStepCount;
     this.#reportedStepCount = run.schedule.length;
     return {
@@ -191,9 +194,18 @@ export class LiveRun {
       steps: run.schedule.slice(firstStep),
       nextAt: this.#next(workload)?.at,
       limitReached: this.#limitReached,
-      abilities: { canRequest: (requests?.(0).length ?? 0) > 0, canCrash: !neverCrashes, hasLeader: !isLeaderless },
+      abilities: {
+        canRequest: (requests?.(0).length ?? 0) > 0,
+        canCrash: !neverCrashes,
+        hasLeader: !hasPassiveServers,
+      },
       hash: run.trace.hash(),
     };
+  }
+
+  get #playSetup(): ManualPlaySetup | null | undefined {
+    const { part } = this.#code;
+    return nodeFactoryOf(part).byHand?.(part);
   }
 
   get #limitReached(): RunUpdate['limitReached'] {

@@ -11,6 +11,18 @@ import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts'
 export const DELAY_MS = 100;
 /** How many past messages per node are offered for another delivery. */
 const REDELIVERIES_MAX = 6;
+/** The actions that a node always has come first, so that their buttons keep their places. */
+const COMMON_ORDER: readonly Choice['do'][] = [
+  'crash',
+  'restart',
+  'ask',
+  'fire',
+  'heal',
+  'disarm',
+  'give-up',
+  'written',
+  'deliver',
+];
 
 /** What the learner can do to a played run. Delaying and duplicating change only when the autopilot delivers. */
 export type Action =
@@ -40,24 +52,36 @@ export class OfferedActions {
     this.#names = names;
   }
 
-  ofNode(node: NodeId): readonly OfferedAction[] {
+  ofNode(node: NodeId, hasPassiveServers: boolean): readonly OfferedAction[] {
     const keysInFlight = new Set(this.#messages.all.map(({ envelope }) => messageKey(envelope.name)));
     const isPastMessage = ({ step: { choice } }: NextStep): boolean =>
       choice.do === 'inject' || (choice.do === 'deliver' && !keysInFlight.has(messageKey(choice)));
     const next = this.#run.next().filter((one) => one.node === node);
-    const faults = this.#run.faults().filter((one) => one.node === node && one.step.choice.do !== 'lose');
-    const common = next.filter((one) => !isPastMessage(one));
+    // A message has its own actions, and the links' are added below.
+    const isListed = ({ step: { choice } }: NextStep): boolean =>
+      choice.do !== 'lose' && (choice.do !== 'cut' || (choice.from === undefined && !hasPassiveServers));
+    const faults = this.#run.faults().filter((one) => one.node === node && isListed(one));
+    const rank = ({ step }: NextStep): number => COMMON_ORDER.indexOf(step.choice.do);
+    const common = next.filter((one) => !isPastMessage(one)).sort((a, b) => rank(a) - rank(b));
     const forgeries = latestDistinct(next.filter(({ step }) => step.choice.do === 'inject'));
     const redeliveries = latestDistinct([...next, ...faults].filter((one) => one.envelope && isPastMessage(one)));
     const rare = [...faults.filter(({ envelope }) => !envelope), ...redeliveries];
     const steps = [...common, ...forgeries, ...rare];
     const labels = steps.map((one) => this.#labelsOf(one, redeliveries.includes(one)));
-    return steps.map((one, i) => {
+    const actions = steps.map((one, i) => {
       const { short, full } = labels[i] as { short: string; full: string };
       // Two different messages may have the same short label.
       const isAmbiguous = labels.some((other) => other.short === short && other.full !== full);
       return { label: isAmbiguous ? full : short, action: choose(one.step.choice), isRare: rare.includes(one) };
     });
+    const isLinked = (other: NodeId): boolean =>
+      hasPassiveServers ? isClient(other) !== isClient(node) : other !== node && !isClient(other) && !isClient(node);
+    const linkActions = [...this.#run.fleet.nodes.keys()]
+      .filter(isLinked)
+      .flatMap((other) =>
+        this.ofLink(node, other).map((one) => ({ ...one, label: `${one.label} to ${other}`, isRare: true })),
+      );
+    return [...actions, ...linkActions];
   }
 
   ofLink(node: NodeId, from: NodeId): readonly OfferedAction[] {
@@ -137,7 +161,7 @@ function labelFor(
     case 'disarm':
       return 'Cancel the crash';
     case 'cut':
-      return choice.from === undefined ? 'Cut all links' : `Cut the link to ${choice.from}`;
+      return 'Cut all links';
     case 'heal':
       return 'Reconnect';
     case 'restart':

@@ -1,6 +1,6 @@
 import { instantDisk } from '../disk/disk.ts';
 import { cutBetween } from '../faults/faults.ts';
-import type { Milliseconds, NodeId } from '../node/node.ts';
+import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { Link, TraceEvent } from '../trace/events.ts';
 import { fastMachine, Fleet, openFleet, type FleetOptions } from './fleet.ts';
@@ -247,7 +247,13 @@ export class StepwiseRun implements FleetEnvironment {
     this.#cutLinks = links;
     const all = cutBetween([], this.#fleet.servers);
     const [cut, up] = [all.filter((link) => this.isCut(...link)), all.filter((link) => !this.isCut(...link))];
-    this.#fleet.pass(choice, { kind: 'links', at: this.#now, cut, up });
+    const toClients = links
+      .filter((link) => link.some(isClient))
+      .flatMap(([a, b]): Link[] => [
+        [a, b],
+        [b, a],
+      ]);
+    this.#fleet.pass(choice, { kind: 'links', at: this.#now, cut: [...cut, ...toClients], up });
   }
 
   isCut(a: NodeId, b: NodeId): boolean {

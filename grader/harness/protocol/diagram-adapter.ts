@@ -36,6 +36,8 @@ export interface DiagramAdapter {
 export interface NodeSummary {
   /** The protocol's word for the node's role, such as `primary`. */
   readonly role?: string | undefined;
+  /** Set if the node is a server that only answers clients. The view then draws links to them instead of a ring. */
+  readonly isPassive?: true;
   readonly log?: LogRow | undefined;
   /** Values that get a column each, such as an acceptor's promise. */
   readonly columns?: Readonly<Record<string, DiagramValue | undefined>> | undefined;

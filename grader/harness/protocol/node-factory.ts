@@ -78,6 +78,6 @@ export interface ManualPlaySetup {
   readonly checkers: readonly string[];
   /** Disables crashes, for protocols whose servers have no persistent state to recover from. */
   readonly neverCrashes?: true;
-  /** Set if no node ever leads, so that the cluster view doesn't offer to crash the leader. */
-  readonly isLeaderless?: true;
+  /** Set if servers only answer clients, as acceptors answer proposers. They have no leader, and no links to each other. */
+  readonly hasPassiveServers?: true;
 }

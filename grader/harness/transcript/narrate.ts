@@ -82,6 +82,8 @@ export function describeNetworkFault({ from, message, to, what }: Extract<TraceE
 /** Lists the cut links or the working ones, whichever are fewer. */
 function narrateLinks(cut: readonly Link[], up: readonly Link[]): string {
   if (cut.length === 0) return 'all links are up';
+  // `up` lists only the links between servers.
+  if (cut.some((link) => link.some(isClient))) return `links cut: ${listLinks(cut)}`;
   if (up.length === 0) return 'all links are cut';
   return cut.length < up.length ? `links cut: ${listLinks(cut)}` : `only these links are up: ${listLinks(up)}`;
 }

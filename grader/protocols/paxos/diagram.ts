@@ -53,7 +53,7 @@ export const paxosDiagram: DiagramAdapter = {
   summary: (state, eraOf) => {
     const { promised, accepted, proposal, chosen } = paxosDiagram.fields(state, eraOf);
     return 'promised' in state
-      ? { role: 'acceptor', columns: { promised, accepted } }
+      ? { role: 'acceptor', isPassive: true, columns: { promised, accepted } }
       : { role: 'proposer', columns: { proposal, chosen } };
   },
   outcomes: ({ after, changed }) => {

@@ -59,7 +59,7 @@ export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
       : {
           servers: 3,
           clients: 2,
-          isLeaderless: true,
+          hasPassiveServers: true,
           requests: (requestCount) => [propose(`v${requestCount + 1}`)],
           checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
         },

@@ -302,7 +302,8 @@ export class DiagramBuilder {
     this.#endPartition();
     const [text = ''] = formatTraceEvent(event);
     const servers = this.#nodes.map(({ id }) => id).filter((id) => !isClient(id));
-    const groups = event.cut.length === 0 ? null : groupsOf(servers, event.cut);
+    const isAmongServers = event.cut.length > 0 && !event.cut.flat().some(isClient);
+    const groups = isAmongServers ? groupsOf(servers, event.cut) : null;
     const sides = [...new Set(groups)].map((group) => servers.filter((_, i) => groups?.[i] === group).join(' '));
     this.#startRow(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
     const from = this.#rows.length - 1;

@@ -1,4 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { isRawLine } from '../../report/diagram/raw-lines.ts';
 import type { DiagramIndex } from './diagram-index.ts';
 import { importanceOf, sentenceOf } from './sentence.ts';
@@ -103,7 +104,8 @@ export function Caption({
 }
 
 function Call({ name, codeLinks }: { readonly name: string; readonly codeLinks: CodeLinks | undefined }): JSX.Element {
-  const line = codeLinks?.lineOf(name);
+  // The caption is rendered for every frame.
+  const line = useMemo(() => codeLinks?.lineOf(name), [codeLinks, name]);
   const text = (
     <>
       Your <code>{name}</code>

@@ -7,6 +7,7 @@ import { Inspector } from './inspector.tsx';
 import { isReservedKey, timeActionFor } from './keys.ts';
 import { LogGrid } from './log-grid.tsx';
 import type { Playback } from './playback.ts';
+import { RecentEvents } from './recent-events.tsx';
 import { Ring } from './ring.tsx';
 import type { Selection, SelectionMenu } from './selection.ts';
 import { rowToDescribe } from './sentence.ts';
@@ -93,6 +94,10 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const describedRow = isFleeting ? rowToDescribe(index, row, timeMs) : row;
   // These parts change only from one row to the next, and the ring changes with each frame.
   const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, version, row]);
+  const recentEvents = useMemo(
+    () => <RecentEvents index={index} beforeRow={describedRow} />,
+    [index, version, describedRow],
+  );
   const timeline = useMemo(
     () => <SequenceTab index={index} version={version} row={row} onPick={(picked) => playback.goTo(picked)} />,
     [playback, version, row],
@@ -132,6 +137,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             codeLinks={codeLinks}
             afterEnding={afterEnding}
           />
+          {!selection && recentEvents}
           {selection && (
             <Inspector
               index={index}

@@ -23,6 +23,8 @@ export interface Frame {
   readonly nodes: readonly FrameNode[];
   readonly messages: readonly FrameMessage[];
   readonly cutLinks: readonly (readonly [from: number, to: number])[];
+  /** Whether the servers only answer clients, and never talk to each other. */
+  readonly hasPassiveServers: boolean;
 }
 
 export interface FrameNode extends DiagramNode, Pick<NodeState, 'condition' | 'isWriting'> {
@@ -64,6 +66,7 @@ export function frameAt(index: DiagramIndex, moment: Moment): Frame {
     nodes: nodes.map((_, node) => nodeAt(index, node, moment)),
     messages,
     cutLinks: index.cutLinksAt(moment.row),
+    hasPassiveServers: nodes.some((_, node) => index.at(node, 0).summary?.isPassive),
   };
 }
 

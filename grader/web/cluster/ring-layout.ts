@@ -20,8 +20,8 @@ export interface PlacedMessage extends Point {
 
 /** The room above and below the ring for a node's role. */
 const LABEL_HEIGHT = 26;
-const SIDE_MARGIN = 46;
-const CLIENT_COLUMN_WIDTH = 84;
+const RADIUS = { min: 22, max: 40 };
+const SIDE_MARGIN = 16;
 /** A wider ring would have links that are almost parallel. */
 const ASPECT_RATIO_MAX = 2.3;
 /** Messages keep to the right of their link. */
@@ -32,23 +32,51 @@ const TOKEN = { height: 21, characterWidth: 6.4, padding: 26, dotSize: 14 };
 export function layOutRing(isClient: readonly boolean[], width: number, height: number): RingLayout {
   const clientCount = isClient.filter(Boolean).length;
   const serverCount = isClient.length - clientCount;
-  const radius = Math.round(Math.max(22, Math.min(34, height / (serverCount > 5 ? 11.5 : 9), width / 15)));
-  const left = clientCount > 0 ? Math.min(CLIENT_COLUMN_WIDTH, width / 6) : 0;
+  const radius = radiusFor(height / (serverCount > 5 ? 11.5 : 9), width / (clientCount > 0 ? 18 : 15));
+  const left = clientCount > 0 ? 2 * radius + 12 : 0;
   const halfHeight = Math.max(0, height / 2 - radius - LABEL_HEIGHT);
-  const halfWidth = Math.min((width - left) / 2 - Math.max(SIDE_MARGIN, radius + 8), halfHeight * ASPECT_RATIO_MAX);
+  const halfWidth = Math.min((width - left) / 2 - radius - SIDE_MARGIN, halfHeight * ASPECT_RATIO_MAX);
   const middle = { x: (width + left) / 2, y: height / 2 };
-  const points = unitRing(serverCount).map(({ x, y }) => ({
+  const servers = unitRing(serverCount).map(({ x, y }) => ({
     x: middle.x + x * halfWidth,
     y: middle.y + y * Math.min(halfHeight, halfWidth * 1.25),
   }));
-  const clientX = Math.max(radius + 10, middle.x - halfWidth - CLIENT_COLUMN_WIDTH * 1.5);
+  const clientX = Math.max(radius + 6, middle.x - halfWidth - 4 * radius);
+  const clientGap = Math.min((2 * halfHeight) / clientCount, 5 * radius);
+  const clients = spread(clientCount, middle.y - halfHeight / 5, clientGap).map((y) => ({ x: clientX, y }));
+  return { centres: inNodeOrder(isClient, servers, clients), radius, middle };
+}
+
+/** Puts the clients in a row above the servers, for servers that don't talk to each other. */
+export function layOutRows(isClient: readonly boolean[], width: number, height: number): RingLayout {
+  const clientCount = isClient.filter(Boolean).length;
+  const serverCount = isClient.length - clientCount;
+  const radius = radiusFor(height / 9, width / Math.max(15, 2.6 * serverCount));
+  const middle = { x: width / 2, y: height / 2 };
+  const halfHeight = Math.min(middle.y - radius - LABEL_HEIGHT, width / 2.5);
+  const row = (count: number, y: number, gap: number): readonly Point[] =>
+    spread(count, middle.x, gap).map((x) => ({ x, y }));
+  const clients = row(clientCount, middle.y - halfHeight + radius / 2, width / (clientCount + 1.5));
+  const servers = row(serverCount, middle.y + halfHeight, width / serverCount);
+  return { centres: inNodeOrder(isClient, servers, clients), radius, middle };
+}
+
+function radiusFor(...limits: readonly number[]): number {
+  return Math.round(Math.max(RADIUS.min, Math.min(RADIUS.max, ...limits)));
+}
+
+/** Returns evenly spaced coordinates around a centre. */
+function spread(count: number, centre: number, gap: number): readonly number[] {
+  return Array.from({ length: count }, (_, i) => centre + (i - (count - 1) / 2) * gap);
+}
+
+function inNodeOrder(
+  isClient: readonly boolean[],
+  servers: readonly Point[],
+  clients: readonly Point[],
+): readonly Point[] {
   let [server, client] = [0, 0];
-  const centres = isClient.map((is) =>
-    is
-      ? { x: clientX, y: middle.y + halfHeight * (clientCount === 1 ? -1 : (2 * client++) / (clientCount - 1) - 1) }
-      : (points[server++] as Point),
-  );
-  return { centres, radius, middle };
+  return isClient.map((is) => (is ? clients[client++] : servers[server++]) as Point);
 }
 
 /** Returns points in clockwise order that span the square from −1 to 1. */

@@ -3,13 +3,22 @@ import { useMemo, useRef } from 'preact/hooks';
 import { eraClass } from './era-class.ts';
 import type { Frame, FrameMessage, FrameNode } from './frame.ts';
 import { useSize } from './hooks.ts';
-import { layOutRing, placeMessages, type PlacedMessage, type Point, type RingLayout } from './ring-layout.ts';
+import {
+  layOutRing,
+  layOutRows,
+  placeMessages,
+  type PlacedMessage,
+  type Point,
+  type RingLayout,
+} from './ring-layout.ts';
 import type { Selection } from './selection.ts';
 
 /** With more messages than fit, they become dots, and a line counts them. */
 const PIXELS_PER_LABELLED_MESSAGE = 11_000;
+/** With less room, only the roles that stand out are written beside the nodes. */
+const PIXELS_PER_LABELLED_NODE = 19_000;
 const MESSAGES_DRAWN_MAX = 150;
-/** A longer era name goes beside the role instead of into the circle. */
+/** A node shows only the last word of a longer era name. */
 const ERA_LENGTH_MAX = 8;
 const TOKEN_LENGTH_MAX = 18;
 
@@ -27,16 +36,20 @@ interface RingProps {
 export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(element);
-  const { nodes, messages } = frame;
+  const { nodes, messages, hasPassiveServers } = frame;
   const clientFlags = nodes.map(({ isClient }) => isClient);
-  const layout = useMemo(() => layOutRing(clientFlags, width, height), [clientFlags.join(), width, height]);
+  const layout = useMemo(
+    () => (hasPassiveServers ? layOutRows : layOutRing)(clientFlags, width, height),
+    [clientFlags.join(), hasPassiveServers, width, height],
+  );
+  const isCramped = width * height < nodes.length * PIXELS_PER_LABELLED_NODE;
   const labelled = messages.filter(({ token }) => token.kind !== 'heartbeat');
   const isCrowded = labelled.length > (width * height) / PIXELS_PER_LABELLED_MESSAGE;
   const isDot = ({ token }: FrameMessage): boolean => isCrowded || token.kind === 'heartbeat';
   return (
     <div
       ref={element}
-      class={`ring-area${isMoving ? '' : ' is-still'}`}
+      class={`ring-area${isMoving ? '' : ' is-still'}${isCramped ? ' is-cramped' : ''}`}
       style={{ '--radius': `${layout.radius}px` }}
       translate={false}
       onClick={({ target }) => (target as Element).matches('.ring-links') && onSelect(undefined)}
@@ -78,9 +91,17 @@ interface LinksProps extends Pick<RingProps, 'frame' | 'selection' | 'onSelect'>
 }
 
 /** A server's inspector has the same actions as its links, for the keyboard. */
-function Links({ frame: { nodes, cutLinks }, layout: { centres }, selection, onSelect }: LinksProps): JSX.Element {
+function Links({
+  frame: { nodes, cutLinks, hasPassiveServers },
+  layout: { centres },
+  selection,
+  onSelect,
+}: LinksProps): JSX.Element {
   const servers = nodes.flatMap(({ isClient }, i) => (isClient ? [] : [i]));
-  const pairs = servers.flatMap((a) => servers.filter((b) => b > a).map((b) => [a, b] as const));
+  const clients = nodes.flatMap(({ isClient }, i) => (isClient ? [i] : []));
+  const pairs = servers.flatMap((a) =>
+    (hasPassiveServers ? clients : servers.filter((b) => b > a)).map((b) => [a, b] as const),
+  );
   return (
     <svg class="ring-links" aria-hidden="true">
       {pairs.map(([a, b]) => {
@@ -120,9 +141,9 @@ interface NodeButtonProps {
 
 function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: NodeButtonProps): JSX.Element {
   const { id, role, standing, condition, era, eraName, timeout, isClient, isWriting, faulty } = node;
-  const shortEra = eraName.slice(eraName.lastIndexOf(',') + 1).trim();
-  const isEraInside = shortEra.length <= ERA_LENGTH_MAX;
-  const caption = [faulty === undefined ? '' : 'Byzantine', role, isEraInside ? '' : shortEra].filter(Boolean);
+  const lastPart = eraName.slice(eraName.lastIndexOf(',') + 1).trim();
+  const shortEra = lastPart.length <= ERA_LENGTH_MAX ? lastPart : lastPart.slice(lastPart.indexOf(' ') + 1);
+  const caption = [faulty === undefined ? '' : 'Byzantine', role].filter(Boolean);
   const classes = [
     `is-${standing}`,
     `is-${condition}`,
@@ -140,12 +161,12 @@ function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: Node
       aria-expanded={isSelected}
       onClick={onClick}
     >
-      {timeout && (
+      {timeout && !isClient && (
         <svg class="ring-timeout" viewBox="-50 -50 100 100" aria-hidden="true">
           <circle r="46" pathLength="100" stroke-dasharray={`${(timeout.share * 100).toFixed(1)} 100`} />
         </svg>
       )}
-      <b>{id}</b> {isEraInside && shortEra !== '' && <small>{shortEra}</small>}{' '}
+      <b>{id}</b> {shortEra !== '' && <small>{shortEra}</small>}{' '}
       <span class={`ring-role ${centre.y < layout.middle.y - 1 ? 'is-above' : 'is-below'}`}>{caption.join(' · ')}</span>{' '}
       {isWriting && <span class="ring-writing">writing</span>}
     </button>

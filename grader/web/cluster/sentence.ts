@@ -6,6 +6,7 @@ import type { DiagramIndex } from './diagram-index.ts';
 const RECENT_MS = 25;
 const ROWS_SEARCHED_MAX = 400;
 const SENDS_NAMED_MAX = 2;
+const RPC_TIMEOUT = 'RPC times out';
 
 /** Describes one row in a sentence: the event, what the node did, and what it sent. */
 export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
@@ -15,13 +16,21 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
   const name = nodes[row.node ?? -1]?.id;
   if (name === undefined) return `${capitalize(row.mark === 'links' ? describeLinks(index, rowIndex) : row.label)}.`;
   const trigger = describeTrigger(index, rowIndex, row, name);
-  const outcomes = (row.outcomes ?? []).filter((outcome) => outcome !== trigger);
-  const sends = describeSends(index, rowIndex);
-  // A protocol without outcomes of its own has only the changed field.
-  const change =
-    !row.outcomes && row.effect !== undefined && !row.effect.startsWith('sends ') ? ` (${row.effect})` : '';
-  const phrases = trigger === 'sends' ? [] : [trigger + change];
-  return `${name} ${joinWithAnd([...phrases, ...outcomes, ...sends])}.`;
+  const { outcomes = [], effect = '', mark, label } = row;
+  // Without outcomes, there is only the diagram's label for the change, which may be a phrase or a field's new value.
+  const change = row.outcomes || effect.startsWith('sends ') ? '' : effect;
+  const isPhrase = /^[a-z]+s [^→]*$/.test(change);
+  const aside = change === '' || isPhrase ? '' : ` (${change})`;
+  const actions = [
+    ...outcomes.filter((outcome) => outcome !== trigger),
+    ...(isPhrase ? [change] : []),
+    ...describeSends(index, rowIndex),
+  ];
+  if (mark === 'timer' && label.endsWith(' timer'))
+    return `${name}’s ${label} fires${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
+  const isImplied =
+    actions.length > 0 && aside === '' && (mark === 'timer' ? label !== RPC_TIMEOUT : trigger === 'sends');
+  return `${name} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
 }
 
 /** How much a row matters to someone who watches: 0 for routine, up to 3 for a fault or a change of leadership. */
@@ -57,9 +66,9 @@ function describeTrigger(index: DiagramIndex, rowIndex: number, { mark, label }:
       return `receives ${label}${sender === undefined ? '' : ` from ${sender}`}`;
     }
     case 'timer':
-      return label.endsWith(' timer') ? `reaches the end of its ${label}` : `continues (${label})`;
+      return label === RPC_TIMEOUT ? 'gives up waiting for a reply' : `continues (${label})`;
     case 'client':
-      return isClient(name) ? `starts “${label}”` : `gets a client’s “${label.replace(/^client: /, '')}”`;
+      return isClient(name) ? `is asked to ${label}` : `is asked by a client to ${label.replace(/^client: /, '')}`;
     case 'write':
       return 'finishes writing to its disk';
     default:

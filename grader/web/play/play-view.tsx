@@ -95,7 +95,7 @@ export function PlayView({
       >
         {hasClock && <QuickActions session={session} />}
         <p class="play-footer">
-          <span>Click a server, a link or a message.</span>
+          <span>Click a server, link or message.</span>
           <button type="button" class="cluster-link" onClick={onStartOver}>
             Start over
           </button>
