@@ -29,20 +29,11 @@ test('marks a task as done, begun, ready, or waiting for its latest prerequisite
   );
 });
 
-test('links tasks to their direct prerequisites and reserves a row for each subtrack heading', () => {
-  const stations = tasksAfter({ 'task-01-one': 20 });
-  expect(stations.map(({ row }) => row)).toEqual([2, 3, 5, 6]);
-  expect(stations.flatMap(({ arcs }) => arcs)).toEqual([
-    { top: 2, bottom: 3, height: 1, isDone: true },
-    { top: 3, bottom: 5, height: 2, isDone: false },
-    { top: 5, bottom: 6, height: 1, isDone: false },
-  ]);
+test('reserves a row for each subtrack heading', () => {
+  expect(tasksAfter({}).map(({ row }) => row)).toEqual([2, 3, 5, 6]);
 });
 
-test('draws no arc to a task that the edition leaves out, and does not wait for it', () => {
+test('does not wait for a task that the edition leaves out', () => {
   const stations = mapView(taskStatuses(tasks.slice(2), {})).subtracks.flatMap((subtrack) => subtrack.stations);
-  expect(stations).toMatchObject([
-    { standing: 'ready', arcs: [] },
-    { standing: 'after 3', arcs: [{ top: 2, bottom: 3 }] },
-  ]);
+  expect(stations.map(({ standing }) => standing)).toEqual(['ready', 'after 3']);
 });

@@ -21,7 +21,7 @@ import {
 import { taskSubpath } from '../../workbook/task-folders.ts';
 import { formatList } from '../../support/format-list.ts';
 
-/** The view model of the task map: one grid row per task (`stations`), with arcs in the margin for prerequisites. */
+/** The view model of the task map: one grid row per task (`stations`). */
 export interface MapView {
   /** Such as `7 of 20 tasks done`. */
   readonly tasksDone: string;
@@ -56,17 +56,6 @@ export interface MapTaskView {
   readonly standing: string;
   readonly percent: number;
   readonly isNext: boolean;
-  /** One arc from each direct prerequisite. */
-  readonly arcs: readonly ArcView[];
-}
-
-/** An arc between two tasks, measured in grid rows so that it adapts to their heights. */
-export interface ArcView {
-  readonly top: number;
-  readonly bottom: number;
-  readonly height: number;
-  /** Whether the prerequisite is solved. */
-  readonly isDone: boolean;
 }
 
 export function mapView(statuses: readonly TaskStatus[]): MapView {
@@ -80,26 +69,12 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
       return group.map(({ task }, index) => [task.id, above + index + 2] as const);
     }),
   );
-  const tasks = statuses.map(({ task }) => task);
   const rowOf = (id: string): number => rows.get(id) ?? 0;
-  const arcBetween = (from: string, to: string): ArcView => {
-    const [top, bottom] = [Math.min(rowOf(from), rowOf(to)), Math.max(rowOf(from), rowOf(to))];
-    return {
-      top,
-      bottom,
-      height: bottom - top,
-      isDone: statuses.some(({ task, isDone }) => task.id === from && isDone),
-    };
-  };
   const next = nextTask(statuses);
   const positionTask = (status: TaskStatus): MapTaskView => ({
     ...mapTaskView(status, statuses),
     row: rowOf(status.task.id),
     isNext: status === next,
-    // An elective's arcs would cross most of the map.
-    arcs: isElective(status.task.id)
-      ? []
-      : directPrerequisites(status.task, tasks).map((need) => arcBetween(need, status.task.id)),
   });
   const total = totalScore(countedStatuses(statuses));
   const changed = changedTasks(statuses);
@@ -120,10 +95,7 @@ export function mapView(statuses: readonly TaskStatus[]): MapView {
   };
 }
 
-function mapTaskView(
-  status: TaskStatus,
-  statuses: readonly TaskStatus[],
-): Omit<MapTaskView, 'row' | 'isNext' | 'arcs'> {
+function mapTaskView(status: TaskStatus, statuses: readonly TaskStatus[]): Omit<MapTaskView, 'row' | 'isNext'> {
   const { task, last, max, started, isDone } = status;
   const tasks = statuses.map((other) => other.task);
   const missing = unmetPrerequisites(status, statuses);
@@ -152,12 +124,6 @@ function percentOf(part: number, whole: number): number {
 
 function numberOf(id: string): string {
   return String(taskNumber(id) ?? id);
-}
-
-/** Returns a task's prerequisites in this edition, excluding those implied by the others. */
-function directPrerequisites({ manifest: { needs } }: Task, tasks: readonly Task[]): readonly string[] {
-  const listed = needs.filter((need) => tasks.some(({ id }) => id === need));
-  return listed.filter((need) => !needs.some((other) => transitivePrerequisites(other, tasks).has(need)));
 }
 
 /** Returns a task's transitive prerequisites. */
