@@ -24,7 +24,7 @@ export async function buildAssets(source: SiteSource): Promise<SiteFiles> {
   return Object.fromEntries(groups.flatMap((files) => Object.entries(files)));
 }
 
-async function bookAsset({ workbook, tasks, hasSolutions }: SiteSource): Promise<SiteFiles> {
+async function bookAsset({ workbook, tasks, hasSolutions, allowsReveal = false }: SiteSource): Promise<SiteFiles> {
   const book: Book = {
     tasks: await Promise.all(
       tasks.map(async (task) => ({
@@ -34,6 +34,7 @@ async function bookAsset({ workbook, tasks, hasSolutions }: SiteSource): Promise
       })),
     ),
     hasSolutions,
+    allowsReveal,
   };
   return { 'book.json': JSON.stringify(book) };
 }

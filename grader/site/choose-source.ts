@@ -20,7 +20,17 @@ export function sourceOfWorkbook(
     const pointsIn = (list: readonly Task[]): number => maxPointsOf(list.filter(({ id }) => id === taskId));
     return createStatementAdapter({ points: pointsIn(tasks), allPoints: pointsIn(allTasks) })(text);
   };
-  return { root, workbook: root, tasks, hasSolutions: solutions, omitsWalkthroughs: !walkthroughs, editLesson };
+  // A course that withholds tests or walkthroughs would not want to give the answers away.
+  const allowsReveal = solutions && walkthroughs && !publicOnly;
+  return {
+    root,
+    workbook: root,
+    tasks,
+    hasSolutions: solutions,
+    allowsReveal,
+    omitsWalkthroughs: !walkthroughs,
+    editLesson,
+  };
 }
 
 /** The site of the hand-out in `folder`. Throws a `UsageError` if there is none, or if it is damaged. */

@@ -9,6 +9,8 @@ export interface SiteSource {
   /** The tasks of `workbook`, with only the tests that the site includes. */
   readonly tasks: readonly Task[];
   readonly hasSolutions: boolean;
+  /** Whether a learner may open the solutions of an unsolved task. */
+  readonly allowsReveal?: boolean;
   readonly omitsWalkthroughs?: boolean;
   /** Adapts a task's lesson to the tests that the site includes. */
   readonly editLesson?: (taskId: string, text: string) => string;

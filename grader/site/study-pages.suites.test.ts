@@ -101,6 +101,23 @@ describe.runIf(hasBrowser())('the interview and solution pages', () => {
     expect(problems).toEqual([]);
   });
 
+  test('an unsolved task’s solution opens after a confirmation, if the edition allows it', async () => {
+    const { page, problems } = await openSitePage(site, `solutions/?task=${task}`);
+    await page.getByRole('button', { name: 'See the solution anyway' }).click();
+    expect(await page.locator('#app .notice').textContent()).toContain('Show the whole solution?');
+    await page.getByRole('button', { name: 'Show the solution' }).click();
+    expect(await page.locator('.listing').textContent()).toBe(reference);
+
+    await page.route('**/book.json', async (route) => {
+      const book = (await (await route.fetch()).json()) as object;
+      await route.fulfill({ json: { ...book, allowsReveal: false } });
+    });
+    await page.reload();
+    await page.getByText('your best is 0 of 20 points').waitFor();
+    expect(await page.locator('#app button').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
   test('a site without solutions has no readable one', async () => {
     const filesWithSolution = (cwd: string) =>
       glob

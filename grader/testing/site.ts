@@ -20,7 +20,7 @@ export interface TestSiteOptions {
 export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSiteOptions = {}): Promise<string> {
   const folder = scratchFolder('site-');
   const tasks = (await discover(repository)).tasks.filter(({ id }) => ids?.includes(id) ?? true);
-  await writeSite({ root: repository, workbook: repository, tasks, hasSolutions }, folder);
+  await writeSite({ root: repository, workbook: repository, tasks, hasSolutions, allowsReveal: hasSolutions }, folder);
   return folder;
 }
 

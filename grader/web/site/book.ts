@@ -9,6 +9,8 @@ export interface Book {
   readonly tasks: readonly BookTask[];
   /** Whether a solved task shows its solutions. */
   readonly hasSolutions: boolean;
+  /** Whether an unsolved task shows them too, after a confirmation. */
+  readonly allowsReveal?: boolean;
 }
 
 export interface BookTask {

@@ -5,6 +5,7 @@ import { html } from '../../viewer/elements.ts';
 import { fetchJson, siteUrl } from '../assets.ts';
 import {
   backToTask,
+  button,
   findTask,
   link,
   notice,
@@ -17,6 +18,9 @@ import {
 import { solvedTaskIds } from '../study/solved-tasks.ts';
 import { solutionsAsset, type Design } from '../study/study-data.ts';
 
+const REVEAL_QUESTION =
+  'Show the whole solution? You will probably learn more if you finish the task with hints. Your code and points stay as they are.';
+
 startPage(async (page) => {
   const { app, book, tasks, query } = page;
   const task = findTask(tasks, query.get('task'));
@@ -26,7 +30,7 @@ startPage(async (page) => {
     return app.replaceChildren(notice('This edition of the workbook does not include the solutions.', [onwards]));
   }
   if (!task) return showTasks(page);
-  await waitUntilSolved(page, task);
+  await waitUntilUnlocked(page, task);
   const [designs, { renderDesigns }] = await Promise.all([
     fetchJson<readonly Design[]>(solutionsAsset(task.id)),
     // Imported on demand because it loads the syntax highlighter.
@@ -45,17 +49,25 @@ function showTasks(page: AppPage): void {
   );
 }
 
-/** Shows how to unlock the solutions until the task is solved, which may happen in another tab. */
-function waitUntilSolved({ app, workspace }: AppPage, task: Task): Promise<void> {
+/** Resolves when the task is solved, which may happen in another tab, or when the learner has confirmed a reveal. */
+function waitUntilUnlocked({ app, book, workspace }: AppPage, task: Task): Promise<void> {
   return new Promise((resolve) => {
+    const unlock = (): void => {
+      unsubscribe();
+      resolve();
+    };
+    const confirmReveal = (): void => {
+      const question = notice(REVEAL_QUESTION, [button('Show the solution', unlock), backToTask(task)]);
+      app.replaceChildren(question);
+      question.tabIndex = -1;
+      question.focus();
+    };
     const check = (): void => {
       const [status] = taskStatuses([task], workspace.progress());
-      if (!status || status.best === status.max) {
-        unsubscribe();
-        return resolve();
-      }
+      if (!status || status.best === status.max) return unlock();
       const message = `This task is not solved yet: your best is ${status.best} of ${plural(status.max, 'point')}. The solutions unlock at full points. If you are stuck, grade your code and take a hint.`;
-      app.replaceChildren(notice(message, [backToTask(task)]));
+      const reveal = book.allowsReveal ? [button('See the solution anyway', confirmReveal)] : [];
+      app.replaceChildren(notice(message, [backToTask(task), ...reveal]));
     };
     const unsubscribe = workspace.subscribe(({ kind }) => kind === 'records' && check());
     check();
