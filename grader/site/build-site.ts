@@ -4,23 +4,12 @@ import { SERVICE_WORKER, type Deployment } from '../web/site/offline/deployment.
 import { buildAssets } from './build-assets.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { fingerprintOf, withFingerprint } from './fingerprints.ts';
-import { listPages, type SitePage } from './list-pages.ts';
-import { COMPARISONS, readDocuments } from './read-documents.ts';
+import { listPages } from './list-pages.ts';
+import { headerLinks } from './navigation.ts';
+import { readDocuments } from './read-documents.ts';
 import { linkBetween, NOT_FOUND_PAGE, pageFile } from './site-paths.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { renderSiteTemplate } from './site-template.ts';
-
-/** The header's links, by page. */
-const NAVIGATION = {
-  '': 'Tasks',
-  'introduction/': 'Introduction',
-  'puzzles/': 'Puzzles',
-  'interview/': 'Interview',
-  'ctx/': 'ctx',
-  'glossary/': 'Glossary',
-  [COMPARISONS]: 'Comparisons',
-  'work/': 'Your work',
-};
 
 const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'report-stations.html.hbs' };
 
@@ -43,7 +32,7 @@ export async function buildSite(source: SiteSource): Promise<SiteFiles> {
       title: page.title,
       home: linkBetween(page.path, ''),
       assets: linkBetween(page.path, assetFolder),
-      navigation: navigationOf(page, pages),
+      navigation: headerLinks(page.path),
       styles: links('css'),
       scripts: links('js'),
     };
@@ -77,12 +66,6 @@ function buildServiceWorker(source: SiteSource, deployment: Deployment): Promise
     format: 'iife',
     define: { DEPLOYMENT: JSON.stringify(deployment) },
   });
-}
-
-function navigationOf(page: SitePage, pages: readonly SitePage[]): readonly object[] {
-  return Object.entries(NAVIGATION)
-    .filter(([target]) => pages.some(({ path }) => path === target))
-    .map(([target, text]) => ({ text, link: linkBetween(page.path, target), isCurrent: target === page.path }));
 }
 
 function contentHash(files: SiteFiles): string {

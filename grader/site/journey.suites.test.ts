@@ -26,6 +26,8 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
 
   await server.close();
   await page.reload();
+  await page.getByRole('tab', { name: 'Result' }).click();
+  await page.getByRole('button', { name: 'Watch this run' }).first().click();
   await page.getByRole('link', { name: 'Play this run' }).first().click();
   await page.getByRole('button', { name: 'Redo' }).waitFor();
   await page.goBack();

@@ -8,6 +8,7 @@ import { homeView } from '../web/site/home/home-view.ts';
 import { isElective } from '../workbook/task-id.ts';
 import { taskLabel, taskTitle } from '../workbook/task-title.ts';
 import { highlightTypeScript } from './highlight.ts';
+import { SECTIONS } from './navigation.ts';
 import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
 import type { RenderedMarkdown } from './render-markdown.ts';
 import type { SiteSource } from './site-source.ts';
@@ -35,7 +36,7 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
   const lessons = new Set(source.tasks.map(({ id }) => taskPage(id)));
   const articles = [...pages].filter(([path]) => !lessons.has(path));
   const comparisons = articles.filter(([path]) => path.startsWith(COMPARISONS));
-  return [
+  const all: readonly SitePage[] = [
     {
       path: '',
       title: 'Learn Raft, Paxos and Byzantine fault tolerance',
@@ -47,8 +48,11 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
     {
       path: COMPARISONS,
       title: 'Comparisons',
-      template: 'comparisons',
-      view: { comparisons: comparisons.map(([path, { title }]) => ({ path, title })) },
+      template: 'page-list',
+      view: {
+        lead: 'Each page compares concepts that are easy to confuse.',
+        pages: comparisons.map(([path, { title }]) => ({ path, title })),
+      },
     },
     ...(await Promise.all(source.tasks.map((task) => taskPages(source, task, pages.get(taskPage(task.id)))))).flat(),
     ...Object.entries(APPS).map(([name, title]) => ({
@@ -59,12 +63,24 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
       view: {},
     })),
   ];
+  return [...all, ...sectionPages(all)];
+}
+
+/** Returns a page for each section of the header, which lists those of its pages that the site has. */
+function sectionPages(existing: readonly SitePage[]): readonly SitePage[] {
+  return SECTIONS.map(({ path, title, pages }) => ({
+    path,
+    title,
+    template: 'page-list',
+    view: { pages: pages.filter((page) => existing.some((other) => other.path === page.path)) },
+  }));
 }
 
 function articlePage(path: string, { title, html, headings }: RenderedMarkdown): SitePage {
   const sections = headings.filter(({ level }) => level === 2);
   const kind = path.slice(0, path.indexOf('/'));
-  return { path, title, template: 'article', view: { html, kind, sections: sections.length > 2 ? sections : [] } };
+  const view = { html, kind, sections: sections.length > 2 ? sections : [] };
+  return { path, title, template: 'article', ...(kind === 'glossary' && { entry: 'glossary' }), view };
 }
 
 /** Returns a task's page, and its contract's page if it has a contract. */
@@ -79,6 +95,7 @@ async function taskPages(
     const other = peers[peers.indexOf(task) + offset];
     return other ? { path: taskPage(other.id), title: taskTitle(other) } : null;
   };
+  const steps = lesson?.headings.filter(({ level, text }) => level === 3 && text.startsWith('Step ')) ?? [];
   const page: SitePage = {
     path: taskPage(task.id),
     title: taskTitle(task),
@@ -86,10 +103,11 @@ async function taskPages(
     entry: 'task',
     view: {
       id: task.id,
+      headerTitle: `${taskLabel(task)} · ${task.manifest.title}`,
       heading: task.manifest.title,
       label: isElective(task.id) ? taskLabel(task) : `${taskLabel(task)} · ${task.manifest.subtrack}`,
       html: lesson?.html ?? '',
-      steps: lesson?.headings.filter(({ level, text }) => level === 3 && text.startsWith('Step ')) ?? [],
+      steps: steps.map((heading, i) => ({ ...heading, number: i + 1 })),
       hasContract: contract !== null,
       hasSolutions,
       isPlayable: playableTasks().includes(task.id),

@@ -83,16 +83,28 @@ describe.runIf(hasBrowser())('in a browser', () => {
     ['dark', PHONE],
   ] as const)('axe finds nothing in the %s theme', async (colorScheme, viewport) => {
     const { page, problems } = await openSitePage(server, '', { colorScheme, viewport });
-    for (const path of [
-      '',
-      'introduction/',
-      'comparisons/',
-      'comparisons/crash-byzantine/',
-      `${FIRST_TASK}contract/`,
-    ]) {
+    for (const path of ['', 'introduction/', 'reference/', 'comparisons/crash-byzantine/', `${FIRST_TASK}contract/`]) {
       await page.goto(server.url + path);
       expect([path, await accessibilityProblems(page)]).toEqual([path, []]);
     }
+    expect(problems).toEqual([]);
+  });
+
+  test('the header leads to the glossary, which can be filtered', async () => {
+    const { page, problems } = await openSitePage(server);
+    const termsFor = async (query: string) => {
+      await page.getByLabel('Filter').fill(query);
+      return page.locator('.prose h2:visible').allInnerTexts();
+    };
+    await page.getByRole('link', { name: 'Reference' }).click();
+    await page.getByRole('link', { name: 'Glossary' }).click();
+    expect(await termsFor('fault THRESHOLD')).toEqual(['3f+1']);
+    expect(await termsFor('signatures alone lower')).toEqual(['3f+1']);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(await termsFor('xyzzy')).toEqual([]);
+    expect(await page.locator('.term-filter').innerText()).toContain('No entry mentions “xyzzy”');
+    await page.evaluate(`location.hash = 'quorum'`);
+    await page.locator('#quorum').waitFor();
     expect(problems).toEqual([]);
   });
 

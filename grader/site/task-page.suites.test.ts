@@ -1,14 +1,19 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { loadStarter } from '../authoring/starter-of.ts';
+import type { Task } from '../results/model.ts';
 import { accessibilityProblems, hasBrowser } from '../testing/browser.ts';
+import { root } from '../testing/grade-code.ts';
 import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../testing/site.ts';
+import { discover } from '../workbook/discover.ts';
 import type { SiteServer } from './serve-site.ts';
 import { grade, waitForResult, write } from './testing/workbench.ts';
 
 const TASK = 'task-01-log-replication';
 const PATH = `tasks/${TASK}/`;
 const PAXOS = 'task-12-paxos-accept';
+const viewport = { width: 1280, height: 720 };
 const MARKUP = '<img src=x id=injected><b>bold</b>';
 const reference = readFileSync(new URL(`../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
 
@@ -25,6 +30,22 @@ function startingWith(statement: string): string {
 const click = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).first().click();
 const text = (page: Page, selector: string) => page.locator(selector).first().innerText();
 
+const openTab = (page: Page, name: string) => page.getByRole('tab', { name }).click();
+const visiblePanes = async (page: Page) =>
+  Promise.all((await page.locator('.pane:visible').all()).map((pane) => pane.getAttribute('aria-label')));
+const stepLabel = (page: Page, step: number) =>
+  page
+    .locator('.step-marks a')
+    .nth(step - 1)
+    .getAttribute('aria-label');
+
+/** Measures `got`, which comes after `expected`. */
+async function expectFactsInView(page: Page): Promise<void> {
+  const box = await page.locator('.counterexample .facts div:has(dt:text-is("got"))').boundingBox();
+  expect(box && box.y + box.height).toBeLessThanOrEqual(viewport.height);
+  expect(await page.evaluate(`document.querySelector('.result').scrollTop + scrollY`)).toBe(0);
+}
+
 async function expectAccessible(page: Page): Promise<void> {
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
@@ -34,25 +55,19 @@ async function expectAccessible(page: Page): Promise<void> {
 
 describe.runIf(hasBrowser())('the workbench of a task', () => {
   let site: SiteServer;
-  const viewport = { width: 1400, height: 900 };
   beforeAll(async () => {
     site = await serveTestSite(await buildTestSite({ tasks: [TASK, 'task-02-log-matching', PAXOS] }));
   });
 
-  test('leads from a failure, through its marks, hints, prints and diagram, to a solved task', async () => {
+  test('leads from a failure, through its marks, hints and prints, to its run', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
-    await waitForResult(page, 'idle');
-    expect(await text(page, '.result')).toContain('Step 1 of 6');
-    await expectAccessible(page);
-    await click(page, 'Grade');
-    await waitForResult(page, 'done');
-    expect(await text(page, '.result')).toContain('Next, write becomeLeader');
-    expect(await page.locator('.counterexample').count()).toBe(0);
-
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
     await grade(page, faulty);
     expect(await text(page, '.result')).toMatch(/Most likely: .*does not persist[^]*expected[^]*got/);
+    await expectFactsInView(page);
+    expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
+    expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
     await page.locator(`.frame [data-line="${line}"]`).click();
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
@@ -72,15 +87,13 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await page.locator('.tests > li:visible').count()).toBe(14);
     await expectAccessible(page);
     expect(await page.locator('.result').textContent()).not.toMatch(/npx|--details/);
-    expect(await page.locator('.result-actions a').getAttribute('href')).toMatch(
-      /\/play\/\?task=task-01-log-replication#task-01-test-\d+$/,
-    );
-    await click(page, 'Diagram');
-    await page.locator('dialog .rows svg').waitFor();
+    await click(page, 'Watch this run');
+    await page.locator('#pane-cluster svg:visible').first().waitFor();
+    expect(await visiblePanes(page)).toEqual(['Cluster', 'Code']);
     await expectAccessible(page);
-    await page.keyboard.press('Escape');
 
     await page.reload();
+    await openTab(page, 'Result');
     await click(page, 'Hint');
     await page.getByRole('button', { name: 'Next hint: the fix' }).waitFor();
     await page.locator(`.frame [data-line="${line}"]`).click();
@@ -88,10 +101,34 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await page.locator('.outdated').isVisible()).toBe(false);
     await write(page, `\n${faulty}`);
     await page.reload();
+    await openTab(page, 'Result');
     await page.locator('.outdated').waitFor();
     await page.locator(`.frame [data-line="${line}"]`).click();
     await page.locator('.cm-line:has-text("ctx.log.append")').waitFor();
     expect(await page.locator('.cm-suspect-line').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('acknowledges each step, from the starter to a solved task', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    await waitForResult(page, 'idle');
+    await openTab(page, 'Result');
+    expect(await text(page, '.result')).toContain('Step 1 of 6');
+    await expectAccessible(page);
+    const { tasks } = await discover(root);
+    const starter = (await loadStarter(root, tasks.find(({ id }) => id === TASK) as Task)) ?? '';
+    const firstStep = `for (const peer of ctx.peers) {
+      state.nextIndex[peer] = ctx.log.lastIndex(state) + 1;
+      state.matchIndex[peer] = 0;
+    }`;
+    await grade(page, starter.replace("return notWritten('becomeLeader');", firstStep));
+    expect(await text(page, '.result')).toMatch(
+      /^0 of 20 points[^]*Step 1 is right so far[^]*Next, write makeAppendEntries/,
+    );
+    expect(await stepLabel(page, 1)).toBe('Step 1: Start as leader (right so far)');
+    expect(await page.locator('.counterexample').count()).toBe(0);
+    await page.getByRole('link', { name: 'Read step 2' }).click();
+    expect((await page.getByRole('heading', { name: 'Step 2:' }).boundingBox())?.y).toBeLessThan(viewport.height / 2);
 
     await grade(page, reference);
     expect(await text(page, '.score h2')).toBe('20 of 20 points');
@@ -100,7 +137,49 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
       'Compare solutions',
       'Practise interview questions',
     ]);
+    expect(await page.locator('.step-marks [data-status=passed]').count()).toBe(6);
     await expectAccessible(page);
+    await click(page, 'Watch it run');
+    expect(await visiblePanes(page)).toEqual(['Cluster', 'Code']);
+    expect(problems).toEqual([]);
+  });
+
+  test('switches between four panes on a phone, keeps their positions, and shows more of them on wider screens', async () => {
+    const { page, problems } = await openSitePage(site, PATH, {
+      viewport: { width: 390, height: 844 },
+      hasTouch: true,
+    });
+    const lessonTop = () => page.evaluate<number>(`document.querySelector('#content').scrollTop`);
+    await waitForResult(page, 'idle');
+    expect(await visiblePanes(page)).toEqual(['Lesson']);
+    await openTab(page, 'Code');
+    await page.getByRole('link', { name: 'Step 3:' }).tap();
+    const top = await lessonTop();
+    expect([await visiblePanes(page), top > 0]).toEqual([['Lesson'], true]);
+
+    await page.getByRole('tab', { name: 'Lesson' }).press('ArrowRight');
+    await grade(page, 'export const broken = ;');
+    expect(await visiblePanes(page)).toEqual(['Result']);
+    await expectAccessible(page);
+    await page.locator('.notice [data-line="1"]').tap();
+    await page.keyboard.type('// typed');
+    expect(await text(page, '.cm-content')).toContain('// typed');
+
+    // The learner leaves the result before the grading has ended.
+    await page.evaluate(
+      `for (const name of ['[data-command=grade]', '#tab-lesson']) document.querySelector(name).click()`,
+    );
+    await waitForResult(page, 'done');
+    expect([await visiblePanes(page), await lessonTop()]).toEqual([['Lesson'], top]);
+    await page.evaluate(`document.querySelector('#content').scrollTop += 500`);
+    await page.reload();
+    await expect.poll(lessonTop).toBe(top + 500);
+
+    await page.setViewportSize(viewport);
+    await expect.poll(() => visiblePanes(page)).toEqual(['Lesson', 'Code']);
+    await page.setViewportSize({ width: 1728, height: 960 });
+    await expect.poll(() => visiblePanes(page)).toEqual(['Lesson', 'Result', 'Code']);
+    expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
     expect(problems).toEqual([]);
   });
 
@@ -118,6 +197,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const link = page.getByRole('link', { name: 'Open the walkthrough' });
     // The second time, the address doesn't change.
     for (let i = 0; i < 2; i++) {
+      await openTab(page, 'Result');
       await link.click();
       expect(await opened()).toEqual(['Walkthrough of step 1']);
       await page.keyboard.press('Enter');
@@ -126,15 +206,20 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
     const paxos = readFileSync(new URL(`../../solutions/${PAXOS}/paxos-accept.ts`, import.meta.url), 'utf8');
     await grade(page, paxos.replace('void ctx.persist();', ''));
+    await expectFactsInView(page);
     await click(page, 'Hint');
     await click(page, 'Next hint: the rule');
     expect(await link.count()).toBe(0);
     await click(page, 'Next hint');
+    await page.getByRole('link', { name: 'See the solution' }).waitFor();
     await link.click();
     expect(await opened()).toEqual(['Walkthrough of step 3']);
     await expectAccessible(page);
 
+    await openTab(page, 'Result');
     await page.emulateMedia({ media: 'print' });
+    expect(await visiblePanes(page)).toEqual(['Lesson']);
+    expect(await page.evaluate('document.body.offsetHeight')).toBeGreaterThan(3 * viewport.height);
     expect(await page.locator('.walkthrough:visible').count()).toBe(1);
     expect(problems).toEqual([]);
   });
@@ -157,6 +242,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(page, '.announcer')).toContain('Your points are unchanged');
     await expectAccessible(page);
     await page.reload();
+    await openTab(page, 'Result');
     await page.locator('.outdated').waitFor();
     expect(await text(page, '.score:has(+ .result-bar)')).toBe(score);
 
@@ -204,7 +290,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     ]) {
       await grade(page, source);
       expect(await text(page, '#panel-summary')).toContain(MARKUP);
-      expect(await page.locator('#injected, #workbench b').count()).toBe(0);
+      expect(await page.locator('#injected, :is(#workbench, .result) b').count()).toBe(0);
     }
     expect(problems).toEqual([]);
   });

@@ -20,6 +20,20 @@ export function earlyCheckView({ tests, typeSlips = [] }: TaskResult): EarlyChec
   return { status: escapeText(statusOf(tests, typeSlips)), warning: [] };
 }
 
+/** Returns the written functions that the early checks have run. Empty if a check has a warning. */
+export function functionsRightSoFar({
+  tests,
+  typeSlips = [],
+}: Pick<TaskResult, 'tests' | 'typeSlips'>): readonly string[] {
+  const checks = tests.flatMap(({ earlyCheck }) => earlyCheck ?? []);
+  if (checks.some(({ warning }) => warning)) return [];
+  return (checks[0]?.written ?? []).filter(
+    (name) =>
+      checks.some(({ checked }) => checked.includes(name)) &&
+      !typeSlips.some(({ functions }) => functions?.includes(name)),
+  );
+}
+
 function statusOf(tests: readonly TestResult[], typeErrors: readonly TypeDiagnostic[]): string {
   const checks = tests.flatMap(({ earlyCheck }) => earlyCheck ?? []);
   const written = checks[0]?.written;
@@ -31,7 +45,7 @@ function statusOf(tests: readonly TestResult[], typeErrors: readonly TypeDiagnos
       ? 'Right so far.'
       : 'Not written yet.';
   const wellTyped = written.filter((name) => !faulty.includes(name));
-  const right = wellTyped.filter((name) => checks.some(({ checked }) => checked.includes(name)));
+  const right = functionsRightSoFar({ tests, typeSlips: typeErrors });
   const waiting = wellTyped.filter((name) => !right.includes(name));
   return [
     ...toFix,

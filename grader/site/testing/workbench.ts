@@ -8,7 +8,7 @@ export async function write(page: Page, source: string): Promise<void> {
 }
 
 export function waitForResult(page: Page, state: 'idle' | 'running' | 'stopped' | 'done'): Promise<void> {
-  return page.locator(`.result[data-state=${state}]`).waitFor({ timeout: 120_000 });
+  return page.locator(`.result[data-state=${state}]`).waitFor({ state: 'attached', timeout: 120_000 });
 }
 
 /** Replaces the editor's text, grades it and waits for the result. */

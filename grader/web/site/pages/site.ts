@@ -1,7 +1,7 @@
-import { openLinkedFolds } from '../layout/open-linked-folds.ts';
+import { listenToLinks } from '../layout/listen-to-links.ts';
 import { keepOffline } from '../offline/keep-offline.ts';
 
-openLinkedFolds();
+listenToLinks((target) => target.closest('.prose details')?.setAttribute('open', ''));
 
 const status = document.getElementById('site-status');
 if (status) keepOffline(status);

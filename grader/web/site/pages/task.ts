@@ -1,17 +1,22 @@
 import { html } from '../../viewer/elements.ts';
 import { loadBook } from '../assets.ts';
+import { keepScrollPosition } from '../task/keep-scroll-position.ts';
+import { Panes } from '../task/panes.ts';
 import { retryNotice } from '../task/retry-notice.ts';
 
 const LOAD_FAILED = 'The editor could not be loaded. Check your connection. Your saved work is not affected.';
 
-const workbench = document.querySelector('#workbench') as HTMLElement;
+const panes = new Panes();
+keepScrollPosition(panes.element('lesson'));
+
+const workbench = panes.element('code');
 const taskId = workbench.closest('main')?.dataset['task'] ?? '';
 const status = html('div', { class: 'loading', role: 'status' }, html('p', {}, 'Loading the editor…'));
 workbench.append(status);
 
 try {
   const [book, { openWorkbench }] = await Promise.all([loadBook(), import('../task/workbench.ts')]);
-  await openWorkbench(workbench, book, taskId);
+  await openWorkbench(panes, book, taskId);
 } catch (error) {
   console.error(error);
   // Browsers remember a failed import until the page is reloaded.

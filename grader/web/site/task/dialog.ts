@@ -1,15 +1,10 @@
 import { html } from '../../viewer/elements.ts';
 
-/** Adds a closed dialog to the page. `links` appear beside its Close button. */
-export function createDialog(
-  name: string,
-  title: string,
-  content: readonly Node[],
-  links: readonly Node[] = [],
-): HTMLDialogElement {
+/** Adds a closed dialog to the page. */
+export function createDialog(name: string, title: string, content: readonly Node[]): HTMLDialogElement {
   const close = html('button', { type: 'button', autofocus: '' }, 'Close');
   const dialog = html('dialog', { 'class': `dialog ${name}-dialog`, 'aria-label': title }, [
-    html('div', { class: 'dialog-bar' }, [html('h2', {}, title), ...links, close]),
+    html('div', { class: 'dialog-bar' }, [html('h2', {}, title), close]),
     ...content,
   ]);
   close.addEventListener('click', () => dialog.close());

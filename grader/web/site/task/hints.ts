@@ -5,6 +5,7 @@ import { hintedStep, type HintedStep } from '../../../report/views/hinted-step.t
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { html } from '../../viewer/elements.ts';
+import { siteUrl } from '../assets.ts';
 import { mistakesOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';
@@ -24,15 +25,19 @@ export async function showHints(
   result: TaskResult,
   task: Task,
   workspace: Workspace,
+  allowsReveal: boolean,
 ): Promise<void> {
   const step = stepWithWalkthrough(result, task);
   try {
     const sequence = await loadHints(result);
     if (!sequence) return step && showUnwrittenStep(parent, step);
     const advance = (): number => workspace.advanceHintLevel(result.task, sequence.id);
-    showUpTo(workspace.hintLevel(result.task, sequence.id) || advance(), parent, sequence, advance, step);
+    const furtherHelp = [...(step ? [walkthroughLink(step)] : []), ...(allowsReveal ? [solutionLink(task)] : [])];
+    showUpTo(workspace.hintLevel(result.task, sequence.id) || advance(), parent, sequence, advance, furtherHelp);
   } catch (error) {
-    parent.replaceChildren(retryNotice(messageOf(error), () => void showHints(parent, result, task, workspace)));
+    parent.replaceChildren(
+      retryNotice(messageOf(error), () => void showHints(parent, result, task, workspace, allowsReveal)),
+    );
     parent.hidden = false;
   }
 }
@@ -50,7 +55,7 @@ function showUpTo(
   parent: HTMLElement,
   sequence: HintSequence,
   advance: () => number,
-  step: HintedStep | undefined,
+  furtherHelp: readonly HTMLElement[],
 ): void {
   const { hints, afterLastHint, lastTitle } = sequence;
   const endTitle = lastTitle === 'the fix' ? 'the fix in short' : 'other possible mistakes';
@@ -61,11 +66,8 @@ function showUpTo(
   const shown = all.slice(0, level);
   const label = level < HINT_LEVELS ? `Next hint: ${hintTitle(sequence, level + 1)}` : `Show ${endTitle}`;
   const next = html('button', { type: 'button' }, label);
-  next.addEventListener('click', () => showUpTo(advance(), parent, sequence, advance, step));
-  show(parent, shown, [
-    ...(shown.length < all.length ? [next] : []),
-    ...(step && level >= HINT_LEVELS ? [walkthroughLink(step)] : []),
-  ]);
+  next.addEventListener('click', () => showUpTo(advance(), parent, sequence, advance, furtherHelp));
+  show(parent, shown, [...(shown.length < all.length ? [next] : []), ...(level >= HINT_LEVELS ? furtherHelp : [])]);
 }
 
 function showUnwrittenStep(parent: HTMLElement, step: HintedStep): void {
@@ -77,6 +79,10 @@ function showUnwrittenStep(parent: HTMLElement, step: HintedStep): void {
 /** Following the link opens the fold in the lesson. */
 function walkthroughLink({ number }: HintedStep): HTMLElement {
   return html('a', { href: `#${walkthroughId(number)}` }, `Open the walkthrough of step ${number}`);
+}
+
+function solutionLink({ id }: Task): HTMLElement {
+  return html('a', { href: siteUrl(`solutions/?task=${id}`).href }, 'Still stuck? See the solution');
 }
 
 function show(parent: HTMLElement, hints: readonly HTMLElement[], controls: readonly HTMLElement[]): void {

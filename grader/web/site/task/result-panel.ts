@@ -2,28 +2,25 @@ import { stepsView } from '../../../report/views/steps-view.ts';
 import { anchorOf } from '../../../report/views/view.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
-import { openDiagram } from './diagram-dialog.ts';
 import { render } from './render.ts';
 import type { ResultView } from './result-view.ts';
 import { RunStatus } from './run-status.ts';
+import { showStepMarks } from './step-marks.ts';
 import { Tabs } from './tabs.ts';
 import { GRADE_SHORTCUT } from './toolbar.ts';
 
 export interface ResultActions {
   readonly goToLine: (line: number) => void;
   readonly showHints: (parent: HTMLElement, result: TaskResult) => void;
+  readonly watchFailure: (testIndex: number) => void;
+  readonly watchCode: () => void;
 }
 
 const OUTDATED = 'You have changed the code since this result. Grade again to update it.';
 
-/** The area below the editor. Its `data-state` is `idle`, `running`, `stopped` or `done`. */
+/** Fills the Result pane. Its `data-state` is `idle`, `running`, `stopped` or `done`. */
 export class ResultPanel {
-  readonly element = html('section', {
-    'class': 'result',
-    'aria-label': 'Result',
-    'data-state': 'idle',
-    'tabindex': 0,
-  });
+  readonly element: HTMLElement;
   /** Announces outcomes to a screen reader. */
   readonly announcer = html('p', { 'class': 'unseen announcer', 'aria-live': 'polite' });
   readonly #task: Task;
@@ -34,7 +31,10 @@ export class ResultPanel {
   readonly #tabs = new Tabs(this.#content);
   #shown: { readonly result: TaskResult; readonly view: ResultView } | undefined;
 
-  constructor(task: Task, actions: ResultActions) {
+  constructor(element: HTMLElement, task: Task, actions: ResultActions) {
+    this.element = element;
+    element.classList.add('result');
+    element.dataset['state'] = 'idle';
     this.#task = task;
     this.#actions = actions;
     this.element.append(this.#run, this.#outdated, this.#content);
@@ -46,6 +46,7 @@ export class ResultPanel {
     const steps = isStarter
       ? stepsView({ task: this.#task.id, steps: this.#task.manifest.steps ?? [], tests: [] })
       : null;
+    if (steps) showStepMarks(steps.rows);
     render(this.#content, 'noResult', {
       isStarter,
       shortcut: GRADE_SHORTCUT,
@@ -58,6 +59,7 @@ export class ResultPanel {
     // A learner who debugs with prints wants to see them after every run.
     const staysOnPrints = this.#tabs.selected === 'tab-printed' && view.printed.length > 0 && !view.solved;
     render(this.#content, 'result', view);
+    if (view.stepMarks) showStepMarks(view.stepMarks);
     this.#tabs.select(staysOnPrints ? 'tab-printed' : 'tab-summary');
   }
 
@@ -65,10 +67,8 @@ export class ResultPanel {
     this.#outdated.hidden = !isOutdated;
   }
 
-  startRun(): RunStatus {
-    const status = new RunStatus(this.#task);
-    // The focused element is about to be hidden.
-    if (this.element.contains(document.activeElement)) this.element.focus();
+  startRun(stop: () => void): RunStatus {
+    const status = new RunStatus(this.#task, stop);
     this.#enter('running', 'Grading.', status.element);
     return status;
   }
@@ -78,6 +78,8 @@ export class ResultPanel {
   }
 
   stopRun(status: RunStatus): void {
+    // The Stop button is about to be removed.
+    this.#keepFocus();
     this.#enter('stopped', status.showStopped(), status.element);
   }
 
@@ -87,6 +89,7 @@ export class ResultPanel {
   }
 
   #enter(state: 'running' | 'stopped' | 'done', announcement: string, ...run: readonly HTMLElement[]): void {
+    this.#keepFocus();
     this.#run.replaceChildren(...run);
     this.#content.hidden = state === 'running';
     this.element.dataset['state'] = state;
@@ -94,16 +97,20 @@ export class ResultPanel {
     this.announcer.textContent = announcement;
   }
 
+  /** Call it before the focused element may be removed or hidden. */
+  #keepFocus(): void {
+    if (this.element.contains(document.activeElement)) this.element.focus();
+  }
+
   #handleClick(event: MouseEvent): void {
     const control = (event.target as Element).closest<HTMLElement>('button, a');
     if (!control || !this.#shown) return;
-    const { result, view } = this.#shown;
-    const { line, diagram, hint } = control.dataset;
+    const { result } = this.#shown;
+    const { line, run, watchCode, hint } = control.dataset;
     if (line !== undefined) this.#actions.goToLine(Number(line));
-    if (diagram !== undefined) {
-      const test = result.tests.find((_, i) => anchorOf(result.task, i) === diagram);
-      if (test) openDiagram(test, view.results.find(({ anchor }) => anchor === diagram)?.player ?? '');
-    }
+    if (run !== undefined)
+      this.#actions.watchFailure(result.tests.findIndex((_, i) => anchorOf(result.task, i) === run));
+    if (watchCode !== undefined) this.#actions.watchCode();
     if (hint !== undefined) {
       this.#tabs.select('tab-summary');
       this.element.scrollTop = 0;

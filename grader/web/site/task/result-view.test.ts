@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../diagnosis/advice.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
-import type { Task, TaskResult } from '../../../results/model.ts';
+import type { Task, TaskResult, TestResult } from '../../../results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { resultView } from './result-view.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -11,7 +11,7 @@ const [failing, unloadable, partlyWritten] = everyOutcome.tasks as [TaskResult, 
 function viewOf(result: TaskResult) {
   const file = result.file.split('/').at(-1);
   const task = { id: result.task, folder: `/workbook/tasks/${result.task}`, manifest: { file } } as Task;
-  return resultView(result, { task, playUrl: 'play/', solved: { sentence: '', links: [] } });
+  return resultView(result, { task, solved: { sentence: '', links: [] } });
 }
 
 function failingWith(failure: NonNullable<TaskResult['tests'][number]['failure']>): TaskResult {
@@ -37,6 +37,18 @@ test('names the next stub instead of a failure', () => {
     marks: [],
     unwritten: { name: 'onAppendEntries' },
   });
+});
+
+test('marks no step as passed or failing if the failure may come from any of them', () => {
+  const steps = ['first', 'second'].map((title) => ({ title, functions: ['shared'] }));
+  const [failed] = failingWith({ summary: 'Wrong.' }).tests as [TestResult];
+  const { failure: _, ...test } = failed;
+  const tests: TestResult[] = [
+    { ...failed, suite: 'cluster', step: 1 },
+    { ...test, name: 'later', suite: 'unit', verdict: 'pass', step: 2 },
+  ];
+  const view = viewOf({ ...failing, diagnoses: [], steps, tests, cause: { function: 'shared' } });
+  expect(view.stepMarks?.map(({ status }) => status)).toEqual(['written', 'written']);
 });
 
 test('marks the line of a load problem', () => {

@@ -16,6 +16,7 @@ import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
+import { describeGoodSteps, stepMarksOf, type StepMark } from './step-marks.ts';
 
 /** The view model of a result on a task's page. */
 export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips' | 'relevantTypeErrors'> {
@@ -25,24 +26,30 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   readonly graderErrors: readonly string[];
   readonly typeErrors: readonly TypeErrorView[];
   readonly steps: (StepsView & { readonly isOpen: boolean }) | null;
+  /** Null if the code did not run, which says nothing about its steps. */
+  readonly stepMarks: readonly StepMark[] | null;
+  /** Acknowledges the finished steps of a partly written file, or is empty. */
+  readonly goodSteps: string;
+  /** The step to work on, if the lesson has it. */
+  readonly lessonStep: { readonly number: number; readonly url: string } | null;
   /** The function to write next, if no test fails except at a stub. */
   readonly unwritten: (EarlyCheckView & ReturnType<typeof nextStub>) | null;
   /** The probable mistake, or empty, and the most suspect line. Null if neither is known. */
   readonly suspicion: { readonly mistake: string; readonly line: number | null } | null;
   readonly hasHints: boolean;
   readonly solved: SolvedLinks | null;
+  readonly isPlayable: boolean;
   readonly results: readonly ListedTest[];
-  /** The failing run that the buttons above the result draw and play. */
-  readonly run: (ListedTest & { readonly diagramLabel: string }) | null;
+  /** The failing run that the button above the result shows. */
+  readonly run: ListedTest | null;
   readonly marks: readonly LineMark[];
 }
 
 export interface ListedTest extends TestView {
   /** Whether the test is the counterexample. */
   readonly isOpen: boolean;
-  readonly hasDiagram: boolean;
-  /** The address at which the run can be played, or empty. */
-  readonly player: string;
+  /** Whether the Cluster tab can show the test's failing run. */
+  readonly isWatchable: boolean;
 }
 
 export interface SolvedLinks {
@@ -52,20 +59,24 @@ export interface SolvedLinks {
 
 export interface ResultContext {
   readonly task: Task;
-  /** The address of the task's play page. Empty if that page can't read this result. */
-  readonly playUrl: string;
   readonly solved: SolvedLinks;
   readonly graderError?: string | undefined;
   /** Whether the lesson has a walkthrough for the step that needs work. */
   readonly hasWalkthrough?: boolean;
+  /** The address of each step's part of the lesson. */
+  readonly stepLinks?: readonly string[];
 }
 
 export function resultView(graded: TaskResult, context: ResultContext): ResultView {
-  const { task, playUrl, solved, graderError, hasWalkthrough = false } = context;
+  const { task, solved, graderError, hasWalkthrough = false } = context;
   // The page shows one file, so its name needs no folder.
   const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
   const view = taskView(result, task.folder, sitePointers);
-  const results = listTests(view, result, playableTasks().includes(task.id) ? playUrl : '');
+  const isPlayable = playableTasks().includes(task.id);
+  const results = listTests(view, result, isPlayable);
+  const stepMarks = view.problem ? null : stepMarksOf(result);
+  const stepIndex = stepMarks?.findIndex(({ isCurrent }) => isCurrent) ?? -1;
+  const stepUrl = context.stepLinks?.[stepIndex];
   const hasStubsOnly = !view.problem && !view.counterexample && result.tests.some(isNotWritten);
   const marks = marksOf(result, view);
   const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
@@ -75,6 +86,10 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     graderErrors: describeGraderErrors(result, graderError),
     typeErrors: view.problem ? [] : relevantTypeErrorViews(result),
     steps: view.steps && { ...view.steps, isOpen: !view.counterexample },
+    stepMarks,
+    goodSteps: hasStubsOnly ? describeGoodSteps(stepMarks ?? []) : '',
+    lessonStep: stepUrl === undefined ? null : { number: stepIndex + 1, url: stepUrl },
+    isPlayable,
     unwritten: hasStubsOnly ? { ...earlyCheckView(result), ...nextStub(result) } : null,
     hasHints: view.counterexample !== null || hasWalkthrough,
     solved: isSolved(result) ? solved : null,
@@ -100,10 +115,7 @@ export function earlyFailureView(task: Task, line: TestLine): CounterexampleView
 
 function offeredRun({ featuredRun, results }: TaskView, listed: readonly ListedTest[]): ResultView['run'] {
   const featured = featuredRun && results[featuredRun.testIndex];
-  const run = listed.find(({ anchor }) => anchor === featured?.anchor);
-  if (!run) return null;
-  const other = featuredRun?.hasOtherCause ? 'Diagram of another failure' : 'Diagram of a failing run';
-  return { ...run, diagramLabel: run.isOpen ? 'Diagram' : other };
+  return listed.find(({ anchor, isWatchable }) => isWatchable && anchor === featured?.anchor) ?? null;
 }
 
 function toneOf(result: TaskResult, { problem, counterexample }: TaskView): ResultView['tone'] {
@@ -114,15 +126,15 @@ function toneOf(result: TaskResult, { problem, counterexample }: TaskView): Resu
 function listTests(
   { results, counterexample }: TaskView,
   { tests }: TaskResult,
-  playUrl: string,
+  isPlayable: boolean,
 ): readonly ListedTest[] {
   const listed = results.map((view, i) => {
     const isShown = view.tone === 'bad' && view.failure !== null;
+    const hasRun = tests[i]?.diagram !== undefined || (isPlayable && Boolean(tests[i]?.failure?.playable));
     return {
       ...view,
       isOpen: i === counterexample?.testIndex,
-      hasDiagram: isShown && tests[i]?.diagram !== undefined,
-      player: isShown && playUrl !== '' && tests[i]?.failure?.playable ? `${playUrl}#${view.anchor}` : '',
+      isWatchable: isShown && hasRun,
     };
   });
   return failuresFirst(listed);
@@ -159,11 +171,11 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
 }
 
 function announcementOf(view: Omit<ResultView, 'announcement'>): string {
-  const { graderErrors, problem, solved, counterexample, unwritten, points, tests } = view;
+  const { graderErrors, problem, solved, counterexample, unwritten, goodSteps, points, tests } = view;
   if (graderErrors[0] !== undefined) return graderErrors[0];
   if (problem) return `${problem.conclusion} ${problem.message}`;
   const score = `${tests} passed, ${points}.`;
   if (solved) return `${view.withheldNotice || 'Solved.'} ${score}`;
-  if (unwritten) return `${score} ${unwritten.status} Next, write ${unwritten.name}.`;
+  if (unwritten) return `${goodSteps} ${score} ${unwritten.status} Next, write ${unwritten.name}.`.trim();
   return counterexample ? `${score} ${counterexample.headline}` : score;
 }

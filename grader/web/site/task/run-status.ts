@@ -17,6 +17,7 @@ export class RunStatus {
   readonly #task: Task;
   readonly #heading = html('h2', {}, 'Grading');
   readonly #activity = html('p', {}, 'Starting the tests…');
+  readonly #stop = html('button', { type: 'button' }, 'Stop');
   readonly #bar: HTMLProgressElement;
   /** Test names. A capstone may run a test more than once. */
   readonly #ended = new Set<string>();
@@ -25,10 +26,11 @@ export class RunStatus {
   #currentTest: string | undefined;
   #hasFailure = false;
 
-  constructor(task: Task) {
+  constructor(task: Task, stop: () => void) {
+    this.#stop.addEventListener('click', stop);
     this.#task = task;
     this.#bar = html('progress', { 'max': task.manifest.tests.length, 'aria-label': 'Tests done' });
-    this.element.append(html('div', { class: 'score' }, [this.#heading, this.#activity]), this.#bar);
+    this.element.append(html('div', { class: 'score' }, [this.#heading, this.#activity, this.#stop]), this.#bar);
   }
 
   showProgress(line: TestLine): void {
@@ -47,7 +49,7 @@ export class RunStatus {
     if (!failure) return;
     this.#hasFailure = true;
     const element = html('div', { class: 'first-failure' });
-    render(element, 'counterexample', { ...failure, showsSteps: true });
+    render(element, 'counterexample', { ...failure, showsSteps: true, factsFirst: true });
     element.prepend(html('h3', {}, 'First failure'));
     this.element.append(element);
   }
@@ -64,6 +66,7 @@ export class RunStatus {
     this.#heading.textContent = 'Stopped';
     this.#activity.textContent = `${during}Your points are unchanged.`;
     this.#bar.remove();
+    this.#stop.remove();
     return `Stopped. ${this.#activity.textContent}`;
   }
 

@@ -1,7 +1,6 @@
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import type { Task } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
-import { siteUrl } from '../assets.ts';
 import { starterOf, taskOf, tasksOf, type Book, type Sources } from '../book.ts';
 import { createEditor, type Editor, type LineMark } from '../editor/editor.ts';
 import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
@@ -9,23 +8,25 @@ import { createHistoryPanel } from '../storage/history-panel.ts';
 import { createSaveStatus } from '../storage/save-status.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
+import { createClusterPane, type ClusterPane } from './cluster-pane.ts';
 import { createDialog } from './dialog.ts';
 import { gradeAndDiagnose } from './grade-and-diagnose.ts';
 import { showHints, stepWithWalkthrough } from './hints.ts';
+import type { Panes } from './panes.ts';
 import { ResultPanel } from './result-panel.ts';
 import { resultView } from './result-view.ts';
 import { retryNotice } from './retry-notice.ts';
 import { solvedLinks } from './solved-links.ts';
-import { createSplitter } from './splitter.ts';
+import { stepLinks } from './step-marks.ts';
 import { Toolbar } from './toolbar.ts';
 import { messageOf } from '../../../support/message-of.ts';
 
 const CRASHED =
   'Your last grading did not finish, because this tab crashed or the browser was forced to quit. A tab usually crashes when code runs out of memory. Before you grade again, look for a very large array or string, or one that grows without end. Your code and points are unchanged.';
 
-/** Fills `parent` with the toolbar, the editor and the task's last result. */
-export async function openWorkbench(parent: HTMLElement, book: Book, taskId: string): Promise<void> {
-  const workbench = new Workbench(parent, book, taskOf(book, taskId), await openWorkspace());
+/** Fills the panes with the editor, the task's last result and the cluster. */
+export async function openWorkbench(panes: Panes, book: Book, taskId: string): Promise<void> {
+  const workbench = new Workbench(panes, book, taskOf(book, taskId), await openWorkspace());
   await workbench.showLastGrading();
   await workbench.reportCrash();
 }
@@ -36,6 +37,7 @@ function firstStubLine(source: string): number {
 }
 
 class Workbench {
+  readonly #panes: Panes;
   readonly #book: Book;
   readonly #task: Task;
   readonly #starter: string;
@@ -43,30 +45,43 @@ class Workbench {
   readonly #toolbar: Toolbar;
   readonly #editor: Editor;
   readonly #panel: ResultPanel;
+  readonly #cluster: ClusterPane;
   readonly #grader: TaskGrader;
   #versions: HTMLDialogElement | undefined;
   #currentRun: AbortController | undefined;
   #shown: (Grading & { readonly marks: readonly LineMark[] }) | undefined;
 
-  constructor(parent: HTMLElement, book: Book, task: Task, workspace: Workspace) {
+  constructor(panes: Panes, book: Book, task: Task, workspace: Workspace) {
+    this.#panes = panes;
     this.#book = book;
     this.#task = task;
     this.#starter = starterOf(book.tasks, task.id);
     this.#workspace = workspace;
     this.#toolbar = new Toolbar(task.manifest.file, createSaveStatus(workspace), {
       grade: () => void this.#grade(),
-      stop: () => this.#currentRun?.abort(),
       reset: () => this.#reset(),
       versions: () => this.#showVersions(),
     });
-    this.#panel = new ResultPanel(task, {
-      goToLine: (line) => this.#editor.goToLine(line),
-      showHints: (element, result) => void showHints(element, result, task, workspace),
+    const goToLine = (line: number): void => {
+      panes.show('code');
+      this.#editor.goToLine(line);
+    };
+    this.#panel = new ResultPanel(panes.element('result'), task, {
+      goToLine,
+      showHints: (element, result) => void showHints(element, result, task, workspace, book.allowsReveal === true),
+      watchFailure: (testIndex) => {
+        panes.show('cluster');
+        if (this.#shown) this.#cluster.showFailure(this.#shown, testIndex);
+      },
+      watchCode: () => {
+        panes.show('cluster');
+        this.#cluster.watchCode();
+      },
     });
     const editorPane = html('div', { class: 'editor-pane', translate: 'no' });
-    const panes = html('div', { class: 'panes' });
-    panes.append(editorPane, createSplitter(panes), this.#panel.element);
-    parent.replaceChildren(this.#toolbar.element, createStorageNotice(workspace), panes, this.#panel.announcer);
+    panes.element('code').replaceChildren(this.#toolbar.element, createStorageNotice(workspace), editorPane);
+    // A screen reader would ignore it in a hidden pane.
+    panes.element('code').after(this.#panel.announcer);
     this.#editor = createEditor({
       parent: editorPane,
       task,
@@ -78,6 +93,9 @@ class Workbench {
       onGrade: () => void this.#grade(),
     });
     this.#editor.revealLine(firstStubLine(this.#storedSource()));
+    this.#cluster = createClusterPane({ book, task, workspace, currentSources: () => this.#sources(), goToLine });
+    panes.element('cluster').append(this.#cluster.element);
+    panes.followVisibility('cluster', (isVisible) => this.#cluster.setVisible(isVisible));
     this.#grader = openGrader(book, task.id);
     // The first grading tries again, and reports the error.
     this.#grader.preload(this.#sources()).catch(() => undefined);
@@ -89,6 +107,7 @@ class Workbench {
     const last = await this.#workspace.lastGrading(this.#task.id);
     try {
       if (last && !this.#shown) this.#show(last);
+      if (!this.#currentRun) this.#showPoints();
     } catch {
       // The stored result is damaged. The next grading replaces it.
     }
@@ -97,6 +116,7 @@ class Workbench {
   async reportCrash(): Promise<void> {
     if (!(await this.#workspace.takeGradingCrash(this.#task.id)) || this.#currentRun) return;
     this.#panel.failRun(CRASHED, html('p', { class: 'notice bad' }, CRASHED));
+    this.#panes.show('result');
   }
 
   #listen(): void {
@@ -125,6 +145,11 @@ class Workbench {
 
   /** Updates everything that depends on the editor's text. */
   #followSource(): void {
+    this.#cluster.followSource();
+    this.#compareWithResult();
+  }
+
+  #compareWithResult(): void {
     const source = this.#editor.getSource();
     const shown = this.#shown;
     this.#toolbar.withdrawUndo();
@@ -154,8 +179,10 @@ class Workbench {
     this.#currentRun?.abort();
     const run = (this.#currentRun = new AbortController());
     const source = this.#editor.getSource();
-    const status = this.#panel.startRun();
-    this.#toolbar.setRunning(true);
+    const status = this.#panel.startRun(() => run.abort());
+    // Only the start of a grading switches panes. The learner may be reading or typing when it ends.
+    this.#panes.show('result');
+    this.#panes.setResultBadge('grading');
     const endGrading = this.#workspace.markGrading(this.#task.id);
     try {
       const request = { sources: this.#sources(), lastResult: this.#shown?.result, signal: run.signal };
@@ -177,7 +204,7 @@ class Workbench {
       );
     } finally {
       endGrading();
-      if (run === this.#currentRun) this.#toolbar.setRunning(false);
+      if (run === this.#currentRun) this.#showPoints();
     }
   }
 
@@ -185,15 +212,19 @@ class Workbench {
     const task = this.#task;
     const view = resultView(result, {
       task,
-      // The play page reads the stored result.
-      playUrl: isConclusive(result) ? siteUrl(`play/?task=${task.id}`).href : '',
       solved: solvedLinks(this.#book, task, this.#workspace.progress()),
       graderError,
+      stepLinks: stepLinks(),
       hasWalkthrough: stepWithWalkthrough(result, task) !== undefined,
     });
     this.#panel.showResult(result, view);
     this.#shown = { source, result, marks: view.marks };
     this.#editor.markLines([]);
-    this.#followSource();
+    this.#compareWithResult();
+  }
+
+  #showPoints(): void {
+    const result = this.#shown?.result;
+    this.#panes.setResultBadge(result && isConclusive(result) ? `${result.points}/${result.maxPoints}` : '');
   }
 }
