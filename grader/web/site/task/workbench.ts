@@ -182,7 +182,7 @@ class Workbench {
     const status = this.#panel.startRun(() => run.abort());
     // Only the start of a grading switches panes. The learner may be reading or typing when it ends.
     this.#panes.show('result');
-    this.#panes.setResultBadge('grading');
+    this.#panes.setResultBadge('…');
     const endGrading = this.#workspace.markGrading(this.#task.id);
     try {
       const request = { sources: this.#sources(), lastResult: this.#shown?.result, signal: run.signal };
