@@ -30,10 +30,11 @@ test("groups a node's step into one moment and links moments with arrows, except
     [10, 2, 'crashes', undefined],
     [12, 0, 'vote(term 1)', 'leads term 1'],
   ]);
+  const [request, vote] = ['vote?', 'yes'].map((text) => ({ kind: 'signal', text }));
   expect(arrows).toEqual([
-    { from: 1, to: 2, sender: 0, receiver: 1, label: 'RequestVote(term 1)' },
-    { from: 1, sender: 0, receiver: 2, label: 'RequestVote(term 1)', fate: 'lost' },
-    { from: 2, to: 4, sender: 1, receiver: 0, label: 'vote(term 1)' },
+    { from: 1, to: 2, sender: 0, receiver: 1, label: 'RequestVote(term 1)', token: request },
+    { from: 1, sender: 0, receiver: 2, label: 'RequestVote(term 1)', token: request, fate: 'lost' },
+    { from: 2, to: 4, sender: 1, receiver: 0, label: 'vote(term 1)', token: vote },
   ]);
 });
 
@@ -70,8 +71,18 @@ test('ends a partition when the links change and lists its groups if they are di
   const clean = cut(['S1', 'S2'], ['S2', 'S1'], ['S1', 'S3'], ['S3', 'S1']);
   const { moments, partitions } = drawRun([...run, clean, receivedAt(41), cut(['S1', 'S2'])]);
   expect(partitions).toEqual([
-    { from: 5, to: 7, groups: [0, 1, 1] },
-    { from: 7, to: 8, groups: null },
+    {
+      from: 5,
+      to: 7,
+      groups: [0, 1, 1],
+      cut: [
+        [0, 1],
+        [1, 0],
+        [0, 2],
+        [2, 0],
+      ],
+    },
+    { from: 7, to: 8, groups: null, cut: [[0, 1]] },
   ]);
   expect(moments[5]?.label).toBe('partition: S1 | S2 S3');
 });
