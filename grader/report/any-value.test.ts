@@ -20,6 +20,8 @@ import { reachOf } from '../harness/transcript/reach.ts';
 import { condenseTrace } from '../harness/transcript/scenes.ts';
 import { formatTranscript } from '../harness/transcript/transcript.ts';
 import { drawRun } from './diagram/draw-run.ts';
+import { replyTokenOf, tokenOf } from './diagram/labels.ts';
+import { outcomesOf, summaryOf } from './diagram/node-state.ts';
 import { readEvidence } from '../diagnosis/evidence.ts';
 import type { TaskResult } from '../results/model.ts';
 import '../protocols/index.ts';
@@ -119,6 +121,33 @@ const lookalikes: readonly Plain[] = [
   { type: 'request', client: null },
 ];
 
+/** Returns copies of an object, each with one field missing or malformed. */
+function withMalformedField<T extends object>(object: T): readonly T[] {
+  return Object.keys(object).flatMap((name) =>
+    [undefined, null, 'x', -1, {}, [null]].map((value) => ({ ...object, [name]: value })),
+  );
+}
+
+/** Returns every text that the cluster view would get for a step, if one of its states or messages were malformed. */
+function textsOfMalformed(step: Extract<TraceEvent, { kind: 'step' }>): readonly unknown[] {
+  const { event, after, node } = step;
+  const stateTexts = withMalformedField(after).flatMap((state) => {
+    const { role = '', note = '', log, peerNotes = {} } = summaryOf(state, () => 0, node) ?? {};
+    const entries = log?.spans.map(({ text }) => text) ?? [];
+    return [role, note, ...entries, ...Object.values(peerNotes), ...outcomesOf({ ...step, after: state })];
+  });
+  // The simulator refuses a message without a type.
+  const messages = event.kind === 'message' ? withMalformedField(event.message) : [];
+  const tokens = messages.filter(({ type }) => typeof type === 'string').map((message) => tokenOf(message, String));
+  const replyTokens =
+    event.kind === 'reply'
+      ? [...lookalikes, ...withMalformedField(Object(event.reply) as object)].map((reply) =>
+          replyTokenOf(event.request, reply),
+        )
+      : [];
+  return [...stateTexts, ...[...tokens, ...replyTokens].map(({ text }) => text)];
+}
+
 describe.each(Object.entries(protocols))('%s with arbitrary commands or values', (_name, protocol) => {
   test('formats, draws and observes the run without throwing', { timeout: 180_000 }, async () => {
     const events = await runWith(protocol, 'x');
@@ -129,5 +158,12 @@ describe.each(Object.entries(protocols))('%s with arbitrary commands or values',
       fc.asyncProperty(plain, async (value) => renderAll(await runWith(protocol, value))),
       { seed: 1, numRuns: sampleSize(40) },
     );
+  });
+
+  test('describes malformed states and messages to the cluster view as text', async () => {
+    const texts = (await runWith(protocol, 'x')).flatMap((event) =>
+      event.kind === 'step' ? textsOfMalformed(event) : [],
+    );
+    expect(new Set(texts.map((text) => typeof text))).toEqual(new Set(['string']));
   });
 });

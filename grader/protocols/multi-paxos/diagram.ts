@@ -15,7 +15,7 @@ export const multiPaxosDiagram: DiagramAdapter = {
     const { role, promised, ballot, accepted, chosen, nextSlot, lastApplied } = state as Partial<ReplicaState>;
     const votes = Object.entries(accepted ?? {}).slice(-MAX_SLOTS_SHOWN);
     return {
-      role,
+      role: formatIfDefined(role),
       promised: ballotLabel(promised),
       ballot: ballot === undefined ? undefined : ballotLabel(ballot),
       accepted:
@@ -46,7 +46,7 @@ export const multiPaxosDiagram: DiagramAdapter = {
       return { index, text: commandName(command ?? vote?.v), era, status: command ? 'committed' : 'uncommitted' };
     });
     return {
-      role,
+      role: formatIfDefined(role),
       log: { unit: 'slot', legend: 'A slot shows its command’s key, in its ballot’s colour.', spans: spansOf(entries) },
       note: `promised ${ballotLabel(promised)}`,
     };

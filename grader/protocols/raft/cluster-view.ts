@@ -2,7 +2,13 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import { short } from '../../harness/kernel/short.ts';
 import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
-import type { EraOf, LogRow, MessageToken, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
+import {
+  formatIfDefined,
+  type EraOf,
+  type LogRow,
+  type MessageToken,
+  type NodeSummary,
+} from '../../harness/protocol/diagram-adapter.ts';
 import { formatEntryRange, spansOf } from '../../harness/protocol/entry-spans.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
@@ -16,7 +22,7 @@ export function raftSummary(state: StateCopy, eraOf: EraOf): NodeSummary | undef
     ([peer, next]) => [peer, `match ${short(matchIndex?.[peer])} · next ${short(next)}`] as const,
   );
   return {
-    role,
+    role: formatIfDefined(role),
     log: termLogRow(log, lastDiscardedIndex, commitIndex ?? 0, eraOf),
     note: commitIndex === undefined ? undefined : `commitIndex ${short(commitIndex)}`,
     peerNotes: role === 'leader' ? Object.fromEntries(peerNotes) : undefined,

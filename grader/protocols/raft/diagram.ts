@@ -26,7 +26,7 @@ export const raftDiagram: DiagramAdapter = {
     } = state as Partial<RaftStateCopy> & { readonly seq?: unknown };
     if (log === undefined) return { seq: formatIfDefined(seq), leaderId: formatIfDefined(leaderId) };
     return {
-      role,
+      role: formatIfDefined(role),
       currentTerm: formatIfDefined(currentTerm),
       votedFor: votedFor === null ? '–' : formatIfDefined(votedFor),
       log: logCells(log, lastDiscardedIndex, eraOf),

@@ -99,7 +99,7 @@ export const vrDiagram: DiagramAdapter = {
       })),
     );
     return {
-      role: status === 'normal' ? (isActivePrimary(state, node) ? 'primary' : 'backup') : status,
+      role: status === 'normal' ? (isActivePrimary(state, node) ? 'primary' : 'backup') : formatIfDefined(status),
       log: { unit: 'op', legend: 'An operation shows its key.', spans },
       note: `commitNumber ${short(commitNumber)}`,
     };
