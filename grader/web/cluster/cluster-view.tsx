@@ -8,6 +8,7 @@ import { isReservedKey, timeActionFor } from './keys.ts';
 import { LogGrid } from './log-grid.tsx';
 import type { Playback } from './playback.ts';
 import { RecentEvents } from './recent-events.tsx';
+import { usePrinting } from './printing.ts';
 import { Ring } from './ring.tsx';
 import type { Selection, SelectionMenu } from './selection.ts';
 import { rowToDescribe } from './sentence.ts';
@@ -48,6 +49,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const [tab, setTab] = useState(props.initialTab ?? 'Ring');
   const { selection, menu, select } = useSelection(playback, element, menuOf);
+  const isPrinting = usePrinting();
   const [isMotionReduced] = useState(prefersReducedMotion);
   const { index, cursor, isMoving, stepwiseUntil } = playback;
   const { row } = cursor;
@@ -99,8 +101,16 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     [index, version, describedRow],
   );
   const timeline = useMemo(
-    () => <SequenceTab index={index} version={version} row={row} onPick={(picked) => playback.goTo(picked)} />,
-    [playback, version, row],
+    () => (
+      <SequenceTab
+        index={index}
+        version={version}
+        row={row}
+        onPick={(picked) => playback.goTo(picked)}
+        onSelect={select}
+      />
+    ),
+    [playback, version, row, selection],
   );
   return (
     <div ref={element} class="cluster-view" role="group" aria-label={label} tabIndex={-1}>
@@ -113,7 +123,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
               </button>
             ))}
           </div>
-          {tab === 'Timeline' ? (
+          {tab === 'Timeline' || isPrinting ? (
             timeline
           ) : (
             <Ring

@@ -1,0 +1,43 @@
+import type { JSX } from 'preact';
+import type { DiagramRow } from '../../results/diagram.ts';
+import type { TimelinePartProps } from './timeline-graph.tsx';
+
+interface TimelineRowsProps extends TimelinePartProps {
+  readonly onPick: (row: number) => void;
+}
+
+/** Lists each row's time, node, event and effect, to the right of the lifelines. */
+export function TimelineRows({ index, layout, model, onPick }: TimelineRowsProps): JSX.Element {
+  const { moments, nodes, fault } = index.diagram;
+  return (
+    <ol class="timeline-rows" start={model.first} translate={false}>
+      {model.rows.map(({ row, relation, isWrong }) => {
+        const { at, node, label, effect } = moments[row] as DiagramRow;
+        const name = nodes[node ?? -1]?.id;
+        const showsTime = layout.hasTimes && (at !== moments[row - 1]?.at || relation === 'now');
+        const reference = row === layout.tallRow ? `Reference: ${fault?.should ?? ''}` : undefined;
+        return (
+          <li
+            key={row}
+            class={`is-${relation}${isWrong ? ' is-wrong' : ''}`}
+            aria-current={relation === 'now' ? 'step' : undefined}
+            onClick={() => onPick(row)}
+          >
+            <p class="timeline-text" title={`${at} ms: ${[name, label, effect].filter(Boolean).join(' · ')}`}>
+              <span class="timeline-time">{showsTime && `${at} ms`}</span>{' '}
+              <span class={name === undefined ? 'timeline-event is-remark' : 'timeline-event'}>
+                {name !== undefined && <b>{name}</b>} {label}
+              </span>{' '}
+              {effect !== undefined && <span class="timeline-effect">{effect}</span>}
+            </p>
+            {reference && (
+              <p class="timeline-reference" title={reference}>
+                <span>{reference}</span>
+              </p>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
