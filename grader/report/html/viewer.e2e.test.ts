@@ -1,8 +1,10 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import type { RunResult, TestResult } from '../../results/model.ts';
+import type { Diagram } from '../../results/diagram.ts';
+import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
 import { encode } from '../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run.ts';
@@ -58,7 +60,8 @@ const cause = {
   should: 'votedFor stays null',
 } as const;
 const laterEvents = Array.from({ length: 60 }, (_, i) => ({ ...exampleRun()[1], at: 20 + i }));
-const long = resultOf({ failure: { ...failure, cause, trace: encode([...exampleRun(), ...laterEvents]) } });
+const longTrace = encode([...exampleRun(), ...laterEvents]);
+const long = resultOf({ failure: { ...failure, cause, trace: longTrace } });
 
 const report = hasBrowser() ? await writePage(renderPage('html', resultOf({ failure }), workbook), 'report.html') : '';
 const withCause = report && (await writePage(renderPage('html', long, workbook), 'long.html'));
@@ -69,19 +72,33 @@ async function writePage(text: Promise<string>, name: string): Promise<string> {
   return file;
 }
 
-describe.runIf(report)('the trace viewer', () => {
+/** A Figure 8 failure as the first releases stored it: without summaries, tokens, outcomes or cut links. */
+const earlierDiagram = JSON.parse(
+  readFileSync(new URL('../golden/earlier-diagram.json', import.meta.url), 'utf8'),
+) as Diagram;
+
+/** Returns the row at the cursor of each run that is drawn. */
+function rowsIn(page: Page): Promise<readonly number[]> {
+  return page.evaluate('[...document.querySelectorAll(".time-slider input")].map((input) => input.valueAsNumber)');
+}
+
+function click(page: Page, name: string | RegExp): Promise<void> {
+  return page.getByRole('button', { name }).first().click();
+}
+
+describe.runIf(report)('a run in a report', () => {
   test('opens at the violation and supports keyboard stepping', async () => {
     const { page, problems } = await openPage(report);
-    // The viewer draws a run when it becomes visible, which may be after the page loads.
-    const [transcript, count] = [page.locator('.told'), page.locator('.count:not(:empty)')];
-    expect(await count.textContent()).toBe('4 of 4, event 4, 12 ms');
-    expect(await transcript.textContent()).toContain('S1 leads term 1');
+    // A run is drawn when it becomes visible, which may be after the page loads.
+    await expect.poll(() => rowsIn(page)).toEqual([4]);
+    const caption = await page.locator('.cluster-caption').textContent();
+    expect(caption).toContain('S1 leads term 1');
     // The submission's output is shown as text.
-    expect(await transcript.textContent()).toContain('</script><script>document.title = "owned"</script>');
+    expect(caption).toContain('</script><script>document.title = "owned"</script>');
     expect(await page.title()).not.toBe('owned');
     expect(await page.locator('.viewer img, .viewer script').count()).toBe(0);
-    // Keys must work without clicking the viewer first.
-    for (const [key, step] of [
+    // Keys must work without clicking the run first.
+    for (const [key, row] of [
       ['Home', 0],
       ['ArrowRight', 1],
       ['j', 2],
@@ -91,30 +108,43 @@ describe.runIf(report)('the trace viewer', () => {
       ['v', 4],
     ] as const) {
       await page.keyboard.press(key);
-      expect(await count.textContent()).toMatch(new RegExp(`^${step} of 4`));
+      expect(await rowsIn(page)).toEqual([row]);
     }
-    await page.keyboard.press('Home');
-    expect(await page.locator('.states td').first().textContent()).toBe('follower');
+    await click(page, 'Timeline');
+    expect(await page.locator('.timeline-arrow.is-lost').count()).toBe(1);
+    await page.locator('.timeline-rows li', { hasText: 'RequestVote' }).click();
+    expect(await rowsIn(page)).toEqual([2]);
+    await click(page, /^S2/);
+    expect(await page.locator('.inspector-fields').textContent()).toContain('votedForS1');
     expect(problems).toEqual([]);
   });
 
   test.each([
-    [1280, 800],
+    [1280, 720],
     [390, 844],
-  ])('fits diagram, states and controls in %i × %i and opens at the faulty call', async (width, height) => {
+  ])('fits in %i × %i, opens at the faulty call, and its timeline follows the cursor', async (width, height) => {
     const { page } = await openPage(withCause, { viewport: { width, height } });
-    await page.locator('.screen').scrollIntoViewIfNeeded();
-    await expect.poll(() => page.locator('.count').textContent()).toBe('2 of 64, event 2, 9 ms');
-    expect(await page.locator('.told').textContent()).toContain('onRequestVote (line 12), at S2');
-    expect(await page.locator('.picture .correct').textContent()).toBe('Reference: votedFor stays null');
+    await page.locator('.viewer').scrollIntoViewIfNeeded();
+    await expect.poll(() => rowsIn(page)).toEqual([2]);
+    expect(await page.locator('.cluster-caption').textContent()).toContain('onRequestVote (line 12), at S2');
+    await click(page, 'Timeline');
+    expect(await page.locator('.timeline-reference').textContent()).toBe('Reference: votedFor stays null');
+    await page.evaluate('document.activeElement.blur()');
+    const isWithin = async (part: string, top: number, bottom: number): Promise<boolean> => {
+      const { y = -1, height: size = 0 } = (await page.locator(part).boundingBox()) ?? {};
+      return y >= top && y + size <= bottom + 1;
+    };
     for (const key of ['v', 'ArrowLeft', 'Home', 'v']) {
       await page.keyboard.press(key);
-      for (const part of ['.controls', '.told', '.heads', '.picture .time.now', '.states']) {
-        const { y = -1, height: size = 0 } = (await page.locator(part).boundingBox()) ?? {};
-        expect([key, part, y >= 0 && y + size <= height]).toEqual([key, part, true]);
-      }
+      expect([key, await isWithin('.cluster-layout', 0, height)]).toEqual([key, true]);
+      const { y = 0, height: size = 0 } = (await page.locator('.timeline-scroller').boundingBox()) ?? {};
+      expect([key, await isWithin('.timeline [aria-current]', y, y + size)]).toEqual([key, true]);
     }
-    expect(await page.locator('.count').textContent()).toMatch(/^2 of 64/);
+    const drawnRows = page.locator('.timeline-rows li');
+    expect(await drawnRows.count()).toBeLessThan(45);
+    await page.evaluate('document.querySelector(".timeline-scroller").scrollTop = 1e6');
+    await expect.poll(() => drawnRows.last().textContent()).toContain('79 ms');
+    expect(await rowsIn(page)).toEqual([2]);
   });
 
   test('sends keys to the focused or most visible run and ignores them in text inputs', async () => {
@@ -122,28 +152,42 @@ describe.runIf(report)('the trace viewer', () => {
       await writePage(renderReplay(resultOf({ told: [transcript, transcript] }), null, workbook), 'two.html'),
       { viewport: { width: 1280, height: 800 } },
     );
-    const steps = async (): Promise<readonly string[]> =>
-      (await page.locator('.count').allTextContents()).map((text) => text.slice(0, 1));
-    await expect.poll(steps).toEqual(['4', '4']);
-    await page.evaluate('[...document.querySelectorAll(".screen")].at(-1).scrollIntoView()');
-    await page.keyboard.press('Home');
-    expect(await steps()).toEqual(['4', '0']);
-    await page.getByRole('button', { name: 'Previous step' }).first().focus();
-    await page.keyboard.press('ArrowLeft');
-    expect(await steps()).toEqual(['3', '0']);
+    await expect.poll(() => rowsIn(page)).toEqual([0, 0]);
+    await page.evaluate('[...document.querySelectorAll(".viewer")].at(-1).scrollIntoView()');
+    await page.keyboard.press('End');
+    expect(await rowsIn(page)).toEqual([0, 4]);
+    await page.getByRole('button', { name: 'Step back' }).first().focus();
+    await page.keyboard.press('ArrowRight');
+    expect(await rowsIn(page)).toEqual([1, 4]);
     await page.evaluate(
       'document.body.append(document.createElement("input")); document.querySelector("body > input").focus({ preventScroll: true })',
     );
     await page.keyboard.press('Home');
-    expect(await steps()).toEqual(['3', '0']);
+    expect(await rowsIn(page)).toEqual([1, 4]);
+  });
+
+  test('draws distant runs only for printing, each as a whole timeline', async () => {
+    const told = Array.from({ length: 6 }, () => ({ ...transcript, trace: longTrace }));
+    const { page } = await openPage(await writePage(renderReplay(resultOf({ told }), null, workbook), 'many.html'));
+    await page.locator('.ring-node').first().waitFor();
+    expect((await rowsIn(page)).length).toBeLessThan(6);
+    await page.evaluate(
+      'addEventListener("beforeprint", () => (window.printedRows = document.querySelectorAll(".timeline-rows li").length))',
+    );
+    await page.pdf();
+    expect(await page.evaluate('printedRows')).toBe(6 * 65);
+    await expect.poll(() => page.locator('.timeline').count()).toBe(0);
   });
 
   test.each(['light', 'dark'] as const)(
     'passes accessibility checks in the %s scheme at phone width',
     async (colorScheme) => {
       const { page } = await openPage(withCause, { colorScheme, viewport: { width: 360, height: 740 } });
-      await page.locator('.picture .correct').waitFor();
+      await page.locator('.ring-node').first().waitFor();
       expect(await accessibilityProblems(page)).toEqual([]);
+      await click(page, 'Timeline');
+      await page.locator('.timeline-reference').waitFor();
+      expect(await accessibilityProblems(page, { include: ['.viewer'] })).toEqual([]);
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
     },
   );
@@ -154,17 +198,35 @@ describe.runIf(report)('the trace viewer', () => {
     expect(await page.locator('.viewer').count()).toBe(0);
   });
 
+  test('shows a diagram from an earlier release, and the schedule in place of a damaged one', async () => {
+    const damaged = { ...earlierDiagram, arrows: null } as unknown as Diagram;
+    const result = resultOf({ failure, diagram: damaged });
+    const [task] = resultOf({ failure, diagram: earlierDiagram }).tasks as [TaskResult];
+    const both = { ...result, tasks: [...result.tasks, { ...task, task: 'task-03-commitment' }] };
+    const { page } = await openPage(await writePage(renderPage('html', both, workbook), 'earlier.html'));
+    await page.evaluate('for (const one of document.querySelectorAll("details:has(.viewer)")) one.open = true');
+    for (const viewer of await page.locator('.viewer').all()) await viewer.scrollIntoViewIfNeeded();
+    await page.locator('.viewer:has-text("diagram is damaged") + details .schedule').waitFor();
+    await expect.poll(() => rowsIn(page)).toEqual([earlierDiagram.fault?.moment]);
+    expect(await page.locator('.cluster-caption').textContent()).toMatch(/nextCommitIndex.*receives success/);
+    expect(await page.locator('.ring-node.is-leads').count()).toBeGreaterThan(0);
+    expect(await page.locator('.log-grid thead').textContent()).toContain('commitIndex');
+    expect(await page.locator('.log-grid .era-cell').count()).toBeGreaterThan(0);
+    await click(page, 'Timeline');
+    expect(await page.locator('.timeline-reference').textContent()).toContain('commitIndex stays');
+  });
+
   test("compares a run with the reference's run of the same seed", async () => {
     const [mine, reference] = [
       resultOf({ told: [transcript] }),
       resultOf({ told: [{ ...transcript, trace: (trace as unknown[]).slice(0, -1) as typeof trace }] }),
     ];
     const { page, problems } = await openPage(await writePage(renderReplay(mine, reference, workbook), 'replay.html'));
-    const count = page.locator('.count:visible');
-    await page.getByRole('button', { name: 'First difference' }).click();
-    expect(await count.textContent()).toMatch(/^4 of 4/);
-    await page.getByRole('button', { name: 'The reference' }).click();
-    expect(await count.textContent()).toMatch(/^3 of 3/);
+    await click(page, 'First difference');
+    expect(await rowsIn(page)).toEqual([4]);
+    await click(page, 'The reference');
+    expect(await rowsIn(page)).toEqual([3]);
+    expect(await page.locator('.cluster-sentence').textContent()).toBe('S3 crashes.');
     expect(problems).toEqual([]);
   });
 });

@@ -1,9 +1,10 @@
+import { h, render } from 'preact';
 import type { NamedDiagram } from '../../results/diagram.ts';
-import { RunComparison } from './run-comparison.ts';
+import { html } from './elements.ts';
+import { EmbeddedRun } from './embedded-run.tsx';
 import { renderHistory } from './history.ts';
-import { Viewer } from './viewer.ts';
 
-/** Entry point of the HTML report's script: adds an interactive viewer for each run embedded in the page. */
+/** Entry point of the HTML report's script: adds a cluster view for each run embedded in the page. */
 for (const data of document.querySelectorAll<HTMLScriptElement>('script.run')) {
   try {
     show(data);
@@ -14,15 +15,21 @@ for (const data of document.querySelectorAll<HTMLScriptElement>('script.run')) {
 }
 
 function show(data: HTMLScriptElement): void {
-  const diagrams = JSON.parse(data.text) as readonly NamedDiagram[];
-  const [first, second] = diagrams;
+  const [first, second] = JSON.parse(data.text) as readonly NamedDiagram[];
   if (!first) return;
-  // Replace the plain-text timeline with a graphical one.
-  const textTimeline = data.previousElementSibling;
-  if (first.history && textTimeline instanceof HTMLPreElement) textTimeline.replaceWith(renderHistory(first.history));
-  const viewer = second ? new RunComparison(first, second) : new Viewer(first.diagram);
-  data.after(viewer.element);
-  // Collapse the transcript now that the diagram is shown.
-  const transcript = viewer.element.nextElementSibling;
-  if (transcript instanceof HTMLDetailsElement) transcript.open = false;
+  // Replace the plain-text history with a graphical one.
+  const textHistory = data.previousElementSibling;
+  if (first.history && textHistory instanceof HTMLPreElement) textHistory.replaceWith(renderHistory(first.history));
+  const transcript = data.nextElementSibling;
+  const showTranscript = (isOpen: boolean): void => {
+    if (transcript instanceof HTMLDetailsElement) transcript.open = isOpen;
+  };
+  const onError = (error: unknown): void => {
+    console.error(error);
+    showTranscript(true);
+  };
+  const viewer = html('div', { class: 'viewer' });
+  data.after(viewer);
+  showTranscript(false);
+  render(h(EmbeddedRun, { first, second, onError }), viewer);
 }
