@@ -26,6 +26,7 @@ export class RunRecorder {
   /** The messages that have not been drawn yet, by the index of the event that sent them. */
   readonly #posted = new Map<number, Envelope>();
   #drawnCount = 0;
+  #takenAliasCount = 0;
 
   /** Call it when a message enters the network. `events` end with its send. */
   onPost(envelope: Envelope, events: readonly TraceEvent[]): void {
@@ -61,9 +62,15 @@ export class RunRecorder {
   /** Returns what has been drawn or changed since the last call. */
   take(run: Run): DiagramPatch {
     const drawn = this.builder.take();
-    const { lastRowByNode: _, ...patch } = drawn;
+    const { lastRowByNode: _, aliases = [], ...patch } = drawn;
+    const newAliases = aliases.slice(this.#takenAliasCount);
+    this.#takenAliasCount = aliases.length;
     const ending = endingOf(run);
-    return escapeDeep({ ...patch, ending: ending ? diagramEndingOf(ending, drawn, this.names) : null });
+    return escapeDeep({
+      ...patch,
+      aliases: newAliases,
+      ending: ending ? diagramEndingOf(ending, drawn, this.names) : null,
+    });
   }
 
   #add(event: TraceEvent): void {

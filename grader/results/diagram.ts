@@ -22,7 +22,7 @@ export interface Diagram {
   readonly fault?: FaultyCall;
 }
 
-/** Extends or rewrites a diagram: its rows from `firstRow` and its arrows from `firstArrow`, and all other fields. */
+/** Replaces a diagram's rows from `firstRow`, its arrows from `firstArrow`, and its other fields. It adds to the aliases. */
 export interface DiagramPatch extends Diagram {
   readonly firstRow: number;
   readonly firstArrow: number;

@@ -1,3 +1,4 @@
+import type { Mutable } from '../kernel/mutable.ts';
 import type { EntrySpan } from './diagram-adapter.ts';
 
 export type Entry = Omit<EntrySpan, 'first' | 'last'> & { readonly index: number };
@@ -7,12 +8,11 @@ const SPANS_MAX = 20;
 
 /** Joins the neighbouring entries that look alike. `entries` must be in order of index. */
 export function spansOf(entries: readonly Entry[]): readonly EntrySpan[] {
-  const spans: EntrySpan[] = [];
-  for (const { index, ...entry } of entries) {
+  const spans: Mutable<EntrySpan>[] = [];
+  for (const { index, text, era, status } of entries) {
     const span = spans.at(-1);
-    if (span?.last === index - 1 && span.text === entry.text && span.era === entry.era && span.status === entry.status)
-      spans[spans.length - 1] = { ...span, last: index };
-    else spans.push({ first: index, last: index, ...entry });
+    if (span?.last === index - 1 && span.text === text && span.era === era && span.status === status) span.last = index;
+    else spans.push({ first: index, last: index, text, era, status });
   }
   const [oldest, newestOmitted] = [spans[0], spans.at(-SPANS_MAX - 1)];
   if (!oldest || !newestOmitted) return spans;

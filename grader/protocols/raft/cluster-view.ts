@@ -30,17 +30,21 @@ export function raftSummary(state: StateCopy, eraOf: EraOf): NodeSummary | undef
 }
 
 /** Shows a log as in the paper. Its first entry follows the `discarded` ones, which a snapshot has replaced. */
-export function termLogRow(
+function termLogRow(
   log: readonly { readonly term: number }[],
   discarded: number,
   commitIndex: number,
   eraOf: EraOf,
 ): LogRow {
+  // A long log has few terms.
+  const looks = new Map(
+    [...new Set(log.map(({ term }) => term))].map((term) => [term, { text: short(term), era: eraOf(`term ${term}`) }]),
+  );
   const spans = spansOf(
     log.map(({ term }, i) => {
       const index = discarded + i + 1;
-      const status = index <= commitIndex ? 'committed' : 'uncommitted';
-      return { index, text: short(term), era: eraOf(`term ${term}`), status };
+      const { text = '', era } = looks.get(term) ?? {};
+      return { index, text, era, status: index <= commitIndex ? 'committed' : 'uncommitted' };
     }),
   );
   const snapshot = discarded > 0 ? [{ first: 1, last: discarded, text: '', status: 'snapshot' } as const] : [];

@@ -1,6 +1,6 @@
 import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import { isClient } from '../../harness/node/node.ts';
-import type { EmittedEffect, StateCopy, TraceEvent } from '../../harness/trace/events.ts';
+import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
 import { describeNote } from '../../harness/trace/notes.ts';
 import {
   describeClientReply,

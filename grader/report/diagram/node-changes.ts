@@ -14,6 +14,7 @@ export class NodeChanges {
   readonly eras: string[] = [];
   readonly #rename: (text: string) => string;
   readonly #tallies = new VoteTallies();
+  readonly #states = new Map<string, StateCopy>();
   /** The fields of each node's memory, without its tallies. */
   readonly #stateFields = new Map<string, FieldValues>();
   /** What was last displayed, keyed by the section and the node. */
@@ -26,6 +27,9 @@ export class NodeChanges {
   }
 
   ofState(node: string, state: StateCopy): Change {
+    // Unchanged states are shared, and most steps change nothing.
+    if (this.#states.get(node) === state) return {};
+    this.#states.set(node, state);
     this.#stateFields.set(node, fieldsOf(state, this.#eraOf, this.#rename));
     const standing = eraRoleOf(state, this.#eraOf, node);
     return {

@@ -64,8 +64,8 @@ export class DiagramIndex {
   /** Each node's segments, in row order. */
   #segments: Segment[][] = [];
   /** Indexes of arrows, by row. */
-  #arrivals = new Map<number, Set<number>>();
-  #sends = new Map<number, Set<number>>();
+  readonly #arrivals = new Map<number, Set<number>>();
+  readonly #sends = new Map<number, Set<number>>();
 
   constructor(diagram = EMPTY_DIAGRAM) {
     this.apply({ ...diagram, firstRow: 0, firstArrow: 0 });
@@ -84,11 +84,13 @@ export class DiagramIndex {
   }
 
   /** A patch either replaces the whole diagram, or follows its last row. */
-  apply({ firstRow, firstArrow, moments, arrows, ...rest }: DiagramPatch): void {
+  apply({ firstRow, firstArrow, moments, arrows, aliases = [], ...rest }: DiagramPatch): void {
+    const earlierAliases = firstRow === 0 ? [] : (this.#diagram.aliases ?? []);
     if (firstRow === 0) {
       [this.#rows, this.#arrows, this.#milestones] = [[], [], []];
       this.#segments = rest.nodes.map(() => [{ from: 0, nodeState: INITIAL_STATE }]);
-      [this.#arrivals, this.#sends] = [new Map(), new Map()];
+      this.#arrivals.clear();
+      this.#sends.clear();
     }
     for (const row of moments) this.#addRow(row);
     for (const [i, arrow] of arrows.entries()) {
@@ -96,7 +98,7 @@ export class DiagramIndex {
       addTo(this.#sends, arrow.from, firstArrow + i);
       if (arrow.to !== undefined) addTo(this.#arrivals, arrow.to, firstArrow + i);
     }
-    this.#diagram = { ...rest, moments: this.#rows, arrows: this.#arrows };
+    this.#diagram = { ...rest, aliases: earlierAliases.concat(aliases), moments: this.#rows, arrows: this.#arrows };
     this.version++;
   }
 

@@ -28,6 +28,8 @@ export interface GridRow {
 export interface Grid {
   readonly log: Omit<LogRow, 'spans'> | undefined;
   readonly indexes: readonly number[];
+  /** The end of the longest log. */
+  readonly lastIndex: number;
   readonly valueNames: readonly string[];
   readonly places: readonly string[];
   readonly rows: readonly GridRow[];
@@ -41,7 +43,8 @@ export function gridAt(index: DiagramIndex, row: number): Grid {
     })
     .filter(({ id, nodeState }) => !isClient(id) || nodeState.summary?.columns);
   const logs = nodes.flatMap(({ summary }) => summary.log ?? []);
-  const indexes = logs.length === 0 ? [] : indexesOf(logs);
+  const lastIndex = Math.max(0, ...logs.map(({ spans }) => spans.at(-1)?.last ?? 0));
+  const indexes = logs.length === 0 ? [] : indexesUpTo(lastIndex);
   const valueNames = [...new Set(nodes.flatMap(({ summary }) => Object.keys(summary.columns ?? {})))];
   const tallies = nodes.flatMap(({ nodeState }) => nodeState.tallies).sort((a, b) => a.order - b.order);
   // A log shows the outcome of its votes.
@@ -60,7 +63,7 @@ export function gridAt(index: DiagramIndex, row: number): Grid {
       note: isDown ? describeDisk(nodeState) : (leader?.summary.peerNotes?.[id] ?? summary.note ?? ''),
     };
   });
-  return { log: logs[0], indexes, valueNames, places, rows };
+  return { log: logs[0], indexes, lastIndex, valueNames, places, rows };
 }
 
 function shownSummary({ condition, summary, diskSummary, state, disk }: NodeState): NodeSummary {
@@ -73,8 +76,8 @@ function describeDisk({ disk }: NodeState): string {
 }
 
 /** Leaves one free column after the longest log. */
-function indexesOf(logs: readonly LogRow[]): readonly number[] {
-  const last = Math.max(INDEX_COLUMNS.min, ...logs.map(({ spans }) => (spans.at(-1)?.last ?? 0) + 1));
+function indexesUpTo(lastIndex: number): readonly number[] {
+  const last = Math.max(INDEX_COLUMNS.min, lastIndex + 1);
   const length = Math.min(last, INDEX_COLUMNS.max);
   return Array.from({ length }, (_, i) => last - length + 1 + i);
 }

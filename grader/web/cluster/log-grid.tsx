@@ -17,14 +17,18 @@ const STATUS_NAMES: Readonly<Record<Exclude<EntryStatus, 'uncommitted'>, string>
 /** Shows every node's log under one row of indexes, or else its promises, votes and tallies. */
 export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly row: number }): JSX.Element {
   const grid = gridAt(index, row);
-  const { log, indexes, valueNames, places, rows } = grid;
+  const { log, indexes, lastIndex, valueNames, places, rows } = grid;
   const hasNotes = rows.some(({ note }) => note !== '');
   const scroller = useRef<HTMLDivElement>(null);
   const { width } = useSize(scroller);
   useLayoutEffect(() => {
-    // The newest entries and votes are on the right.
-    if (scroller.current && (log || places.length > 0)) scroller.current.scrollLeft = scroller.current.scrollWidth;
-  }, [indexes.at(-1), places.at(-1), width]);
+    const element = scroller.current;
+    if (!element || (!log && places.length === 0)) return;
+    // The newest entries and votes are on the right. Empty columns may stay out of view.
+    const spareWidth =
+      Math.max(0, (indexes.at(-1) ?? 0) - lastIndex - 1) * (element.querySelector('tbody td')?.clientWidth ?? 0);
+    element.scrollLeft = element.scrollWidth - element.clientWidth - spareWidth;
+  }, [lastIndex, places.at(-1), width]);
   return (
     <div class="log-grid">
       <div ref={scroller} class="log-scroller" tabIndex={0} role="group" aria-label={log ? 'Logs' : 'Votes'}>

@@ -12,21 +12,25 @@ import {
 import type { Action } from '../../play/offered-actions.ts';
 import type { PlayCode } from '../../play/play-code.ts';
 
-/** Each command, and its result. */
-export interface EngineCommands {
-  readonly update: { readonly command: Record<never, never>; readonly result: RunUpdate };
-  readonly advance: { readonly command: { readonly untilMs: number | undefined }; readonly result: RunUpdate };
-  readonly act: { readonly command: { readonly action: Action; readonly atMs: number }; readonly result: RunUpdate };
-  readonly inspect: { readonly command: { readonly object: InspectedObject }; readonly result: Inspection };
-  /** Finds the call that differs from the reference: null if none does, undefined if that is unknown. */
-  readonly compare: { readonly command: Record<never, never>; readonly result: Cause | null | undefined };
-  /** Takes further steps, and returns the buttons that would take them, such as `S2: Crash`. */
-  readonly label: { readonly command: { readonly steps: Schedule }; readonly result: readonly string[] };
-}
+export type EngineCommand =
+  | { readonly do: 'update' }
+  | { readonly do: 'advance'; readonly untilMs: number | undefined }
+  | { readonly do: 'act'; readonly action: Action; readonly atMs: number }
+  | { readonly do: 'inspect'; readonly object: InspectedObject }
+  | { readonly do: 'compare' }
+  | { readonly do: 'label'; readonly steps: Schedule };
 
-export type EngineCommand = {
-  readonly [Name in keyof EngineCommands]: { readonly do: Name } & EngineCommands[Name]['command'];
-}[keyof EngineCommands];
+/** The result of each command. */
+export interface EngineResults {
+  readonly update: RunUpdate;
+  readonly advance: RunUpdate;
+  readonly act: RunUpdate;
+  readonly inspect: Inspection;
+  /** The call that differs from the reference: null if none does, undefined if that is unknown. */
+  readonly compare: Cause | null | undefined;
+  /** The buttons that take the steps, such as `S2: Crash`. */
+  readonly label: readonly string[];
+}
 
 export interface EngineRequest {
   /** If set, a new run replaces the worker's. Otherwise its run goes on, so that no step is taken twice. */
@@ -47,7 +51,7 @@ export interface StartedStep {
 export type EngineMessage =
   | 'heartbeat'
   | { readonly started: StartedStep }
-  | { readonly result: EngineCommands[keyof EngineCommands]['result'] }
+  | { readonly result: EngineResults[keyof EngineResults] }
   | { readonly loadError: string }
   | { readonly internalError: string };
 

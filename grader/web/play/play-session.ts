@@ -6,10 +6,10 @@ import type { Action } from '../../play/offered-actions.ts';
 import { DiagramIndex } from '../cluster/diagram-index.ts';
 import { Playback, type LiveSource } from '../cluster/playback.ts';
 import type { Selection, SelectionMenu } from '../cluster/selection.ts';
-import type { EngineCommand, EngineCommands, StartedStep } from './engine.ts';
+import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';
 
-type ResultOf<Command extends EngineCommand> = EngineCommands[Command['do']]['result'];
+type ResultOf<Command extends EngineCommand> = EngineResults[Command['do']];
 
 type RunStatus = Omit<RunUpdate, 'patch' | 'firstStep' | 'steps'>;
 
@@ -192,7 +192,10 @@ export class PlaySession implements LiveSource {
   #enqueue<T>(work: () => Promise<T>): Promise<T | undefined> {
     const result = this.#queue
       .then(() => (this.#isClosed ? undefined : work()))
-      .catch((error: unknown) => void this.#report({ kind: 'internal', message: String(error) }));
+      .catch((error: unknown) => {
+        this.#report({ kind: 'internal', message: String(error) });
+        return undefined;
+      });
     this.#queue = result;
     return result;
   }
@@ -211,7 +214,10 @@ export class PlaySession implements LiveSource {
       command.do === 'compare' ? this.#engine.abort() : this.#report({ kind: 'hang', step }),
     );
     if (this.problem) this.#report(undefined);
-    if ('loadError' in response) return void this.#report({ kind: 'load', message: response.loadError });
+    if ('loadError' in response) {
+      this.#report({ kind: 'load', message: response.loadError });
+      return undefined;
+    }
     if ('result' in response) {
       this.#engineStepCount = stepCount;
       return response.result;
