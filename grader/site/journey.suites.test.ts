@@ -28,11 +28,16 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   await page.reload();
   await page.getByRole('tab', { name: 'Result' }).click();
   await page.getByRole('button', { name: 'Watch this run' }).first().click();
-  await page.getByRole('link', { name: 'Play this run' }).first().click();
-  await page.getByRole('button', { name: 'Redo' }).waitFor();
-  await page.goBack();
+  await page.locator('.cluster-ending').first().waitFor();
+  await page.getByRole('button', { name: 'Take over from here' }).click();
+  await page.locator('.play-view').waitFor();
   await grade(page, reference);
   expect(await score.innerText()).toBe('20 of 20 points');
+  await page.getByRole('button', { name: 'Watch it run' }).click();
+  await page.getByLabel('Speed').selectOption('4');
+  await page.getByRole('button', { name: /^Your onClientCommand, line \d+$/ }).dispatchEvent('click');
+  expect(await page.locator('.cm-activeLine').innerText()).toContain('function onClientCommand');
+  await page.locator('tbody tr:last-child .log-entry.is-committed').first().waitFor();
   await page.getByRole('link', { name: 'Your work' }).first().click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),

@@ -88,7 +88,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await expectAccessible(page);
     expect(await page.locator('.result').textContent()).not.toMatch(/npx|--details/);
     await click(page, 'Watch this run');
-    await page.locator('#pane-cluster svg:visible').first().waitFor();
+    await page.locator('#pane-cluster .ring-node').first().waitFor();
     expect(await visiblePanes(page)).toEqual(['Cluster', 'Code']);
     await expectAccessible(page);
 

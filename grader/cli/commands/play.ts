@@ -24,7 +24,7 @@ const EXAMPLE = 'grade play task-05';
 export const addPlay: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'play [task]',
-    'Step through your cluster in the browser, controlling messages, timers and crashes',
+    'Watch your cluster run in the browser, and break it by hand',
     (command) =>
       command
         .positional('task', { type: 'string', describe: 'Task number, name or folder' })
@@ -53,7 +53,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         })
         .option('list', { type: 'boolean', default: false, describe: 'List the puzzles and mark the solved ones' })
         .example([
-          ['$0 play task-05', 'Control the network while your servers hold elections'],
+          ['$0 play task-05', 'Watch your servers hold elections, and crash the leader'],
           ['$0 play task-05 --failure', 'Open the last failing run'],
           ['$0 play task-20 --byzantine S1', 'Run four validators, one of them Byzantine'],
           ['$0 play --puzzle', 'Play a puzzle for a task that you have solved'],

@@ -41,7 +41,7 @@ startPage(async (page) => {
   app.replaceChildren(
     ...(reason ? [reason] : []),
     html('p', { class: 'lead' }, [
-      'Be the network: your servers run in the browser, and you choose which message arrives, which timer fires and which server crashes. If you haven’t written a task yet, its reference solution plays. ',
+      'Watch your servers run in the browser, and break the cluster by hand: crash a server, cut a link or drop a message. If you haven’t written a task yet, its reference solution plays. ',
       allPuzzles,
     ]),
     taskLinks(

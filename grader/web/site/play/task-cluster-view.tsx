@@ -1,0 +1,161 @@
+import { render, type ComponentChildren, type JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { historyView } from '../../../report/views/history-view.ts';
+import type { TestResult } from '../../../results/model.ts';
+import { titleOf } from '../../../results/test-title.ts';
+import { lineOfFunction } from '../../../support/line-of-function.ts';
+import { useChanges } from '../../cluster/hooks.ts';
+import { RecordedRun } from '../../cluster/recorded-run.tsx';
+import { downloadRun, savedRunOf } from '../../play/open-run.ts';
+import { PlayView } from '../../play/play-view.tsx';
+import { renderHistory } from '../../viewer/history.ts';
+import { TaskCluster, type LiveCluster, type RecordedFailure, type TaskClusterOptions } from './task-cluster.ts';
+
+export function showTaskCluster(element: HTMLElement, options: TaskClusterOptions): TaskCluster {
+  const cluster = new TaskCluster(options);
+  element.replaceChildren();
+  render(<TaskClusterView cluster={cluster} />, element);
+  return cluster;
+}
+
+function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.Element {
+  useChanges(cluster);
+  const { content } = cluster;
+  const heading = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    // The button that led here is gone.
+    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
+  }, [content]);
+  return (
+    <div ref={heading} class="task-cluster" tabIndex={-1}>
+      {content.kind === 'recorded' ? (
+        <Failure cluster={cluster} failure={content} />
+      ) : content.kind === 'live' ? (
+        <Live cluster={cluster} live={content} />
+      ) : (
+        <div class="task-cluster-start" role="status">
+          {content.kind === 'compiling' && <p>Compiling your code…</p>}
+          {content.kind === 'waiting' && (
+            <p>
+              Watch your code run in a cluster, and break it by hand. The reference stands in for what you haven’t
+              written.
+            </p>
+          )}
+          {content.kind === 'problem' && (
+            <>
+              <p>The cluster can’t start. {content.problem.message}</p>
+              {content.problem.frame !== undefined && (
+                <pre class="frame" tabIndex={0} translate={false}>
+                  {content.problem.frame}
+                </pre>
+              )}
+            </>
+          )}
+          {content.kind !== 'compiling' && (
+            <button type="button" onClick={() => void cluster.watchCode()}>
+              Run your code
+            </button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Link({
+  onClick,
+  children,
+}: {
+  readonly onClick: () => unknown;
+  readonly children: ComponentChildren;
+}): JSX.Element {
+  return (
+    <button type="button" class="cluster-link" onClick={() => void onClick()}>
+      {children}
+    </button>
+  );
+}
+
+function Failure({
+  cluster,
+  failure,
+}: {
+  readonly cluster: TaskCluster;
+  readonly failure: RecordedFailure;
+}): JSX.Element {
+  const { test, playback, replay, source } = failure;
+  const schedule = replay?.failed?.[0]?.schedule;
+  return (
+    <>
+      <p class="task-cluster-title">
+        <span>
+          <b>Failing run:</b> {titleOf(test)}
+        </span>
+        {source !== cluster.currentSource && replay && schedule && (
+          <Link onClick={() => cluster.replayWithCurrentCode(replay, schedule)}>Replay it with your new code</Link>
+        )}
+        {cluster.isPlayable && <Link onClick={() => cluster.watchCode()}>Start a fresh cluster</Link>}
+      </p>
+      <div class="task-cluster-view">
+        <RecordedRun
+          key={playback}
+          playback={playback}
+          label="Failing run"
+          onTakeOver={replay && (() => void cluster.takeOver(failure))}
+        />
+      </div>
+      <History test={test} />
+    </>
+  );
+}
+
+/** Shows the clients' operations, if they are not linearizable. */
+function History({ test }: { readonly test: TestResult }): JSX.Element {
+  const element = useRef<HTMLDivElement>(null);
+  const { history } = test.failure ?? {};
+  useLayoutEffect(
+    () => element.current?.replaceChildren(...(history ? [renderHistory(historyView(history))] : [])),
+    [history],
+  );
+  return <div ref={element} class="task-cluster-history" />;
+}
+
+function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live: LiveCluster }): JSX.Element {
+  const { session, setup, options, source, description } = live;
+  const [point] = setup.startingPoints;
+  const { failed } = point;
+  // The steps of a failure are worth taking again. Any other run just starts anew.
+  const runNewCode = (): Promise<void> =>
+    failed || session.playback.index.diagram.ending
+      ? cluster.replayWithCurrentCode(options, session.schedule)
+      : cluster.watchCode();
+  return (
+    <>
+      <p class="task-cluster-title">
+        {source === cluster.currentSource ? (
+          <span>{description}</span>
+        ) : (
+          <>
+            <span>You have changed the code since this run began.</span>
+            <Link onClick={runNewCode}>Run the new code</Link>
+          </>
+        )}
+      </p>
+      <div class="task-cluster-view">
+        <PlayView
+          key={session}
+          session={session}
+          setup={setup}
+          failed={failed}
+          codeLinks={{
+            lineOf: (name) => lineOfFunction(cluster.currentSource, name),
+            goToLine: cluster.options.goToLine,
+          }}
+          onStartOver={() => void cluster.watchCode()}
+        >
+          <Link onClick={() => downloadRun(savedRunOf(setup, point, session.schedule))}>Save run</Link>
+        </PlayView>
+      </div>
+    </>
+  );
+}
