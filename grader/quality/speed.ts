@@ -41,6 +41,10 @@ export const benchmarks: readonly Benchmark[] = [
     description:
       'The site’s download sizes, grading in Chromium against the command line, and in other browsers against Chromium',
   },
+  {
+    name: 'cluster',
+    description: 'The cluster view’s frames and memory during ten minutes, the last minute against the first',
+  },
 ];
 
 /** Bundles and runs a benchmark, and returns its output. */
