@@ -8,6 +8,7 @@ import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts'
 
 const WRITE_MS = 3;
 const REQUEST_INTERVAL_MS = 70;
+const REQUESTS_PER_READ = 3;
 const FAULT_INTERVAL_MS = 250;
 const LOSS_RATE = 0.05;
 
@@ -62,15 +63,15 @@ export class Autopilot {
   }
 
   /** Returns a request for a free client. Without clients, it goes to the leader, or else to any server that is up. */
-  request(): Choice | undefined {
+  request(isWrite = true): Choice | undefined {
     const { fleet } = this.#run;
     const count = this.#requestCount;
     const requests = nodeFactoryOf(this.#part).byHand?.(this.#part)?.requests(count) ?? [];
     const clients = [...fleet.nodes.keys()].filter(isClient);
     const free = clients.filter((client) => fleet.isFree(client));
     const node = clients.length > 0 ? free[count % free.length] : (this.#leader() ?? [...fleet.states().keys()][0]);
-    // The first request is a write. Clients make one of the others, such as a read, after every two.
-    const message = clients.length > 0 && count % 3 === 2 ? requests.at(-1) : requests[0];
+    // A protocol lists its write first.
+    const message = isWrite || clients.length === 0 ? requests[0] : requests.at(-1);
     return node === undefined || message === undefined ? undefined : { do: 'ask', node, message };
   }
 
@@ -89,7 +90,7 @@ export class Autopilot {
   }
 
   #nextAutomaticRequest(): Choice | undefined {
-    const request = this.request();
+    const request = this.request(this.#requestCount % REQUESTS_PER_READ !== REQUESTS_PER_READ - 1);
     return request?.do === 'ask' && (isClient(request.node) || request.node === this.#leader()) ? request : undefined;
   }
 

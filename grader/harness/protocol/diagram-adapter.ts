@@ -43,7 +43,7 @@ export interface NodeSummary {
   readonly columns?: Readonly<Record<string, DiagramValue | undefined>> | undefined;
   /** A few words at the end of the row. */
   readonly note?: string | undefined;
-  /** While the node leads, these replace the notes of the other nodes. */
+  /** While the node leads, these replace the notes of its followers. */
   readonly peerNotes?: Readonly<Record<string, string>> | undefined;
 }
 

@@ -19,7 +19,7 @@ export function raftSummary(state: StateCopy, eraOf: EraOf): NodeSummary | undef
   const { role, log, lastDiscardedIndex = 0, commitIndex, nextIndex, matchIndex } = state as Partial<RaftStateCopy>;
   if (log === undefined) return undefined;
   const peerNotes = Object.entries(nextIndex ?? {}).map(
-    ([peer, next]) => [peer, `match ${short(matchIndex?.[peer])} · next ${short(next)}`] as const,
+    ([peer, next]) => [peer, `matchIndex ${short(matchIndex?.[peer])} · nextIndex ${short(next)}`] as const,
   );
   return {
     role: formatIfDefined(role),

@@ -60,7 +60,9 @@ export function gridAt(index: DiagramIndex, row: number): Grid {
       entries: indexes.map((at) => entryAt(summary.log, isDown ? undefined : nodeState.diskSummary?.log, at)),
       values: valueNames.map((name) => summary.columns?.[name]),
       tallies: places.map((place) => nodeState.tallies.find((tally) => tally.place === place)),
-      note: isDown ? describeDisk(nodeState) : (leader?.summary.peerNotes?.[id] ?? summary.note ?? ''),
+      note: isDown
+        ? describeDisk(nodeState)
+        : ((summary.peerNotes ? undefined : leader?.summary.peerNotes?.[id]) ?? summary.note ?? ''),
     };
   });
   return { log: logs[0], indexes, lastIndex, valueNames, places, rows };

@@ -107,7 +107,7 @@ export function PlayView({
               title="Compare the last step with the reference solution (=)"
               onClick={() => void compare()}
             >
-              Compare with reference
+              Compare
             </button>
           )}
           {children}

@@ -42,8 +42,8 @@ export function QuickActions({ session }: { readonly session: PlaySession }): JS
           `${canCrash ? 'Crash' : 'Cut off'} the ${leader?.role ?? 'leader'}`,
           leader ? [{ do: canCrash ? 'crash' : 'cut', node: leader.id }] : [],
         )}
-      {button('Repair all', repairs)}
-      {canRequest && button('Send a request', 'request')}
+      {button('Repair', repairs)}
+      {canRequest && button('Send a write', 'request')}
       {canRequest && toggle('Clients write', 'hasRequests')}
       {toggle('Random faults', 'hasFaults')}
     </>

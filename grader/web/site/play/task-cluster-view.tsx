@@ -94,7 +94,6 @@ function Failure({
         {source !== cluster.currentSource && replay && schedule && (
           <Link onClick={() => cluster.replayWithCurrentCode(replay, schedule)}>Replay it with your new code</Link>
         )}
-        {cluster.isPlayable && <Link onClick={() => cluster.watchCode()}>Start a fresh cluster</Link>}
       </p>
       <div class="task-cluster-view">
         <RecordedRun
@@ -102,7 +101,9 @@ function Failure({
           playback={playback}
           label="Failing run"
           onTakeOver={replay && (() => void cluster.takeOver(failure))}
-        />
+        >
+          {cluster.isPlayable && <Link onClick={() => cluster.watchCode()}>New cluster</Link>}
+        </RecordedRun>
       </div>
       <History test={test} />
     </>
