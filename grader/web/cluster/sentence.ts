@@ -14,7 +14,10 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
   const row = moments[rowIndex];
   if (!row) return '';
   const name = nodes[row.node ?? -1]?.id;
-  if (name === undefined) return `${capitalize(row.mark === 'links' ? describeLinks(index, rowIndex) : row.label)}.`;
+  if (name === undefined) {
+    const text = capitalize(row.mark === 'links' ? describeLinks(index, rowIndex) : row.label);
+    return text.endsWith('?') ? text : `${text}.`;
+  }
   const trigger = describeTrigger(index, rowIndex, row, name);
   const { outcomes = [], effect = '', mark, label } = row;
   // Without outcomes, there is only the diagram's label for the change, which may be a phrase or a field's new value.
