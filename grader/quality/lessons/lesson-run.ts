@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
 import type { Envelope } from '../../harness/cluster/fleet-environment.ts';
-import type { NextStep } from '../../harness/cluster/next-steps.ts';
+import { messageKey, type NextStep } from '../../harness/cluster/next-steps.ts';
 import { StepwiseRun } from '../../harness/cluster/replay.ts';
 import type { Choice } from '../../harness/cluster/schedule.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
@@ -10,12 +10,16 @@ import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import { checkersNamed, nodeFactoryOf } from '../../harness/protocol/registry.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
+import { endingOf } from '../../harness/suite/run-ending.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import '../../protocols/index.ts';
 import { labelOf, replyLabelOf } from '../../report/diagram/labels.ts';
 import { ValueNames } from '../../report/diagram/value-names.ts';
+import type { Diagram } from '../../results/diagram.ts';
 import { discover } from '../../workbook/discover.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
+import type { RecordedFigure } from './figures/expect-figure.ts';
+import { recordRun, type ExcerptNote } from './figures/record-run.ts';
 import { sequenceFigure, type SequenceRow } from './figures/sequence-figure.ts';
 import type { Fill } from './figures/svg.ts';
 
@@ -61,6 +65,9 @@ export class LessonRun<State> {
   #drawing: Drawing<State> = { columns: {} };
   #rows: SequenceRow[] = [];
   readonly #summaries = new Map<NodeId, string | undefined>();
+  #notes: ExcerptNote[] = [];
+  /** The number of events and the messages in flight when the drawing started. */
+  #start: { readonly position: number; readonly inFlight: readonly Envelope[] } = { position: 0, inFlight: [] };
   #now = 0;
 
   /** Starts all nodes. By default, the run checks the same rules as `grade play`. */
@@ -188,6 +195,8 @@ export class LessonRun<State> {
   startDrawing(drawing: Drawing<State>): void {
     this.#drawing = drawing;
     this.#rows = [];
+    this.#notes = [];
+    this.#start = { position: this.events.length, inFlight: this.inFlight() };
     this.#summaries.clear();
     this.#drawSummaries();
   }
@@ -195,12 +204,25 @@ export class LessonRun<State> {
   /** Draws a box on a node's line, or across the figure. */
   note(text: string, { node, fill }: { readonly node?: NodeId; readonly fill?: Fill } = {}): void {
     this.#rows.push({ kind: 'note', text, node, fill });
+    this.#notes.push({ position: this.events.length, text, node });
   }
 
-  /** Returns the steps since `startDrawing` as an SVG file. */
-  figure(title: string): string {
+  /** Returns the steps since `startDrawing` as an SVG file and as a recording. */
+  figure(title: string): RecordedFigure {
     const columns = Object.entries(this.#drawing.columns).map(([node, heading]) => ({ node, heading }));
-    return sequenceFigure(title, columns, this.#rows);
+    return { svg: sequenceFigure(title, columns, this.#rows), runs: [{ name: '', diagram: this.recording() }] };
+  }
+
+  /** Returns the steps since `startDrawing` for the cluster view. It includes the nodes that the figure leaves out. */
+  recording(): Diagram {
+    const pending = new Set(this.inFlight().map(({ name }) => messageKey(name)));
+    const excerpt = {
+      start: this.#start.position,
+      headings: this.#drawing.columns,
+      earlierMessages: this.#start.inFlight.filter(({ name }) => !pending.has(messageKey(name))),
+      notes: this.#notes,
+    };
+    return recordRun(this.events, excerpt, endingOf(this.#run.run));
   }
 
   #oldest(filter: MessageFilter): Envelope {
@@ -224,7 +246,7 @@ export class LessonRun<State> {
     const { columns, summary } = this.#drawing;
     for (const node of Object.keys(columns)) {
       const text = summary?.(this.state(node), node);
-      if (text !== undefined && text !== this.#summaries.get(node)) this.note(text, { node });
+      if (text !== undefined && text !== this.#summaries.get(node)) this.#rows.push({ kind: 'note', text, node });
       this.#summaries.set(node, text);
     }
   }

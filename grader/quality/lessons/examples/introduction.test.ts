@@ -43,7 +43,7 @@ test('a candidate wins with two of three votes', async () => {
   await run.deliverAll({ type: 'RequestVote' });
 
   expect(run.state('S1')).toMatchObject({ role: 'leader', currentTerm: 1 });
-  await expectFigure('introduction-election', run.figure('S1 wins an election although one message is lost'));
+  await expectFigure('introduction-election', run.figure('S1 wins an election although one message is lost').svg);
 });
 
 test('a write commits once two of three servers have stored it', async () => {
@@ -73,5 +73,5 @@ test('a write commits once two of three servers have stored it', async () => {
   await run.deliverAll({ isReply: false });
 
   expect(['S1', 'S2', 'S3'].map((node) => run.state(node).lastApplied)).toEqual([1, 1, 1]);
-  await expectFigure('introduction-write', run.figure('One write, from the client to all three servers'));
+  await expectFigure('introduction-write', run.figure('One write, from the client to all three servers').svg);
 });

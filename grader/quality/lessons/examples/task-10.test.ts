@@ -99,7 +99,7 @@ const readLocally: typeof reference.onRequest = async (state, request, ctx, part
 
 /** S2 replaces the partitioned S1 and commits C1's write. Then C2 reads from S1. */
 async function readFromOldLeader(onRequest: typeof reference.onRequest) {
-  const run = await startStore('S2', { replace: { onRequest }, checkers: [] });
+  const run = await startStore('S2', { replace: { onRequest }, checkers: ['LIN'] });
   run.startDrawing({
     columns: { C2: 'C2', S1: 'S1', S2: 'S2', C1: 'C1' },
     label: ({ from, to, reply }) => {
@@ -109,6 +109,7 @@ async function readFromOldLeader(onRequest: typeof reference.onRequest) {
     },
     summary: ({ role, currentTerm }) => (role === 'leader' ? `leader of term ${currentTerm}` : undefined),
   });
+  await run.play({ do: 'cut', node: 'S1' });
   run.note('a partition cuts S1 off from S2 and S3');
   await run.fire('S2', 'election');
   await run.deliverAll({ among: ['S2', 'S3'] });
@@ -160,9 +161,11 @@ test('reading 1 and then 0 during one write is not linearizable', async () => {
 
 test('a write takes effect after its client got error 13', async () => {
   const run = await startStore('S1');
+  let showsMessages = true;
   run.startDrawing({
     columns: { C1: 'C1', S1: 'S1, leader', S3: 'S3', S2: 'S2' },
     label: ({ from, to, message, reply }) => {
+      if (!showsMessages) return null;
       if (to === 'C1') return describeKvReply(reply?.value);
       if (from === 'C1') return 'write x = 1';
       if (message.type === 'RequestVote') return reply ? null : message.type;
@@ -182,15 +185,15 @@ test('a write takes effect after its client got error 13', async () => {
   run.note("steps down: 'unknown'", { node: 'S1', fill: 2 });
   const { reply } = await run.deliver({ to: 'C1' });
   expect(reply?.value).toMatchObject({ code: 13 });
-  run.note('wins a later election,\ncommits the write', { node: 'S3', fill: 'good' });
-  const figure = run.figure('A write takes effect although its leader stepped down');
 
+  showsMessages = false;
   await run.deliverAll({ among: ['S2', 'S3'] });
   await run.fire('S3', 'election');
   await run.deliverAll({ among: ['S2', 'S3'] });
   expect(run.state('S3').role).toBe('leader');
   expect(run.state('S3').lastApplied).toBeGreaterThan(index);
-  await expectFigure('task-10-unknown', figure);
+  run.note('wins a later election,\ncommits the write', { node: 'S3', fill: 'good' });
+  await expectFigure('task-10-unknown', run.figure('A write takes effect although its leader stepped down'));
 });
 
 test.each([

@@ -117,6 +117,7 @@ test('a forgotten promise lets two values be chosen', async () => {
   await run.deliverAll({ among: withC2 });
 
   expect(learned(run)).toEqual(['a', 'b']);
+  run.note('Both "a" and "b" are chosen', { fill: 'bad' });
   await expectFigure('task-11-forgotten', run.figure('An acceptor forgets its promise'));
 });
 

@@ -5,6 +5,7 @@ import { stackNames } from '../../../protocols/comparison/lab/judge-report.ts';
 import type { MetricName } from '../../../protocols/comparison/report.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import { runAndObserve } from '../../../testing/harness/stacks.ts';
+import type { Diagram } from '../../../results/diagram.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure, type Panel } from '../figures/grid-figure.ts';
 import { sequenceFigure, type SequenceRow } from '../figures/sequence-figure.ts';
@@ -14,8 +15,8 @@ const readers = { raft, 'multi-paxos': multiPaxos };
 const taskIds = { 'raft': 'task-08-no-op', 'multi-paxos': 'task-14-multi-paxos' };
 const lab: Lab = { run: async (request) => (await runAndObserve(request)).trace };
 
-/** S1 sends `count` entries, gets no replies and falls silent. Returns the messages with which S2 takes over. */
-async function takeOver(stack: Stack, count: number): Promise<readonly Sent[]> {
+/** S1 sends `count` entries, gets no replies and crashes. Returns how S2 takes over. */
+async function takeOver(stack: Stack, count: number): Promise<{ messages: readonly Sent[]; diagram: Diagram }> {
   const run = await LessonRun.start(taskIds[stack], { servers: 3 });
   await run.fire('S1', 'election');
   await run.deliverAll();
@@ -23,6 +24,8 @@ async function takeOver(stack: Stack, count: number): Promise<readonly Sent[]> {
   await run.fire('S1', 'heartbeat');
   await run.deliverAll({ from: 'S1' });
   await run.lose();
+  run.startDrawing({ columns: { S1: 'S1, leader' } });
+  await run.play({ do: 'crash', node: 'S1' });
   await run.fire('S2', 'election');
   const messages: Sent[] = [];
   const survivors = { among: ['S2', 'S3'] };
@@ -31,7 +34,7 @@ async function takeOver(stack: Stack, count: number): Promise<readonly Sent[]> {
     const content = reply ? { message: reply.value, request: message } : { message };
     messages.push({ kind: 'sent', at: 0, from, to, bytes: 0, ...content });
   }
-  return messages.filter((sent) => readers[stack].kindOf(sent) !== 'heartbeat');
+  return { messages: messages.filter((sent) => readers[stack].kindOf(sent) !== 'heartbeat'), diagram: run.recording() };
 }
 
 function rowOf(stack: Stack, sent: Sent): SequenceRow {
@@ -49,14 +52,14 @@ test.each([
   ['raft', 8, 4, 1],
   ['multi-paxos', 8, 18, 16],
 ] as const)('%s takes over %i entries with %i messages that carry %i', async (stack, count, messages, entries) => {
-  const sent = await takeOver(stack, count);
+  const { messages: sent } = await takeOver(stack, count);
 
   expect([sent.length, sent.flatMap((one) => readers[stack].entriesIn(one)).length]).toEqual([messages, entries]);
 });
 
 test('only Multi-Paxos sends the old entries again', async () => {
-  const messages = { 'raft': await takeOver('raft', 2), 'multi-paxos': await takeOver('multi-paxos', 2) };
-  const carried = (stack: Stack) => messages[stack].flatMap((sent) => readers[stack].entriesIn(sent));
+  const takeovers = { 'raft': await takeOver('raft', 2), 'multi-paxos': await takeOver('multi-paxos', 2) };
+  const carried = (stack: Stack) => takeovers[stack].messages.flatMap((sent) => readers[stack].entriesIn(sent));
 
   expect(carried('raft')).toMatchObject([{ command: { op: 'noop' } }]);
   const [reported, , proposed] = carried('multi-paxos');
@@ -64,13 +67,16 @@ test('only Multi-Paxos sends the old entries again', async () => {
   expect(proposed?.stamp).not.toEqual(reported?.stamp);
   const rows = stacks.flatMap((stack, i): SequenceRow[] => [
     { kind: 'note', text: stackNames[stack], fill: i + 1 },
-    ...messages[stack].map((sent) => rowOf(stack, sent)),
+    ...takeovers[stack].messages.map((sent) => rowOf(stack, sent)),
   ]);
   const columns = [
     { node: 'S2', heading: 'S2, new leader' },
     { node: 'S3', heading: 'S3' },
   ];
-  await expectFigure('task-15-leader-change', sequenceFigure('A leader change in both protocols', columns, rows));
+  await expectFigure('task-15-leader-change', {
+    svg: sequenceFigure('A leader change in both protocols', columns, rows),
+    runs: stacks.map((stack) => ({ name: stackNames[stack], diagram: takeovers[stack].diagram })),
+  });
 });
 
 test('a claim must hold for every seed', async () => {

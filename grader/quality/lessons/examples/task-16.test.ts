@@ -9,8 +9,8 @@ import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure } from '../figures/grid-figure.ts';
 import { LessonRun } from '../lesson-run.ts';
 
-const startRaft = (adversaries: Adversaries) =>
-  LessonRun.start<RaftState>('task-06-live-commitment', { servers: 3, adversaries, checkers: [] });
+const startRaft = (adversaries: Adversaries, checkers: readonly string[] = []) =>
+  LessonRun.start<RaftState>('task-06-live-commitment', { servers: 3, adversaries, checkers });
 
 /** Starts an election in which only S3 hears the candidate. */
 async function askS3(run: LessonRun<RaftState>, candidate: string) {
@@ -19,7 +19,7 @@ async function askS3(run: LessonRun<RaftState>, candidate: string) {
 }
 
 test('a server that votes twice elects two leaders in one term', async () => {
-  const run = await startRaft({ S3: { do: 'double-vote' } });
+  const run = await startRaft({ S3: { do: 'double-vote' } }, ['ES']);
   run.startDrawing({
     columns: { S1: 'S1', S3: 'S3, Byzantine', S2: 'S2' },
     label: ({ message, reply }) => {

@@ -42,7 +42,7 @@ test('a Byzantine primary splits three replicas with quorums of two', async () =
     clients: 2,
     adversaries: { S1: { do: 'puppet' } },
     start: { S2: { config }, S3: { config } },
-    checkers: [],
+    checkers: ['BFT-AGREE'],
   });
   const votes = { x: ballots(requestOf('C1', 1, put('x', 1))), y: ballots(requestOf('C2', 1, put('y', 1))) };
   run.startDrawing({
