@@ -16,6 +16,7 @@ import {
   type Edition,
   type HandoutPoints,
 } from './learners-pages.ts';
+import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
 import { buildArchive } from './build-archive.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
@@ -45,7 +46,7 @@ const LEARNER_FILES: FilePatterns = {
     '.vscode/{launch,settings}.json',
     'tasks/tsconfig.json',
     'tasks/README.md',
-    'tasks/figures/*.svg',
+    FIGURE_FILES,
     'tasks/ctx.md',
     'tasks/glossary.md',
     'tasks/comparisons/*.md',
@@ -178,5 +179,6 @@ async function collectPlainFiles(
     const text = walkthroughs ? contents.toString() : withoutWalkthroughs(contents.toString());
     files.set(path, withoutDeadLinks(text, path, isPublished));
   }
-  return files;
+  const pageTexts = [...files].flatMap(([path, contents]) => (path.endsWith('.md') ? [contents.toString()] : []));
+  return new Map([...files].filter(([path]) => !isUnusedFigureFile(path, pageTexts)));
 }

@@ -15,7 +15,8 @@ const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'repo
 
 /** Builds every file of the site. The same source always gives the same files. */
 export async function buildSite(source: SiteSource): Promise<SiteFiles> {
-  const [assets, documents] = await Promise.all([buildAssets(source), readDocuments(source)]);
+  const [builtAssets, documents] = await Promise.all([buildAssets(source), readDocuments(source)]);
+  const assets = { ...builtAssets, ...documents.runs };
   const assetFolder = `assets/${contentHash(assets)}/`;
   const pages = await listPages(source, documents);
   const files: Record<string, string | Uint8Array> = { ...documents.figures };

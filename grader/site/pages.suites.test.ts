@@ -60,6 +60,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await page.getByRole('link', { name: 'Start task 1' }).click();
     await page.getByRole('heading', { name: 'Step 1: Start as leader' }).waitFor();
     expect(await page.locator('.prose').innerText()).toContain('log-replication.ts');
+    expect(await page.getByRole('button', { name: 'Watch it run' }).count()).toBe(0);
     expect(await page.getByRole('link', { name: 'hasty-leader' }).getAttribute('href')).toBe(
       '../../play/?task=task-01-log-replication&puzzle=hasty-leader',
     );
@@ -106,6 +107,26 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await page.evaluate(`location.hash = 'quorum'`);
     await page.locator('#quorum').waitFor();
     expect(problems).toEqual([]);
+  });
+
+  test('a figure’s run loads on request and plays to its violation', async () => {
+    const { page, problems } = await openSitePage(server, 'tasks/electives/whole-raft/');
+    const button = page.getByRole('button', { name: 'Watch it run' });
+    await page.route('**/*.run.json', (route) => route.fulfill({ json: [{ name: '', diagram: {} }] }), { times: 1 });
+    await button.click();
+    await page.getByRole('alert').getByText('This run could not be shown').waitFor();
+
+    await button.press('Enter');
+    const dialog = page.getByRole('dialog');
+    await dialog.getByRole('button', { name: 'Pause' }).and(page.locator(':focus')).waitFor();
+    await dialog.getByRole('button', { name: 'Go to the violation' }).click();
+    await dialog.getByText('✗ S1 and S2 are both leaders in term 1.').waitFor();
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await button.and(page.locator(':focus')).waitFor();
+    expect(await page.getByText('This run could not be shown').count()).toBe(0);
+    // The damaged file's error is the only one.
+    expect(problems).toHaveLength(1);
   });
 
   test('the home page follows the work in another tab', async () => {

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import glob from 'fast-glob';
+import { FIGURE_FILES, isUnusedFigureFile, runFileOf } from '../authoring/figure-files.ts';
 import { withoutWalkthroughs } from '../authoring/learners-pages.ts';
 import { loadPuzzles } from '../authoring/puzzles.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
@@ -15,6 +16,8 @@ export interface Documents {
   /** By the path of their page. */
   readonly pages: ReadonlyMap<string, RenderedMarkdown>;
   readonly figures: SiteFiles;
+  /** The figures' runs, by asset name. */
+  readonly runs: SiteFiles;
 }
 
 export const COMPARISONS = 'comparisons/';
@@ -35,15 +38,24 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     tasks.map(({ id }) => id),
   );
   const pages = new Map<string, RenderedMarkdown>();
-  const figures: Record<string, Uint8Array> = {};
+  const figureFiles = (await glob(FIGURE_FILES, { cwd: workbook })).sort();
+  const runFiles = figureFiles.filter((file) => !paths.has(file));
+  // The interview's answers may show figures too.
+  const pageTexts = await Promise.all(
+    tasks.map(({ folder }) => readFile(join(folder, 'interview.md'), 'utf8').catch(() => '')),
+  );
   for (const [file, path] of paths) {
-    if (file.endsWith('.svg')) figures[path] = await readFile(join(workbook, file));
     if (!file.endsWith('.md')) continue;
     const task = tasks.find(({ id }) => taskPage(id) === path);
     const fullText = await readFile(join(workbook, file), 'utf8');
     const text = omitsWalkthroughs ? withoutWalkthroughs(fullText) : fullText;
+    pageTexts.push(text);
     const rendered = renderMarkdown(task ? markWalkthroughs(editLesson(task.id, text)) : text, {
       resolveLink: (target) => resolveLink(target, file, paths),
+      runAssetOf: (target) => {
+        const runFile = runFileOf(posix.join(posix.dirname(file), target));
+        return runFiles.includes(runFile) ? basename(runFile) : undefined;
+      },
       puzzleLink: (name) => {
         const puzzle = puzzles.find((one) => one.name === name);
         return puzzle ? `${linkBetween(path, 'play/')}?task=${puzzle.task}&puzzle=${name}` : null;
@@ -53,7 +65,14 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     });
     pages.set(path, rendered);
   }
-  return { pages, figures };
+  const figures: Record<string, Uint8Array> = {};
+  const runs: Record<string, Uint8Array> = {};
+  for (const file of figureFiles.filter((one) => !isUnusedFigureFile(one, pageTexts))) {
+    const contents = await readFile(join(workbook, file));
+    if (runFiles.includes(file)) runs[basename(file)] = contents;
+    else figures[file] = contents;
+  }
+  return { pages, figures, runs };
 }
 
 /** Maps each workbook file or folder that the site shows to its path on the site. */

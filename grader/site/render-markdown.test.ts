@@ -5,6 +5,7 @@ function render(markdown: string) {
   return renderMarkdown(markdown, {
     resolveLink: (target) => (target.startsWith('gone') ? null : target.replace('.md', '/')),
     puzzleLink: (name) => (name === 'figure-8' ? 'play/?task=3&puzzle=figure-8' : null),
+    runAssetOf: (target) => (target === 'run.svg' ? 'run.json' : undefined),
     terminalNote: '<p>NOTE</p>',
     editorLine: '<p>EDITOR</p>\n',
   });
@@ -21,6 +22,11 @@ test('rewrites links, and keeps only the text of those that lead nowhere', () =>
   expect(render('[a](a.md#b), [*c*](gone.md), ![d](gone.svg), ![e](https://example.org/e.png)').html).toBe(
     '<p><a href="a/#b">a</a>, <em>c</em>, d, e</p>\n',
   );
+});
+
+test('gives a figure a button if it has a run and is not a link', () => {
+  expect(render('![a](run.svg)').html).toMatch(/<img src="run.svg" alt="a"><button [^>]*data-run="run.json"/);
+  expect(render('![a](still.svg) [![b](run.svg)](b.md)').html).not.toContain('<button');
 });
 
 test.each(['--puzzle figure-8', 'figure-8'])('links `%s` to the puzzle', (code) => {

@@ -21,6 +21,8 @@ export interface MarkdownContext {
   readonly resolveLink: (target: string) => string | null;
   /** Returns the link to a puzzle, or null if there is none of that name. */
   readonly puzzleLink: (name: string) => string | null;
+  /** Returns the name of the asset that has a figure's runs, or undefined if it has none. */
+  readonly runAssetOf?: (target: string) => string | undefined;
   /** HTML to insert before the first block that has a terminal command outside a marked line. */
   readonly terminalNote: string;
   /** HTML that replaces the marked line directly under the heading "Steps". */
@@ -57,6 +59,14 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
 function createSiteParser(): MarkdownIt {
   const markdown = createParser().set({ html: true });
   const { rules } = markdown.renderer;
+  const renderImage = rules['image'];
+  rules['image'] = (tokens, i, ...rest) => {
+    const image = renderImage?.(tokens, i, ...rest) ?? '';
+    const { runAsset } = (tokens[i]?.meta ?? {}) as { readonly runAsset?: string };
+    if (runAsset === undefined) return image;
+    const button = `<button type="button" data-run="${markdown.utils.escapeHtml(runAsset)}" aria-haspopup="dialog">`;
+    return `<span class="watchable">${image}${button}Watch it run</button></span>`;
+  };
   rules['fence'] = (tokens, i) => {
     const { info = '', content = '' } = tokens[i] ?? {};
     const code = ['ts', 'js'].includes(info) ? highlightTypeScript(content) : markdown.utils.escapeHtml(content);
@@ -86,7 +96,7 @@ function replaceLineUnderSteps(tokens: Token[], html: string): void {
     tokens.splice(paragraph, 3, ...parser.parse(html, {}));
 }
 
-function rewriteLinks(tokens: readonly Token[], { resolveLink }: MarkdownContext): void {
+function rewriteLinks(tokens: readonly Token[], { resolveLink, runAssetOf }: MarkdownContext): void {
   for (const [i, token] of tokens.entries()) {
     if (token.type === 'link_open') {
       const address = resolveLink(String(token.attrGet('href')));
@@ -94,7 +104,10 @@ function rewriteLinks(tokens: readonly Token[], { resolveLink }: MarkdownContext
       if (address !== null) token.attrSet('href', address);
       else if (close) token.hidden = close.hidden = true;
     } else if (token.type === 'image') {
-      const address = resolveLink(String(token.attrGet('src')));
+      const target = String(token.attrGet('src'));
+      const address = resolveLink(target);
+      // A link can't contain a button.
+      if (token.level === 0) token.meta = { runAsset: runAssetOf?.(target) };
       // The content security policy blocks images from other hosts.
       if (address === null || URL.canParse(address)) token.type = 'text';
       else token.attrSet('src', address);

@@ -11,6 +11,7 @@ import { gradeIn } from '../testing/grade-in.ts';
 
 const TASK = 'task-12-paxos-accept';
 const LESSON = `tasks/${TASK}/README.md`;
+const FIGURE_FILES = ['tasks/figures/step.run.json', 'tasks/figures/step.svg'];
 const SENTENCE = 'Only a walkthrough has this sentence';
 
 const repository = join(import.meta.dirname, '../../..');
@@ -20,7 +21,11 @@ const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 for (const file of ['README.md', 'package-lock.json', 'tasks/tsconfig.json'])
   cpSync(join(repository, file), join(book.root, file));
 copyTask(book, TASK, /highest ballot it is told of/);
-book.write(LESSON, read(book.root, LESSON).replaceAll('Walkthrough</summary>\n', `$&\n${SENTENCE}.\n`));
+book.write(
+  LESSON,
+  read(book.root, LESSON).replaceAll('Walkthrough</summary>\n', `$&\n${SENTENCE}. ![](../figures/step.svg)\n`),
+);
+for (const file of FIGURE_FILES) book.write(file, SENTENCE);
 book.write('tasks/README.md', `${read(book.root, 'tasks/README.md')}\n**Walkthroughs.** ${SENTENCE}.\n`);
 
 /** Searches every file of an edition, unpacking those that are compressed. */
@@ -39,7 +44,7 @@ function filesWith(folder: string, pattern: RegExp | string, files = '**'): read
 test('an updated hand-out has no walkthrough, and mentions none', async () => {
   const out = scratchFolder();
   expect(await grade('handout', out)).toMatchObject({ code: 0, err: '' });
-  expect(filesWith(out, SENTENCE)).toEqual(['tasks/README.md', LESSON]);
+  expect(filesWith(out, SENTENCE)).toEqual(['tasks/README.md', ...FIGURE_FILES, LESSON]);
   expect(filesWith(out, /walkthrough/, 'grader/docs/*')).toContain('grader/docs/COMMANDS.md');
 
   const built = await grade('handout', out, '--no-walkthroughs', '--public-only', '--tasks', '12');
@@ -64,7 +69,13 @@ test('an updated site has no walkthrough, and mentions none', async () => {
   const out = scratchFolder();
   const lessonPage = `tasks/${TASK}/index.html`;
   expect(await grade('site', out)).toMatchObject({ code: 0, err: '' });
-  expect(filesWith(out, SENTENCE)).toEqual(['introduction/index.html', lessonPage]);
+  expect(filesWith(out, SENTENCE)).toEqual([
+    expect.stringMatching(/^assets\/\w+\/step\.run\.json$/),
+    'introduction/index.html',
+    'tasks/figures/step.svg',
+    lessonPage,
+  ]);
+  expect(glob.sync('**/task-01-*', { cwd: out })).toEqual([]);
 
   expect((await grade('site', out, '--no-walkthroughs')).out).toMatch(/without\swalkthroughs/);
   expect(filesWith(out, SENTENCE)).toEqual([]);

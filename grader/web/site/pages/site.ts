@@ -1,7 +1,9 @@
+import { watchFigures } from '../figures/watch-figures.ts';
 import { listenToLinks } from '../layout/listen-to-links.ts';
 import { keepOffline } from '../offline/keep-offline.ts';
 
 listenToLinks((target) => target.closest('.prose details')?.setAttribute('open', ''));
+watchFigures();
 
 const status = document.getElementById('site-status');
 if (status) keepOffline(status);

@@ -1,0 +1,94 @@
+import { render, type JSX } from 'preact';
+import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
+import type { NamedDiagram } from '../../../results/diagram.ts';
+import { DiagramIndex } from '../../cluster/diagram-index.ts';
+import { prefersReducedMotion } from '../../cluster/hooks.ts';
+import { Playback } from '../../cluster/playback.ts';
+import { RecordedRun } from '../../cluster/recorded-run.tsx';
+import { html } from '../../viewer/elements.ts';
+import { assetUrl, fetchJson } from '../assets.ts';
+
+const STYLES_ASSET = 'run-dialog.css';
+
+interface Run {
+  readonly name: string;
+  readonly playback: Playback;
+}
+
+/** Plays a figure's runs in a dialog. Resolves when it closes. Rejects if the asset is missing or damaged. */
+export async function showRunDialog(asset: string, description: string): Promise<void> {
+  const [diagrams] = await Promise.all([fetchJson<readonly NamedDiagram[]>(asset), loadStyles()]);
+  const runs = diagrams.map(({ name, diagram }) => ({ name, playback: new Playback(new DiagramIndex(diagram)) }));
+  const [first] = runs;
+  if (!first) throw new Error(`${asset} has no run.`);
+  const dialog = html('dialog', { 'class': 'run-dialog', 'aria-label': 'The figure’s run' });
+  document.body.append(dialog);
+  try {
+    await new Promise((resolve, reject) => {
+      dialog.addEventListener('close', resolve);
+      dialog.showModal();
+      const props = { runs, first, description, onClose: () => dialog.close(), onError: reject };
+      render(<RunDialog {...props} />, dialog);
+      dialog.querySelector<HTMLElement>('.time-run')?.focus();
+    });
+  } finally {
+    render(null, dialog);
+    dialog.remove();
+  }
+}
+
+interface RunDialogProps {
+  readonly runs: readonly Run[];
+  readonly first: Run;
+  readonly description: string;
+  readonly onClose: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+function RunDialog({ runs, first, description, onClose, onError }: RunDialogProps): JSX.Element | null {
+  const [error] = useErrorBoundary(onError) as readonly unknown[];
+  const [{ name, playback }, choose] = useState(first);
+  useLayoutEffect(() => {
+    if (!prefersReducedMotion()) playback.run();
+  }, [playback]);
+  if (error !== undefined) return null;
+  const hasUndelivered = playback.index.diagram.arrows.some(({ to, fate }) => to === undefined && fate === undefined);
+  return (
+    <>
+      <div class="run-dialog-bar">
+        <p>{description}</p>
+        <button type="button" onClick={onClose}>
+          Back to the figure
+        </button>
+      </div>
+      {runs.length > 1 && (
+        <div class="run-dialog-choice" role="group" aria-label="Run">
+          {runs.map((run) => (
+            <button key={run.name} type="button" aria-pressed={run.name === name} onClick={() => choose(run)}>
+              {run.name}
+            </button>
+          ))}
+        </div>
+      )}
+      <div class="run-dialog-view">
+        <RecordedRun key={name} playback={playback} label={name || 'Cluster'}>
+          {hasUndelivered && <p>Messages that don’t matter here disappear without arriving.</p>}
+        </RecordedRun>
+      </div>
+    </>
+  );
+}
+
+let hasStyles = false;
+
+async function loadStyles(): Promise<void> {
+  if (hasStyles) return;
+  const link = html('link', { rel: 'stylesheet', href: assetUrl(STYLES_ASSET).href });
+  await new Promise((resolve, reject) => {
+    link.addEventListener('load', resolve);
+    link.addEventListener('error', () => reject(new Error(`${STYLES_ASSET} could not be loaded.`)));
+    // The page's own style sheet stays last, because it may adjust another cluster view.
+    document.querySelector('link[rel=stylesheet]')?.after(link);
+  });
+  hasStyles = true;
+}
