@@ -5,6 +5,7 @@ import { bundleForSite } from './bundle-for-site.ts';
 import { playAssets } from './play-assets.ts';
 import { languageAssets } from './language-assets.ts';
 import { gradingAssets } from './grading-assets.ts';
+import { raftEngineAsset } from './raft-engine-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { interviewAsset, solutionAssets } from './study-assets.ts';
 
@@ -14,6 +15,7 @@ const BUILDERS: readonly ((source: SiteSource) => Promise<SiteFiles>)[] = [
   gradingAssets,
   pageScripts,
   playAssets,
+  raftEngineAsset,
   interviewAsset,
   solutionAssets,
 ];
