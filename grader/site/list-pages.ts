@@ -9,6 +9,7 @@ import { isElective } from '../workbook/task-id.ts';
 import { taskLabel, taskTitle } from '../workbook/task-title.ts';
 import { highlightTypeScript } from './highlight.ts';
 import { SECTIONS } from './navigation.ts';
+import { hasLiveClusters } from './raft-engine-asset.ts';
 import { COMPARISONS, contractPage, taskPage, type Documents } from './read-documents.ts';
 import type { RenderedMarkdown } from './render-markdown.ts';
 import type { SiteSource } from './site-source.ts';
@@ -36,15 +37,23 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
   const lessons = new Set(source.tasks.map(({ id }) => taskPage(id)));
   const articles = [...pages].filter(([path]) => !lessons.has(path));
   const comparisons = articles.filter(([path]) => path.startsWith(COMPARISONS));
+  const hasCluster = hasLiveClusters(source);
   const all: readonly SitePage[] = [
     {
       path: '',
       title: 'Learn Raft, Paxos and Byzantine fault tolerance',
       template: 'home',
       entry: 'home',
-      view: { ...homeView(taskStatuses(source.tasks, {}), []), hasIntroduction: pages.has('introduction/') },
+      view: {
+        ...homeView(taskStatuses(source.tasks, {}), []),
+        hasIntroduction: pages.has('introduction/'),
+        hasCluster,
+      },
     },
-    ...articles.map(([path, article]) => articlePage(path, article)),
+    ...articles.map(([path, article]) => ({
+      ...articlePage(path, article),
+      ...(hasCluster && path === 'introduction/' && { entry: 'introduction' }),
+    })),
     {
       path: COMPARISONS,
       title: 'Comparisons',

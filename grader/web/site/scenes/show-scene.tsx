@@ -1,0 +1,102 @@
+import { render, type JSX } from 'preact';
+import { useRef } from 'preact/hooks';
+import { ClusterView } from '../../cluster/cluster-view.tsx';
+import { useChanges } from '../../cluster/hooks.ts';
+import type { Playback } from '../../cluster/playback.ts';
+import { EngineThread } from '../../play/engine-thread.ts';
+import { PlaySession } from '../../play/play-session.ts';
+import { sessionNotice } from '../../play/session-notice.tsx';
+import { SceneGuide } from './scene-guide.ts';
+import { SCENES } from './scenes.ts';
+
+const AWAY = 'You have left the guided run. Explore as you like: click a server, a link or a message.';
+
+/** The playback of the scene that the reader started last. */
+let active: Playback | undefined;
+
+/** Fills `container` with the scene of this name, paused at its first beat. Throws if it can't. */
+export async function showScene(container: Element, name: string, engineScript: string): Promise<void> {
+  const scene = SCENES[name];
+  if (!scene) throw new Error(`There is no scene “${name}”.`);
+  const guide = await SceneGuide.open(scene, new PlaySession(new EngineThread(engineScript), false));
+  const { playback } = guide.session;
+  playback.subscribe(() => {
+    if (!playback.isRunning || active === playback) return;
+    active?.pause();
+    active = playback;
+  });
+  container.replaceChildren();
+  render(<SceneView guide={guide} onCommand={() => closeInspector(container)} />, container);
+}
+
+/** Time stands still while the inspector is open. */
+function closeInspector(container: Element): void {
+  container.querySelector('.cluster-view')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+}
+
+interface SceneProps {
+  readonly guide: SceneGuide;
+  /** Called when one of the guide's buttons is pressed. */
+  readonly onCommand: () => void;
+}
+
+function SceneView({ guide, onCommand }: SceneProps): JSX.Element {
+  const { scene, session } = guide;
+  useChanges(session.playback);
+  return (
+    <>
+      <GuidePanel guide={guide} onCommand={onCommand} />
+      <ClusterView
+        playback={session.playback}
+        label={`${scene.title}: cluster`}
+        menuOf={session.menuOf}
+        notice={
+          <div class="cluster-notice" role="status">
+            {sessionNotice(session)}
+          </div>
+        }
+      />
+    </>
+  );
+}
+
+function GuidePanel({ guide, onCommand }: SceneProps): JSX.Element {
+  const { scene, beat, beatNumber, phase } = guide;
+  const [label, action] = mainButtonOf(guide);
+  const mainButton = useRef<HTMLButtonElement>(null);
+  const startOver = (): void => {
+    mainButton.current?.focus();
+    void guide.returnTo(1);
+  };
+  return (
+    <div class="scene-guide" data-phase={phase} role="group" aria-label={scene.title}>
+      <p class="scene-title">
+        <b>{scene.title}</b> {beatNumber} of {scene.beats.length}
+      </p>
+      <p class="scene-text" aria-live="polite">
+        {{ paused: beat.text, playing: beat.next?.meanwhile, away: AWAY, returning: '' }[phase]}
+      </p>
+      <div class="scene-buttons" onClickCapture={onCommand}>
+        <button ref={mainButton} type="button" class="scene-next" aria-disabled={!action} onClick={action}>
+          {label}
+        </button>
+        {(phase === 'away' || (beatNumber > 1 && beat.next)) && (
+          <button type="button" class="cluster-link" onClick={startOver}>
+            Start over
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** One button serves every phase, so that it keeps the keyboard's focus. */
+function mainButtonOf(guide: SceneGuide): readonly [label: string, action?: () => void] {
+  const { beat, beatNumber, phase, session } = guide;
+  const proceed = (): void => void guide.proceed();
+  if (phase === 'returning') return ['Going back…'];
+  if (phase === 'away') return [`Back to step ${beatNumber}`, () => void guide.returnTo(beatNumber)];
+  if (!beat.next) return ['Start over', () => void guide.returnTo(1)];
+  if (phase === 'paused') return [beat.next.label, proceed];
+  return session.playback.isRunning ? ['Running…'] : ['Continue', proceed];
+}
