@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import glob from 'fast-glob';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { accessibilityProblems, hasBrowser, openPage } from '../testing/browser.ts';
+import { homeClusterBytes } from '../bench/home-cluster-bytes.ts';
+import { accessibilityProblems, hasBrowser, openPage, sharedBrowser } from '../testing/browser.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
 
@@ -57,6 +58,7 @@ test('a lesson with walkthroughs has commands only in its marked lines', () => {
 describe.runIf(hasBrowser())('in a browser', () => {
   test('a visitor without JavaScript reaches the first lesson in one click', async () => {
     const { page, problems } = await openSitePage(server, '', { javaScriptEnabled: false });
+    expect(await page.locator('#home-cluster').isVisible()).toBe(false);
     await page.getByRole('link', { name: 'Start task 1' }).click();
     await page.getByRole('heading', { name: 'Step 1: Start as leader' }).waitFor();
     expect(await page.locator('.prose').innerText()).toContain('log-replication.ts');
@@ -67,6 +69,38 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await page.getByRole('link', { name: 'Next Task 2' }).click();
     expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe('Log matching');
     expect(problems).toEqual([]);
+  });
+
+  test('a visitor crashes the leader on the home page, and follows a scene of the introduction', async () => {
+    const { page, problems } = await openSitePage(server);
+    const leader = page.locator('.ring-node.is-leads b');
+    const oldLeader = await leader.innerText();
+    await page.getByLabel('Speed').selectOption('4');
+    await page.getByRole('button', { name: 'Crash the leader' }).click();
+    await leader.filter({ hasNotText: oldLeader }).waitFor();
+    await page.getByRole('button', { name: 'Pause' }).click();
+    expect(await page.locator('.ring-node.is-down b').innerText()).toBe(oldLeader);
+    expect(await accessibilityProblems(page)).toEqual([]);
+
+    await page.getByRole('link', { name: 'introduction', exact: true }).click();
+    const scene = page.locator('[data-scene=write]');
+    await scene.scrollIntoViewIfNeeded();
+    await scene.getByLabel('Speed').selectOption('4');
+    // An open inspector must not keep the scene waiting.
+    await scene.locator('.ring-node').first().click();
+    for (const name of [/^Send S\d a write$/, 'Deliver the entry', 'Deliver the reply', 'Tell the followers'])
+      await scene.getByRole('button', { name }).click();
+    await scene.getByText('All three servers hold the same data.').waitFor();
+    expect(await scene.locator('tbody .is-committed').count()).toBe(3);
+    expect(await scene.locator('img').isVisible()).toBe(false);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    await page.emulateMedia({ media: 'print' });
+    expect(await scene.locator('img').isVisible()).toBe(true);
+    expect(problems).toEqual([]);
+  });
+
+  test('the home page loads at most 200 KB for its cluster', async () => {
+    expect(await homeClusterBytes(await sharedBrowser(), server.url)).toBeLessThanOrEqual(200_000);
   });
 
   test('no lesson or reference is wider than a phone', async () => {

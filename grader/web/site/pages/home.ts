@@ -4,7 +4,25 @@ import { taskStatuses } from '../../../progress/task-status.ts';
 import { loadBook } from '../assets.ts';
 import { tasksOf } from '../book.ts';
 import { homeView } from '../home/home-view.ts';
+import { loadCluster } from '../scenes/load-cluster.ts';
 import { openWorkspace } from '../storage/workspace.ts';
+
+async function showCluster(container: HTMLElement): Promise<void> {
+  try {
+    const [{ showHomeCluster }, engineScript] = await Promise.all([
+      import('../home/show-home-cluster.tsx'),
+      loadCluster(),
+    ]);
+    await showHomeCluster(container, engineScript);
+  } catch {
+    container.firstElementChild?.replaceChildren(
+      'The cluster could not be loaded. Check your connection, then reload the page.',
+    );
+  }
+}
+
+const cluster = document.getElementById('home-cluster');
+if (cluster) void showCluster(cluster);
 
 const workspace = await openWorkspace();
 
