@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Browser, type Page } from 'playwright-core';
+import { serveSite } from '../site/serve-site.ts';
 import { findChromium } from '../testing/find-browser.ts';
+import { homeClusterBytes } from './home-cluster-bytes.ts';
 import { gradeCommand, measureCommand, solvedWorkbook } from './measure-command.ts';
 
-/* Runs five Raft servers in Chromium, and measures frames and memory. Run `npm run proof -- speed cluster`. */
+/* Runs five Raft servers in Chromium, and measures frames, memory and size. Run `npm run proof -- speed cluster`. */
 
 const MINUTES = 10;
 const FRAME_AIM_MS = 20;
@@ -73,6 +75,14 @@ const solved = await solvedWorkbook();
 const { executable } = findChromium();
 const browser = await chromium.launch({ ...(executable !== undefined && { executablePath: executable }) });
 try {
+  await measureCommand(gradeCommand(solved, 'site', join(solved, 'site')));
+  const server = await serveSite(join(solved, 'site'), 0);
+  print(
+    'gzip: the home page’s scripts, styles and data',
+    `${((await homeClusterBytes(browser, server.url)) / 1000).toFixed(0)} KB`,
+  );
+  await server.close();
+
   await measureCommand(gradeCommand(solved, 'play', 'task-01', '--servers', '5'));
   const page = await browser.newPage({ viewport: VIEWPORT });
   await page.goto(pathToFileURL(join(solved, '.grade/play.html')).href);

@@ -98,8 +98,8 @@ export const lockDiagram: DiagramAdapter = {
   standing: raftDiagram.standing,
   summary: (state, eraOf) => {
     if (isReplica(state)) return raftSummary(state, eraOf);
-    const { values, lockPhase, token } = state;
-    if (values !== undefined) return { role: 'storage', note: formatByLock(values) };
+    const { values, fences, lockPhase, token } = state;
+    if (values !== undefined) return { role: 'storage', note: `fences: ${formatByLock(fences)}` };
     return { role: typeof token === 'number' ? `client, token ${token}` : formatIfDefined(lockPhase) };
   },
   outcomes: (step) => (changesStorage(step) ? [`stores ${describeStorage(step.after)}`] : raftOutcomes(step)),

@@ -63,9 +63,12 @@ export const tendermintDiagram: DiagramAdapter = {
     return { place, value: nameOf(message.id), voter: message.signer };
   },
   summary: (state, eraOf, node) => {
-    const { locked, decided = '–' } = tendermintDiagram.fields(state, eraOf);
+    const { height, locked, decided = '–' } = tendermintDiagram.fields(state, eraOf);
     const isProposer = tendermintDiagram.standing(state, eraOf, node)?.role === 'leads';
-    return { role: isProposer ? 'proposer' : 'validator', columns: { locked, decided } };
+    return {
+      role: isProposer ? 'proposer' : 'validator',
+      columns: { height: state['height'] === 1 ? undefined : height, locked, decided },
+    };
   },
   outcomes: ({ after, changed }) => {
     const { height, round, lockedRound, lockedValue } = after as Partial<ValidatorState>;

@@ -261,7 +261,9 @@ export class DiagramBuilder {
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
       const takesPriority = departure.kind === 'decide' || row.effect === undefined;
       if (takesPriority && row.label !== effectLabel(departure)) row.effect = effectLabel(departure);
-      return this.#addOutcomes([effectLabel(departure)]);
+      // A step may apply many entries, which must not crowd out its reply.
+      const isCrowded = departure.kind === 'apply' && (row.outcomes?.length ?? 0) >= OUTCOMES_MAX - 1;
+      return this.#addOutcomes(isCrowded ? [] : [effectLabel(departure)]);
     }
     if (departure.kind === 'persist') return this.#recordChange(node, this.#nodeChanges.ofWriteStart(node));
     const label =

@@ -57,7 +57,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
 
   useEffect(() => {
     const observer = new IntersectionObserver((entries) =>
-      playback.hold('hidden', entries.at(-1)?.isIntersecting === false),
+      playback.hold('off-screen', entries.at(-1)?.isIntersecting === false),
     );
     if (element.current) observer.observe(element.current);
     return () => {
@@ -182,8 +182,9 @@ function useSelection(
 ): SelectionState {
   const [state, setState] = useState<{ readonly selection?: Selection; readonly menu?: SelectionMenu }>({});
   const opener = useRef<Element | null>(null);
+  const current = playback.isHeldFor('selection') ? state.selection : undefined;
   const select = (selection: Selection | undefined): void => {
-    if (JSON.stringify(selection) === JSON.stringify(state.selection)) return;
+    if (JSON.stringify(selection) === JSON.stringify(current)) return;
     const isFocusInside = document.activeElement?.closest('.inspector') instanceof Element;
     if (!isFocusInside) opener.current = document.activeElement;
     playback.hold('selection', selection !== undefined);
@@ -196,5 +197,5 @@ function useSelection(
     const target = opener.current?.closest<HTMLElement>('.ring-node') ?? view.current;
     if (isFocusInside) target?.focus({ preventScroll: true });
   };
-  return { selection: state.selection, menu: state.menu, select };
+  return { selection: current, menu: state.menu, select };
 }

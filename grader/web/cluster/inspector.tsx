@@ -33,8 +33,8 @@ export function Inspector({ index, row, frame, selection, menu, onClose }: Inspe
             type="button"
             translate={false}
             onClick={() => {
-              run();
               onClose();
+              run();
             }}
           >
             {label}

@@ -17,6 +17,9 @@ export interface Cursor {
   readonly fraction: number;
 }
 
+/** A reason to stand still without pausing. Releasing `selection` closes the inspector. */
+export type Hold = 'selection' | 'action' | 'off-screen' | 'hidden-tab';
+
 /** The simulator behind a run that can go on after its last row. */
 export interface LiveSource {
   /** The time of the next event, or undefined if nothing happens by itself. */
@@ -39,8 +42,7 @@ export class Playback {
   #cursor: Cursor = { row: 0, fraction: 0 };
   #speed = 1;
   #isRunning = false;
-  /** Reasons to stand still without pausing, such as an open inspector. */
-  readonly #holds = new Set<string>();
+  readonly #holds = new Set<Hold>();
   readonly #listeners = new Set<() => void>();
   #frameRequest: number | undefined;
   #lastFrameAt: number | undefined;
@@ -103,6 +105,7 @@ export class Playback {
   run(): void {
     if (this.isFinished) this.#cursor = { row: this.firstRow, fraction: 0 };
     this.#isRunning = true;
+    this.#holds.delete('selection');
     this.refresh();
   }
 
@@ -111,7 +114,11 @@ export class Playback {
     this.refresh();
   }
 
-  hold(reason: string, isHeld: boolean): void {
+  isHeldFor(reason: Hold): boolean {
+    return this.#holds.has(reason);
+  }
+
+  hold(reason: Hold, isHeld: boolean): void {
     if (isHeld) this.#holds.add(reason);
     else this.#holds.delete(reason);
     this.refresh();

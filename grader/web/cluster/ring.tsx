@@ -143,7 +143,8 @@ function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: Node
   const { id, role, standing, condition, era, eraName, timeout, isClient, isWriting, faulty } = node;
   const lastPart = eraName.slice(eraName.lastIndexOf(',') + 1).trim();
   const shortEra = lastPart.length <= ERA_LENGTH_MAX ? lastPart : lastPart.slice(lastPart.indexOf(' ') + 1);
-  const caption = [faulty === undefined ? '' : 'Byzantine', role].filter(Boolean);
+  const caption =
+    faulty === undefined ? role : standing === 'follows' && condition === 'up' ? 'Byzantine' : `Byzantine ${role}`;
   const classes = [
     `is-${standing}`,
     `is-${condition}`,
@@ -167,7 +168,7 @@ function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: Node
         </svg>
       )}
       <b>{id}</b> {shortEra !== '' && <small>{shortEra}</small>}{' '}
-      <span class={`ring-role ${centre.y < layout.middle.y - 1 ? 'is-above' : 'is-below'}`}>{caption.join(' · ')}</span>{' '}
+      <span class={`ring-role ${centre.y < layout.middle.y - 1 ? 'is-above' : 'is-below'}`}>{caption}</span>{' '}
       {isWriting && <span class="ring-writing">writing</span>}
     </button>
   );

@@ -84,7 +84,8 @@ function describeSends(index: DiagramIndex, rowIndex: number): readonly string[]
   for (const { label, receiver, to } of index.sendsAt(rowIndex)) {
     // A message that a test injected arrives in the row in which it starts.
     if (to === rowIndex) continue;
-    const id = index.diagram.nodes[receiver]?.id ?? '';
+    // A diagram leaves out the clients that do nothing in its part of the run.
+    const id = index.diagram.nodes[receiver]?.id ?? 'a client';
     receiversByLabel.set(label, (receiversByLabel.get(label) ?? new Set<string>()).add(id));
   }
   const all = new Set([...receiversByLabel.values()].flatMap((receivers) => [...receivers]));

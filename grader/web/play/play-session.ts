@@ -86,6 +86,7 @@ export class PlaySession implements LiveSource {
     return this.#enqueue(async () => {
       const { playback } = this;
       playback.pause();
+      playback.hold('selection', false);
       [this.#setup, this.#schedule, this.#engineStepCount] = [setup, [...schedule], undefined];
       let update = await this.#send({ do: 'update' }, schedule.length);
       // The steps before one that hung can still be shown.
@@ -124,6 +125,7 @@ export class PlaySession implements LiveSource {
       const { playback } = this;
       const { cursor, timeMs } = playback;
       playback.hold('action', true);
+      playback.hold('selection', false);
       const update = await this.#send({ do: 'act', action, atMs: timeMs }, this.stepCount);
       if (update) {
         this.#apply(update);
@@ -220,7 +222,7 @@ export class PlaySession implements LiveSource {
     }
     if ('result' in response) {
       this.#engineStepCount = stepCount;
-      return response.result;
+      return response.result as ResultOf<Command>;
     }
     if (command.do === 'update') this.#schedule.length = Math.min(this.#schedule.length, response.aborted?.index ?? 0);
     this.playback.goTo(this.playback.cursor.row);

@@ -6,7 +6,8 @@ import { prefersReducedMotion } from '../../cluster/hooks.ts';
 import { Playback } from '../../cluster/playback.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { html } from '../../viewer/elements.ts';
-import { assetUrl, fetchJson } from '../assets.ts';
+import { fetchJson } from '../assets.ts';
+import { loadStyleSheet } from '../load-style-sheet.ts';
 
 const STYLES_ASSET = 'run-dialog.css';
 
@@ -17,7 +18,7 @@ interface Run {
 
 /** Plays a figure's runs in a dialog. Resolves when it closes. Rejects if the asset is missing or damaged. */
 export async function showRunDialog(asset: string, description: string): Promise<void> {
-  const [diagrams] = await Promise.all([fetchJson<readonly NamedDiagram[]>(asset), loadStyles()]);
+  const [diagrams] = await Promise.all([fetchJson<readonly NamedDiagram[]>(asset), loadStyleSheet(STYLES_ASSET)]);
   const runs = diagrams.map(({ name, diagram }) => ({ name, playback: new Playback(new DiagramIndex(diagram)) }));
   const [first] = runs;
   if (!first) throw new Error(`${asset} has no run.`);
@@ -77,18 +78,4 @@ function RunDialog({ runs, first, description, onClose, onError }: RunDialogProp
       </div>
     </>
   );
-}
-
-let hasStyles = false;
-
-async function loadStyles(): Promise<void> {
-  if (hasStyles) return;
-  const link = html('link', { rel: 'stylesheet', href: assetUrl(STYLES_ASSET).href });
-  await new Promise((resolve, reject) => {
-    link.addEventListener('load', resolve);
-    link.addEventListener('error', () => reject(new Error(`${STYLES_ASSET} could not be loaded.`)));
-    // The page's own style sheet stays last, because it may adjust another cluster view.
-    document.querySelector('link[rel=stylesheet]')?.after(link);
-  });
-  hasStyles = true;
 }

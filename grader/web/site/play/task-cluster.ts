@@ -92,7 +92,7 @@ export class TaskCluster {
     const content = this.#content;
     const playback =
       content.kind === 'live' ? content.session.playback : content.kind === 'recorded' && content.playback;
-    if (playback) playback.hold('tab', !this.#isVisible);
+    if (playback) playback.hold('hidden-tab', !this.#isVisible);
   }
 
   /** Runs the code unasked only if it was graded here. It may have been imported, and opening a tab must not run that. */

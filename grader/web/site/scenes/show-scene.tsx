@@ -26,26 +26,19 @@ export async function showScene(container: Element, name: string, engineScript: 
     active = playback;
   });
   container.replaceChildren();
-  render(<SceneView guide={guide} onCommand={() => closeInspector(container)} />, container);
-}
-
-/** Time stands still while the inspector is open. */
-function closeInspector(container: Element): void {
-  container.querySelector('.cluster-view')?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape' }));
+  render(<SceneView guide={guide} />, container);
 }
 
 interface SceneProps {
   readonly guide: SceneGuide;
-  /** Called when one of the guide's buttons is pressed. */
-  readonly onCommand: () => void;
 }
 
-function SceneView({ guide, onCommand }: SceneProps): JSX.Element {
+function SceneView({ guide }: SceneProps): JSX.Element {
   const { scene, session } = guide;
   useChanges(session.playback);
   return (
     <>
-      <GuidePanel guide={guide} onCommand={onCommand} />
+      <GuidePanel guide={guide} />
       <ClusterView
         playback={session.playback}
         label={`${scene.title}: cluster`}
@@ -60,7 +53,7 @@ function SceneView({ guide, onCommand }: SceneProps): JSX.Element {
   );
 }
 
-function GuidePanel({ guide, onCommand }: SceneProps): JSX.Element {
+function GuidePanel({ guide }: SceneProps): JSX.Element {
   const { scene, beat, beatNumber, phase } = guide;
   const [label, action] = mainButtonOf(guide);
   const mainButton = useRef<HTMLButtonElement>(null);
@@ -76,7 +69,7 @@ function GuidePanel({ guide, onCommand }: SceneProps): JSX.Element {
       <p class="scene-text" aria-live="polite">
         {{ paused: beat.text, playing: beat.next?.meanwhile, away: AWAY, returning: '' }[phase]}
       </p>
-      <div class="scene-buttons" onClickCapture={onCommand}>
+      <div class="scene-buttons">
         <button ref={mainButton} type="button" class="scene-next" aria-disabled={!action} onClick={action}>
           {label}
         </button>
