@@ -5,6 +5,15 @@ import type { FailedRun } from './play-setup.ts';
 /** Returns a task's replayable failures, each named after its anchor in the HTML report. */
 export function failedRuns({ task, tests }: TaskResult): readonly FailedRun[] {
   return tests.flatMap(({ failure }, i) =>
-    failure?.playable ? [{ name: anchorOf(task, i), summary: failure.summary, ...failure.playable }] : [],
+    failure?.playable
+      ? [
+          {
+            name: anchorOf(task, i),
+            summary: failure.summary,
+            isStall: failure.rule !== undefined && failure.step === undefined,
+            ...failure.playable,
+          },
+        ]
+      : [],
   );
 }

@@ -202,6 +202,31 @@ describe('a Raft cluster', () => {
     expect(overtakers).not.toEqual([]);
   });
 
+  test.each(['Delay', 'Duplicate'])('remembers “%s” when the run is replayed', async (label) => {
+    const { click, run, update, index } = await withEntryInFlight();
+    await click(label);
+    const replayed = await openRun(task, { hasClock: true, reschedules: update().reschedules });
+    await replayed.run.replay(run.schedule.slice(replayed.run.schedule.length));
+    replayed.update();
+    expect(replayed.index.diagram.arrows).toEqual(index.diagram.arrows);
+  });
+
+  test('lets time pass until a timer that the learner fires is due', async () => {
+    const { frame, choose, now } = await openRun(task);
+    const { leftMs } = frame().nodes[2]?.timeout ?? expect.fail();
+    await choose({ do: 'fire', node: 'S3', timer: 'election' });
+    expect(now()).toBe(leftMs);
+    expect(frame().nodes.map(({ role }) => role)).toEqual(['follower', 'follower', 'candidate']);
+  });
+
+  test('reports a request that nobody can take', async () => {
+    const { run, choose } = await openRun(task);
+    for (const node of ['S1', 'S2']) await choose({ do: 'crash', node });
+    expect(await run.act({ do: 'request' }, 0)).toBe(true);
+    await choose({ do: 'crash', node: 'S3' });
+    expect(await run.act({ do: 'request' }, 0)).toBe(false);
+  });
+
   test('loses a message whose link is cut on its way', async () => {
     const { choose, runUntil, index, arrow, arrowIndex, now } = await withEntryInFlight();
     await choose({ do: 'cut', node: index.diagram.nodes[arrow.receiver]?.id ?? '' });

@@ -14,7 +14,8 @@ import { timerLabelOf } from '../report/diagram/labels.ts';
 import type { DiagramPatch, RunningTimer } from '../results/diagram.ts';
 import { Autopilot, type Workload } from './autopilot.ts';
 import { MessagesInFlight } from './messages-in-flight.ts';
-import { DELAY_MS, formatFull, OfferedActions, type Action, type OfferedAction } from './offered-actions.ts';
+import { formatFull, OfferedActions, type Action, type OfferedAction } from './offered-actions.ts';
+import { Rescheduler, type Reschedule } from './rescheduler.ts';
 import { RunRecorder } from './run-recorder.ts';
 
 /** A run keeps its whole history for undoing and replaying, so these limits bound its memory. */
@@ -34,6 +35,8 @@ export interface LiveRunSetup {
   readonly hasClock: boolean;
   /** The failed run that is being replayed. The messages that it sends and never delivers count as lost. */
   readonly failedSchedule?: Schedule | undefined;
+  /** The delays and duplications to make again while the run is replayed. */
+  readonly reschedules?: readonly Reschedule[] | undefined;
 }
 
 export interface LiveRunCode {
@@ -51,6 +54,7 @@ export interface RunUpdate {
   /** The schedule's steps from `firstStep`. */
   readonly firstStep: number;
   readonly steps: Schedule;
+  readonly reschedules: readonly Reschedule[];
   /** The time of the autopilot's next step. Undefined if there is none. */
   readonly nextAt: Milliseconds | undefined;
   readonly limitReached: 'steps' | 'messages' | undefined;
@@ -79,6 +83,7 @@ export class LiveRun {
   readonly #recorder: RunRecorder;
   readonly #messages = new MessagesInFlight();
   readonly #autopilot: Autopilot;
+  readonly #rescheduler: Rescheduler;
   readonly #failedStepById: ReadonlyMap<number, ScheduleStep>;
   readonly #deliveredInFailure: ReadonlySet<string>;
   /** Whether every step so far is one of the failed run. */
@@ -100,6 +105,7 @@ export class LiveRun {
     this.#run = run;
     this.#recorder = recorder;
     this.#autopilot = new Autopilot(code.part, run, this.#messages);
+    this.#rescheduler = new Rescheduler(this.#messages, recorder.builder.messages, setup.reschedules ?? []);
     this.#isReplayingFailure = setup.failedSchedule !== undefined;
     this.#failedStepById = new Map(setup.failedSchedule?.map((step) => [step.id, step]));
     this.#deliveredInFailure = new Set(
@@ -127,6 +133,7 @@ export class LiveRun {
       this.#isReplayingFailure &&= isEqual(this.#failedStepById.get(step.id), step);
       await this.#take(step);
       if (steps[i + 1]?.choice.do !== 'start') this.#endRow();
+      this.#rescheduler.repeatUpTo(this.schedule.length);
     }
     this.#endRow();
   }
@@ -140,18 +147,28 @@ export class LiveRun {
     }
   }
 
-  /** `atMs` is the time on the learner's screen, which may lie between two steps. */
-  async act(action: Action, atMs: Milliseconds): Promise<void> {
-    if (this.hasFailed) return;
+  /** `atMs` is the time on the learner's screen, which may lie between two steps. Returns whether it had an effect. */
+  async act(action: Action, atMs: Milliseconds): Promise<boolean> {
+    if (this.hasFailed) return false;
     const now = Math.max(this.#run.now(), Math.floor(atMs));
-    if (action.do === 'delay' || action.do === 'duplicate') return this.#reschedule(action.do, action.arrow, now);
+    if (action.do === 'delay' || action.do === 'duplicate') {
+      const message = this.#messages.get(action.arrow);
+      if (!message) return false;
+      const { envelope, dueAt } = message;
+      this.#rescheduler.add({
+        change: action.do,
+        stepCount: this.schedule.length,
+        key: messageKey(envelope.name),
+        dueAt,
+        at: now,
+      });
+      return true;
+    }
+    const countBefore = this.schedule.length;
     const request = action.do === 'request' ? this.#autopilot.request() : undefined;
     for (const choice of action.do === 'choose' ? action.choices : request ? [request] : [])
-      await this.#choose(
-        choice,
-        this.#setup.hasClock ? now : this.#timeWithoutClock(choice),
-        'arrow' in action ? action.arrow : undefined,
-      );
+      await this.#choose(choice, this.#timeFor(choice, now), 'arrow' in action ? action.arrow : undefined);
+    return this.schedule.length > countBefore;
   }
 
   inspect(object: InspectedObject): Inspection {
@@ -162,8 +179,7 @@ export class LiveRun {
         actions: offered.ofNode(object.node, this.#playSetup?.hasPassiveServers === true),
         details: this.#fieldsOf(object.node),
       });
-    const copies = this.#messages.all.filter(({ envelope }) => messageKey(envelope.name) === object.key);
-    const message = copies.find(({ dueAt }) => dueAt === object.dueAt) ?? copies[0];
+    const message = this.#messages.find(object.key, object.dueAt);
     return escapeLabels({
       actions: message ? offered.ofMessage(message, this.#setup.hasClock) : [],
       details: message ? [this.#recorder.names.rename(formatFull(message.envelope))] : [],
@@ -192,6 +208,7 @@ export class LiveRun {
       patch: this.#recorder.take(run),
       firstStep,
       steps: run.schedule.slice(firstStep),
+      reschedules: this.#rescheduler.made,
       nextAt: this.#next(workload)?.at,
       limitReached: this.#limitReached,
       abilities: {
@@ -217,15 +234,22 @@ export class LiveRun {
     return this.#setup.hasClock && !this.hasFailed && !this.#limitReached ? this.#autopilot.next(workload) : undefined;
   }
 
-  /** Each step takes a millisecond, and a timer waits until it is due. */
-  #timeWithoutClock(choice: Choice): Milliseconds {
-    const offered = this.#run.next().find(({ step }) => isEqual(step.choice, choice));
-    return offered?.step.at ?? this.#run.now() + 1;
+  /**
+   * Time passes until a chosen timer is due, because correct code may rely on that, as a lease does. Without a clock,
+   * any other step takes a millisecond.
+   */
+  #timeFor(choice: Choice, now: Milliseconds): Milliseconds {
+    const earliest = this.#setup.hasClock ? now : this.#run.now() + 1;
+    if (choice.do !== 'fire' && choice.do !== 'give-up') return earliest;
+    return Math.max(earliest, this.#run.next().find(({ step }) => isEqual(step.choice, choice))?.step.at ?? 0);
   }
 
   async #choose(choice: Choice, at: Milliseconds, arrow: number | undefined): Promise<void> {
+    const countBefore = this.schedule.length;
+    const wasReplayingFailure = this.#isReplayingFailure;
     this.#isReplayingFailure = false;
     await this.#take({ id: this.#run.fleet.nextStep, at, choice }, arrow);
+    if (this.schedule.length === countBefore) this.#isReplayingFailure = wasReplayingFailure;
     this.#endRow();
   }
 
@@ -258,17 +282,6 @@ export class LiveRun {
   #endRow(): void {
     const { builder } = this.#recorder;
     if (builder.hasOpenRow) builder.endStep(this.schedule.length, handlersIn(this.#code.takeCalls()));
-  }
-
-  #reschedule(change: 'delay' | 'duplicate', arrow: number, now: Milliseconds): void {
-    const { messages } = this.#recorder.builder;
-    const original = this.#messages.get(arrow);
-    if (!original) return;
-    const { envelope, sentAt, dueAt } = original;
-    const message = change === 'delay' ? original : this.#messages.add(messages.duplicate(arrow), envelope, sentAt);
-    // A copy follows its original at a visible distance.
-    message.dueAt = Math.max(dueAt, now) + (change === 'delay' ? DELAY_MS : DELAY_MS / 10);
-    messages.edit(message.arrow).dueAt = message.dueAt;
   }
 
   /** Returns the node's timeout that expires first. */

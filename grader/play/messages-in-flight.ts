@@ -39,6 +39,12 @@ export class MessagesInFlight {
     return this.#byArrow.get(arrow);
   }
 
+  /** Returns the copy of a message that is due at a time, or else any. */
+  find(key: string, dueAt: Milliseconds | undefined): MessageInFlight | undefined {
+    const copies = this.all.filter(({ envelope }) => messageKey(envelope.name) === key);
+    return copies.find((copy) => copy.dueAt === dueAt) ?? copies[0];
+  }
+
   copiesOf(name: MessageRef): readonly MessageInFlight[] {
     const key = messageKey(name);
     return this.all.filter(({ envelope }) => messageKey(envelope.name) === key);

@@ -7,8 +7,8 @@ import { describeMessage, describeReply, describeRequest } from '../harness/tran
 import { labelOf, replyLabelOf, timerLabelOf } from '../report/diagram/labels.ts';
 import type { ValueNames } from '../report/diagram/value-names.ts';
 import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
+import { DELAY_MS } from './rescheduler.ts';
 
-export const DELAY_MS = 100;
 /** How many past messages per node are offered for another delivery. */
 const REDELIVERIES_MAX = 6;
 /** The actions that a node always has come first, so that their buttons keep their places. */

@@ -32,7 +32,7 @@ export interface StartingPoint {
   /** The cluster's settings, if they differ from the protocol's defaults. */
   readonly stage?: RunSetup;
   /** A failed run to load, paused before its last step. */
-  readonly failed?: Pick<FailedRun, 'schedule' | 'summary'>;
+  readonly failed?: Pick<FailedRun, 'schedule' | 'summary' | 'isStall'>;
 }
 
 /** The configuration embedded in the page's script. */
@@ -57,6 +57,8 @@ export interface FailedRun extends PlayableRun {
   readonly name: string;
   /** The failure message. */
   readonly summary: string;
+  /** Set if something never happened. A replay of such a run violates no rule. */
+  readonly isStall?: boolean;
 }
 
 /** Alternatives to the default, which is a fresh cluster running the learner's code. */
@@ -142,13 +144,15 @@ export function startingPointsOf(
   part: string,
   { puzzle, stage, failed = [] }: PlayOptions,
 ): PlaySetup['startingPoints'] {
-  const [first, ...others] = failed.map(({ name, stage: runStage, schedule, summary }): StartingPoint => ({
-    name,
-    nodes: manualRunNodeIds(part, runStage),
-    initialSteps: leadingStartSteps(schedule),
-    stage: runStage,
-    failed: { schedule, summary: escapeText(summary) },
-  }));
+  const [first, ...others] = failed.map(
+    ({ name, stage: runStage, schedule, summary, isStall = false }): StartingPoint => ({
+      name,
+      nodes: manualRunNodeIds(part, runStage),
+      initialSteps: leadingStartSteps(schedule),
+      stage: runStage,
+      failed: { schedule, summary: escapeText(summary), isStall },
+    }),
+  );
   if (first) return [first, ...others];
   if (puzzle)
     return [

@@ -10,13 +10,20 @@ export type EngineResponse =
 
 /** Runs the simulator in a web worker, so that the learner's code can't freeze the page. */
 export class EngineThread {
+  readonly #script: string;
   readonly #scriptUrl: string;
   #worker: Worker | undefined;
   /** Ends the outstanding request. */
   #cancel: (() => void) | undefined;
 
   constructor(script: string) {
+    this.#script = script;
     this.#scriptUrl = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
+  }
+
+  /** Returns another thread with the same code. It starts with its first request. */
+  fork(): EngineThread {
+    return new EngineThread(this.#script);
   }
 
   /** Terminates the worker, which loses its run. The next request starts a new one. */
@@ -24,6 +31,11 @@ export class EngineThread {
     this.#worker?.terminate();
     this.#worker = undefined;
     this.#cancel?.();
+  }
+
+  /** Ends the outstanding request, if there is one. */
+  abortIfBusy(): void {
+    if (this.#cancel) this.abort();
   }
 
   close(): void {

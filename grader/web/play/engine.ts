@@ -24,7 +24,8 @@ export type EngineCommand =
 export interface EngineResults {
   readonly update: RunUpdate;
   readonly advance: RunUpdate;
-  readonly act: RunUpdate;
+  /** Undefined if the action had no effect. */
+  readonly act: RunUpdate | undefined;
   readonly inspect: Inspection;
   /** The call that differs from the reference: null if none does, undefined if that is unknown. */
   readonly compare: Cause | null | undefined;
@@ -89,7 +90,7 @@ export function serveEngine(part: string, code: PlayCode): void {
         await run.advance(workload, command.untilMs);
         break;
       case 'act':
-        await run.act(command.action, command.atMs);
+        if (!(await run.act(command.action, command.atMs))) return send({ result: undefined });
         break;
       case 'update':
     }

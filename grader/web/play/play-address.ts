@@ -1,3 +1,4 @@
+import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { PlaySetup, StartingPoint } from '../../play/play-setup.ts';
 import { readPlayedRun, readRunSetup } from '../../progress/played-run.ts';
@@ -14,9 +15,9 @@ export class PlayAddress {
   readonly #setup: PlaySetup;
   readonly #session: PlaySession;
   #fragment = location.hash;
-  /** The run that the fragment encodes, and its trace hash. */
-  #stored: { readonly hash: string | undefined; readonly stepCount: number; readonly encoded: string } | undefined;
-  /** The diagram's version when the address last matched it. Undefined while a run is being opened. */
+  /** The run that the fragment encodes, and the version of its diagram. */
+  #stored: { readonly version: number; readonly encoded: string } | undefined;
+  /** The latest version that needs no storing. Undefined while a run is being opened. */
   #storedVersion: number | undefined;
 
   constructor(setup: PlaySetup, session: PlaySession) {
@@ -27,10 +28,7 @@ export class PlayAddress {
 
   /** The value for `grade replay --schedule`. Undefined while the address lags behind the run. */
   get encodedRun(): string | undefined {
-    const { status, schedule } = this.#session;
-    return this.#stored?.hash === status?.hash && this.#stored?.stepCount === schedule.length
-      ? this.#stored.encoded
-      : undefined;
+    return this.#stored?.version === this.#session.playback.index.version ? this.#stored.encoded : undefined;
   }
 
   /** Opens the run that the address names. Returns what to tell the user about it, if anything. */
@@ -54,14 +52,20 @@ export class PlayAddress {
     if (named) return this.#begin(named);
     const run = await decodeFragment(text);
     const { stage } = readRunSetup(run);
-    const point = (this.startingPoint =
-      startingPoints.find((one) => isEqual(one.stage ?? null, stage ?? null)) ?? startingPoints[0]);
-    const target = { task, nodes: point.nodes, ...(puzzle ? { puzzle } : { stage: point.stage }) };
+    const [first = startingPoints[0], ...others] = startingPoints.filter((one) =>
+      isEqual(one.stage ?? null, stage ?? null),
+    );
+    const target = { task, nodes: first.nodes, ...(puzzle ? { puzzle } : { stage: first.stage }) };
     const saved = readPlayedRun(run, 'The text after # in the URL', target, adviceForDamagedRun);
-    await openRun(session, setup, point, typeof saved === 'string' ? point.initialSteps : saved);
+    const schedule = typeof saved === 'string' ? first.initialSteps : saved;
+    // Several failures may have the same cluster.
+    [this.startingPoint = first] = [first, ...others].sort(
+      (a, b) => sharedStepCount(b, schedule) - sharedStepCount(a, schedule),
+    );
+    await openRun(session, setup, this.startingPoint, schedule);
     if (typeof saved === 'string') return saved;
     // The address keeps any steps that changed code has skipped, until the run is changed.
-    this.#stored = { hash: session.status?.hash, stepCount: session.schedule.length, encoded: text };
+    this.#stored = { version: session.playback.index.version, encoded: text };
     return undefined;
   }
 
@@ -73,14 +77,12 @@ export class PlayAddress {
 
   /** Writes the run to the address, if it has changed. */
   async store(): Promise<void> {
-    const { status, schedule, playback } = this.#session;
-    const isStored = this.encodedRun !== undefined || this.#storedVersion === playback.index.version;
-    if (isStored || this.#storedVersion === undefined) return;
+    const { schedule, playback } = this.#session;
+    if (this.#storedVersion === undefined || this.#storedVersion === playback.index.version) return;
     const version = (this.#storedVersion = playback.index.version);
-    const stepCount = schedule.length;
     const encoded = await encodeFragment(JSON.stringify(savedRunOf(this.#setup, this.startingPoint, schedule)));
     if (version !== this.#storedVersion) return;
-    this.#stored = { hash: status?.hash, stepCount, encoded };
+    this.#stored = { version, encoded };
     this.#replace(`#${encoded}`);
     playback.refresh();
   }
@@ -102,4 +104,10 @@ export class PlayAddress {
     if (failed) session.playback.goTo(session.rowAfter(session.schedule.length - 1));
     return failed && BEFORE_FAILURE;
   }
+}
+
+function sharedStepCount({ failed, initialSteps }: StartingPoint, schedule: Schedule): number {
+  const steps = failed?.schedule ?? initialSteps;
+  const firstDifferent = steps.findIndex((step, i) => !isEqual(step, schedule[i]));
+  return firstDifferent < 0 ? steps.length : firstDifferent;
 }

@@ -10,8 +10,8 @@ import { PlaySession } from './play-session.ts';
 import { PlayView } from './play-view.tsx';
 import { PuzzlePanel } from './puzzle-panel.tsx';
 
-/** The terminal's short form of a trace hash. */
 const HASH_PREFIX_LENGTH = 12;
+const STORE_INTERVAL_MS = 10_000;
 
 /** Fills `container` with a cluster or a puzzle that has the whole page: its keys, and its address. */
 export function showPlayPage(container: Element, setup: PlaySetup, engineScript: string, host: PlayHost): void {
@@ -63,8 +63,10 @@ function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element
     });
     // Encoding a long run takes too long for every frame.
     playback.subscribe(() => {
-      if (!playback.isMoving || !playback.hasNext) void address.store();
+      if (!playback.isMoving || !playback.hasNext || session.problem) void address.store();
     });
+    // Without random faults, a run goes the same way again after the last action.
+    setInterval(() => void (session.workload.hasFaults && address.store()), STORE_INTERVAL_MS);
     void load();
   }, []);
 

@@ -33,9 +33,12 @@ export class PlaySession implements LiveSource {
   problem: SessionProblem | undefined;
   /** The faulty call of the failure that ends the run, once it has been found. */
   cause: Cause | undefined;
+  /** The time at which no client was free for a request. */
+  refusedRequestAt: number | undefined;
   /** Called when an action has changed the schedule. */
   onAction: () => void = () => undefined;
   readonly #engine: EngineThread;
+  #sideEngine: EngineThread | undefined;
   readonly #findsCauses: boolean;
   #setup: LiveRunSetup = { hasClock: true };
   #schedule: ScheduleStep[] = [];
@@ -88,6 +91,7 @@ export class PlaySession implements LiveSource {
       playback.pause();
       playback.hold('selection', false);
       [this.#setup, this.#schedule, this.#engineStepCount] = [setup, [...schedule], undefined];
+      this.refusedRequestAt = undefined;
       let update = await this.#send({ do: 'update' }, schedule.length);
       // The steps before one that hung can still be shown.
       if (!update && this.#schedule.length > 0 && this.#schedule.length < schedule.length)
@@ -132,7 +136,7 @@ export class PlaySession implements LiveSource {
         if (this.hasClock) playback.stepwiseUntil = Math.min(playback.stepwiseUntil, cursor.row + 1);
         playback.moveTo(playback.index.last);
         this.onAction();
-      }
+      } else if (action.do === 'request') this.refusedRequestAt = timeMs;
       playback.hold('action', false);
     });
   }
@@ -146,29 +150,29 @@ export class PlaySession implements LiveSource {
     });
   }
 
-  readonly menuOf = (selection: Selection): Promise<SelectionMenu> =>
-    this.#enqueue(() => this.#send({ do: 'inspect', object: this.#objectOf(selection) }, this.stepCount)).then(
-      ({ actions = [], details = [] } = { actions: [], details: [] }) => ({
-        commands: actions.map(({ label, isRare, action }) => ({ label, isRare, run: () => void this.act(action) })),
+  readonly menuOf = async (selection: Selection): Promise<SelectionMenu> => {
+    const menu = await this.#enqueue(async (): Promise<SelectionMenu> => {
+      const { stepCount } = this;
+      const { actions = [], details = [] } =
+        (await this.#send({ do: 'inspect', object: this.#objectOf(selection) }, stepCount)) ?? {};
+      // At any other point, an action could be one that the network never takes.
+      const run = (action: Action): void => void (this.stepCount === stepCount && this.act(action));
+      return {
+        commands: actions.map(({ label, isRare, action }) => ({ label, isRare, run: () => run(action) })),
         details,
-      }),
-    );
+      };
+    });
+    return menu ?? { commands: [], details: [] };
+  };
 
-  /** Returns the call at the cursor that differs from the reference: null if none does, undefined if that is unknown. */
-  compare(): Promise<Cause | null | undefined> {
-    return this.#enqueue(() => this.#send({ do: 'compare' }, this.stepCount));
+  /** Returns the call of a step that differs from the reference: null if none does, undefined if that is unknown. */
+  compare(stepCount: number): Promise<Cause | null | undefined> {
+    return this.#sendAside({ do: 'compare' }, this.#schedule.slice(0, stepCount));
   }
 
   /** Returns the buttons that take `steps` after `before`, which need not be this run's steps. */
   labelSteps(before: Schedule, steps: Schedule): Promise<readonly string[] | undefined> {
-    return this.#enqueue(async () => {
-      this.#engineStepCount = undefined;
-      const request = { setup: this.#setup, replay: before, workload: this.#workload };
-      const response = await this.#engine.send({ ...request, command: { do: 'label', steps } }, () =>
-        this.#engine.abort(),
-      );
-      return 'result' in response ? (response.result as readonly string[]) : undefined;
-    });
+    return this.#sendAside({ do: 'label', steps }, before);
   }
 
   /** Gives up a step that hangs. The run stays as it was before that step. */
@@ -180,6 +184,7 @@ export class PlaySession implements LiveSource {
     this.#isClosed = true;
     this.playback.pause();
     this.#engine.close();
+    this.#sideEngine?.close();
   }
 
   #objectOf(selection: Selection): InspectedObject {
@@ -212,8 +217,7 @@ export class PlaySession implements LiveSource {
     const replay = this.#schedule.slice(firstStep, stepCount);
     this.#engineStepCount = undefined;
     const response = await this.#engine.send({ ...setup, replay, workload: this.#workload, command }, (step) =>
-      // A comparison is optional, so it ends without involving the user.
-      command.do === 'compare' ? this.#engine.abort() : this.#report({ kind: 'hang', step }),
+      this.#report({ kind: 'hang', step }),
     );
     if (this.problem) this.#report(undefined);
     if ('loadError' in response) {
@@ -229,6 +233,18 @@ export class PlaySession implements LiveSource {
     return undefined;
   }
 
+  /** Runs an optional and possibly slow command in a second worker. A later one, or a hang, ends it without a result. */
+  async #sendAside<Command extends EngineCommand>(
+    command: Command,
+    replay: Schedule,
+  ): Promise<ResultOf<Command> | undefined> {
+    const engine = (this.#sideEngine ??= this.#engine.fork());
+    engine.abortIfBusy();
+    const request = { setup: this.#setup, replay, workload: this.#workload, command };
+    const response = await engine.send(request, () => engine.abort()).catch(() => ({ aborted: undefined }));
+    return 'result' in response ? (response.result as ResultOf<Command>) : undefined;
+  }
+
   #report(problem: SessionProblem | undefined): void {
     this.problem = problem;
     if (problem && problem.kind !== 'hang') this.playback.pause();
@@ -242,15 +258,17 @@ export class PlaySession implements LiveSource {
     for (const step of steps) this.#schedule.push(step);
     this.#engineStepCount = this.#schedule.length;
     this.#status = status;
+    this.#setup = { ...this.#setup, reschedules: status.reschedules };
     this.playback.index.apply(patch);
     if (!isChanged) return;
     this.cause = undefined;
-    if (patch.ending && this.#findsCauses) void this.#enqueue(() => this.#findCause());
+    if (patch.ending && this.#findsCauses) void this.#findCause(status.hash);
   }
 
-  async #findCause(): Promise<void> {
-    if (!this.playback.index.diagram.ending) return;
-    this.cause = (await this.#send({ do: 'compare' }, this.#schedule.length)) ?? undefined;
+  async #findCause(hash: string): Promise<void> {
+    const cause = await this.compare(this.#schedule.length);
+    if (!cause || this.#status?.hash !== hash || !this.playback.index.diagram.ending) return;
+    this.cause = cause;
     this.playback.refresh();
   }
 }

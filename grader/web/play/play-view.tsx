@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import type { PlaySetup, StartingPoint } from '../../play/play-setup.ts';
 import { causeView } from '../../report/views/cause-view.ts';
@@ -50,19 +51,21 @@ export function PlayView({
   const canCompare = runsLearnerCode && !isWholeNode;
   const compare = async (): Promise<void> => {
     playback.goTo(cursor.row);
-    const difference = await session.compare();
-    setComparison({ position: `${index.version} ${playback.cursor.row}`, text: describeComparison(difference) });
+    setComparison({ position, text: 'Comparing with the reference…' });
+    const text = describeComparison(await session.compare(session.stepCount));
+    setComparison((shown) => (shown?.position === position ? { position, text } : shown));
   };
-  // A run that fails by never doing something violates no rule when it is replayed.
-  const isAtUnmetExpectation =
-    failed &&
-    !index.diagram.ending &&
-    cursor.row === playback.stepwiseUntil - 1 &&
-    session.stepCount === failed.schedule.length;
+  const isAtEndOfFailure =
+    failed && !index.diagram.ending && cursor.row === index.last && cursor.row < playback.stepwiseUntil;
   const shownNotice =
     sessionNotice(session) ??
     (comparison?.position === position ? <p>{comparison.text}</p> : notice) ??
-    (isAtUnmetExpectation && <p class="cluster-wrong">✗ {failed.summary}</p>);
+    (isAtEndOfFailure &&
+      (failed.isStall && isEqual(session.schedule, failed.schedule) ? (
+        <p class="cluster-wrong">In the grading, this run failed here: {failed.summary}</p>
+      ) : (
+        <p>These steps violate no rule.</p>
+      )));
   if (!session.status)
     return (
       <div class="cluster-view">

@@ -1,6 +1,9 @@
 import type { JSX } from 'preact';
 import type { PlaySession, SessionProblem } from './play-session.ts';
 
+/** In simulated milliseconds. */
+const REFUSAL_SHOWN_MS = 50;
+
 /** Returns what stops the run, if the cursor is where it stops. */
 export function sessionNotice(session: PlaySession): JSX.Element | undefined {
   const { problem, status, playback } = session;
@@ -14,6 +17,13 @@ export function sessionNotice(session: PlaySession): JSX.Element | undefined {
           </button>
         )}
       </p>
+    );
+  const sinceRefusal = playback.timeMs - (session.refusedRequestAt ?? Infinity);
+  if (sinceRefusal >= 0 && sinceRefusal < REFUSAL_SHOWN_MS)
+    return <p>Nothing was sent, because every client is still waiting for a reply, or every server is down.</p>;
+  if (!session.hasClock && playback.cursor.row === playback.firstRow && !playback.hasNext)
+    return (
+      <p>The clock stands still, so nothing happens until you choose it. Click a node to see what it can do next.</p>
     );
   if (!session.hasClock || !status || playback.hasNext || playback.isFinished) return undefined;
   if (status.limitReached === 'messages')
