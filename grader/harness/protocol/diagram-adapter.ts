@@ -41,6 +41,8 @@ export interface NodeSummary {
   readonly log?: LogRow | undefined;
   /** Values that get a column each, such as an acceptor's promise. */
   readonly columns?: Readonly<Record<string, DiagramValue | undefined>> | undefined;
+  /** Says how many votes are enough, if the protocol has tallies. */
+  readonly tallyLegend?: string | undefined;
   /** A few words at the end of the row. */
   readonly note?: string | undefined;
   /** While the node leads, these replace the notes of its followers. */
@@ -52,6 +54,8 @@ export interface LogRow {
   readonly unit: string;
   /** Explains an entry's text, as in `The number is the entry’s term.` */
   readonly legend: string;
+  /** What a filled entry is, such as `known to be chosen`. */
+  readonly committedName: string;
   readonly spans: readonly EntrySpan[];
 }
 

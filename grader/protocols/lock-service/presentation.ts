@@ -96,8 +96,8 @@ export const lockDiagram: DiagramAdapter = {
     };
   },
   standing: raftDiagram.standing,
-  summary: (state, eraOf) => {
-    if (isReplica(state)) return raftSummary(state, eraOf);
+  summary: (state, eraOf, node) => {
+    if (isReplica(state)) return raftSummary(state, eraOf, node);
     const { values, fences, lockPhase, token } = state;
     if (values !== undefined) return { role: 'storage', note: `fences: ${formatByLock(fences)}` };
     return { role: typeof token === 'number' ? `client, token ${token}` : formatIfDefined(lockPhase) };

@@ -64,8 +64,8 @@ export const membershipFormatter: TraceFormatter = {
 
 export const membershipDiagram: DiagramAdapter = {
   standing: raftDiagram.standing,
-  summary: (state, eraOf) => {
-    const summary = raftSummary(state, eraOf);
+  summary: (state, eraOf, node) => {
+    const summary = raftSummary(state, eraOf, node);
     const members = 'configuration' in state ? configurationOf(state) : storedConfigurationOf(state);
     return { ...summary, note: `members ${formatMembers(members.servers)}`, peerNotes: undefined };
   },

@@ -47,7 +47,12 @@ export const multiPaxosDiagram: DiagramAdapter = {
     });
     return {
       role: formatIfDefined(role),
-      log: { unit: 'slot', legend: 'A slot shows its command’s key, in its ballot’s colour.', spans: spansOf(entries) },
+      log: {
+        unit: 'slot',
+        legend: 'Slots show their command’s key.',
+        committedName: 'known chosen',
+        spans: spansOf(entries),
+      },
       note: `promised ${ballotLabel(promised)}`,
     };
   },

@@ -48,13 +48,16 @@ export const pbftDiagram: DiagramAdapter = {
   // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isPbftMessage(message) || (message.type !== 'prepare' && message.type !== 'commit')) return undefined;
-    const place = `${message.type}s ${message.seq}${message.view === 0 ? '' : `, view ${message.view}`}`;
+    const place = `${message.type}s, seq ${message.seq}${message.view === 0 ? '' : `, view ${message.view}`}`;
     return { place, value: nameOf(message.digest), voter: message.signer };
   },
   summary: (state, eraOf, node) => {
     if (!('view' in state)) return {};
     const role = pbftDiagram.standing(state, eraOf, node)?.role === 'leads' ? 'primary' : 'backup';
-    return { role, note: `lastExecuted ${short(state['lastExecuted'])}` };
+    const { quorum } = (state as Partial<PbftState>).config ?? {};
+    const tallyLegend =
+      quorum === undefined ? undefined : `A quorum is ${quorum}; the pre-prepare counts as the primary’s prepare.`;
+    return { role, tallyLegend, note: `lastExecuted ${short(state['lastExecuted'])}` };
   },
   token: (message, nameOf) => {
     if (!isPbftMessage(message)) return undefined;

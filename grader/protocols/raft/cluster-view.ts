@@ -15,17 +15,26 @@ import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { firstDifference, lastIndexOf, snapshotIndexOf, type RaftStateCopy } from './accessors.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 
-export function raftSummary(state: StateCopy, eraOf: EraOf): NodeSummary | undefined {
-  const { role, log, lastDiscardedIndex = 0, commitIndex, nextIndex, matchIndex } = state as Partial<RaftStateCopy>;
+export function raftSummary(state: StateCopy, eraOf: EraOf, node: string): NodeSummary | undefined {
+  const {
+    role,
+    votedFor,
+    log,
+    lastDiscardedIndex = 0,
+    commitIndex,
+    nextIndex,
+    matchIndex,
+  } = state as Partial<RaftStateCopy>;
   if (log === undefined) return undefined;
+  const vote = role === 'leader' || !votedFor ? '' : `, votedFor ${short(votedFor)}`;
   const peerNotes = Object.entries(nextIndex ?? {}).map(
-    ([peer, next]) => [peer, `matchIndex ${short(matchIndex?.[peer])} · nextIndex ${short(next)}`] as const,
+    ([peer, next]) => [peer, `${node} thinks: match ${short(matchIndex?.[peer])}, next ${short(next)}`] as const,
   );
   return {
     role: formatIfDefined(role),
     log: termLogRow(log, lastDiscardedIndex, commitIndex ?? 0, eraOf),
-    note: commitIndex === undefined ? undefined : `commitIndex ${short(commitIndex)}`,
-    peerNotes: role === 'leader' ? Object.fromEntries(peerNotes) : undefined,
+    note: commitIndex === undefined ? undefined : `commitIndex ${short(commitIndex)}${vote}`,
+    peerNotes: role === 'leader' && log.length + lastDiscardedIndex > 0 ? Object.fromEntries(peerNotes) : undefined,
   };
 }
 
@@ -48,7 +57,12 @@ function termLogRow(
     }),
   );
   const snapshot = discarded > 0 ? [{ first: 1, last: discarded, text: '', status: 'snapshot' } as const] : [];
-  return { unit: 'index', legend: 'An entry shows its term.', spans: [...snapshot, ...spans] };
+  return {
+    unit: 'index',
+    legend: 'Entries show their term.',
+    committedName: 'known committed',
+    spans: [...snapshot, ...spans],
+  };
 }
 
 export function raftOutcomes({ node, changed, ...step }: StepEvent): readonly string[] {

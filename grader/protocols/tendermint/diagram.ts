@@ -59,7 +59,7 @@ export const tendermintDiagram: DiagramAdapter = {
   // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isTendermintMessage(message) || message.type === 'proposal') return undefined;
-    const place = `${message.type}s ${message.round}${message.height === 1 ? '' : `, height ${message.height}`}`;
+    const place = `${message.type}s, round ${message.round}${message.height === 1 ? '' : `, height ${message.height}`}`;
     return { place, value: nameOf(message.id), voter: message.signer };
   },
   summary: (state, eraOf, node) => {
@@ -67,6 +67,7 @@ export const tendermintDiagram: DiagramAdapter = {
     const isProposer = tendermintDiagram.standing(state, eraOf, node)?.role === 'leads';
     return {
       role: isProposer ? 'proposer' : 'validator',
+      tallyLegend: 'A quorum has more than two thirds of the voting power.',
       columns: { height: state['height'] === 1 ? undefined : height, locked, decided },
     };
   },

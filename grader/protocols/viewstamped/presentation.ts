@@ -100,7 +100,7 @@ export const vrDiagram: DiagramAdapter = {
     );
     return {
       role: status === 'normal' ? (isActivePrimary(state, node) ? 'primary' : 'backup') : formatIfDefined(status),
-      log: { unit: 'op', legend: 'An operation shows its key.', spans },
+      log: { unit: 'op', legend: 'Operations show their key.', committedName: 'known committed', spans },
       note: `commitNumber ${short(commitNumber)}`,
     };
   },

@@ -16,6 +16,7 @@ interface CaptionProps {
   /** The row at the cursor, and the row to describe. They differ while the run moves. */
   readonly row: number;
   readonly describedRow: number;
+  readonly timeMs: number;
   readonly isMoving: boolean;
   readonly showsCalls: boolean;
   readonly codeLinks: CodeLinks | undefined;
@@ -23,20 +24,21 @@ interface CaptionProps {
   readonly afterEnding: ComponentChildren;
 }
 
-const CALLS_SHOWN_MAX = 3;
+const CALLS_SHOWN_MAX = 2;
 
 /** Says what has just happened. It also explains the faulty call and the failure, when the cursor is on them. */
 export function Caption({
   index,
   row,
   describedRow,
+  timeMs,
   isMoving,
   showsCalls,
   codeLinks,
   afterEnding,
 }: CaptionProps): JSX.Element {
   const { moments, ending, fault } = index.diagram;
-  const { calls = [], lines = [], number } = moments[describedRow] ?? {};
+  const { calls = [], lines = [], number, at = 0 } = moments[describedRow] ?? {};
   const sentence = sentenceOf(index, describedRow);
   const shownEnding = row === index.last ? ending : null;
   const shownFault = fault?.moment === row ? fault : undefined;
@@ -86,11 +88,12 @@ export function Caption({
         </p>
       ))}
       <div class="cluster-footnote">
+        {describedRow !== row && <span class="cluster-age">{Math.floor(timeMs - at)} ms ago</span>}
         {showsCalls &&
           calls.slice(0, CALLS_SHOWN_MAX).map((name) => <Call key={name} name={name} codeLinks={codeLinks} />)}
-        {!isMoving && lines.length > 0 && (
+        {!isMoving && describedRow === row && lines.length > 0 && (
           <details>
-            <summary>{number === undefined ? 'Details' : `Details of event ${number}`}</summary>
+            <summary>{number === undefined ? 'Details' : `Event ${number}`}</summary>
             {lines.map((line) => (
               <p class={isRawLine(line) || line.startsWith('  ') ? 'is-change' : undefined} translate={false}>
                 {line.trim()}

@@ -6,6 +6,7 @@ import { prefersReducedMotion, useChanges } from './hooks.ts';
 import { Inspector } from './inspector.tsx';
 import { isReservedKey, timeActionFor } from './keys.ts';
 import { LogGrid } from './log-grid.tsx';
+import { PictureKey } from './picture-key.tsx';
 import type { Playback } from './playback.ts';
 import { RecentEvents } from './recent-events.tsx';
 import { usePrinting } from './printing.ts';
@@ -16,7 +17,7 @@ import { SequenceTab } from './sequence-tab.tsx';
 import { TimeControls } from './time-controls.tsx';
 
 const EMPTY_MENU: SelectionMenu = { commands: [], details: [] };
-const TABS = ['Ring', 'Timeline'] as const;
+const TABS = ['Ring', 'Timeline', 'Key'] as const;
 
 export interface ClusterViewProps {
   readonly playback: Playback;
@@ -106,7 +107,10 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
         index={index}
         version={version}
         row={row}
-        onPick={(picked) => playback.goTo(picked)}
+        onPick={(picked) => {
+          if (menuOf) select(undefined);
+          playback.goTo(picked);
+        }}
         onSelect={select}
       />
     ),
@@ -118,13 +122,22 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
         <div class="cluster-picture">
           <div class="cluster-tabs" role="group" aria-label="Picture">
             {TABS.map((name) => (
-              <button key={name} type="button" aria-pressed={name === tab} onClick={() => setTab(name)}>
-                {name}
+              <button
+                key={name}
+                type="button"
+                title={name === 'Key' ? 'What the symbols mean' : undefined}
+                aria-label={name}
+                aria-pressed={name === tab}
+                onClick={() => setTab(name)}
+              >
+                {name === 'Key' ? '?' : name}
               </button>
             ))}
           </div>
           {tab === 'Timeline' || isPrinting ? (
             timeline
+          ) : tab === 'Key' ? (
+            <PictureKey />
           ) : (
             <Ring
               frame={frame}
@@ -142,6 +155,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             index={index}
             row={row}
             describedRow={describedRow}
+            timeMs={timeMs}
             isMoving={isMoving}
             showsCalls={props.showsCalls === true}
             codeLinks={codeLinks}

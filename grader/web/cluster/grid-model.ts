@@ -33,6 +33,10 @@ export interface Grid {
   readonly valueNames: readonly string[];
   readonly places: readonly string[];
   readonly rows: readonly GridRow[];
+  /** Whether the nodes store their logs, so that an entry can be unwritten. */
+  readonly hasStoredLogs: boolean;
+  /** Says how many votes are enough. */
+  readonly tallyLegend: string | undefined;
 }
 
 export function gridAt(index: DiagramIndex, row: number): Grid {
@@ -65,7 +69,16 @@ export function gridAt(index: DiagramIndex, row: number): Grid {
         : ((summary.peerNotes ? undefined : leader?.summary.peerNotes?.[id]) ?? summary.note ?? ''),
     };
   });
-  return { log: logs[0], indexes, lastIndex, valueNames, places, rows };
+  return {
+    log: logs[0],
+    indexes,
+    lastIndex,
+    valueNames,
+    places,
+    rows,
+    hasStoredLogs: nodes.some(({ nodeState }) => nodeState.diskSummary?.log),
+    tallyLegend: nodes.find(({ summary }) => summary.tallyLegend)?.summary.tallyLegend,
+  };
 }
 
 function shownSummary({ condition, summary, diskSummary, state, disk }: NodeState): NodeSummary {
@@ -74,7 +87,7 @@ function shownSummary({ condition, summary, diskSummary, state, disk }: NodeStat
 }
 
 function describeDisk({ disk }: NodeState): string {
-  return Object.keys(disk).length === 0 ? 'down' : 'down; its disk';
+  return Object.keys(disk).length === 0 ? 'down' : 'down, so this is its disk';
 }
 
 /** Leaves one free column after the longest log. */

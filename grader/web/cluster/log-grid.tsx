@@ -7,13 +7,6 @@ import { gridAt, type EntryStatus, type Grid, type GridEntry } from './grid-mode
 import { useSize } from './hooks.ts';
 import { Value } from './values.tsx';
 
-const STATUS_NAMES: Readonly<Record<Exclude<EntryStatus, 'uncommitted'>, string>> = {
-  committed: 'known to be committed',
-  unwritten: 'not on disk yet',
-  snapshot: 'in a snapshot',
-  omitted: 'not shown',
-};
-
 /** Shows every node's log under one row of indexes, or else its promises, votes and tallies. */
 export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly row: number }): JSX.Element {
   const grid = gridAt(index, row);
@@ -103,25 +96,34 @@ interface LegendProps {
   readonly aliases: readonly { readonly name: string; readonly value: string }[];
 }
 
-function Legend({ grid: { log, places, rows }, aliases }: LegendProps): JSX.Element {
-  const statuses = new Set(rows.flatMap(({ entries }) => entries.flatMap((entry) => entry?.status ?? [])));
-  // These come and go within moments, and the legend should stand still.
-  const shown = new Set<EntryStatus>(['committed', 'unwritten', ...statuses]);
+function Legend({ grid, aliases }: LegendProps): JSX.Element {
+  const { log, places, rows, hasStoredLogs, tallyLegend } = grid;
+  const hasStatus = (status: EntryStatus): boolean =>
+    rows.some(({ entries }) => entries.some((entry) => entry?.status === status));
+  // The first three come and go within moments, and the legend should stand still.
+  const statuses: readonly (readonly [EntryStatus, string | false])[] = [
+    ['committed', log?.committedName ?? 'committed'],
+    ['uncommitted', hasStoredLogs && 'stored'],
+    ['unwritten', hasStoredLogs && 'not on disk yet'],
+    ['snapshot', hasStatus('snapshot') && 'in a snapshot'],
+    ['omitted', hasStatus('omitted') && 'not shown'],
+  ];
   const values = new Set(
     rows.flatMap(({ tallies }) => tallies.flatMap((tally) => tally?.values.map(({ value }) => value) ?? [])),
   );
   return (
     <p class="log-legend">
       {log && <span>{log.legend}</span>}
-      {log &&
-        [...shown]
-          .filter((status) => status !== 'uncommitted')
-          .map((status) => (
+      {statuses.map(
+        ([status, name]) =>
+          log &&
+          name && (
             <span key={status}>
-              <span class={`log-entry is-${status}`} /> {STATUS_NAMES[status]}
+              <span class={`log-entry is-${status}`} /> {name}
             </span>
-          ))}
-      {places.length > 0 && <span>● a vote that the node has received or cast</span>}
+          ),
+      )}
+      {places.length > 0 && <span>● a vote that the node has received or cast. {tallyLegend}</span>}
       {aliases
         .filter(({ name }) => values.has(name))
         .map(({ name, value }) => (

@@ -26,6 +26,8 @@ const SIDE_MARGIN = 16;
 const ASPECT_RATIO_MAX = 2.3;
 /** Messages keep to the right of their link. */
 const LANE_OFFSET = 11;
+/** How far a message may be moved to make room, in pixels. */
+const SHIFTS = [0, 11, -11, 22, -22, 33, -33, 44, -44];
 const TOKEN = { height: 21, characterWidth: 6.4, padding: 26, dotSize: 14 };
 
 /** Puts the servers on an ellipse with the first at the top, and the clients in a column on its left. */
@@ -107,10 +109,8 @@ export function placeMessages(
     if (!from || !to) return [];
     const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
     const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-    const widthOf = (message: FrameMessage): number =>
-      isDot(message) ? TOKEN.dotSize : message.token.text.length * TOKEN.characterWidth + TOKEN.padding;
     const extentOf = (message: FrameMessage): number =>
-      Math.min(widthOf(message) / Math.abs(dx), TOKEN.height / Math.abs(dy));
+      Math.min(widthOf(message, isDot) / Math.abs(dx), TOKEN.height / Math.abs(dy));
     const queue = lane.toSorted((a, b) => a.progress - b.progress || b.index - a.index);
     const distances = queueUp(
       queue.map(({ progress }) => progress),
@@ -129,6 +129,35 @@ export function placeMessages(
     });
   });
   return placed.sort((a, b) => a.message.index - b.message.index);
+}
+
+/** Moves each message along its link, or else up or down, until it covers no node and no message before it. */
+export function separateMessages(
+  messages: readonly PlacedMessage[],
+  { centres, radius }: RingLayout,
+  isDot: (message: FrameMessage) => boolean,
+): readonly PlacedMessage[] {
+  const placed: PlacedMessage[] = [];
+  const heightOf = ({ message }: PlacedMessage): number => (isDot(message) ? TOKEN.dotSize : TOKEN.height);
+  const overlap = (a: PlacedMessage, b: PlacedMessage): boolean =>
+    2 * Math.abs(a.x - b.x) < widthOf(a.message, isDot) + widthOf(b.message, isDot) &&
+    2 * Math.abs(a.y - b.y) < heightOf(a) + heightOf(b);
+  for (const message of messages) {
+    const { x, y, angle } = message;
+    const [dx, dy] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
+    const candidates = [
+      ...SHIFTS.map((shift) => ({ ...message, x: x + dx * shift, y: y + dy * shift })),
+      ...SHIFTS.slice(0, 5).map((shift) => ({ ...message, y: y + shift })),
+    ];
+    const isOnNode = (one: Point): boolean =>
+      centres.some((centre) => Math.hypot(centre.x - one.x, centre.y - one.y) < radius + TOKEN.height / 2);
+    placed.push(candidates.find((one) => !isOnNode(one) && !placed.some((other) => overlap(one, other))) ?? message);
+  }
+  return placed;
+}
+
+function widthOf(message: FrameMessage, isDot: (message: FrameMessage) => boolean): number {
+  return isDot(message) ? TOKEN.dotSize : message.token.text.length * TOKEN.characterWidth + TOKEN.padding;
 }
 
 /** Returns the centres of items between `start` and `end`, near their progress. They overlap only if they don't fit. */

@@ -7,6 +7,7 @@ import {
   layOutRing,
   layOutRows,
   placeMessages,
+  separateMessages,
   type PlacedMessage,
   type Point,
   type RingLayout,
@@ -46,6 +47,9 @@ export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps)
   const labelled = messages.filter(({ token }) => token.kind !== 'heartbeat');
   const isCrowded = labelled.length > (width * height) / PIXELS_PER_LABELLED_MESSAGE;
   const isDot = ({ token }: FrameMessage): boolean => isCrowded || token.kind === 'heartbeat';
+  const onLinks = placeMessages(messages.slice(-MESSAGES_DRAWN_MAX), layout, isDot);
+  // Moving messages would jump about.
+  const placedMessages = isMoving ? onLinks : separateMessages(onLinks, layout, isDot);
   return (
     <div
       ref={element}
@@ -68,7 +72,7 @@ export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps)
               onClick={() => onSelect({ kind: 'node', node: i })}
             />
           ))}
-          {placeMessages(messages.slice(-MESSAGES_DRAWN_MAX), layout, isDot).map((placed) => (
+          {placedMessages.map((placed) => (
             <MessageButton
               key={placed.message.index}
               placed={placed}
@@ -214,5 +218,5 @@ function countMessages(messages: readonly FrameMessage[]): string {
   const counts = new Map<string, number>();
   for (const { token } of messages) counts.set(token.text, (counts.get(token.text) ?? 0) + 1);
   const parts = [...counts].map(([text, count]) => `${text} × ${count}`);
-  return parts.length === 0 ? '' : `▸ ${parts.join(', ')}`;
+  return parts.length === 0 ? '' : `Arrowheads: ${parts.join(', ')}`;
 }

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { DiagramIndex } from './diagram-index.ts';
 import { eraClass } from './era-class.ts';
 import { SPEEDS, type Playback } from './playback.ts';
+import { sentenceOf } from './sentence.ts';
 
 const MARKS_MAX = 80;
 const ICONS = {
@@ -32,8 +33,13 @@ export function TimeControls({ playback, hasClock, onMove }: TimeControlsProps):
     onMove();
     action();
   };
+  const latestMove = useRef(move);
+  latestMove.current = move;
   const time = `${Math.floor(timeMs)} ms`;
-  const marks = useMemo(() => <Marks index={index} firstRow={firstRow} />, [index, index.version, firstRow]);
+  const marks = useMemo(
+    () => <Marks index={index} firstRow={firstRow} onPick={(row) => latestMove.current(() => playback.goTo(row))} />,
+    [index, index.version, firstRow],
+  );
   return (
     <div class="time-controls" role="group" aria-label="Time">
       {hasClock && (
@@ -104,8 +110,14 @@ function Icon({ path }: { readonly path: string }): JSX.Element {
   );
 }
 
+interface MarksProps {
+  readonly index: DiagramIndex;
+  readonly firstRow: number;
+  readonly onPick: (row: number) => void;
+}
+
 /** Marks elections, crashes, changes of the links, the faulty call and the failure above the slider. */
-function Marks({ index, firstRow }: { readonly index: DiagramIndex; readonly firstRow: number }): JSX.Element {
+function Marks({ index, firstRow, onPick }: MarksProps): JSX.Element {
   const { ending, fault } = index.diagram;
   const marks: readonly { readonly row: number; readonly kind: string; readonly era?: number }[] = [
     ...index.milestones.filter(({ row }) => row >= firstRow).slice(-MARKS_MAX),
@@ -116,8 +128,9 @@ function Marks({ index, firstRow }: { readonly index: DiagramIndex; readonly fir
     <div class="time-marks" aria-hidden="true">
       {marks.map(({ row, kind, era }) => (
         <span
-          class={`is-${kind} ${eraClass(era)}`}
-          title={kind}
+          class={`time-mark is-${kind} ${eraClass(era)}`}
+          onPointerEnter={({ currentTarget }) => (currentTarget.title = sentenceOf(index, row))}
+          onClick={() => onPick(row)}
           style={{ left: `${(100 * (row - firstRow)) / (index.last - firstRow || 1)}%` }}
         />
       ))}

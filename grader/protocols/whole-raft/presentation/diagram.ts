@@ -41,7 +41,12 @@ export const wholeRaftDiagram: DiagramAdapter = {
     const applied = { first: 1, last: $status.lastApplied, text: '✓', status: 'committed' } as const;
     return {
       role: $status.isLeader ? 'leader' : 'not leader',
-      log: { unit: 'index', legend: 'The grid shows the applied entries.', spans: applied.last > 0 ? [applied] : [] },
+      log: {
+        unit: 'index',
+        legend: 'Only applied entries have a known index.',
+        committedName: 'applied',
+        spans: applied.last > 0 ? [applied] : [],
+      },
       columns,
     };
   },

@@ -89,7 +89,7 @@ function Failure({
     <>
       <p class="task-cluster-title">
         <span>
-          <b>Failing run:</b> {titleOf(test)}
+          <b>Failed test:</b> {titleOf(test)}
         </span>
         {source !== cluster.currentSource && replay && schedule && (
           <Link onClick={() => cluster.replayWithCurrentCode(replay, schedule)}>Replay it with your new code</Link>
