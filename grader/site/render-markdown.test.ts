@@ -25,7 +25,7 @@ test('rewrites links, and keeps only the text of those that lead nowhere', () =>
 });
 
 test('gives a figure a button if it has a run and is not a link', () => {
-  expect(render('![a](run.svg)').html).toMatch(/<img src="run.svg" alt="a"><button [^>]*data-run="run.json"/);
+  expect(render('![a](run.svg)').html).toMatch(/<img src="run.svg" alt="a"><button [^>]*data-figure-run="run.json"/);
   expect(render('![a](still.svg) [![b](run.svg)](b.md)').html).not.toContain('<button');
 });
 

@@ -64,7 +64,7 @@ function createSiteParser(): MarkdownIt {
     const image = renderImage?.(tokens, i, ...rest) ?? '';
     const { runAsset } = (tokens[i]?.meta ?? {}) as { readonly runAsset?: string };
     if (runAsset === undefined) return image;
-    const button = `<button type="button" data-run="${markdown.utils.escapeHtml(runAsset)}" aria-haspopup="dialog">`;
+    const button = `<button type="button" data-figure-run="${markdown.utils.escapeHtml(runAsset)}" aria-haspopup="dialog">`;
     return `<span class="watchable">${image}${button}Watch it run</button></span>`;
   };
   rules['fence'] = (tokens, i) => {

@@ -53,7 +53,7 @@ describe.runIf(hasBrowser())('the play page', () => {
       /S2 receives .* votes for S3\..*Your onRequestVote/,
     );
     await tab.keyboard.press('=');
-    expect(await tab.locator('.cluster-notice', { hasText: 'The reference' }).textContent()).toMatch(
+    expect(await tab.locator('.cluster-notice', { hasText: 'The reference:' }).textContent()).toMatch(
       /^onRequestVote, at S2: votedFor becomes S3\. The reference: votedFor stays S1\./,
     );
     await choose(tab, 'S2 disk write');

@@ -5,7 +5,7 @@ const LOAD_FAILED = 'This run could not be shown. Check your connection, then re
 /** Makes the figures' “Watch it run” buttons work. The view and the run load on the first click. */
 export function watchFigures(): void {
   document.addEventListener('click', ({ target }) => {
-    const button = target instanceof Element ? target.closest<HTMLElement>('button[data-run]') : null;
+    const button = target instanceof Element ? target.closest<HTMLElement>('button[data-figure-run]') : null;
     if (button && button.ariaDisabled !== 'true') void watch(button);
   });
 }
@@ -16,7 +16,7 @@ async function watch(button: HTMLElement): Promise<void> {
   button.ariaDisabled = 'true';
   try {
     const { showRunDialog } = await import('./run-dialog.tsx');
-    await showRunDialog(button.dataset['run'] ?? '', button.parentElement?.querySelector('img')?.alt ?? '');
+    await showRunDialog(button.dataset['figureRun'] ?? '', button.parentElement?.querySelector('img')?.alt ?? '');
   } catch (error) {
     console.error(error);
     button.after(html('span', { role: 'alert' }, LOAD_FAILED));
