@@ -36,7 +36,8 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   await page.getByRole('button', { name: 'Watch it run' }).click();
   await page.getByLabel('Speed').selectOption('4');
   await page.getByRole('button', { name: /^Your onClientCommand, line \d+$/ }).dispatchEvent('click');
-  expect(await page.locator('.cm-activeLine').innerText()).toContain('function onClientCommand');
+  const line = reference.split('\n').findIndex((one) => one.includes('function onClientCommand')) + 1;
+  expect(await page.locator('.cm-lineNumbers .cm-activeLineGutter').innerText()).toBe(String(line));
   await page.locator('tbody tr:last-child .log-entry.is-committed').first().waitFor();
   await page.getByRole('link', { name: 'Your work' }).first().click();
   const [download] = await Promise.all([
