@@ -45,15 +45,20 @@ async function measureMinute(page: Page): Promise<Minute> {
 async function heapMegabytes(browser: Browser): Promise<number> {
   const root = await browser.newBrowserCDPSession();
   const { targetInfos } = await root.send('Target.getTargets');
-  let bytes = 0;
+  let [bytes, lastId] = [0, 0];
   for (const { targetId } of targetInfos.filter(({ type }) => type === 'page' || type === 'worker')) {
     const { sessionId } = await root.send('Target.attachToTarget', { targetId });
     const call = async (method: string): Promise<{ readonly usedSize: number }> => {
-      const reply = new Promise<string>((resolve) =>
-        root.once('Target.receivedMessageFromTarget', ({ message }) => resolve(message)),
+      const id = ++lastId;
+      // The target's events arrive on the same channel as its replies.
+      const reply = new Promise<{ readonly usedSize: number }>((resolve) =>
+        root.on('Target.receivedMessageFromTarget', ({ message }) => {
+          const parsed = JSON.parse(message) as { id?: number; result: { usedSize: number } };
+          if (parsed.id === id) resolve(parsed.result);
+        }),
       );
-      await root.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
-      return (JSON.parse(await reply) as { result: { usedSize: number } }).result;
+      await root.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id, method }) });
+      return reply;
     };
     await call('HeapProfiler.collectGarbage');
     bytes += (await call('Runtime.getHeapUsage')).usedSize;
