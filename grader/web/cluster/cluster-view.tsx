@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Caption, type CodeLinks } from './caption.tsx';
 import { frameAt } from './frame.ts';
+import { gridInputsAt } from './grid-model.ts';
 import { prefersReducedMotion, useChanges } from './hooks.ts';
 import { Inspector } from './inspector.tsx';
 import { isReservedKey, timeActionFor } from './keys.ts';
@@ -96,7 +97,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const isFleeting = row >= stepwiseUntil && (playback.isRunning || cursor.fraction > 0);
   const describedRow = isFleeting ? rowToDescribe(index, row, timeMs) : row;
   // These parts change only from one row to the next, and the ring changes with each frame.
-  const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, version, row]);
+  const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, ...gridInputsAt(index, row)]);
   const recentEvents = useMemo(
     () => <RecentEvents index={index} beforeRow={describedRow} />,
     [index, version, describedRow],

@@ -4,7 +4,7 @@ import type { Tally } from '../../results/diagram.ts';
 import type { DiagramIndex, NodeState } from './diagram-index.ts';
 
 /** The grid has at least `min` index columns, and at most the last `max`. */
-const INDEX_COLUMNS = { min: 8, max: 48 };
+const INDEX_COLUMNS = { min: 8, max: 24 };
 const TALLY_COLUMNS_MAX = 4;
 
 export type EntryStatus = EntrySpan['status'] | 'unwritten';
@@ -79,6 +79,14 @@ export function gridAt(index: DiagramIndex, row: number): Grid {
     hasStoredLogs: nodes.some(({ nodeState }) => nodeState.diskSummary?.log),
     tallyLegend: nodes.find(({ summary }) => summary.tallyLegend)?.summary.tallyLegend,
   };
+}
+
+/** Returns values of which at least one changes whenever the grid does. Most events only restart a timer. */
+export function gridInputsAt(index: DiagramIndex, row: number): readonly unknown[] {
+  return index.diagram.nodes.flatMap((_, node) => {
+    const { condition, eraRole, summary, diskSummary, tallies, state, disk } = index.at(node, row);
+    return [condition, eraRole, summary ?? state, diskSummary ?? disk, tallies];
+  });
 }
 
 function shownSummary({ condition, summary, diskSummary, state, disk }: NodeState): NodeSummary {
