@@ -42,7 +42,12 @@ test("records each moment's state changes and the node's term", () => {
   const { moments, eras } = drawRun(run);
   expect(eras).toEqual(['term 0', 'term 1']);
   expect(moments[2]?.changes).toEqual([
-    { node: 1, state: { currentTerm: '1', votedFor: 'S1' }, standing: { era: 1, role: 'follows', text: 'term 1' } },
+    {
+      node: 1,
+      summary: expect.objectContaining({ note: 'commitIndex 0, votedFor S1' }) as unknown,
+      state: { currentTerm: '1', votedFor: 'S1' },
+      standing: { era: 1, role: 'follows', text: 'term 1' },
+    },
   ]);
   expect(moments[4]?.changes?.[0]).toMatchObject({
     state: { role: 'leader' },
