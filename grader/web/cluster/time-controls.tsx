@@ -6,8 +6,6 @@ import { SPEEDS, type Playback } from './playback.ts';
 import { sentenceOf } from './sentence.ts';
 
 const MARKS_MAX = 40;
-/** The marks are placed again when the run has grown by one part in this many. */
-const MARK_POSITIONS = 200;
 const ICONS = {
   run: 'M4 2l10 6-10 6z',
   pause: 'M3 2h4v12H3zM9 2h4v12H9z',
@@ -38,11 +36,9 @@ export function TimeControls({ playback, hasClock, onMove }: TimeControlsProps):
   const latestMove = useRef(move);
   latestMove.current = move;
   const time = `${Math.floor(timeMs)} ms`;
-  // In a long run, one more row moves no mark visibly.
-  const scale = Math.round(Math.log(index.last + 1) * MARK_POSITIONS);
   const marks = useMemo(
     () => <Marks index={index} firstRow={firstRow} onPick={(row) => latestMove.current(() => playback.goTo(row))} />,
-    [index, index.milestones, index.milestones.length, index.diagram.ending, scale, firstRow],
+    [index, index.version, firstRow],
   );
   return (
     <div class="time-controls" role="group" aria-label="Time">
