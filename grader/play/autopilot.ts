@@ -1,9 +1,10 @@
 import { messageKey, type PlannedEvent } from '../harness/cluster/next-steps.ts';
 import type { StepwiseRun } from '../harness/cluster/replay.ts';
+import type { ProtocolView } from '../harness/cluster/scenario.ts';
 import type { Choice, ScheduleStep } from '../harness/cluster/schedule.ts';
 import { randomFor } from '../harness/kernel/random.ts';
 import { isClient, type Milliseconds } from '../harness/node/node.ts';
-import { nodeFactoryOf } from '../harness/protocol/registry.ts';
+import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
 
 const WRITE_MS = 3;
@@ -27,7 +28,8 @@ export interface TimedChoice {
 
 /** Chooses a played run's next step by a simulated clock, so that the cluster runs by itself. */
 export class Autopilot {
-  readonly #part: string;
+  readonly #view: ProtocolView;
+  readonly #playSetup: ManualPlaySetup;
   readonly #run: StepwiseRun;
   readonly #messages: MessagesInFlight;
   /** Timers that were overdue when the clock took over, and have been started again. */
@@ -36,8 +38,9 @@ export class Autopilot {
   #lastRequestAt = -Infinity;
   #lastFaultAt = -Infinity;
 
-  constructor(part: string, run: StepwiseRun, messages: MessagesInFlight) {
-    this.#part = part;
+  constructor(view: ProtocolView, playSetup: ManualPlaySetup, run: StepwiseRun, messages: MessagesInFlight) {
+    this.#view = view;
+    this.#playSetup = playSetup;
     this.#run = run;
     this.#messages = messages;
   }
@@ -48,7 +51,7 @@ export class Autopilot {
     if (['crash', 'restart', 'cut', 'heal'].includes(choice.do)) this.#lastFaultAt = at;
   }
 
-  /** Returns the earliest thing that is due, or undefined if nothing will ever happen. */
+  /** Returns the earliest step that is due, or undefined if nothing will ever happen. */
   next({ hasRequests, hasFaults }: Workload): TimedChoice | undefined {
     const request = hasRequests ? this.#nextAutomaticRequest() : undefined;
     const fault = hasFaults ? this.#nextFault() : undefined;
@@ -66,7 +69,7 @@ export class Autopilot {
   request(isWrite = true): Choice | undefined {
     const { fleet } = this.#run;
     const count = this.#requestCount;
-    const requests = nodeFactoryOf(this.#part).byHand?.(this.#part)?.requests(count) ?? [];
+    const requests = this.#playSetup.requests(count);
     const clients = [...fleet.nodes.keys()].filter(isClient);
     const free = clients.filter((client) => fleet.isFree(client));
     const node = clients.length > 0 ? free[count % free.length] : (this.#leader() ?? [...fleet.states().keys()][0]);
@@ -82,7 +85,7 @@ export class Autopilot {
 
   #leader(): string | undefined {
     try {
-      return nodeFactoryOf(this.#part).view.leader(this.#run.fleet.states());
+      return this.#view.leader(this.#run.fleet.states());
     } catch {
       // The learner's code may have left a state malformed.
       return undefined;
@@ -107,8 +110,8 @@ export class Autopilot {
 
   #fateOf({ arrow, envelope, sentAt, dueAt }: MessageInFlight, hasFaults: boolean): TimedChoice {
     const { name, from, to } = envelope;
-    const isUnlucky = hasFaults && randomFor(1, `loss ${messageKey(name)}`).chance(LOSS_RATE);
-    if (isUnlucky || this.#run.isCut(from, to))
+    const isRandomlyLost = hasFaults && randomFor(1, `loss ${messageKey(name)}`).chance(LOSS_RATE);
+    if (isRandomlyLost || this.#run.isCut(from, to))
       return { arrow, at: Math.floor((sentAt + dueAt) / 2), choice: { do: 'lose', ...name } };
     const isAwaited = this.#run.fleet.isAwaited({ kind: 'envelope', envelope });
     return { arrow, at: dueAt, choice: { do: isAwaited ? 'deliver' : 'lose', ...name } };
@@ -127,7 +130,7 @@ export class Autopilot {
       ...down.map((node) => ({ do: 'restart', node }) as const),
       ...(mostCut === undefined ? [] : [{ do: 'heal', node: mostCut } as const]),
     ];
-    const { neverCrashes, hasPassiveServers } = nodeFactoryOf(this.#part).byHand?.(this.#part) ?? {};
+    const { neverCrashes, hasPassiveServers } = this.#playSetup;
     const faults = servers
       .filter((node) => !down.includes(node))
       .flatMap((node): readonly Choice[] => [

@@ -9,9 +9,9 @@ import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
 import { formatterOf } from '../harness/transcript/describe.ts';
-import { escapeDeep } from '../report/diagram/escape-deep.ts';
 import { timerLabelOf } from '../report/diagram/labels.ts';
 import type { DiagramPatch, RunningTimer } from '../results/diagram.ts';
+import { escapeText } from '../support/escape.ts';
 import { Autopilot, type Workload } from './autopilot.ts';
 import { MessagesInFlight } from './messages-in-flight.ts';
 import { formatFull, OfferedActions, type Action, type OfferedAction } from './offered-actions.ts';
@@ -19,8 +19,8 @@ import { Rescheduler, type Reschedule } from './rescheduler.ts';
 import { RunRecorder } from './run-recorder.ts';
 
 /** A run keeps its whole history for undoing and replaying, so these limits bound its memory. */
-export const STEPS_MAX = 20_000;
-export const MESSAGES_IN_FLIGHT_MAX = 1000;
+const STEPS_MAX = 20_000;
+const MESSAGES_IN_FLIGHT_MAX = 1000;
 /** One `advance` takes at most this many steps, because faulty code may never let time pass. */
 const STEPS_PER_ADVANCE_MAX = 200;
 /** Shorter timers pace a node's own work, and are not drawn as timeouts. */
@@ -79,6 +79,7 @@ export interface Inspection {
 export class LiveRun {
   readonly #code: LiveRunCode;
   readonly #setup: LiveRunSetup;
+  readonly #playSetup: ManualPlaySetup;
   readonly #run: StepwiseRun;
   readonly #recorder: RunRecorder;
   readonly #messages = new MessagesInFlight();
@@ -104,7 +105,10 @@ export class LiveRun {
     this.#setup = setup;
     this.#run = run;
     this.#recorder = recorder;
-    this.#autopilot = new Autopilot(code.part, run, this.#messages);
+    const { view, byHand } = nodeFactoryOf(code.part);
+    // `openManualRun` has rejected a part without one.
+    this.#playSetup = byHand?.(code.part) as ManualPlaySetup;
+    this.#autopilot = new Autopilot(view, this.#playSetup, run, this.#messages);
     this.#rescheduler = new Rescheduler(this.#messages, recorder.builder.messages, setup.reschedules ?? []);
     this.#isReplayingFailure = setup.failedSchedule !== undefined;
     this.#failedStepById = new Map(setup.failedSchedule?.map((step) => [step.id, step]));
@@ -176,7 +180,7 @@ export class LiveRun {
     if (object.kind === 'link') return { actions: offered.ofLink(...object.nodes), details: [] };
     if (object.kind === 'node')
       return escapeLabels({
-        actions: offered.ofNode(object.node, this.#playSetup?.hasPassiveServers === true),
+        actions: offered.ofNode(object.node, this.#playSetup.hasPassiveServers === true),
         details: this.#fieldsOf(object.node),
       });
     const message = this.#messages.find(object.key, object.dueAt);
@@ -191,7 +195,7 @@ export class LiveRun {
     const node = nodeOf(choice);
     const [copy] = choice.do === 'lose' ? this.#messages.copiesOf(choice) : [];
     if (copy)
-      return escapeDeep(
+      return escapeText(
         `the message ${this.#recorder.names.rename(formatFull(copy.envelope))} to ${copy.envelope.to}: Drop`,
       );
     const { actions = [] } = node === undefined ? {} : this.inspect({ kind: 'node', node });
@@ -201,7 +205,7 @@ export class LiveRun {
 
   takeUpdate(workload: Workload): RunUpdate {
     const { run } = this.#run;
-    const { requests, neverCrashes, hasPassiveServers } = this.#playSetup ?? {};
+    const { requests, neverCrashes, hasPassiveServers } = this.#playSetup;
     const firstStep = this.#reportedStepCount;
     this.#reportedStepCount = run.schedule.length;
     return {
@@ -212,17 +216,12 @@ export class LiveRun {
       nextAt: this.#next(workload)?.at,
       limitReached: this.#limitReached,
       abilities: {
-        canRequest: (requests?.(0).length ?? 0) > 0,
+        canRequest: requests(0).length > 0,
         canCrash: !neverCrashes,
         hasLeader: !hasPassiveServers,
       },
       hash: run.trace.hash(),
     };
-  }
-
-  get #playSetup(): ManualPlaySetup | null | undefined {
-    const { part } = this.#code;
-    return nodeFactoryOf(part).byHand?.(part);
   }
 
   get #limitReached(): RunUpdate['limitReached'] {
@@ -306,7 +305,10 @@ export class LiveRun {
 
 /** Escapes the texts, but not the actions, which go back to the run as they are. */
 function escapeLabels({ actions, details }: Inspection): Inspection {
-  return { actions: actions.map((one) => ({ ...one, label: escapeDeep(one.label) })), details: escapeDeep(details) };
+  return {
+    actions: actions.map((one) => ({ ...one, label: escapeText(one.label) })),
+    details: details.map(escapeText),
+  };
 }
 
 /** Leaves out the functions that a node calls after every step, and puts helpers such as `log.termAt` last. */

@@ -6,6 +6,7 @@ import { isClient, type NodeId } from '../harness/node/node.ts';
 import { describeMessage, describeReply, describeRequest } from '../harness/transcript/describe.ts';
 import { labelOf, replyLabelOf, timerLabelOf } from '../report/diagram/labels.ts';
 import type { ValueNames } from '../report/diagram/value-names.ts';
+import { plural } from '../support/plural.ts';
 import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
 import { DELAY_MS } from './rescheduler.ts';
 
@@ -24,7 +25,7 @@ const COMMON_ORDER: readonly Choice['do'][] = [
   'deliver',
 ];
 
-/** What the learner can do to a played run. Delaying and duplicating change only when the autopilot delivers. */
+/** What the learner can do to a played run. Delaying and duplicating take no step; they only change the autopilot's deliveries. */
 export type Action =
   | { readonly do: 'choose'; readonly choices: readonly Choice[]; readonly arrow?: number }
   | { readonly do: 'request' }
@@ -114,8 +115,10 @@ export class OfferedActions {
     const { nameOf, rename } = this.#names;
     const formatShort = ({ message, reply, from }: Payload): string =>
       `${reply ? replyLabelOf(message, reply.value) : labelOf(message, nameOf)} from ${from}`;
-    const [short, full] = [formatShort, formatFull].map((format) => rename(labelFor(step, format, isRedelivery)));
-    return { short: short ?? '', full: full ?? '' };
+    return {
+      short: rename(labelFor(step, formatShort, isRedelivery)),
+      full: rename(labelFor(step, formatFull, isRedelivery)),
+    };
   }
 }
 
@@ -177,5 +180,5 @@ function timerActionLabel(timer: string): string {
 }
 
 export function formatEffectCount(count: number): string {
-  return count === 1 ? 'after 1 more effect' : `after ${count} more effects`;
+  return `after ${plural(count, 'more effect')}`;
 }

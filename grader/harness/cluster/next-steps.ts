@@ -104,7 +104,12 @@ function possibleForgeries({
     return forged ? [{ do: 'inject', from, to, message: forged } as const] : [];
   });
   const known = new Set(takenSteps.flatMap(({ choice }) => (choice.do === 'inject' ? [canonicalText(choice)] : [])));
-  return all.filter((forgery) => known.size < known.add(canonicalText(forgery)).size);
+  return all.filter((forgery) => {
+    const text = canonicalText(forgery);
+    const isNew = !known.has(text);
+    known.add(text);
+    return isNew;
+  });
 }
 
 /** Lists the other possible steps: partitions, mid-step crashes, message loss and duplication. */

@@ -35,7 +35,6 @@ export interface ClusterViewProps {
   readonly ownsPageKeys?: boolean | undefined;
   /** Further actions by key. */
   readonly keys?: Readonly<Record<string, () => void>>;
-  readonly initialTab?: (typeof TABS)[number];
   /** Shown above the caption. */
   readonly notice?: ComponentChildren;
   /** Shown below the failure that ends the run. */
@@ -49,7 +48,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const { playback, label, hasClock = true, menuOf, codeLinks, notice, afterEnding, children } = props;
   useChanges(playback);
   const element = useRef<HTMLDivElement>(null);
-  const [tab, setTab] = useState(props.initialTab ?? 'Ring');
+  const [tab, setTab] = useState<(typeof TABS)[number]>('Ring');
   const { selection, menu, select } = useSelection(playback, element, menuOf);
   const isPrinting = usePrinting();
   const [isMotionReduced] = useState(prefersReducedMotion);
@@ -68,6 +67,11 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     };
   }, [playback]);
 
+  // A menu's actions are valid only at the event for which they were fetched.
+  const closeMenu = (): void => {
+    if (menuOf) select(undefined);
+  };
+
   const handleKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || isReservedKey(event)) return;
     const { key } = event;
@@ -76,7 +80,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     if (key === 'Escape' && selection) select(undefined);
     else if (node >= 0) select({ kind: 'node', node });
     else if (timeAction) {
-      if (menuOf) select(undefined);
+      closeMenu();
       timeAction();
     } else if (props.keys?.[key]) props.keys[key]();
     else return;
@@ -94,8 +98,8 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const [fraction, timeMs] = isMotionReduced ? [0, diagram.moments[row]?.at ?? 0] : [cursor.fraction, playback.timeMs];
   const frame = frameAt(index, { row, fraction, timeMs, stepwiseUntil });
   // After a pause between two events, the sentence stays the one that the viewer was reading.
-  const isFleeting = row >= stepwiseUntil && (playback.isRunning || cursor.fraction > 0);
-  const describedRow = isFleeting ? rowToDescribe(index, row, timeMs) : row;
+  const areEventsTooFastToRead = row >= stepwiseUntil && (playback.isRunning || cursor.fraction > 0);
+  const describedRow = areEventsTooFastToRead ? rowToDescribe(index, row, timeMs) : row;
   // These parts change only from one row to the next, and the ring changes with each frame.
   const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, ...gridInputsAt(index, row)]);
   const recentEvents = useMemo(
@@ -109,7 +113,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
         version={version}
         row={row}
         onPick={(picked) => {
-          if (menuOf) select(undefined);
+          closeMenu();
           playback.goTo(picked);
         }}
         onSelect={select}
@@ -175,7 +179,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
           )}
         </div>
         <div class="cluster-controls">
-          <TimeControls playback={playback} hasClock={hasClock} onMove={() => menuOf && select(undefined)} />
+          <TimeControls playback={playback} hasClock={hasClock} onMove={closeMenu} />
           {children && <div class="cluster-actions">{children}</div>}
         </div>
       </div>

@@ -1,3 +1,4 @@
+import { formatList } from '../../../support/format-list.ts';
 import type { DiagramIndex } from '../../cluster/diagram-index.ts';
 import { frameAt } from '../../cluster/frame.ts';
 import { gridAt, type GridEntry } from '../../cluster/grid-model.ts';
@@ -62,5 +63,5 @@ export function leaderOf({ leaders }: ClusterState): Server {
 
 /** Returns a list such as `S1, S2 and S4`. */
 export function namesOf(servers: readonly Server[]): string {
-  return new Intl.ListFormat('en-GB').format(servers.map(({ id }) => id));
+  return formatList(servers.map(({ id }) => id));
 }
