@@ -21,7 +21,7 @@ const variant = (points: number, i: number) => `${codeFor(points)}const unused =
 
 function siteDownload(points: number, day: number): Buffer {
   const files = [{ task: 'task-01-one', file: 'one.ts', text: codeFor(points) }];
-  const records = { progress: {}, hints: {}, interview: {}, puzzles: {} };
+  const records = { progress: {}, hints: {}, interview: {}, puzzles: {}, practice: {} };
   return Buffer.from(writeDownload({ files, versions: [], records }, new Date(Date.UTC(2026, 11, day))));
 }
 

@@ -3,6 +3,7 @@ import { nextLevel } from '../../../progress/hint-level.ts';
 import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../progress/scores.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
+import { withQuizOutcome } from '../../../progress/weak-spots.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import { databaseOpener, sourceDatabaseOpener } from './database.ts';
 import { openGradingMarkers } from './grading-marker.ts';
@@ -134,6 +135,8 @@ export function createWorkspace(site: string): Workspace {
     },
     bestSteps: ({ task, name }) => getOwn(read('puzzles')[task], name),
     saveSolved: (puzzle, steps) => write('puzzles', withSolved(read('puzzles'), puzzle, steps)),
+    practice: () => read('practice'),
+    saveQuizOutcome: (outcome) => write('practice', withQuizOutcome(read('practice'), outcome, new Date())),
 
     exportWork: async () => {
       await mirror.opened;

@@ -1,6 +1,7 @@
 import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { mergedProgress } from '../../../progress/scores.ts';
 import { getOwn } from '../../../progress/task-records.ts';
+import { mergePractice } from '../../../progress/weak-spots.ts';
 import type { Records } from './work.ts';
 
 /** Keeps the best scores, the latest review of each question, and the hint levels of `own`. */
@@ -18,5 +19,6 @@ export function mergeRecords(own: Records, imported: Records): Records {
     hints: { ...imported.hints, ...own.hints },
     interview,
     puzzles,
+    practice: mergePractice(own.practice, imported.practice),
   };
 }

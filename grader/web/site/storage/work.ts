@@ -3,6 +3,7 @@ import { isHintRecord, type HintRecord } from '../../../progress/hint-level.ts';
 import { isPuzzleScores, type PuzzleScores } from '../../../progress/puzzle-scores.ts';
 import { isTaskProgress } from '../../../progress/scores.ts';
 import type { ByTask } from '../../../progress/task-records.ts';
+import { isLessonPractice, type LessonPractice } from '../../../progress/weak-spots.ts';
 import type { TaskProgress } from '../../../results/model.ts';
 import { isReviewsOfTask, type ReviewsOfTask } from '../../../study/review.ts';
 
@@ -50,6 +51,7 @@ export interface RecordEntries {
   readonly hints: HintRecord;
   readonly interview: ReviewsOfTask;
   readonly puzzles: PuzzleScores;
+  readonly practice: LessonPractice;
 }
 
 export type RecordName = keyof RecordEntries;
@@ -60,12 +62,19 @@ export const ENTRY_CHECKS: { readonly [Name in RecordName]: (value: unknown) => 
   hints: isHintRecord,
   interview: isReviewsOfTask,
   puzzles: isPuzzleScores,
+  practice: isLessonPractice,
 };
 
 export const RECORD_NAMES = Object.keys(ENTRY_CHECKS) as readonly RecordName[];
 
 export function collectRecords(read: <Name extends RecordName>(name: Name) => ByTask<RecordEntries[Name]>): Records {
-  return { progress: read('progress'), hints: read('hints'), interview: read('interview'), puzzles: read('puzzles') };
+  return {
+    progress: read('progress'),
+    hints: read('hints'),
+    interview: read('interview'),
+    puzzles: read('puzzles'),
+    practice: read('practice'),
+  };
 }
 
 export function isVersion(value: unknown): value is Version {

@@ -1,3 +1,4 @@
+import type { PracticeRecords, QuizOutcome } from '../../../progress/weak-spots.ts';
 import type { Progress, Task, TaskResult } from '../../../results/model.ts';
 import type { Review } from '../../../study/review.ts';
 import type { Sources } from '../book.ts';
@@ -48,6 +49,8 @@ export interface Workspace {
   readonly bestSteps: (puzzle: PuzzleName) => number | undefined;
   /** Keeps the smaller step count. */
   readonly saveSolved: (puzzle: PuzzleName, steps: number) => void;
+  readonly practice: () => PracticeRecords;
+  readonly saveQuizOutcome: (outcome: QuizOutcome) => void;
 
   /** Everything but the last results, including what is only in memory. */
   readonly exportWork: () => Promise<Work>;
@@ -88,7 +91,7 @@ export type WorkspaceChange =
   /** Two tabs edited the task at once, and the overwritten text became a version. */
   | { readonly kind: 'conflict'; readonly taskId: string }
   | { readonly kind: 'versions'; readonly taskId: string }
-  /** Progress, hint levels, reviews or puzzle scores changed, in this tab or another. */
+  /** Progress, hint levels, reviews, puzzle scores or the practice history changed, in this tab or another. */
   | { readonly kind: 'records' }
   /** `problem`, `hasDamagedRecords` or `divergedTasks` changed. */
   | { readonly kind: 'problem' }

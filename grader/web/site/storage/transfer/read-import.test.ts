@@ -47,6 +47,9 @@ const work: Work = {
     hints: { [one.task]: { mistake: 'M', step: 2 } },
     interview: { [one.task]: { why: review } },
     puzzles: { [one.task]: { split: 9 } },
+    practice: {
+      production: { answers: [{ card: 'why', isCorrect: false, at: review.asked }], mistakes: {}, forgotten: {} },
+    },
   },
 };
 
@@ -63,6 +66,7 @@ test('a download is laid out like a workbook, and imports as the same work', asy
     '.grade/damaged/1.txt',
     '.grade/hints.json',
     '.grade/interview.json',
+    '.grade/practice.json',
     '.grade/progress.json',
     '.grade/puzzles.json',
     '.grade/site.json',
@@ -103,7 +107,7 @@ test('imports only the edited files, records and backups of a workbook in a top 
   expect(found.work).toEqual({
     files: [{ ...one, text: 'mine\n' }],
     versions: [{ ...one, text: 'backup', reason: 'backup', savedAt: expect.any(String) as string }],
-    records: { progress: {}, hints: {}, interview: {}, puzzles: { [one.task]: { split: 4 } } },
+    records: { progress: {}, hints: {}, interview: {}, puzzles: { [one.task]: { split: 4 } }, practice: {} },
   });
   expect(Object.fromEntries(found.skipped.map(({ path, reason }) => [path, reason]))).toEqual({
     'tasks/task-01-one copy/one.ts': 'not the name or folder of the task’s file',
@@ -181,12 +185,14 @@ test('merging records keeps the best scores and the latest reviews', () => {
     hints: { [one.task]: { mistake: 'OTHER', step: 1 } },
     interview: { [one.task]: { why: later, how: review } },
     puzzles: { [one.task]: { split: 12, other: 3 } },
+    practice: {},
   });
   expect(merged).toEqual({
     progress: { [one.task]: { best: 5, last: 1 } },
     hints: work.records.hints,
     interview: { [one.task]: { why: later, how: review } },
     puzzles: { [one.task]: { split: 9, other: 3 } },
+    practice: work.records.practice,
   });
   expect(mergeRecords(merged, work.records)).toEqual(merged);
 });

@@ -15,6 +15,7 @@ const RECORD_LABELS: Readonly<Record<RecordName, string>> = {
   hints: 'hint levels',
   interview: 'the interview schedule',
   puzzles: 'puzzle scores',
+  practice: 'the practice history',
 };
 
 export function createImportSection(workspace: Workspace): HTMLElement {

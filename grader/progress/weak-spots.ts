@@ -1,0 +1,131 @@
+import { isRecord } from '../harness/kernel/plain.ts';
+import { getOwn, type ByTask } from './task-records.ts';
+
+/** How many right and how many wrong quiz answers are kept for each card. */
+const ANSWERS_KEPT = 3;
+
+export interface QuizOutcome {
+  /** A task's full id, or `production`. */
+  readonly lesson: string;
+  /** The id of one of that lesson's interview questions. */
+  readonly card: string;
+  /** The name of a puzzle on the same subject, which may belong to another task. */
+  readonly puzzle?: string;
+  readonly isCorrect: boolean;
+}
+
+export interface QuizAnswer extends Omit<QuizOutcome, 'lesson'> {
+  readonly at: string;
+}
+
+/** A lesson's entry in `.grade/practice.json`. Times are ISO 8601 in UTC. */
+export interface LessonPractice {
+  /** The latest quiz answers, oldest first. */
+  readonly answers: readonly QuizAnswer[];
+  /** When each mistake was first diagnosed in the learner's code, by its id. */
+  readonly mistakes: Times;
+  /** When each card was last rated "again". */
+  readonly forgotten: Times;
+}
+
+export type PracticeRecords = ByTask<LessonPractice>;
+
+type Times = Readonly<Record<string, string>>;
+
+const NO_PRACTICE: LessonPractice = { answers: [], mistakes: {}, forgotten: {} };
+
+export function practiceOf(records: PracticeRecords, lesson: string): LessonPractice {
+  return getOwn(records, lesson) ?? NO_PRACTICE;
+}
+
+export function withQuizOutcome(records: PracticeRecords, outcome: QuizOutcome, now: Date): PracticeRecords {
+  const { lesson, card, puzzle, isCorrect } = outcome;
+  const answer = { card, isCorrect, at: now.toISOString(), ...(puzzle !== undefined && { puzzle }) };
+  return mergePractice(records, { [lesson]: { ...NO_PRACTICE, answers: [answer] } });
+}
+
+/** Merging the same records again changes nothing. */
+export function mergePractice(own: PracticeRecords, added: PracticeRecords): PracticeRecords {
+  const merged = Object.entries(added).map(([lesson, { answers, mistakes, forgotten }]): [string, LessonPractice] => {
+    const known = practiceOf(own, lesson);
+    return [
+      lesson,
+      {
+        answers: latestAnswers([...known.answers, ...answers]),
+        mistakes: mergeTimes(known.mistakes, mistakes, (time, knownTime) => time < knownTime),
+        forgotten: mergeTimes(known.forgotten, forgotten, (time, knownTime) => time > knownTime),
+      },
+    ];
+  });
+  return { ...own, ...Object.fromEntries(merged) };
+}
+
+function latestAnswers(answers: readonly QuizAnswer[]): readonly QuizAnswer[] {
+  const unique = new Map(answers.map((one) => [`${one.at} ${one.card} ${one.isCorrect}`, one]));
+  const counts = new Map<string, number>();
+  return [...unique.values()]
+    .sort((a, b) => Date.parse(a.at) - Date.parse(b.at))
+    .reverse()
+    .filter(({ card, isCorrect }) => {
+      const key = `${card} ${isCorrect}`;
+      const count = (counts.get(key) ?? 0) + 1;
+      counts.set(key, count);
+      return count <= ANSWERS_KEPT;
+    })
+    .reverse();
+}
+
+function mergeTimes(known: Times, added: Times, replaces: (time: string, knownTime: string) => boolean): Times {
+  const changes = Object.entries(added).filter(([key, time]) => {
+    const knownTime = getOwn(known, key);
+    return knownTime === undefined || replaces(time, knownTime);
+  });
+  return { ...known, ...Object.fromEntries(changes) };
+}
+
+/** Returns the wrong answers that remain when each right answer cancels the oldest earlier one on its card. */
+export function openWrongAnswers({ answers }: LessonPractice): readonly QuizAnswer[] {
+  const open: QuizAnswer[] = [];
+  for (const answer of answers) {
+    const oldest = open.findIndex(({ card }) => card === answer.card);
+    if (!answer.isCorrect) open.push(answer);
+    else if (oldest >= 0) open.splice(oldest, 1);
+  }
+  return open;
+}
+
+/**
+ * Whether the puzzle's mistake was diagnosed in the learner's code, or an open wrong quiz answer names the puzzle. The
+ * caller checks whether it is already solved.
+ */
+export function isPuzzleSuggested(
+  records: PracticeRecords,
+  { name, mistake }: { readonly name: string; readonly mistake?: string | undefined },
+): boolean {
+  return Object.values(records).some(
+    (practice) =>
+      (mistake !== undefined && Object.hasOwn(practice.mistakes, mistake)) ||
+      openWrongAnswers(practice).some(({ puzzle }) => puzzle === name),
+  );
+}
+
+export function isLessonPractice(value: unknown): value is LessonPractice {
+  if (!isRecord(value)) return false;
+  const { answers, mistakes, forgotten } = value;
+  return (
+    Array.isArray(answers) &&
+    answers.every(isQuizAnswer) &&
+    [mistakes, forgotten].every((times) => isRecord(times) && Object.values(times).every(isTime))
+  );
+}
+
+function isQuizAnswer(value: unknown): boolean {
+  if (!isRecord(value)) return false;
+  const { card, puzzle = '', isCorrect, at } = value;
+  return typeof card === 'string' && typeof puzzle === 'string' && typeof isCorrect === 'boolean' && isTime(at);
+}
+
+/** Accepts only the form of `toISOString`, so that times can be compared as text. */
+function isTime(value: unknown): boolean {
+  return typeof value === 'string' && new Date(value).toJSON() === value;
+}
