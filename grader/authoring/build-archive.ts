@@ -5,15 +5,17 @@ import { designsIn, designText } from '../workbook/designs-in.ts';
 import { FUZZ_FILE } from '../workbook/fuzz-targets.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { globWorkbook, archiveKey, type WorkbookArchive } from '../workbook/archive.ts';
+import { loadCodeChanges } from '../workbook/load-code-changes.ts';
+import { withoutDiff } from '../workbook/without-diff.ts';
 import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 
 /**
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
- * shouldn't browse: reference solutions, hidden tests, the catalogue of mistakes, starter files and puzzles. With
- * `solutions`, it also holds the readable source of each correct solution (`designs`), shown after a task is solved.
- * The caller adds `open`, the list of files outside the archive.
+ * shouldn't browse: reference solutions, hidden tests, the catalogue of mistakes, starter files, puzzles and the quiz's
+ * code changes. With `solutions`, it also holds the readable source of each correct solution (`designs`), shown after a
+ * task is solved. The caller adds `open`, the list of files outside the archive.
  */
 export async function buildArchive(
   root: string,
@@ -35,14 +37,14 @@ export async function buildArchive(
       [archiveKey(root, join(task.folder, task.manifest.file)), (await loadStarter(root, task)) ?? ''] as const,
   );
   const designs = solutions ? tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? [])]) : [];
+  const ids = tasks.map(({ id }) => id);
+  const [puzzles, codeChanges] = await Promise.all([loadPuzzles(root, ids), loadCodeChanges(root, ids)]);
   return {
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
     code: await minifyFiles(root, [...new Set([...references, ...suites, ...targets, ...mistakes])]),
     starters: Object.fromEntries(await Promise.all(starters)),
-    puzzles: await loadPuzzles(
-      root,
-      tasks.map(({ id }) => id),
-    ),
+    puzzles,
+    codeChanges: solutions ? codeChanges : codeChanges.map(withoutDiff),
   };
 }
 

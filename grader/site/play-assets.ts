@@ -14,11 +14,12 @@ import {
 import { parOf, type Puzzle } from '../workbook/puzzle.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { bundleForSite } from './bundle-for-site.ts';
+import { codeChangeAssets } from './code-change-assets.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import '../protocols/index.ts';
 
-/** Builds the playable cluster's engine, its puzzles, and the list of both. */
+/** Builds the playable cluster's engine, its puzzles, the list of both, and the quiz's code changes. */
 export async function playAssets(source: SiteSource): Promise<SiteFiles> {
   const tasks = source.tasks.filter(({ id }) => playableTasks().includes(id));
   const ids = tasks.map(({ id }) => id);
@@ -40,6 +41,7 @@ export async function playAssets(source: SiteSource): Promise<SiteFiles> {
   return {
     [ENGINE_ASSET]: packAsset(engine),
     ...Object.fromEntries(puzzleFiles),
+    ...(await codeChangeAssets(source)),
     [PLAY_INDEX_ASSET]: JSON.stringify(index),
   };
 }

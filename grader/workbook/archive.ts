@@ -3,6 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
 import glob from 'fast-glob';
+import type { CodeChange } from './code-change.ts';
 import type { Puzzle } from './puzzle.ts';
 
 /**
@@ -21,6 +22,8 @@ export interface WorkbookArchive {
   readonly starters: Readonly<Record<string, string>>;
   /** Absent in archives from earlier versions. */
   readonly puzzles?: readonly Puzzle[];
+  /** Absent in archives from earlier versions. */
+  readonly codeChanges?: readonly CodeChange[];
   /** Set if the course has left the walkthroughs out of the lessons. */
   readonly omitsWalkthroughs?: true;
   /** Paths of the unarchived files that were distributed alongside the archive. */

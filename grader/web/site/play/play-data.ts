@@ -2,6 +2,8 @@ import type { PuzzleText } from '../../../workbook/puzzle.ts';
 
 export const ENGINE_ASSET = 'play-engine.bin';
 export const PLAY_INDEX_ASSET = 'play.json';
+/** A packed list of `CodeChange`s. */
+export const CODE_CHANGES_ASSET = 'code-changes.bin';
 
 /** The global variable that holds the engine's exports in its worker. */
 export const ENGINE_GLOBAL = '$engine';
@@ -20,4 +22,9 @@ export interface ListedPuzzle extends Omit<PuzzleText, 'breaks'> {
 /** Names the asset that has a task's `Puzzle`s. Their `code` is compiled like a learner's file. */
 export function puzzlesAsset(task: string): string {
   return `puzzles-${task}.bin`;
+}
+
+/** Names the asset that has a `CodeChange`'s run, as `NamedDiagram`s. It exists if the change has events. */
+export function changeRunAsset(name: string): string {
+  return `change-${name}.json`;
 }
