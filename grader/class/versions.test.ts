@@ -21,7 +21,8 @@ const variant = (points: number, i: number) => `${codeFor(points)}const unused =
 
 function siteDownload(points: number, day: number): Buffer {
   const files = [{ task: 'task-01-one', file: 'one.ts', text: codeFor(points) }];
-  const records = { progress: {}, hints: {}, interview: {}, puzzles: {}, practice: {} };
+  const practice = { production: { answers: [], mistakes: {}, forgotten: { zones: '2026-01-01T00:00:00.000Z' } } };
+  const records = { progress: {}, hints: {}, interview: {}, puzzles: {}, practice };
   return Buffer.from(writeDownload({ files, versions: [], records }, new Date(Date.UTC(2026, 11, day))));
 }
 

@@ -1,10 +1,8 @@
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { backUp } from './backup.ts';
-import { mergeProgress, readProgress } from './progress.ts';
 import type { Task } from '../results/model.ts';
 import { resetFile, compareWithStarter } from './reset-file.ts';
-import { writeFileWithParents } from '../support/replace-file.ts';
 import { isReleasedStarter, normalizeText } from '../workbook/released-starters.ts';
 
 /** The outcome of importing a learner's file from an older workbook. */
@@ -57,16 +55,8 @@ async function hasContents(file: string, text: string): Promise<boolean> {
   return (await compareWithStarter(file, normalizeText(text))).kind === 'same';
 }
 
-/** Files in `.grade/` that are not merged, and are copied only if this workbook lacks them. */
-const unmergedRecords = ['interview.json', 'hints.json', 'puzzles.json'];
-
-/** The files in `.grade/` that `importRecords` reads. */
-export const RECORD_FILES: readonly string[] = ['progress.json', ...unmergedRecords];
-
-/** Imports scores, other records and backups from an older workbook's `.grade/`. */
-export async function importRecords(root: string, oldRoot: string, tasks: readonly Task[]): Promise<void> {
-  await mergeProgress(root, await readProgress(oldRoot));
-  for (const name of unmergedRecords) await copyIfAbsent(join(oldRoot, '.grade', name), join(root, '.grade', name));
+/** Imports the backups from an older workbook's `.grade/`. */
+export async function importBackups(root: string, oldRoot: string, tasks: readonly Task[]): Promise<void> {
   for (const { id } of tasks) {
     const existing = await filesIn(join(root, '.grade', 'backup', id));
     for (const { name, bytes } of await filesIn(join(oldRoot, '.grade', 'backup', id))) {
@@ -74,12 +64,6 @@ export async function importRecords(root: string, oldRoot: string, tasks: readon
       await backUp(root, id, name.replace(/^\d+-/, ''), bytes);
     }
   }
-}
-
-async function copyIfAbsent(from: string, to: string): Promise<void> {
-  const bytes = await readFile(from).catch(() => null);
-  if (bytes === null || (await lstat(to).catch(() => null))) return;
-  await writeFileWithParents(to, bytes);
 }
 
 async function filesIn(folder: string): Promise<readonly { readonly name: string; readonly bytes: Buffer }[]> {

@@ -1,6 +1,14 @@
 import { join } from 'node:path';
+import type { TaskResult } from '../results/model.ts';
 import { openTaskStore, toSaveFailure } from './task-store.ts';
-import { isLessonPractice, withQuizOutcome, type PracticeRecords, type QuizOutcome } from './weak-spots.ts';
+import {
+  isLessonPractice,
+  withDiagnosedMistakes,
+  withForgottenCard,
+  withQuizOutcome,
+  type PracticeRecords,
+  type QuizOutcome,
+} from './weak-spots.ts';
 
 /** Returns no records if the file is missing or damaged. */
 export function readPractice(root: string): Promise<PracticeRecords> {
@@ -10,6 +18,22 @@ export function readPractice(root: string): Promise<PracticeRecords> {
 /** Returns a warning if the file was damaged or unwritable; otherwise null. */
 export function saveQuizOutcome(root: string, outcome: QuizOutcome, now: Date): Promise<string | null> {
   return updatePractice(root, (records) => withQuizOutcome(records, outcome, now));
+}
+
+/** Writes only if a mistake is new. Returns a warning or null. */
+export async function saveDiagnosedMistakes(
+  root: string,
+  results: readonly TaskResult[],
+  now: Date,
+): Promise<string | null> {
+  const known = await readPractice(root);
+  if (withDiagnosedMistakes(known, results, now) === known) return null;
+  return updatePractice(root, (records) => withDiagnosedMistakes(records, results, now));
+}
+
+/** Returns a warning or null. */
+export function saveForgottenCard(root: string, lesson: string, card: string, now: Date): Promise<string | null> {
+  return updatePractice(root, (records) => withForgottenCard(records, lesson, card, now));
 }
 
 async function updatePractice(

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { openTaskStore, toSaveFailure, type SaveFailure } from './task-store.ts';
 import type { ByTask } from './task-records.ts';
-import { isTaskProgress, mergedProgress, progressAfterRun, withCurrentTask } from './scores.ts';
+import { isTaskProgress, progressAfterRun, withCurrentTask } from './scores.ts';
 import type { Progress, RunResult, Task } from '../results/model.ts';
 import { currentElective, taskStatuses } from './task-status.ts';
 import { isElective } from '../workbook/task-id.ts';
@@ -54,12 +54,6 @@ async function updateProgress(root: string, transform: (progress: Progress) => P
   } catch (error) {
     return toSaveFailure('Progress was not saved', file, error);
   }
-}
-
-/** Merges another workbook's progress into this one's. Throws if saving fails. */
-export async function mergeProgress(root: string, other: Progress): Promise<void> {
-  if (Object.keys(other).length === 0) return;
-  await openTaskStore(progressFile(root), isTaskProgress).update((progress) => mergedProgress(progress, other));
 }
 
 function progressFile(root: string): string {

@@ -1,4 +1,5 @@
 import { isRecord } from '../harness/kernel/plain.ts';
+import type { TaskResult } from '../results/model.ts';
 import { getOwn, type ByTask } from './task-records.ts';
 
 /** How many right and how many wrong quiz answers are kept for each card. */
@@ -42,6 +43,25 @@ export function withQuizOutcome(records: PracticeRecords, outcome: QuizOutcome, 
   const { lesson, card, puzzle, isCorrect } = outcome;
   const answer = { card, isCorrect, at: now.toISOString(), ...(puzzle !== undefined && { puzzle }) };
   return mergePractice(records, { [lesson]: { ...NO_PRACTICE, answers: [answer] } });
+}
+
+/** Adds each result's most likely mistake. Returns `records` itself if none is new, as when a bug is graded again. */
+export function withDiagnosedMistakes(
+  records: PracticeRecords,
+  results: readonly Pick<TaskResult, 'task' | 'diagnoses'>[],
+  now: Date,
+): PracticeRecords {
+  let merged = records;
+  for (const { task, diagnoses } of results) {
+    const mistake = diagnoses?.[0]?.mistake;
+    if (mistake === undefined || Object.hasOwn(practiceOf(merged, task).mistakes, mistake)) continue;
+    merged = mergePractice(merged, { [task]: { ...NO_PRACTICE, mistakes: { [mistake]: now.toISOString() } } });
+  }
+  return merged;
+}
+
+export function withForgottenCard(records: PracticeRecords, lesson: string, card: string, now: Date): PracticeRecords {
+  return mergePractice(records, { [lesson]: { ...NO_PRACTICE, forgotten: { [card]: now.toISOString() } } });
 }
 
 /** Merging the same records again changes nothing. */

@@ -1,25 +1,27 @@
 import type { TaskStatus } from '../progress/task-status.ts';
 import type { Comparison } from '../study/comparison.ts';
 import type { Concept } from '../study/glossary.ts';
-import type { ReviewLookup } from '../study/next-question.ts';
+import { forwardReason, type StudyHistory } from '../study/history.ts';
 import type { Question } from '../study/questions.ts';
 import type { NextTaskAdvice } from './terminal/next-lines.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { isElective } from '../workbook/task-id.ts';
 
 /** Serializes interview questions with their answers and review state. `due` is null for a question never asked. */
-export function jsonQuestions(questions: readonly Question[], reviewOf: ReviewLookup): string {
+export function jsonQuestions(questions: readonly Question[], history: StudyHistory): string {
   const rows = questions.map((one) => {
-    const review = reviewOf(one) ?? null;
-    const { task, slug, question, answer } = one;
+    const review = history.reviewOf(one) ?? null;
+    const { lesson, slug, question, answer, isCore } = one;
     return {
-      task: task.id,
+      task: lesson.id,
       slug,
       question,
       answer,
-      statement: `${taskFolder(task.id)}/README.md`,
+      statement: `${lesson.folder}/README.md`,
       due: review?.due ?? null,
       review,
+      core: isCore,
+      broughtForward: forwardReason(one, history),
     };
   });
   return documentOf('questions', { questions: rows });

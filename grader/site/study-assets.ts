@@ -1,23 +1,25 @@
-import { readQuestions, type Question } from '../study/questions.ts';
+import { readAllQuestions, type Question } from '../study/questions.ts';
 import { createParser } from '../support/markdown.ts';
 import { QUESTIONS_ASSET, solutionsAsset, type Design, type RenderedQuestion } from '../web/site/study/study-data.ts';
 import { designsIn, designText } from '../workbook/designs-in.ts';
-import { taskFolder } from '../workbook/task-folders.ts';
 import { resolveLink, sitePathsByFile } from './read-documents.ts';
 import { renderMarkdown } from './render-markdown.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
 export async function interviewAsset(source: SiteSource): Promise<SiteFiles> {
-  const [questions, paths] = await Promise.all([readQuestions(source.tasks), sitePathsByFile(source)]);
+  const [questions, paths] = await Promise.all([
+    readAllQuestions(source.workbook, source.tasks),
+    sitePathsByFile(source),
+  ]);
   const parser = createParser();
-  const render = ({ task, slug, question, answer }: Question): RenderedQuestion => {
-    const file = `${taskFolder(task.id)}/interview.md`;
+  const render = ({ question, answer, ...fields }: Question): RenderedQuestion => {
+    const file = `${fields.lesson.folder}/interview.md`;
     const { html } = renderMarkdown(answer, {
       resolveLink: (target) => resolveLink(target, file, new Map([...paths, [file, 'interview/']])),
       puzzleLink: () => null,
       terminalNote: '',
     });
-    return { task: task.id, slug, questionHtml: parser.renderInline(question), answerHtml: html };
+    return { ...fields, questionHtml: parser.renderInline(question), answerHtml: html };
   };
   return { [QUESTIONS_ASSET]: JSON.stringify(questions.map(render)) };
 }

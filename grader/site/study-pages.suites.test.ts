@@ -38,7 +38,9 @@ describe.runIf(hasBrowser())('the interview and solution pages', () => {
     expect(await question.textContent()).not.toBe(first);
     expect(await page.locator('.question-counts').textContent()).toMatch(/new, 1 for later$/);
     await page.getByRole('button', { name: 'Browse all' }).tap();
-    expect(await page.locator('.question-group summary').first().textContent()).toMatch(/in \d+ days$/);
+    expect(await page.locator('.question-group summary', { hasText: first ?? '' }).textContent()).toMatch(
+      /in \d+ days$/,
+    );
     expect(await overflowOf(page)).toBe(0);
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(problems).toEqual([]);
@@ -60,8 +62,13 @@ describe.runIf(hasBrowser())('the interview and solution pages', () => {
     expect(await page.locator('.drill').textContent()).toContain(
       '6 answers: 1 again, 5 easy. The next question is due',
     );
+    expect(await page.locator('.drill').textContent()).toContain(
+      'Your weakest topic is “Commitment” (a forgotten answer).',
+    );
 
     await page.getByLabel('Task').selectOption('');
+    await page.getByLabel('Search').fill('2-3');
+    expect(await page.locator('.question-counts').textContent()).toMatch(/^10 questions/);
     await page.getByLabel('Search').fill('hartbeat');
     expect(await page.locator('#app .notice').textContent()).toContain('Did you mean “heartbeat');
     await page.getByLabel('Search').fill('odd size');

@@ -65,6 +65,9 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
     await grade(page, faulty);
     expect(await text(page, '.result')).toMatch(/Most likely: .*does not persist[^]*expected[^]*got/);
+    const interview = await openSitePage(site, 'interview/', page.context());
+    expect(await text(interview.page, '.drill')).toMatch(/mistake in your task-01 code[^]*persist an entry/);
+    await interview.page.close();
     await expectFactsInView(page);
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);

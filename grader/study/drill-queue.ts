@@ -1,4 +1,5 @@
-import { isDue, nextDue, nextQuestion, type ReviewLookup } from './next-question.ts';
+import { forwardReason, type ForwardReason, type ReviewLookup, type StudyHistory } from './history.ts';
+import { isDue, nextDue, nextQuestion } from './next-question.ts';
 import type { Question } from './questions.ts';
 import type { Grade, Review } from './review.ts';
 
@@ -20,19 +21,32 @@ export interface DrillSummary {
   readonly next: Date | null;
 }
 
-/** Chooses the questions of one spaced-repetition drill: the due ones, then some new ones. */
+/** Chooses the questions of one spaced-repetition drill: those brought forward, the due ones, then some new ones. */
 export class DrillQueue<Q extends Question> {
   readonly #questions: readonly Q[];
   readonly #deferredCount: number;
   readonly #storedReviewOf: ReviewLookup;
   readonly #answered = new Map<Question, RatedAnswer>();
+  readonly #reasons = new Map<Question, ForwardReason>();
   readonly #ratings: Grade[] = [];
 
-  constructor(questions: readonly Q[], storedReviewOf: ReviewLookup) {
-    const deferred = new Set(questions.filter((one) => !storedReviewOf(one)).slice(NEW_QUESTIONS_MAX));
-    this.#questions = questions.filter((one) => !deferred.has(one));
+  constructor(questions: readonly Q[], history: StudyHistory) {
+    for (const question of questions) {
+      const reason = forwardReason(question, history);
+      if (reason) this.#reasons.set(question, reason);
+    }
+    // The latest reason comes first.
+    const timeOf = (question: Q): number => new Date(this.reasonOf(question)?.at ?? 0).getTime();
+    const ordered = questions.toSorted((a, b) => timeOf(b) - timeOf(a));
+    const deferred = new Set(ordered.filter((one) => !history.reviewOf(one)).slice(NEW_QUESTIONS_MAX));
+    this.#questions = ordered.filter((one) => !deferred.has(one));
     this.#deferredCount = deferred.size;
-    this.#storedReviewOf = storedReviewOf;
+    this.#storedReviewOf = history.reviewOf;
+  }
+
+  /** Why the question is brought forward; null if it isn't, or once it has been answered. */
+  reasonOf(question: Question): ForwardReason | null {
+    return this.#reasons.get(question) ?? null;
   }
 
   readonly reviewOf: ReviewLookup = (question) =>
@@ -41,18 +55,22 @@ export class DrillQueue<Q extends Question> {
   /** Returns the question to ask, or null if the drill is over. */
   next(now: Date): Q | null {
     return (
-      nextQuestion(this.#questions, this.reviewOf, now) ?? this.#questions.find((one) => this.#isForgotten(one)) ?? null
+      this.#questions.find((one) => this.#reasons.has(one)) ??
+      nextQuestion(this.#questions, this.reviewOf, now) ??
+      this.#questions.find((one) => this.#isForgotten(one)) ??
+      null
     );
   }
 
   record(question: Question, answer: RatedAnswer): void {
+    this.#reasons.delete(question);
     this.#ratings.push(answer.grade);
     this.#answered.set(question, answer);
   }
 
   summary(now: Date): DrillSummary {
     const isLeft = (one: Question): boolean =>
-      !this.reviewOf(one) || isDue(this.reviewOf(one), now) || this.#isForgotten(one);
+      this.#reasons.has(one) || !this.reviewOf(one) || isDue(this.reviewOf(one), now) || this.#isForgotten(one);
     return {
       answers: this.#ratings,
       left: this.#questions.filter(isLeft).length,

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { fakeQuestion } from '../testing/fake-question.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { isDue, nextDue, nextQuestion, shuffleQuestions } from './next-question.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
 
 const task = fakeTask('task-01-a');
-const questions: readonly Question[] = ['a', 'b', 'c', 'd'].map((slug) => ({ task, slug, question: slug, answer: '' }));
+const questions: readonly Question[] = ['a', 'b', 'c', 'd'].map((slug) => fakeQuestion(task, slug));
 const now = new Date('2026-01-02T00:00:00.000Z');
 const dueOn = (due: string): Review => ({
   asked: '2026-01-01T00:00:00.000Z',
@@ -52,7 +53,7 @@ test('returns the earliest due date', () => {
 });
 
 test('shuffles deterministically by seed and keeps every question', () => {
-  const many = Array.from({ length: 40 }, (_, i) => ({ task, slug: String(i), question: '', answer: '' }));
+  const many = Array.from({ length: 40 }, (_, i) => fakeQuestion(task, String(i)));
   expect(shuffleQuestions(many, 7)).toEqual(shuffleQuestions(many, 7));
   expect(shuffleQuestions(many, 7)).not.toEqual(shuffleQuestions(many, 8));
   expect(shuffleQuestions(many, 7)).not.toEqual(many);

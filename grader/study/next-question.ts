@@ -1,9 +1,7 @@
 import { randomFor, shuffled as shuffle } from '../harness/kernel/random.ts';
+import { forwardReason, type ReviewLookup, type StudyHistory } from './history.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
-
-/** Returns an interview question's spaced-repetition state; undefined if it was never answered. */
-export type ReviewLookup = (question: Question) => Review | undefined;
 
 /** Returns the first due question, otherwise the first new one, otherwise null. */
 export function nextQuestion<Q extends Question>(questions: readonly Q[], reviewOf: ReviewLookup, now: Date): Q | null {
@@ -24,15 +22,19 @@ export function nextDue(questions: readonly Question[], reviewOf: ReviewLookup):
   return dates.length === 0 ? null : new Date(Math.min(...dates));
 }
 
-/** Counts the interview questions that are due for review, new, and scheduled for later. */
-export function countsOf(
-  questions: readonly Question[],
-  reviewOf: ReviewLookup,
-  now: Date,
-): { readonly due: number; readonly fresh: number; readonly later: number } {
-  const due = questions.filter((one) => isDue(reviewOf(one), now)).length;
-  const fresh = questions.filter((one) => !reviewOf(one)).length;
-  return { due, fresh, later: questions.length - due - fresh };
+/** A question that is brought forward is due, whatever its schedule says. */
+export function stateOf(question: Question, history: StudyHistory, now: Date): 'due' | 'new' | 'later' {
+  const review = history.reviewOf(question);
+  if (isDue(review, now) || forwardReason(question, history)) return 'due';
+  return review ? 'later' : 'new';
+}
+
+/** Puts the core questions first. They take turns by lesson, so that the first drills cover the whole workbook. */
+export function coreFirst<Q extends Question>(questions: readonly Q[]): readonly Q[] {
+  const core = questions.filter(({ isCore }) => isCore);
+  const turnOf = (question: Q): number =>
+    core.filter(({ lesson }) => lesson.id === question.lesson.id).indexOf(question);
+  return [...core.toSorted((a, b) => turnOf(a) - turnOf(b)), ...questions.filter(({ isCore }) => !isCore)];
 }
 
 export function shuffleQuestions<Q extends Question>(questions: readonly Q[], seed: number): readonly Q[] {

@@ -2,12 +2,16 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { loadMistakes } from '../diagnosis/load-mistakes.ts';
+import { TOP_MISTAKES } from '../report/html/page-view.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { discover } from '../workbook/discover.ts';
-import { isDue } from './next-question.ts';
-import { readQuestions } from './questions.ts';
+import { NEW_QUESTIONS_MAX } from './drill-queue.ts';
+import { coreFirst, isDue } from './next-question.ts';
+import { readAllQuestions, readQuestions } from './questions.ts';
 import { readReviews } from './review-store.ts';
+import { searchQuestions } from './search-questions.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The keys that learners may have in `.grade/interview.json`, by task. Never remove one. */
@@ -19,10 +23,10 @@ const releasedKeys = Object.entries(releasedIds).flatMap(([task, ids]) => ids.ma
 
 test('every question in the workbook has an answer and a unique slug', async () => {
   const { tasks } = await discover(root);
-  const questions = await readQuestions(tasks);
-  expect(tasks.filter((task) => !questions.some((one) => one.task === task))).toEqual([]);
+  const questions = await readAllQuestions(root, tasks);
+  expect(tasks.filter((task) => !questions.some((one) => one.lesson.id === task.id))).toEqual([]);
   expect(questions.filter(({ answer }) => answer.length < 80).map(({ question }) => question)).toEqual([]);
-  const names = questions.map(({ task, slug }) => `${task.id}/${slug}`);
+  const names = questions.map(({ lesson, slug }) => `${lesson.id}/${slug}`);
   expect(new Set(names).size).toBe(names.length);
   expect(names).toContain('task-03-commitment/when-exactly-is-a-raft-log-entry-committed');
 });
@@ -41,8 +45,8 @@ test('takes the id from a comment, or else from the question, and hides the comm
 });
 
 test('every released id still exists, and no text shows a comment', async () => {
-  const questions = await readQuestions((await discover(root)).tasks);
-  const keys = questions.map(({ task, slug }) => `${task.id}/${slug}`);
+  const questions = await readAllQuestions(root, (await discover(root)).tasks);
+  const keys = questions.map(({ lesson, slug }) => `${lesson.id}/${slug}`);
   expect(releasedKeys.filter((key) => !keys.includes(key))).toEqual([]);
   expect(questions.filter(({ question, answer }) => `${question}${answer}`.includes('<!--'))).toEqual([]);
 });
@@ -65,8 +69,32 @@ test('a schedule stored by an earlier release applies to the reworded questions'
   mkdirSync(join(workbook, '.grade'));
   writeFileSync(join(workbook, '.grade', 'interview.json'), JSON.stringify({ version: 1, tasks }));
   const { reviewOf, problem } = await readReviews(workbook);
-  const questions = await readQuestions((await discover(root)).tasks);
+  const questions = await readAllQuestions(root, (await discover(root)).tasks);
   const due = questions.filter((question) => isDue(reviewOf(question), new Date(review.due)));
   expect(problem).toBeNull();
-  expect(due.map(({ task, slug }) => `${task.id}/${slug}`).sort()).toEqual([...releasedKeys].sort());
+  expect(due.map(({ lesson, slug }) => `${lesson.id}/${slug}`).sort()).toEqual([...releasedKeys].sort());
+});
+
+test('questions name only existing mistakes, the most important ones among them', async () => {
+  const named = (await readAllQuestions(root, (await discover(root)).tasks)).flatMap(({ mistakes }) => mistakes);
+  const existing = new Set((await loadMistakes(root)).map(({ id }) => id));
+  expect(named.filter((id) => !existing.has(id))).toEqual([]);
+  expect(TOP_MISTAKES.filter((id) => !named.includes(id))).toEqual([]);
+});
+
+test('the first two drills ask core questions from all over the workbook', async () => {
+  const asked = coreFirst(await readAllQuestions(root, (await discover(root)).tasks)).slice(0, 2 * NEW_QUESTIONS_MAX);
+  expect(asked.filter(({ isCore }) => !isCore)).toEqual([]);
+  expect(asked.map(({ question }) => question).join()).toMatch(/FLP.*Raft and Multi-Paxos.*joint consensus/);
+});
+
+test.each([
+  ['raft', '1-10 15 membership whole-raft'],
+  ['paxos', '11-15'],
+])('`%s` finds every question of the tasks %s', async (topic, names) => {
+  const { tasks } = await discover(root);
+  const questions = await readQuestions(tasks);
+  expect(searchQuestions(topic, tasks, questions, '')).toEqual(
+    expect.arrayContaining([searchQuestions(names, tasks, questions, '')].flat()),
+  );
 });

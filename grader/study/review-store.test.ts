@@ -1,13 +1,14 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { fakeQuestion } from '../testing/fake-question.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { writeReview, readReviews } from './review-store.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
 
-const question = (task: string, slug: string): Question => ({ task: fakeTask(task), slug, question: slug, answer: '' });
+const question = (task: string, slug: string): Question => fakeQuestion(fakeTask(task), slug);
 const one = question('task-01-a', 'one');
 const two = question('task-01-a', 'two');
 const other = question('task-02-b', 'one');

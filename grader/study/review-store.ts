@@ -16,7 +16,7 @@ export async function readReviews(root: string): Promise<StoredReviews> {
   const document = openTaskStore(file, isReviewsOfTask);
   const [reviews, broken] = await Promise.all([document.read(), document.isDamaged()]);
   return {
-    reviewOf: ({ task, slug }) => getOwn(getOwn(reviews, task.id), slug),
+    reviewOf: ({ lesson, slug }) => getOwn(getOwn(reviews, lesson.id), slug),
     problem: broken
       ? `${file} can't be read, so every question counts as new. Your next answer moves that file to a backup and starts a new one.`
       : null,
@@ -26,12 +26,12 @@ export async function readReviews(root: string): Promise<StoredReviews> {
 /**
  * Saves one review. Returns a warning if saving failed or an unreadable file was moved to a backup, and null otherwise.
  */
-export async function writeReview(root: string, { task, slug }: Question, review: Review): Promise<string | null> {
+export async function writeReview(root: string, { lesson, slug }: Question, review: Review): Promise<string | null> {
   const file = reviewsPath(root);
   try {
     const backup = await openTaskStore(file, isReviewsOfTask).update((reviews) => ({
       ...reviews,
-      [task.id]: { ...getOwn(reviews, task.id), [slug]: review },
+      [lesson.id]: { ...getOwn(reviews, lesson.id), [slug]: review },
     }));
     return backup === null
       ? null

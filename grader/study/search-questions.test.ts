@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Task } from '../results/model.ts';
+import { fakeQuestion } from '../testing/fake-question.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { searchQuestions } from './search-questions.ts';
-import type { Question } from './questions.ts';
 
 const [commitment, store, threshold] = [
   fakeTask('task-03-commitment', { subtrack: 'Log Replication', concepts: ['majority', 'quorum'] }),
@@ -10,30 +9,49 @@ const [commitment, store, threshold] = [
   fakeTask('task-19-threshold', { subtrack: 'Byzantine Fault Tolerance', concepts: ['3f+1'] }),
 ] as const;
 const tasks = [commitment, store, threshold];
-const question = (task: Task, text: string): Question => ({ task, slug: text, question: text, answer: '' });
 const questions = [
-  question(commitment, 'When is an entry committed?'),
-  question(store, 'What is a lock, and when is it locked?'),
-  question(store, 'Who may block a write?'),
-  question(threshold, 'How large is a quorum of commitment?'),
+  fakeQuestion(commitment, 'When is an entry committed?'),
+  fakeQuestion(store, 'What is a lock, and when is it locked?'),
+  fakeQuestion(store, 'Who may block a write?', {
+    isCore: true,
+    answer: 'An fsync of 7 ms; see [disks](glossary.md).',
+  }),
+  fakeQuestion(threshold, 'How large is a quorum of commitment?'),
 ];
 
-function search(topic: string, cwd = '/book'): readonly string[] | string {
-  const found = searchQuestions(topic, tasks, questions, { root: '/book', cwd });
+function search(topic: string): readonly string[] | string {
+  const found = searchQuestions(topic, tasks, questions, 'Try --list.');
   return typeof found === 'string' ? found : found.map((one) => one.question);
 }
 
 test('accepts the usual task selectors and prefers them to keywords', () => {
   for (const word of ['3', 'task-03', 'commitment'])
     expect(search(word), word).toEqual(['When is an entry committed?']);
-  expect(search('.', '/book/tasks/task-03-commitment')).toEqual(['When is an entry committed?']);
   expect(search('3 threshold')).toEqual([questions[0]?.question, questions[3]?.question]);
   expect(search('all')).toHaveLength(4);
 });
 
-test('treats a plain word as a topic even inside a task’s folder', () => {
-  expect(search('byzantine', '/book/tasks/task-03-commitment')).toEqual([questions[3]?.question]);
-  expect(search('nothing', '/book/tasks/task-03-commitment')).toContain('There are no interview questions');
+test.each([
+  ['1-10', [0, 1, 2]],
+  ['3–3, 19', [0, 3]],
+  ['4-19 quorum', [3]],
+  ['Core', [2]],
+  ['core 10', [2]],
+  ['fsync', [2]],
+])('`%s` selects the questions %j', (topic, indexes) => {
+  expect(search(topic)).toEqual(indexes.map((i) => questions[i]?.question));
+});
+
+test.each([
+  ['10-1', 'is not a range'],
+  ['1-', 'is not a range'],
+  ['1-2-3', 'is not a range'],
+  ['30-40', 'Its first task is 3, and its last is 19.'],
+  ['7', 'no interview questions'],
+  ['core 3', 'no interview questions'],
+  ['glossary', 'no interview questions'],
+])('`%s` is answered with a message', (topic, message) => {
+  expect(search(topic)).toContain(message);
 });
 
 test('matches a subtrack, a concept or words in the question', () => {
@@ -55,5 +73,5 @@ test('suggests the closest match for a mistyped word', () => {
 });
 
 test('reports that a task has no questions', () => {
-  expect(searchQuestions('19', tasks, [], { root: '/book', cwd: '/' })).toBe('task-19 has no interview questions.');
+  expect(searchQuestions('19', tasks, [], '')).toBe('task-19 has no interview questions.');
 });

@@ -1,54 +1,94 @@
-import { selectTasks } from '../workbook/select.ts';
 import type { Task } from '../results/model.ts';
-import { shortId } from '../workbook/task-id.ts';
+import { isCounted, shortId, slugOf, taskNumber } from '../workbook/task-id.ts';
+import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
-import { isAbout, suggestTopic } from './topics.ts';
+import { correctTypo, mentions, wordsOf } from './words.ts';
 
-/** The folders needed to resolve a topic that is a path to a task. */
-interface PathContext {
-  readonly root: string;
-  readonly cwd: string;
-}
+const CORE = 'core';
+const TASK_NUMBER = /^(?:task-?)?(\d{1,3})$/;
+/** Also matches malformed ranges, so that they are reported. */
+const RANGE = /^\d+[-–][-–\d]*$/;
+const SUGGESTION_LENGTH_MIN = 4;
 
 /**
- * Returns the interview questions of the tasks that `topic` names, or else those whose text, task group (`subtrack`) or
- * concepts contain its words. Returns a message for the user if none matches.
+ * Returns the questions of the lessons that `topic` names, or else those whose text, answer or lesson's topics contain
+ * its words. `core` and ranges of tasks, such as `1-10`, narrow a search for words.
+ *
+ * Returns a message for the user if nothing matches. It ends with `advice` unless there is a better suggestion.
  */
-export function searchQuestions(
+export function searchQuestions<Q extends Question>(
   topic: string,
   tasks: readonly Task[],
-  questions: readonly Question[],
-  context: PathContext,
-): readonly Question[] | string {
-  const ids = resolveTaskIds(topic.split(' '), tasks, context);
-  if (ids.length > 0) {
-    const taskQuestions = questions.filter(({ task }) => ids.includes(task.id));
-    return taskQuestions.length > 0 ? taskQuestions : `${ids.map(shortId).join(', ')} has no interview questions.`;
-  }
-  const found = questions.filter((question) => isAbout(question, topic));
-  return found.length > 0 ? found : notFoundMessage(topic, tasks, questions);
-}
+  questions: readonly Q[],
+  advice: string,
+): readonly Q[] | string {
+  const lessons = listLessons(questions, tasks);
+  const words = topic
+    .toLowerCase()
+    .split(/[\s,]+/)
+    .filter((word) => word !== '');
+  const ranges = words.filter((word) => RANGE.test(word));
+  const [problem] = ranges.flatMap((range) => checkRange(range, tasks) ?? []);
+  if (problem !== undefined) return problem;
 
-/**
- * Returns task ids only if every word selects a task. Inside a task's folder any word would resolve as a path to it, so
- * `cwd` is used only for words that look like paths.
- */
-function resolveTaskIds(
-  words: readonly string[],
-  tasks: readonly Task[],
-  { root, cwd }: PathContext,
-): readonly string[] {
-  const isPath = words.every((word) => /^\.|[/\\]/.test(word));
-  const { ids, unknown } = selectTasks(
-    words,
-    tasks.map(({ id }) => id),
-    { root, cwd: isPath ? cwd : root },
+  const others = words.filter((word) => word !== CORE && !RANGE.test(word));
+  const named = others.map((word) => lessons.filter((lesson) => isNamedBy(word, lesson, tasks)));
+  const areNames = named.every(({ length }) => length > 0);
+  const notFound = `There are no interview questions about \`${topic}\`.`;
+  // As a keyword, the number of a missing task would match unrelated answers.
+  if (!areNames && others.every((word) => TASK_NUMBER.test(word))) return `${notFound} ${advice}`;
+
+  const inRanges = lessons.filter(({ id }) => ranges.some((range) => isInRange(id, range)));
+  const ids = [...inRanges, ...(areNames ? named.flat() : [])].map(({ id }) => id);
+  const candidates = questions.filter(({ lesson }) => ids.length === 0 || ids.includes(lesson.id));
+  if (ids.length > 0 && candidates.length === 0) return `${ids.map(shortId).join(', ')} has no interview questions.`;
+  const keywords = wordsOf(others.join(' '));
+  const found = candidates.filter(
+    (one) => (one.isCore || !words.includes(CORE)) && (areNames || isAbout(one, keywords)),
   );
-  return unknown.length > 0 ? [] : ids;
+  if (found.length > 0) return found;
+  const suggestion = areNames ? null : suggestTopic(topic, lessons, questions);
+  return `${notFound} ${suggestion === null ? advice : `Did you mean \`${suggestion}\`?`}`;
 }
 
-function notFoundMessage(topic: string, tasks: readonly Task[], questions: readonly Question[]): string {
-  const suggestion = suggestTopic(topic, tasks, questions);
-  const hint = suggestion === null ? '`npx grade interview --list` shows them all.' : `Did you mean \`${suggestion}\`?`;
-  return `There are no interview questions about \`${topic}\`. ${hint}`;
+/** Returns a message if the range is malformed or has no task. It may have gaps, because courses leave tasks out. */
+function checkRange(range: string, tasks: readonly Task[]): string | null {
+  const bounds = boundsOf(range);
+  if (!bounds) return `\`${range}\` is not a range of tasks. Write two numbers, the lower one first, such as \`1-10\`.`;
+  if (tasks.some(({ id }) => isInRange(id, range))) return null;
+  const numbers = tasks.flatMap(({ id }) => taskNumber(id) ?? []);
+  const extent =
+    numbers.length === 0 ? '' : ` Its first task is ${Math.min(...numbers)}, and its last is ${Math.max(...numbers)}.`;
+  return `This workbook has no task in the range \`${range}\`.${extent}`;
+}
+
+function boundsOf(range: string): { readonly first: number; readonly last: number } | null {
+  const [, first = NaN, last = NaN] = /^(\d+)[-–](\d+)$/.exec(range)?.map(Number) ?? [];
+  return first <= last ? { first, last } : null;
+}
+
+function isInRange(id: string, range: string): boolean {
+  const [number, bounds] = [taskNumber(id), boundsOf(range)];
+  return number !== null && bounds !== null && bounds.first <= number && number <= bounds.last;
+}
+
+/** As in other commands, `all` leaves out the electives. */
+function isNamedBy(word: string, { id, taskLabel }: Lesson, tasks: readonly Task[]): boolean {
+  const taskIds = tasks.map((task) => task.id);
+  if (word === 'all') return taskLabel === null || isCounted(id, taskIds);
+  return word === id || word === slugOf(id) || Number(TASK_NUMBER.exec(word)?.[1]) === taskNumber(id);
+}
+
+function isAbout({ lesson, question, answer }: Question, keywords: readonly string[]): boolean {
+  const withoutLinkTargets = answer.replaceAll(/\]\([^)]*\)/g, '');
+  return [question, withoutLinkTargets, lesson.title, ...lesson.topics].some((text) => mentions(text, keywords));
+}
+
+/** Returns the topic that `topic` is probably a typo of, or null. */
+function suggestTopic(topic: string, lessons: readonly Lesson[], questions: readonly Question[]): string | null {
+  const names = lessons.flatMap(({ id, topics }) => [shortId(id), slugOf(id), ...topics]);
+  const words = questions
+    .flatMap(({ question }) => wordsOf(question))
+    .filter(({ length }) => length >= SUGGESTION_LENGTH_MIN);
+  return correctTypo(topic, [...names, ...words]);
 }

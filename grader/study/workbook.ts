@@ -6,7 +6,9 @@ import { nextTask, taskStatuses } from '../progress/task-status.ts';
 import { readComparisons, type Comparison } from './comparison.ts';
 import { readGlossary, type GlossaryEntry } from './glossary.ts';
 import { readTaskGoal } from './goal.ts';
-import { readQuestions, type Question } from './questions.ts';
+import { readAllQuestions, type Question } from './questions.ts';
+import { readHistory } from './read-history.ts';
+import { describeWeakestTopics } from './weakest-topics.ts';
 
 /** A workbook's tasks and study material, and the learner's progress. */
 export interface Workbook extends Discovery {
@@ -19,6 +21,8 @@ export interface Workbook extends Discovery {
   readonly comparisons: readonly Comparison[];
   readonly glossary: readonly GlossaryEntry[];
   readonly mistakes: readonly LoadedMistake[];
+  /** A sentence, or null if no topic is weak. */
+  readonly weakestTopics: string | null;
 }
 
 export const emptyWorkbook: Workbook = {
@@ -31,6 +35,7 @@ export const emptyWorkbook: Workbook = {
   comparisons: [],
   glossary: [],
   mistakes: [],
+  weakestTopics: null,
 };
 
 /** Reads the workbook, omitting content that fails to load. `grade dev check` reports such problems to authors. */
@@ -40,10 +45,11 @@ export async function readWorkbook(root: string, { tasks, broken }: Discovery): 
   const [changed, goal, questions, comparisons, glossary, mistakes] = await Promise.all([
     findChangedTasks(root, tasks, progress),
     next ? readTaskGoal(next.task) : '',
-    readQuestions(tasks),
+    readAllQuestions(root, tasks),
     readComparisons(root),
     readGlossary(root),
     loadMistakes(root).catch(() => []),
   ]);
-  return { tasks, broken, progress, changed, goal, questions, comparisons, glossary, mistakes };
+  const weakestTopics = describeWeakestTopics(questions, await readHistory(root));
+  return { tasks, broken, progress, changed, goal, questions, comparisons, glossary, mistakes, weakestTopics };
 }

@@ -1,5 +1,6 @@
 import { parseComparison } from '../study/comparison.ts';
 import { parseGlossary } from '../study/glossary.ts';
+import { lessonOf } from '../study/lesson.ts';
 import type { Workbook } from '../study/workbook.ts';
 import { fakeTask } from './fake-task.ts';
 
@@ -20,11 +21,14 @@ export const smallWorkbook: Workbook = {
   tasks: [first, commitment, paxos],
   broken: [{ id: 'task-04-x', message: "tasks/task-04-x/task.json can't be used: title." }],
   changed: [],
+  weakestTopics: 'Your weakest topic is “Paxos <1>” (a wrong quiz answer).',
   progress: { [first.id]: { best: 20, last: 20 }, [commitment.id]: { best: 5, last: 2 } },
   goal: '**Goal.** An entry can never be *lost* again.',
   questions: [
     {
-      task: commitment,
+      lesson: lessonOf(commitment),
+      isCore: true,
+      mistakes: [],
       slug: 'majority',
       question: 'How many of `5` <servers> are a majority?',
       answer:

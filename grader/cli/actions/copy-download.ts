@@ -4,7 +4,7 @@ import { folderTree } from '../../class/folder-tree.ts';
 import { isClutter, type SubmissionTree } from '../../class/tree.ts';
 import { zipTree } from '../../class/zip-tree.ts';
 import { DOWNLOAD_INDEX, IMPORT_BYTES_MAX, isNewerDownload } from '../../progress/download-layout.ts';
-import { RECORD_FILES } from '../../progress/import-workbook.ts';
+import { RECORD_FILES } from '../../study/import-records.ts';
 import type { Task } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { writeFileWithParents } from '../../support/replace-file.ts';

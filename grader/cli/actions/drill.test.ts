@@ -1,19 +1,18 @@
 import { expect, test } from 'vitest';
+import { withQuizOutcome, type PracticeRecords } from '../../progress/weak-spots.ts';
 import type { Question } from '../../study/questions.ts';
 import type { Review, ReviewScheduler } from '../../study/review.ts';
+import { describeWeakestTopics } from '../../study/weakest-topics.ts';
 import { plain } from '../../report/terminal/paint.ts';
+import { fakeQuestion } from '../../testing/fake-question.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { drill } from './drill.ts';
 import type { PromptReply } from '../terminal/prompt.ts';
 
 const options = { root: '/book', width: 80, paint: plain };
 const task = fakeTask('task-03-commitment', { title: 'Commitment' });
-const questionOf = (slug: string): Question => ({
-  task,
-  slug,
-  question: `The ${slug}?`,
-  answer: `Its **${slug}** answer.`,
-});
+const questionOf = (slug: string): Question =>
+  fakeQuestion(task, slug, { question: `The ${slug}?`, answer: `Its **${slug}** answer.` });
 const threeQuestions = ['first', 'second', 'third'].map(questionOf);
 const start = new Date('2026-01-01T00:00:00.000Z');
 const MINUTE_MS = 60_000;
@@ -39,7 +38,9 @@ async function drillWithInput(
   lines: readonly (string | PromptReply)[],
   reviews: Readonly<Record<string, Review>> = {},
   questions: readonly Question[] = threeQuestions,
+  practice: PracticeRecords = {},
 ) {
+  const history = { practice, reviewOf: ({ slug }: Question) => reviews[slug] };
   const input = [...lines];
   const out: string[] = [];
   const kept: (readonly [string, string])[] = [];
@@ -48,7 +49,8 @@ async function drillWithInput(
     {
       questions,
       schedule,
-      reviewOf: ({ slug }) => reviews[slug],
+      history,
+      weakestTopics: async () => describeWeakestTopics(questions, history),
       now: () => new Date(nowMs),
       print: (more) => out.push(...more),
       ask: async (prompt) => {
@@ -57,7 +59,7 @@ async function drillWithInput(
         out.push(prompt + (typeof next === 'string' ? next : `(${next.kind})`));
         return typeof next === 'string' ? { kind: 'line', text: next } : next;
       },
-      saveReview: async ({ slug }, { due }) => {
+      saveAnswer: async ({ slug }, { review: { due } }) => {
         kept.push([slug, due.slice(0, 10)]);
       },
     },
@@ -172,4 +174,14 @@ test('prints a notice and asks nothing when no question is due', async () => {
     study anyway, open tasks/task-03-commitment/interview.md.",
     }
   `);
+});
+
+test('asks a question that is brought forward first and once, even if the clock was set back', async () => {
+  const practice = withQuizOutcome({}, { lesson: task.id, card: 'third', isCorrect: false }, new Date('2026-01-02'));
+  const reviews = { second: reviewed('2026-01-01T00:00:00.000Z'), third: reviewed('2026-01-09T00:00:00.000Z') };
+  const { kept, out } = await drillWithInput(['', '3', '', '3', '', '3', '', '3'], reviews, threeQuestions, practice);
+  expect(kept.map(([slug]) => slug)).toEqual(['third', 'second', 'first']);
+  expect(out).toContain('3 questions: 2 due, 1 new.');
+  expect(out).toContain('3 to go\nBrought forward: you got a quiz question on this wrong.');
+  expect(out).toContain('Your weakest topic is “Commitment”');
 });

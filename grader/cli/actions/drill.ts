@@ -1,13 +1,14 @@
 import { DrillQueue, NEW_QUESTIONS_MAX, type RatedAnswer } from '../../study/drill-queue.ts';
-import type { ReviewLookup } from '../../study/next-question.ts';
+import type { StudyHistory } from '../../study/history.ts';
 import type { Question } from '../../study/questions.ts';
-import { grades, reviewsByGrade, type Grade, type Review, type ReviewScheduler } from '../../study/review.ts';
+import { grades, reviewsByGrade, type Grade, type ReviewScheduler } from '../../study/review.ts';
 import {
   answerLines,
   drillSummaryLines,
   gradeLines,
   nothingDueLines,
   questionLines,
+  weakestTopicsLines,
   welcomeLines,
 } from '../../report/terminal/question-lines.ts';
 import type { ReportOptions } from '../../report/terminal/paint.ts';
@@ -17,39 +18,43 @@ import type { Prompt } from '../terminal/prompt.ts';
 export interface DrillContext {
   /** The questions, in the order in which to ask them. */
   readonly questions: readonly Question[];
-  readonly reviewOf: ReviewLookup;
+  readonly history: StudyHistory;
   readonly schedule: ReviewScheduler;
   readonly now: () => Date;
   readonly ask: Prompt['ask'];
   readonly print: (lines: readonly string[]) => void;
-  /** Saves a review. Awaited before the next question is asked. */
-  readonly saveReview: (question: Question, review: Review) => Promise<void>;
+  /** Saves a rating. Awaited before the next question is asked. */
+  readonly saveAnswer: (question: Question, answer: RatedAnswer) => Promise<void>;
+  /** Names the weakest topics, given the ratings saved so far. */
+  readonly weakestTopics: () => Promise<string | null>;
 }
 
 /**
  * Runs a spaced-repetition drill: asks the due questions, then some new ones, until none is left or the learner quits.
  */
 export async function drill(context: DrillContext, options: ReportOptions): Promise<'done' | 'interrupted'> {
-  const { now, print, saveReview } = context;
-  const queue = new DrillQueue(context.questions, context.reviewOf);
+  const { now, print, saveAnswer } = context;
+  const queue = new DrillQueue(context.questions, context.history);
+  const weakestLines = async (): Promise<readonly string[]> =>
+    weakestTopicsLines(await context.weakestTopics(), options);
   const first = queue.next(now());
   const { deferred, next: due } = queue.summary(now());
   if (!first) {
-    if (due) print(nothingDueLines(context.questions, due, now(), options));
+    if (due) print([...nothingDueLines(context.questions, due, now(), options), ...(await weakestLines())]);
     return 'done';
   }
-  print(welcomeLines(context.questions, queue.reviewOf, now(), options, deferred > 0 ? NEW_QUESTIONS_MAX : null));
+  print(welcomeLines(context.questions, context.history, now(), options, deferred > 0 ? NEW_QUESTIONS_MAX : null));
   let interrupted = false;
   for (let question: Question | null = first; question; question = queue.next(now())) {
-    const answer = await askQuestion(context, question, queue.reviewOf(question), queue.summary(now()).left, options);
+    const answer = await askQuestion(context, question, queue, options);
     if (typeof answer === 'string') {
       interrupted = answer === 'interrupted';
       break;
     }
     queue.record(question, answer);
-    await saveReview(question, answer.review);
+    await saveAnswer(question, answer);
   }
-  print(drillSummaryLines(queue.summary(now()), now(), options));
+  print([...drillSummaryLines(queue.summary(now()), now(), options), ...(await weakestLines())]);
   return interrupted ? 'interrupted' : 'done';
 }
 
@@ -57,11 +62,13 @@ export async function drill(context: DrillContext, options: ReportOptions): Prom
 async function askQuestion(
   { schedule, now, ask, print }: DrillContext,
   question: Question,
-  review: Review | undefined,
-  remaining: number,
+  queue: DrillQueue<Question>,
   options: ReportOptions,
 ): Promise<RatedAnswer | 'quit' | 'interrupted'> {
-  print(questionLines(question, review, remaining, options));
+  const review = queue.reviewOf(question);
+  print(
+    questionLines(question, { review, reason: queue.reasonOf(question), left: queue.summary(now()).left }, options),
+  );
   const reply = await ask('  Enter for the answer, q to quit> ');
   if (reply.kind !== 'line') return reply.kind === 'interrupted' ? 'interrupted' : 'quit';
   if (isQuit(reply.text)) return 'quit';

@@ -1,12 +1,13 @@
 import { saveLastRun } from '../../report/last-run.ts';
 import type { RunResult } from '../../results/model.ts';
+import { saveDiagnosedMistakes } from '../../progress/practice-store.ts';
 import { saveProgress } from '../../progress/progress.ts';
 import type { ByTask } from '../../progress/task-records.ts';
 import type { Session } from '../session.ts';
 
 /**
- * Saves the learner's progress and last run, and prints a note for each that can't be saved. Returns false only if the
- * disk is full.
+ * Saves the learner's progress, last run and diagnosed mistakes, and prints a note for each that can't be saved.
+ * Returns false only if the disk is full.
  */
 export async function saveResult(
   { root, terminal, loadTasks }: Session,
@@ -20,5 +21,7 @@ export async function saveResult(
     terminal.note(failure.sentence);
     if (failure.isDiskFull) hasDiskSpace = false;
   }
+  const warning = await saveDiagnosedMistakes(root, result.tasks, new Date());
+  if (warning !== null) terminal.note(warning);
   return hasDiskSpace;
 }

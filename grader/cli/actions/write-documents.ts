@@ -14,7 +14,7 @@ import type { Session } from '../session.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 
-type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites'>;
+type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'weakestTopics'>;
 
 /**
  * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.

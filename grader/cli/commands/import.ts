@@ -6,13 +6,14 @@ import { discover } from '../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
 import { progressBar } from '../../report/terminal/progress-bar.ts';
-import { importSolution, importRecords, type ImportOutcome } from '../../progress/import-workbook.ts';
+import { importSolution, importBackups, type ImportOutcome } from '../../progress/import-workbook.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Discovery } from '../../results/model.ts';
 import { copyDownload } from '../actions/copy-download.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
+import { importRecords } from '../../study/import-records.ts';
 
 export const addImport: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -109,7 +110,8 @@ async function importWorkbook(
   }
   for (const { id } of previous.broken)
     printMessage(session, `The old task.json of ${id} can’t be read. Copy your file for that task manually.`);
-  await importRecords(root, oldRoot, current.tasks);
+  for (const warning of await importRecords(root, oldRoot)) printMessage(session, warning);
+  await importBackups(root, oldRoot, current.tasks);
   printMessage(
     session,
     imported === 0

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { saveQuizOutcome } from '../../progress/practice-store.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
@@ -38,6 +39,7 @@ test('--list prints the questions grouped by task', async () => {
 });
 
 test('filters by task or by keywords', async () => {
+  expect((await grade('interview', './tasks/task-10-store', '--list')).out).toContain('1 question: 1 new.');
   expect((await grade('interview', '10', '--list')).out).toContain('1 question: 1 new.');
   expect((await grade('interview', 'entry', 'committed', '--list')).out).toContain('1 question: 1 new.');
 });
@@ -72,6 +74,8 @@ test('--json prints questions, answers and due dates', async () => {
         statement: 'tasks/task-03-commitment/README.md',
         due: review.due,
         review,
+        core: false,
+        broughtForward: null,
       },
     ],
   });
@@ -93,9 +97,28 @@ test.each([
   [['interview', 'linearisability', '--list'], 'Did you mean `linearizability`?'],
   [['interview', '7'], 'There are no interview questions about `7`'],
   [['interview', '--lits'], 'Did you mean `--list`?'],
+  [['interview', '10-3'], 'is not a range of tasks'],
   [['intervew'], 'Did you mean `interview`?'],
 ] as const)('%j is a usage error', async (args, message) => {
   const { code, out, err } = await grade(...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain(message);
+});
+
+test('lists the production lesson, and marks core questions and those brought forward', async () => {
+  book.write('tasks/production/interview.md', '## How many zones?\n<!-- id: zones -->\n<!-- core -->\n\nThree.\n');
+  await saveQuizOutcome(book.root, { lesson: 'production', card: 'zones', isCorrect: false }, new Date(0));
+  expect((await grade('interview', 'production', '--list')).out).toMatchInlineSnapshot(`
+    "1 question: 1 due.
+
+    Consensus in production
+      due            [core] How many zones?
+                     Brought forward: you got a quiz question on this wrong.
+    "
+  `);
+  expect(JSON.parse((await grade('interview', 'core', '--json')).out)).toMatchObject({
+    questions: [
+      { task: 'production', statement: 'tasks/production/README.md', core: true, broughtForward: { kind: 'quiz' } },
+    ],
+  });
 });

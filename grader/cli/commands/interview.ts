@@ -1,13 +1,16 @@
 import { randomInt } from 'node:crypto';
-import { writeReview, readReviews } from '../../study/review-store.ts';
-import { shuffleQuestions } from '../../study/next-question.ts';
+import { saveForgottenCard } from '../../progress/practice-store.ts';
+import { readHistory, readWeakestTopics } from '../../study/read-history.ts';
+import { writeReview } from '../../study/review-store.ts';
+import { coreFirst, shuffleQuestions } from '../../study/next-question.ts';
 import { searchQuestions } from '../../study/search-questions.ts';
-import { readQuestions, type Question } from '../../study/questions.ts';
+import { readAllQuestions, type Question } from '../../study/questions.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonQuestions } from '../../report/json-study.ts';
 import { questionListLines } from '../../report/terminal/question-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { selectTasks } from '../../workbook/select.ts';
 import { drill, type DrillContext } from '../actions/drill.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -23,7 +26,7 @@ export const addInterview: AddCommand = (yargs, session, finish) =>
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'A task, a subtrack, a concept, or words from a question',
+          describe: 'Tasks (3, 1-10), core, production, or words from a question or its answer',
         })
         .option('list', {
           type: 'boolean',
@@ -37,7 +40,8 @@ export const addInterview: AddCommand = (yargs, session, finish) =>
           describe: 'Print questions, answers and dates as JSON',
         })
         .example([
-          ['$0 interview', 'Practise due questions, then new ones'],
+          ['$0 interview', 'Practise weak spots and due questions, then new ones'],
+          ['$0 interview core', 'Practise the most important questions'],
           ['$0 interview task-03', "Practise one task's questions"],
           ['$0 interview byzantine --list', 'List all questions about a topic'],
         ]),
@@ -56,19 +60,19 @@ async function interview(session: Session, { topic, list, shuffle, json }: Inter
   const options = reportOptions(root, terminal);
   const chosen = await resolveQuestions(session, topic);
   const questions = shuffle ? shuffleQuestions(chosen, randomInt(2 ** 32)) : chosen;
-  const { reviewOf, problem } = await readReviews(root);
+  const history = await readHistory(root);
   if (!json && !list && !terminal.canAsk) {
     throw new UsageError(
       'Practice needs an interactive terminal. `npx grade interview --list` prints the questions; their answers are in the interview.md of each task.',
     );
   }
-  if (problem !== null) printNote(session, problem);
-  if (json) terminal.printRaw(jsonQuestions(questions, reviewOf));
-  else if (list) terminal.print(questionListLines(questions, reviewOf, new Date(), options));
+  if (history.problem !== null) printNote(session, history.problem);
+  if (json) terminal.printRaw(jsonQuestions(questions, history));
+  else if (list) terminal.print(questionListLines(questions, history, new Date(), options));
   if (json || list) return exitCodes.passed;
   const prompt = openPrompt();
   try {
-    return (await runDrill(session, questions, prompt.ask)) === 'interrupted'
+    return (await runDrill(session, shuffle ? questions : coreFirst(questions), prompt.ask)) === 'interrupted'
       ? exitCodes.interrupted
       : exitCodes.passed;
   } finally {
@@ -84,16 +88,17 @@ export async function runDrill(
 ): Promise<'done' | 'interrupted'> {
   const { root, terminal } = session;
   const { createFsrsScheduler } = await import('../../study/fsrs-schedule.ts');
-  const { reviewOf } = await readReviews(root);
+  const { tasks } = await session.loadTasks();
   return drill(
     {
       questions,
-      reviewOf,
+      history: await readHistory(root),
       schedule: createFsrsScheduler(),
       now: () => new Date(),
       ask,
       print: terminal.print,
-      saveReview: createReviewSaver(session),
+      saveAnswer: createAnswerSaver(session),
+      weakestTopics: () => readWeakestTopics(root, tasks),
     },
     reportOptions(root, terminal),
   );
@@ -101,21 +106,29 @@ export async function runDrill(
 
 async function resolveQuestions({ root, cwd, loadTasks }: Session, topic: string): Promise<readonly Question[]> {
   const { tasks } = await loadTasks();
-  const questions = await readQuestions(tasks);
+  const questions = await readAllQuestions(root, tasks);
   if (questions.length === 0) throw new UsageError('There are no interview questions in this workbook yet.');
-  const chosen = topic === '' ? questions : searchQuestions(topic, tasks, questions, { root, cwd });
+  const ids = tasks.map(({ id }) => id);
+  // Inside a task's folder any word would resolve as a path to it, so only words that look like paths are resolved.
+  const resolvePath = (word: string): string =>
+    /^\.|[/\\]/.test(word) ? (selectTasks([word], ids, { root, cwd }).ids[0] ?? word) : word;
+  const resolved = topic.split(' ').map(resolvePath).join(' ');
+  const chosen = searchQuestions(resolved, tasks, questions, '`npx grade interview --list` shows them all.');
   if (typeof chosen === 'string') throw new UsageError(chosen);
   return chosen;
 }
 
-/** Returns a function that saves a review and prints each distinct warning only once. */
-function createReviewSaver(session: Session): DrillContext['saveReview'] {
+/** Returns a function that saves a rating and prints each distinct warning only once. */
+function createAnswerSaver(session: Session): DrillContext['saveAnswer'] {
   const printed = new Set<string>();
-  return async (question, review) => {
-    const message = await writeReview(session.root, question, review);
+  const warn = (message: string | null): void => {
     if (message === null || printed.has(message)) return;
     printed.add(message);
     printNote(session, message);
+  };
+  return async (question, { grade, review }) => {
+    warn(await writeReview(session.root, question, review));
+    if (grade === 'again') warn(await saveForgottenCard(session.root, question.lesson.id, question.slug, new Date()));
   };
 }
 

@@ -1,9 +1,9 @@
 import { findChangedTasks } from '../../progress/changed-files.ts';
 import { setCurrentTask, readProgress } from '../../progress/progress.ts';
 import { readTaskGoal } from '../../study/goal.ts';
-import { readReviews } from '../../study/review-store.ts';
-import { isDue } from '../../study/next-question.ts';
-import { readQuestions } from '../../study/questions.ts';
+import { readHistory } from '../../study/read-history.ts';
+import { stateOf } from '../../study/next-question.ts';
+import { readAllQuestions } from '../../study/questions.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonNext } from '../../report/json-study.ts';
 import { electiveLines } from '../../report/terminal/elective-lines.ts';
@@ -37,10 +37,10 @@ export const addNext: AddCommand = (yargs, session, finish) =>
   );
 
 async function showNext({ root, terminal, loadTasks }: Session, json: boolean, chosenId?: string): Promise<ExitCode> {
-  const [{ tasks, broken }, progress, { reviewOf, problem }] = await Promise.all([
+  const [{ tasks, broken }, progress, { problem, ...history }] = await Promise.all([
     loadTasks(),
     readProgress(root),
-    readReviews(root),
+    readHistory(root),
   ]);
   for (const warning of [...broken.map(({ message }) => message), ...(problem === null ? [] : [problem])])
     terminal.note(warning);
@@ -51,14 +51,14 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean, c
   const chosenElective = electives.find(({ task, isDone }) => task.id === chosenId && !isDone);
   const next = chosenElective ?? nextTask(statuses);
   const now = new Date();
-  const questions = await readQuestions(tasks);
+  const questions = await readAllQuestions(root, tasks);
   const suggestion = {
     next,
     completion: completionText(statuses),
     changed,
     missing: next ? unmetPrerequisites(next, statuses) : [],
     goal: next ? await readTaskGoal(next.task) : '',
-    due: questions.filter((one) => isDue(reviewOf(one), now)).length,
+    due: questions.filter((one) => stateOf(one, history, now) === 'due').length,
   };
   const options = reportOptions(root, terminal);
   if (json) terminal.printRaw(jsonNext(suggestion, electives));

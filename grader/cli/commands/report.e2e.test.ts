@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
+import { saveQuizOutcome } from '../../progress/practice-store.ts';
 
 const submission = 'export const part = 1;';
 const book = fixtureWorkbook([
@@ -37,6 +38,14 @@ test('reports the stored results in any format without running tests', async () 
   expect(await grade('report', '--format', 'md', '--out', '-')).toEqual({ code: 0, out: graded.out, err: '' });
   expect(await grade('report')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
   expect(page()).toContain('1 of 2 tests passed, 1 of 2 points.');
+});
+
+test('--html and --markdown write pages that name the weakest topic', async () => {
+  book.write('tasks/production/interview.md', '## Zones?\n\nThree.\n');
+  await saveQuizOutcome(book.root, { lesson: 'production', card: 'zones', isCorrect: false }, new Date(0));
+  expect(await grade('report', '--html')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
+  for (const text of [page(), (await grade('report', '--markdown=-')).out])
+    expect(text).toContain('Your weakest topic is “Consensus in production”');
 });
 
 test('warns about outdated and missing results', async () => {

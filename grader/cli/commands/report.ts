@@ -6,11 +6,12 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
 import { openPage } from '../actions/open-page.ts';
-import { formatOptions } from '../options.ts';
+import { formatOptions, pageOptions } from '../options.ts';
 import { hasChanged } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { writeDocuments } from '../actions/write-documents.ts';
+import { readWeakestTopics } from '../../study/read-history.ts';
 
 export const addReport: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -25,17 +26,21 @@ export const addReport: AddCommand = (yargs, session, finish) =>
           describe: 'Task numbers, names or folders (default: all graded tasks)',
         })
         .options(formatOptions)
+        .option('html', { ...pageOptions.html, describe: 'Write this .html file (default: .grade/report.html)' })
+        .option('markdown', { ...pageOptions.markdown, describe: 'Write this .md file (default: .grade/report.md)' })
         .option('open', { type: 'boolean', default: false, describe: 'Open the page in the browser' })
         .example([
           ['$0 report --open', 'Open a page with your progress, last results and study material'],
           ['$0 report task-03 --format markdown --out -', 'Print one result as Markdown'],
           ['$0 report --format junit --out results.xml', 'Write JUnit XML for a CI system'],
         ]),
-    async ({ tasks, format = 'html', out, open }) =>
-      finish(await report(session, { tasks: tasks.map(String), format, out, open })),
+    async ({ tasks, out, html, markdown, open, ...args }) => {
+      const format = args.format ?? (html === undefined && markdown === undefined ? 'html' : undefined);
+      finish(await report(session, { tasks: tasks.map(String), format, out, html, markdown, open }));
+    },
   );
 
-interface ReportArguments extends Pick<DocumentArguments, 'format' | 'out'> {
+interface ReportArguments extends Omit<DocumentArguments, 'json'> {
   readonly tasks: readonly string[];
   readonly open: boolean;
 }
@@ -44,7 +49,7 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   const { root, terminal } = session;
   const documents = resolveDocuments(session, args);
   const page = documents.find(({ format }) => format.name === 'html')?.file ?? null;
-  if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format and --out -.');
+  if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format, --markdown and --out -.');
   // The HTML report contains the whole workbook, so it needs no results and includes the electives.
   const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
   const { tasks: all } = await session.loadTasks();
@@ -65,7 +70,9 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
       );
     if (!last && selectors.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${gradeCommand}`);
   }
-  if (!(await writeDocuments(session, documents, { result: { tasks: graded } }))) return exitCodes.graderError;
+  const weakestTopics = await readWeakestTopics(root, all);
+  if (!(await writeDocuments(session, documents, { result: { tasks: graded }, weakestTopics })))
+    return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))
     terminal.note(`No browser could be opened. Open this file in a browser: ${page}`);
   return exitCodes.passed;

@@ -2,6 +2,7 @@ import { hashSubmissions } from '../../progress/changed-files.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { run } from '../../runner/run.ts';
 import { readProgress } from '../../progress/progress.ts';
+import { coreFirst } from '../../study/next-question.ts';
 import { readQuestions } from '../../study/questions.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -150,7 +151,7 @@ async function practiseInterviewQuestions(
 ): Promise<WatchOutcome> {
   const { terminal } = session;
   screen.clear();
-  await runDrill(session, await readQuestions([task]), async (prompt, isComplete) => {
+  await runDrill(session, coreFirst(await readQuestions([task])), async (prompt, isComplete) => {
     terminal.note(prompt.trimEnd());
     for (let text = ''; ; terminal.status(`  ${text}`)) {
       const key = await takeKey(inbox);

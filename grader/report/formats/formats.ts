@@ -22,6 +22,8 @@ export interface FormatInput {
   readonly playPages?: ReadonlyMap<string, string>;
   /** The tasks to list in an HTML page. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
+  /** A sentence for the Markdown page. The HTML page reads it with the rest of the workbook. */
+  readonly weakestTopics?: string | null;
   /** Duration of the grading, if known. */
   readonly seconds?: number;
   /** Used only by Gradescope: by task id, the suites that students see before grades are published. By default all. */
@@ -61,14 +63,15 @@ export const formats: readonly Format[] = [
     extension: '.html',
     kind: 'page',
     write: async ({ result, root, file, playPages, discovery }) =>
-      (await loadPages()).renderPage('html', result, root, file, playPages, discovery),
+      (await loadPages()).renderHtmlPage(result, root, file, playPages, discovery),
   },
   {
     name: 'markdown',
     describe: 'Markdown, for a job summary',
     extension: '.md',
     kind: 'page',
-    write: async ({ result, root }) => (await loadPages()).renderPage('markdown', result, root),
+    write: async ({ result, root, weakestTopics }) =>
+      (await loadPages()).renderMarkdownPage(result, root, weakestTopics),
     escapeCharacter: asEntity,
   },
   {

@@ -7,7 +7,7 @@ import { accessibilityProblems, hasBrowser, openPage } from '../../testing/brows
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
-import { renderPage, renderWorkbook } from './page.ts';
+import { renderHtmlPage, renderWorkbook } from './page.ts';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -17,7 +17,7 @@ test.runIf(hasBrowser())(
     const folder = join(scratchFolder(), 'my reports');
     mkdirSync(folder);
     const file = join(folder, 'all.html');
-    const text = await renderPage('html', everyOutcome, workbook, file, undefined, await discover(workbook));
+    const text = await renderHtmlPage(everyOutcome, workbook, file, undefined, await discover(workbook));
     writeFileSync(file, text);
     expect(text.length).toBeLessThan(1_000_000);
 

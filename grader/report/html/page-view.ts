@@ -3,6 +3,7 @@ import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import type { Results, TaskResult } from '../../results/model.ts';
 import { withGraded } from '../../progress/scores.ts';
 import type { Comparison } from '../../study/comparison.ts';
+import { listLessons } from '../../study/lesson.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
@@ -20,6 +21,15 @@ import {
 } from '../views/view.ts';
 import { taskSubpath } from '../../workbook/task-folders.ts';
 
+/** The mistakes that matter most in a real implementation. They lead the report's list. */
+export const TOP_MISTAKES: readonly string[] = [
+  'L4-UNCOMMITTED',
+  'L1-WRONG-PREV',
+  'L9-NEVER',
+  'L6-LOCK-RPC',
+  'L6-SEQ-AWAIT',
+];
+
 /** The view model of the HTML report: results, progress and study material. */
 export interface PageView {
   readonly run: RunView;
@@ -34,18 +44,20 @@ export interface PageView {
   readonly broken: readonly string[];
   /** Relative link to the workbook's `tasks` folder. */
   readonly tasks: string;
-  readonly questions: Chapter<{ readonly question: string; readonly answer: Prose }>;
-  readonly mistakes: Chapter<MistakeView>;
+  readonly weakestTopics: string | null;
+  readonly questions: Chapter<{ readonly question: string; readonly answer: Prose; readonly isCore: boolean }>;
+  readonly mistakes: Chapter<MistakeView & { readonly note: string }>;
   readonly comparisons: readonly ComparisonView[];
   readonly concepts: readonly ConceptView[];
 }
 
-/** Entries grouped by task. `count` is their total number. */
+/** Entries grouped by lesson. `count` is the number of different entries. */
 export interface Chapter<Entry> {
   readonly count: number;
   readonly groups: readonly {
+    /** The task's short id; empty if there is no task. */
     readonly id: string;
-    /** The task's folder; empty for general entries. */
+    /** The lesson's folder below `tasks`; empty for general entries. */
     readonly folder: string;
     readonly title: string;
     readonly entries: readonly Entry[];
@@ -106,7 +118,7 @@ export interface PageLinks {
 }
 
 export function pageView(result: Results, workbook: Workbook, root: string, { tasks, playPages }: PageLinks): PageView {
-  const { broken, goal, questions, mistakes, comparisons, glossary } = workbook;
+  const { broken, goal, weakestTopics, mistakes, comparisons, glossary } = workbook;
   const run = runView(result, root);
   const isOnly = run.tasks.length === 1;
   const outcomes = run.tasks.map((view, i) =>
@@ -115,24 +127,6 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
   const progress = withGraded(workbook.progress, result.tasks.filter(isConclusive));
   const map = mapView(taskStatuses(workbook.tasks, progress, workbook.changed));
   const titles = new Map(workbook.tasks.map(({ id, manifest }) => [id, escapeText(manifest.title)]));
-  const chapterOf = <Entry>(
-    entries: readonly { readonly task: string | null; readonly entry: Entry }[],
-  ): Chapter<Entry> => ({
-    count: entries.length,
-    groups: [...titles, [null, 'In any task'] as const].flatMap(([task, title]) => {
-      const taskEntries = entries.filter((one) => one.task === task).map(({ entry }) => entry);
-      return taskEntries.length === 0
-        ? []
-        : [
-            {
-              id: task === null ? '' : shortId(task),
-              folder: task === null ? '' : taskSubpath(task),
-              title,
-              entries: taskEntries,
-            },
-          ];
-    }),
-  });
   return {
     run,
     only: isOnly ? (outcomes[0] ?? null) : null,
@@ -141,13 +135,9 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
     goal: { markdown: goal, folder: `${tasks}/${map.next?.folder ?? ''}` },
     broken: broken.map(({ message }) => escapeText(message)),
     tasks,
-    questions: chapterOf(
-      questions.map(({ task, question, answer }) => ({
-        task: task.id,
-        entry: { question, answer: { markdown: answer, folder: `${tasks}/${taskSubpath(task.id)}` } },
-      })),
-    ),
-    mistakes: chapterOf(mistakes.map((mistake) => ({ task: mistake.task, entry: mistakeView(mistake) }))),
+    weakestTopics,
+    questions: questionsChapter(workbook, tasks),
+    mistakes: mistakesChapter(mistakes, titles),
     comparisons: comparisons.map((one) => comparisonView(one, `${tasks}/comparisons`)),
     concepts: glossary.map(({ term, also, text, source, tasks: ids }) => ({
       term,
@@ -157,6 +147,50 @@ export function pageView(result: Results, workbook: Workbook, root: string, { ta
       tasks: ids.map((id) => ({ folder: taskSubpath(id), title: titles.get(id) ?? shortId(id) })),
     })),
   };
+}
+
+function questionsChapter({ questions }: Workbook, tasksLink: string): PageView['questions'] {
+  const groups = listLessons(questions).map((lesson) => {
+    const folder = lesson.folder.slice('tasks/'.length);
+    const entries = questions
+      .filter((one) => one.lesson.id === lesson.id)
+      .map(({ question, answer, isCore }) => ({
+        question,
+        isCore,
+        answer: { markdown: answer, folder: `${tasksLink}/${folder}` },
+      }));
+    return {
+      id: lesson.taskLabel === null ? '' : shortId(lesson.id),
+      folder,
+      title: escapeText(lesson.title),
+      entries,
+    };
+  });
+  return { count: questions.length, groups };
+}
+
+/** `titles` has the title of each task, by id. */
+function mistakesChapter(
+  mistakes: readonly LoadedMistake[],
+  titles: ReadonlyMap<string, string>,
+): PageView['mistakes'] {
+  const top = TOP_MISTAKES.flatMap((id) => mistakes.filter((one) => one.id === id && titles.has(one.task ?? '')));
+  const topEntries = top.map((one) => ({ note: shortId(one.task ?? ''), ...mistakeView(one) }));
+  const entriesOf = (task: string | null): typeof topEntries =>
+    mistakes
+      .filter((one) => one.task === task)
+      .map((one) => ({ note: top.includes(one) ? 'important' : '', ...mistakeView(one) }));
+  const groups = [
+    { id: '', folder: '', title: 'The most important', entries: topEntries },
+    ...[...titles].map(([task, title]) => ({
+      id: shortId(task),
+      folder: taskSubpath(task),
+      title,
+      entries: entriesOf(task),
+    })),
+    { id: '', folder: '', title: 'In any task', entries: entriesOf(null) },
+  ];
+  return { count: mistakes.length, groups: groups.filter(({ entries }) => entries.length > 0) };
 }
 
 /** Adds follow-up commands to a solved task that belongs to the workbook. */

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { RunResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
-import { renderPage, renderWorkbook } from './page.ts';
+import { renderHtmlPage, renderMarkdownPage, renderWorkbook } from './page.ts';
 import { plain } from '../terminal/paint.ts';
 import { runLines } from '../terminal/run-lines.ts';
 import { screenLines } from '../terminal/screen-lines.ts';
@@ -15,7 +15,7 @@ const css = readFileSync(`${workbook}/templates/report.css`, 'utf8');
 const script = readFileSync(`${workbook}/templates/report-find.js`, 'utf8');
 
 const html = await renderWorkbook(everyOutcome, smallWorkbook, workbook);
-const markdown = await renderPage('markdown', everyOutcome, workbook);
+const markdown = await renderMarkdownPage(everyOutcome, workbook);
 const terminal = runLines(everyOutcome, { root: workbook, width: 100, paint: plain }).join('\n');
 
 test('matches the golden HTML, Markdown and terminal reports', async () => {
@@ -82,7 +82,7 @@ test('expands the failure that the terminal shows, and the run to draw, for a si
 });
 
 test('shows only results, with no file links, when there is no output path', async () => {
-  const page = await renderPage('html', everyOutcome, workbook);
+  const page = await renderHtmlPage(everyOutcome, workbook);
   expect(page).toContain('survives Figure 8');
   expect(page).not.toMatch(/class="map"|<nav|href="(?!#)/);
 });
@@ -106,7 +106,7 @@ test('nests each hint inside the previous one and each answer inside its questio
   ]);
   expect(enclosingSummaries('Three, for any two majorities')).toEqual([
     '<h3>Commitment</h3> <span class="count">1</span>',
-    'How many of <code>5</code> &lt;servers&gt; are a majority?',
+    'How many of <code>5</code> &lt;servers&gt; are a majority? <span class="note">core</span>',
   ]);
 });
 
@@ -170,8 +170,8 @@ test('escapes hostile learner text in HTML', async () => {
 });
 
 test('escapes hostile learner text in Markdown', async () => {
-  const document = await renderPage('markdown', resultWithText(hostile), workbook);
-  const harmless = await renderPage('markdown', resultWithText('harmless'), workbook);
+  const document = await renderMarkdownPage(resultWithText(hostile), workbook);
+  const harmless = await renderMarkdownPage(resultWithText('harmless'), workbook);
   expect(skeletonOf(document)).toEqual(skeletonOf(harmless));
   expect(document).toContain('{{title}} {{{title}}} {{/each}}');
   expect(document).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202a-\u202e\u2066-\u2069]/);
@@ -267,7 +267,7 @@ test('draws the client history in every format and escapes it in HTML', async ()
   };
   const bar = 'C1  ┝━━read <k> → 1━━┥';
   expect(runLines(result, { root: workbook, width: 100, paint: plain }).join('\n')).toContain(bar);
-  expect(await renderPage('markdown', result, workbook)).toContain(bar);
+  expect(await renderMarkdownPage(result, workbook)).toContain(bar);
   const page = await renderWorkbook(result, smallWorkbook, workbook);
   expect(page).toContain('C1  ┝━━read &lt;k&gt; → 1━━┥');
   expect(page).toContain('It must be 2 &amp; no less.');
@@ -279,4 +279,14 @@ test('names the missing action of a cluster run', async () => {
   expect(await renderWorkbook({ ...everyOutcome, tasks }, smallWorkbook, workbook)).toContain(
     '<span>Missing:</span> onVote does not restart the &lt;election&gt; timer',
   );
+});
+
+test('the common mistakes start with the most important ones', async () => {
+  const mistakes = smallWorkbook.mistakes.flatMap((one) => [one, { ...one, id: 'L9-NEVER', title: 'the log grows' }]);
+  const page = await renderWorkbook(everyOutcome, { ...smallWorkbook, mistakes }, workbook);
+  const summaries = page.slice(page.indexOf('id="mistakes"'), page.indexOf('</main>')).match(/<summary>.*/g) ?? [];
+  expect(summaries.slice(0, 2)).toEqual([
+    expect.stringContaining('The most important'),
+    expect.stringContaining('the log grows'),
+  ]);
 });

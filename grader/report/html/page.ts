@@ -29,23 +29,30 @@ interface Page {
 }
 
 /**
- * Renders results as a standalone document from the workbook's `templates` folder. Given `discovery`, an HTML page also
+ * Renders results as a standalone document from the workbook's `templates` folder. Given `discovery`, the page also
  * includes the task list and study material. Links are relative to the output path `file`. `playPages` is keyed by test
  * anchor.
  *
  * The view models determine the content; templates only lay it out. A page fetches nothing, and its Content Security
  * Policy allows only the search and trace viewer scripts. Everything else works without them.
  */
-export async function renderPage(
-  format: PageFormat,
+export async function renderHtmlPage(
   result: Results,
   root: string,
   file?: string,
   playPages?: ReadonlyMap<string, string>,
   discovery?: Discovery,
 ): Promise<string> {
-  if (format === 'markdown') return renderTemplate(markdownPage(result, root), root);
   return renderWorkbook(result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, file, playPages);
+}
+
+export function renderMarkdownPage(
+  result: Results,
+  root: string,
+  weakestTopics: string | null = null,
+): Promise<string> {
+  const page = markdownPage(result, root);
+  return renderTemplate({ ...page, view: { ...page.view, weakestTopics } }, root);
 }
 
 /** Renders the report for one student of a class. */

@@ -9,7 +9,7 @@ import { encode } from '../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { renderPage } from './page.ts';
+import { renderHtmlPage } from './page.ts';
 import { renderReplay } from './replay-page.ts';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
@@ -63,8 +63,8 @@ const laterEvents = Array.from({ length: 60 }, (_, i) => ({ ...exampleRun()[1], 
 const longTrace = encode([...exampleRun(), ...laterEvents]);
 const long = resultOf({ failure: { ...failure, cause, trace: longTrace } });
 
-const report = hasBrowser() ? await writePage(renderPage('html', resultOf({ failure }), workbook), 'report.html') : '';
-const withCause = report && (await writePage(renderPage('html', long, workbook), 'long.html'));
+const report = hasBrowser() ? await writePage(renderHtmlPage(resultOf({ failure }), workbook), 'report.html') : '';
+const withCause = report && (await writePage(renderHtmlPage(long, workbook), 'long.html'));
 
 async function writePage(text: Promise<string>, name: string): Promise<string> {
   const file = join(folder, name);
@@ -203,7 +203,7 @@ describe.runIf(report)('a run in a report', () => {
     const result = resultOf({ failure, diagram: damaged });
     const [task] = resultOf({ failure, diagram: earlierDiagram }).tasks as [TaskResult];
     const both = { ...result, tasks: [...result.tasks, { ...task, task: 'task-03-commitment' }] };
-    const { page } = await openPage(await writePage(renderPage('html', both, workbook), 'earlier.html'));
+    const { page } = await openPage(await writePage(renderHtmlPage(both, workbook), 'earlier.html'));
     await page.evaluate('for (const one of document.querySelectorAll("details:has(.viewer)")) one.open = true');
     for (const viewer of await page.locator('.viewer').all()) await viewer.scrollIntoViewIfNeeded();
     await page.locator('.viewer:has-text("diagram is damaged") + details .schedule').waitFor();

@@ -1,4 +1,5 @@
-import type { ReviewLookup } from '../../study/next-question.ts';
+import { forwardReason, type ForwardReason, type StudyHistory } from '../../study/history.ts';
+import { listLessons, type Lesson } from '../../study/lesson.ts';
 import type { DrillSummary } from '../../study/drill-queue.ts';
 import type { Question } from '../../study/questions.ts';
 import { grades, type Grade, type Review } from '../../study/review.ts';
@@ -8,69 +9,78 @@ import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { describeAnswers, describeCounts, describeReview } from '../views/review-texts.ts';
+import { describeAnswers, describeCounts, describeReason, describeState } from '../views/review-texts.ts';
 import { formatTimeUntil } from '../views/time-until.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
-import { taskFolder } from '../../workbook/task-folders.ts';
 
 const STATE_WIDTH = 15;
 
 function countsText(
   questions: readonly Question[],
-  reviewOf: ReviewLookup,
+  history: StudyHistory,
   now: Date,
   { paint }: ReportOptions,
 ): string {
-  return `${paint.strong(plural(questions.length, 'question'))}: ${describeCounts(questions, reviewOf, now)}.`;
+  return `${paint.strong(plural(questions.length, 'question'))}: ${describeCounts(questions, history, now)}.`;
 }
 
 /** Formats the introduction to an interview drill. `newLimit` is null if all new questions will be asked. */
 export function welcomeLines(
   questions: readonly Question[],
-  reviewOf: ReviewLookup,
+  history: StudyHistory,
   now: Date,
   options: ReportOptions,
   newLimit: number | null,
 ): readonly string[] {
   const instructions =
     'Answer aloud or type your answer; it is not graded. Press Enter to see the model answer, then rate your own.';
-  const counts = countsText(questions, reviewOf, now, options);
+  const counts = countsText(questions, history, now, options);
   return [
     newLimit === null ? counts : `${counts} New ones come ${newLimit} at a time.`,
     ...wrap(instructions, readingWidth(options.width)),
   ];
 }
 
-/** Formats a question without its answer. `left` counts the remaining questions, including this one. */
+interface QuestionStatus {
+  readonly review: Review | undefined;
+  readonly reason: ForwardReason | null;
+  /** The number of remaining questions, including this one. */
+  readonly left: number;
+}
+
+/** Formats a question without its answer. */
 export function questionLines(
-  { task, question }: Question,
-  review: Review | undefined,
-  left: number,
+  { lesson, question, isCore }: Question,
+  { review, reason, left }: QuestionStatus,
   options: ReportOptions,
 ): readonly string[] {
   const { paint, width } = options;
-  const title = `${shortId(task.id)} ${escapeText(task.manifest.title)}`;
-  const right = `${review ? `asked ${plural(review.times, 'time')} before` : 'new'}, ${left} to go`;
+  const title = headingOf(lesson);
+  const right = `${isCore ? 'core, ' : ''}${review ? `asked ${plural(review.times, 'time')} before` : 'new'}, ${left} to go`;
   const gap = readingWidth(width) - widthOf(title) - widthOf(right);
   const head =
     gap < 2 ? [paint.strong(title), paint.dim(right)] : [paint.strong(title) + ' '.repeat(gap) + paint.dim(right)];
   return [
     '',
     ...head,
+    ...(reason ? wrap(describeReason(reason), readingWidth(width)).map((line) => paint.warn(line)) : []),
     '',
     ...wrap(inlineText(question), readingWidth(width) - 2).map((line) => `  ${paint.strong(line)}`),
     '',
   ];
 }
 
-/** Formats the model answer and the task that demonstrates it. */
-export function answerLines({ task, answer }: Question, options: ReportOptions): readonly string[] {
-  const taskPointer = `${shortId(task.id)} demonstrates this: npx grade ${shortId(task.id)} (lesson: ${taskFolder(task.id)}/README.md)`;
+/** Formats the model answer, its lesson and the task that demonstrates it. */
+export function answerLines({ lesson, answer }: Question, options: ReportOptions): readonly string[] {
+  const name = shortId(lesson.id);
+  const page = `${lesson.folder}/README.md`;
+  const pointer =
+    lesson.taskLabel === null ? `Lesson: ${page}` : `${name} demonstrates this: npx grade ${name} (lesson: ${page})`;
   return [
     '',
     ...proseLines(answer, options),
     '',
-    ...wrap(taskPointer, readingWidth(options.width) - 2).map((line) => `  ${options.paint.dim(line)}`),
+    ...wrap(pointer, readingWidth(options.width) - 2).map((line) => `  ${options.paint.dim(line)}`),
     '',
   ];
 }
@@ -101,6 +111,11 @@ export function drillSummaryLines(
   return ['', ...wrap(`${describeAnswers(answers)} ${remaining}${later}${more}`, readingWidth(width))];
 }
 
+/** Formats the sentence of `readWeakestTopics` as a paragraph of its own. */
+export function weakestTopicsLines(sentence: string | null, { width }: ReportOptions): readonly string[] {
+  return sentence === null ? [] : ['', ...wrap(sentence, readingWidth(width))];
+}
+
 /** Formats the message shown when no question is due or new. */
 export function nothingDueLines(
   questions: readonly Question[],
@@ -108,43 +123,51 @@ export function nothingDueLines(
   now: Date,
   { width }: ReportOptions,
 ): readonly string[] {
-  const pages = [...new Set(questions.map(({ task }) => `${taskFolder(task.id)}/interview.md`))];
+  const pages = listLessons(questions).map(({ folder }) => `${folder}/interview.md`);
   const where = pages.length === 1 ? (pages[0] ?? '') : 'the interview.md of each task';
   const text = `Nothing is due: ${questions.length === 1 ? 'the question is' : `all ${questions.length} questions are`} scheduled for later, the next in ${formatTimeUntil(next, now)}. To study anyway, open ${where}.`;
   return wrap(text, readingWidth(width));
 }
 
-/** Lists the questions by task with their due times, without answers. */
+/** Lists the questions by lesson with their due times, without answers. */
 export function questionListLines(
   questions: readonly Question[],
-  reviewOf: ReviewLookup,
+  history: StudyHistory,
   now: Date,
   options: ReportOptions,
 ): readonly string[] {
-  const tasks = [...new Set(questions.map(({ task }) => task))];
   return [
-    countsText(questions, reviewOf, now, options),
-    ...tasks.flatMap((task) => [
+    countsText(questions, history, now, options),
+    ...listLessons(questions).flatMap((lesson) => [
       '',
-      options.paint.strong(`${shortId(task.id)} ${escapeText(task.manifest.title)}`),
+      options.paint.strong(headingOf(lesson)),
       ...questions
-        .filter((one) => one.task === task)
-        .flatMap((one) => listEntryLines(one, reviewOf(one), now, options)),
+        .filter((one) => one.lesson.id === lesson.id)
+        .flatMap((one) => listEntryLines(one, history, now, options)),
     ]),
   ];
 }
 
 function listEntryLines(
-  { question }: Question,
-  review: Review | undefined,
+  question: Question,
+  history: StudyHistory,
   now: Date,
   { width, paint }: ReportOptions,
 ): readonly string[] {
-  const state = describeReview(review, now);
-  const lines = wrap(inlineText(question), readingWidth(width) - STATE_WIDTH - 2);
+  const state = describeState(question, history, now);
+  const reason = forwardReason(question, history);
+  const textWidth = readingWidth(width) - STATE_WIDTH - 2;
+  const lines = [
+    ...wrap(`${question.isCore ? '[core] ' : ''}${inlineText(question.question)}`, textWidth),
+    ...(reason ? wrap(describeReason(reason), textWidth).map((line) => paint.dim(line)) : []),
+  ];
   return lines
     .map((line, i) => `  ${padTo(i === 0 ? state : '', STATE_WIDTH)}${line}`)
     .map((line, i) => (i === 0 ? line.replace(state, paintState(state, paint)) : line));
+}
+
+function headingOf({ id, title, taskLabel }: Lesson): string {
+  return escapeText(taskLabel === null ? title : `${shortId(id)} ${title}`);
 }
 
 function paintState(state: string, paint: ReportOptions['paint']): string {

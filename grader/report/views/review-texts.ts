@@ -1,24 +1,34 @@
-import { countsOf, isDue, type ReviewLookup } from '../../study/next-question.ts';
+import type { ForwardReason, StudyHistory } from '../../study/history.ts';
+import { stateOf } from '../../study/next-question.ts';
 import type { Question } from '../../study/questions.ts';
-import { grades, type Grade, type Review } from '../../study/review.ts';
+import { grades, type Grade } from '../../study/review.ts';
 import { plural } from '../../support/plural.ts';
+import { escapeText } from '../../support/escape.ts';
+import { shortId } from '../../workbook/task-id.ts';
 import { formatTimeUntil } from './time-until.ts';
 
 /** Such as `2 due, 5 new`. */
-export function describeCounts(questions: readonly Question[], reviewOf: ReviewLookup, now: Date): string {
-  const { due, fresh, later } = countsOf(questions, reviewOf, now);
-  const counts = [
-    [due, 'due'],
-    [fresh, 'new'],
-    [later, 'for later'],
-  ] as const;
-  const parts = counts.filter(([count]) => count > 0).map(([count, word]) => `${count} ${word}`);
+export function describeCounts(questions: readonly Question[], history: StudyHistory, now: Date): string {
+  const states = questions.map((question) => stateOf(question, history, now));
+  const parts = Object.entries({ due: 'due', new: 'new', later: 'for later' }).flatMap(([state, label]) => {
+    const count = states.filter((one) => one === state).length;
+    return count === 0 ? [] : `${count} ${label}`;
+  });
   return parts.join(', ');
 }
 
 /** `new`, `due`, or a time such as `in 3 days`. */
-export function describeReview(review: Review | undefined, now: Date): string {
-  return !review ? 'new' : isDue(review, now) ? 'due' : `in ${formatTimeUntil(new Date(review.due), now)}`;
+export function describeState(question: Question, history: StudyHistory, now: Date): string {
+  const state = stateOf(question, history, now);
+  const review = history.reviewOf(question);
+  return state === 'later' && review ? `in ${formatTimeUntil(new Date(review.due), now)}` : state;
+}
+
+/** Doesn't name the mistake, because its title would give the answer away. */
+export function describeReason(reason: ForwardReason): string {
+  return reason.kind === 'quiz'
+    ? 'Brought forward: you got a quiz question on this wrong.'
+    : `Brought forward: the grader found a related mistake in your ${escapeText(shortId(reason.task))} code.`;
 }
 
 /** Such as `3 answers: 1 again, 2 good.` */

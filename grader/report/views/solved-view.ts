@@ -35,7 +35,7 @@ export function solvedView(
     designs: designs.join(', '),
     solution: `npx grade solution ${shortId(task)}`,
     questions: questions
-      .filter((one) => one.task.id === task)
+      .filter((one) => one.lesson.id === task)
       .slice(0, QUESTIONS_SHOWN)
       .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,

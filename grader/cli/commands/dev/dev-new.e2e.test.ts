@@ -49,6 +49,8 @@ test('a new task compiles, is graded as not written and passes `dev check`', asy
     'export const majority = (servers: string[]) => Math.ceil(servers.length / 2);',
   );
   expect((await grade('41')).out).toContain('Most likely: half of the servers count as a majority');
+  await grade('report');
+  expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('(a mistake in your code)');
   expect((await grade('hint', '41')).out.replaceAll(/\s+/g, ' ')).toContain(
     'How many of four servers make a majority?',
   );

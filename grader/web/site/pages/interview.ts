@@ -1,10 +1,11 @@
 import { describeCounts } from '../../../report/views/review-texts.ts';
-import { suggestTopic } from '../../../study/topics.ts';
+import { describeWeakestTopics } from '../../../study/weakest-topics.ts';
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
-import { findTask, keepInUrl, notice, startPage, unknownTaskNotice } from '../study/app-page.ts';
+import { keepInUrl, notice, startPage, unknownTaskNotice } from '../study/app-page.ts';
 import { DrillPanel, type ReviewStore } from '../study/drill-panel.ts';
+import { historyOf } from '../study/load-history.ts';
 import { loadQuestions, type SiteQuestion } from '../study/load-questions.ts';
 import { QuestionFilter } from '../study/question-filter.ts';
 import { renderQuestionList } from '../study/question-list.ts';
@@ -16,41 +17,34 @@ const VIEWS = [
 ] as const;
 
 startPage(async ({ app, tasks, workspace, query }) => {
-  const questions = await loadQuestions(tasks);
+  const questions = await loadQuestions();
   if (questions.length === 0) return app.replaceChildren(notice('This workbook has no interview questions.'));
   const store: ReviewStore = {
-    reviewOf: ({ task, slug }) => workspace.reviewOf(task.id, slug),
-    save: ({ task, slug }, review) => workspace.saveReview(task.id, slug, review),
+    history: () => historyOf(workspace),
+    save: ({ lesson, slug }, { grade, review }) => {
+      workspace.saveReview(lesson.id, slug, review);
+      if (grade === 'again') workspace.saveForgottenCard(lesson.id, slug);
+    },
+    weakestTopics: () => describeWeakestTopics(questions, historyOf(workspace)),
   };
   const counts = html('p', { class: 'question-counts aside', role: 'status' });
   const content = html('div');
-  const filter = new QuestionFilter(tasks, query, show);
+  const filter = new QuestionFilter(tasks, questions, query, show);
   let view = query.get('view') === 'all' ? 'all' : '';
   let chosen: readonly SiteQuestion[] = [];
   let drill: DrillPanel | undefined;
 
   function showCounts(): void {
     const total = plural(chosen.length, 'question');
-    counts.textContent = chosen.length === 0 ? '' : `${total}: ${describeCounts(chosen, store.reviewOf, new Date())}`;
-  }
-
-  function noMatchNotice(): HTMLElement {
-    const { topic, hasTask } = filter;
-    if (topic === '') return notice('This task has no interview questions. Choose another.');
-    const suggestion = suggestTopic(topic, tasks, questions);
-    const advice = hasTask
-      ? 'Try all tasks.'
-      : suggestion === null
-        ? 'Try fewer words.'
-        : `Did you mean “${suggestion}”?`;
-    return notice(`There are no questions about “${topic}”${hasTask ? ' in this task' : ''}. ${advice}`);
+    counts.textContent = chosen.length === 0 ? '' : `${total}: ${describeCounts(chosen, store.history(), new Date())}`;
   }
 
   function show(): void {
-    chosen = filter.select(questions);
+    const found = filter.select();
+    chosen = typeof found === 'string' ? [] : found;
     drill = view === '' && chosen.length > 0 ? new DrillPanel(filter.order(chosen), store) : undefined;
-    if (chosen.length === 0) content.replaceChildren(noMatchNotice());
-    else content.replaceChildren(...(drill ? [drill.element] : renderQuestionList(chosen, store.reviewOf)));
+    if (typeof found === 'string') content.replaceChildren(notice(found));
+    else content.replaceChildren(...(drill ? [drill.element] : renderQuestionList(chosen, store.history())));
     showCounts();
   }
 
@@ -61,7 +55,7 @@ startPage(async ({ app, tasks, workspace, query }) => {
   });
   const name = query.get('task');
   app.replaceChildren(
-    ...(name === null || findTask(tasks, name) ? [] : [unknownTaskNotice(name)]),
+    ...(name === null || filter.hasLesson ? [] : [unknownTaskNotice(name)]),
     createStorageNotice(workspace),
     filter.element,
     html('div', { class: 'question-views' }, [views, counts]),

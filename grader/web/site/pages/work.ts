@@ -5,8 +5,11 @@ import { createImportSection } from '../storage/work-page/import-section.ts';
 import { createPersistenceStatus } from '../storage/work-page/persistence-status.ts';
 import { createWorkList } from '../storage/work-page/work-list.ts';
 import { openWorkspace } from '../storage/workspace.ts';
+import { link, pageUrl } from '../study/app-page.ts';
+import { loadWeakestTopics } from '../study/load-history.ts';
 
 const workspace = await openWorkspace();
+const practice = html('section', { class: 'work-practice', 'aria-labelledby': 'practice', 'hidden': '' });
 
 document
   .querySelector('#app')
@@ -22,8 +25,8 @@ document
       html('section', { 'aria-labelledby': 'download' }, [
         html('h2', { id: 'download' }, 'Download'),
         html('p', {}, [
-          'The zip has your code, its earlier versions, your points and your interview schedule. Keep it as a backup, ',
-          'hand it in, or continue in a terminal with ',
+          'The zip has your code, its earlier versions, your points, your interview schedule and your practice history. ',
+          'Keep it as a backup, hand it in, or continue in a terminal with ',
           html('code', {}, 'npx grade import'),
           '.',
         ]),
@@ -31,5 +34,18 @@ document
       ]),
       createImportSection(workspace),
     ]),
+    practice,
     createWorkList(workspace),
   );
+
+async function showWeakestTopics(): Promise<void> {
+  const sentence = await loadWeakestTopics(workspace);
+  practice.hidden = sentence === null;
+  practice.replaceChildren(
+    html('h2', { id: 'practice' }, 'What to practise'),
+    html('p', {}, [sentence ?? '', ' ', link('Practise interview questions', pageUrl('interview'))]),
+  );
+}
+
+workspace.subscribe(({ kind }) => kind === 'records' && void showWeakestTopics());
+await showWeakestTopics();

@@ -3,18 +3,24 @@ import { nextLevel } from '../../../progress/hint-level.ts';
 import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../progress/scores.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
-import { withQuizOutcome } from '../../../progress/weak-spots.ts';
+import { withDiagnosedMistakes, withForgottenCard, withQuizOutcome } from '../../../progress/weak-spots.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import { databaseOpener, sourceDatabaseOpener } from './database.ts';
 import { openGradingMarkers } from './grading-marker.ts';
 import { LocalStore } from './local-store.ts';
-import { mergeRecords } from './merge-records.ts';
 import { requestPersistenceQuietly } from './persistence.ts';
 import { openSourceCopies } from './source-copies.ts';
 import { SourceMirror } from './source-mirror.ts';
 import { openSourceStore } from './source-store.ts';
 import { openVersionStore } from './version-store.ts';
-import { collectRecords, ENTRY_CHECKS, RECORD_NAMES, type RecordEntries, type RecordName } from './work.ts';
+import {
+  collectRecords,
+  ENTRY_CHECKS,
+  mergeRecords,
+  RECORD_NAMES,
+  type RecordEntries,
+  type RecordName,
+} from '../../../study/records.ts';
 import type { Grading, Workspace, WorkspaceChange } from './workspace-types.ts';
 
 /** `site` names the databases and starts every key in `localStorage`. */
@@ -94,6 +100,9 @@ export function createWorkspace(site: string): Workspace {
       const score = isConclusive(result) && { score: { points, maxPoints } };
       const kept = versions.keep({ task, file, text, reason: 'graded', savedAt: new Date().toISOString(), ...score });
       if (score) write('progress', progressAfterRun(tasks, read('progress'), [result], { [task]: digestOf(text) }));
+      const known = read('practice');
+      const practice = withDiagnosedMistakes(known, [result], new Date());
+      if (practice !== known) write('practice', practice);
       requestPersistenceQuietly();
       await Promise.all([kept, score && storeGrading(grading)]);
     },
@@ -137,6 +146,8 @@ export function createWorkspace(site: string): Workspace {
     saveSolved: (puzzle, steps) => write('puzzles', withSolved(read('puzzles'), puzzle, steps)),
     practice: () => read('practice'),
     saveQuizOutcome: (outcome) => write('practice', withQuizOutcome(read('practice'), outcome, new Date())),
+    saveForgottenCard: (lesson, card) =>
+      write('practice', withForgottenCard(read('practice'), lesson, card, new Date())),
 
     exportWork: async () => {
       await mirror.opened;

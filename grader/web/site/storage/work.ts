@@ -1,11 +1,5 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
-import { isHintRecord, type HintRecord } from '../../../progress/hint-level.ts';
-import { isPuzzleScores, type PuzzleScores } from '../../../progress/puzzle-scores.ts';
-import { isTaskProgress } from '../../../progress/scores.ts';
-import type { ByTask } from '../../../progress/task-records.ts';
-import { isLessonPractice, type LessonPractice } from '../../../progress/weak-spots.ts';
-import type { TaskProgress } from '../../../results/model.ts';
-import { isReviewsOfTask, type ReviewsOfTask } from '../../../study/review.ts';
+import type { Records } from '../../../study/records.ts';
 
 /** What a download contains and an import adds. */
 export interface Work {
@@ -43,38 +37,6 @@ export interface Version extends TaskFile {
   readonly savedAt: string;
   /** From the text's last conclusive grading. */
   readonly score?: { readonly points: number; readonly maxPoints: number };
-}
-
-/** The type of a task's entry in each `.grade/<name>.json`. */
-export interface RecordEntries {
-  readonly progress: TaskProgress;
-  readonly hints: HintRecord;
-  readonly interview: ReviewsOfTask;
-  readonly puzzles: PuzzleScores;
-  readonly practice: LessonPractice;
-}
-
-export type RecordName = keyof RecordEntries;
-export type Records = { readonly [Name in RecordName]: ByTask<RecordEntries[Name]> };
-
-export const ENTRY_CHECKS: { readonly [Name in RecordName]: (value: unknown) => value is RecordEntries[Name] } = {
-  progress: isTaskProgress,
-  hints: isHintRecord,
-  interview: isReviewsOfTask,
-  puzzles: isPuzzleScores,
-  practice: isLessonPractice,
-};
-
-export const RECORD_NAMES = Object.keys(ENTRY_CHECKS) as readonly RecordName[];
-
-export function collectRecords(read: <Name extends RecordName>(name: Name) => ByTask<RecordEntries[Name]>): Records {
-  return {
-    progress: read('progress'),
-    hints: read('hints'),
-    interview: read('interview'),
-    puzzles: read('puzzles'),
-    practice: read('practice'),
-  };
 }
 
 export function isVersion(value: unknown): value is Version {

@@ -26,7 +26,7 @@ export interface Workspace {
 
   /**
    * Keeps the graded text as a version. If the result is conclusive, also updates `progress` at once and replaces
-   * the last result. It may be called again with the diagnosed result.
+   * the last result. It may be called again with the diagnosed result, whose mistake is added to `practice`.
    */
   readonly recordGrading: (tasks: readonly Task[], grading: Grading) => Promise<void>;
   /** Notes that a grading has started. Returns the function to call when it ends, however it ends. */
@@ -51,6 +51,7 @@ export interface Workspace {
   readonly saveSolved: (puzzle: PuzzleName, steps: number) => void;
   readonly practice: () => PracticeRecords;
   readonly saveQuizOutcome: (outcome: QuizOutcome) => void;
+  readonly saveForgottenCard: (lesson: string, card: string) => void;
 
   /** Everything but the last results, including what is only in memory. */
   readonly exportWork: () => Promise<Work>;

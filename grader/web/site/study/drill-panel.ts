@@ -1,21 +1,22 @@
-import { describeAnswers } from '../../../report/views/review-texts.ts';
+import { describeAnswers, describeReason } from '../../../report/views/review-texts.ts';
 import { formatTimeUntil } from '../../../report/views/time-until.ts';
-import { DrillQueue, NEW_QUESTIONS_MAX } from '../../../study/drill-queue.ts';
+import { DrillQueue, NEW_QUESTIONS_MAX, type RatedAnswer } from '../../../study/drill-queue.ts';
 import { createFsrsScheduler } from '../../../study/fsrs-schedule.ts';
-import type { ReviewLookup } from '../../../study/next-question.ts';
-import { grades, reviewsByGrade, type Grade, type Review } from '../../../study/review.ts';
+import type { StudyHistory } from '../../../study/history.ts';
+import { lessonTitle, type Lesson } from '../../../study/lesson.ts';
+import { grades, reviewsByGrade, type Grade } from '../../../study/review.ts';
 import { plural } from '../../../support/plural.ts';
-import { taskTitle } from '../../../workbook/task-title.ts';
 import { html } from '../../viewer/elements.ts';
 import { taskPageUrl } from '../assets.ts';
-import { button, link } from './app-page.ts';
+import { button, link, pageUrl } from './app-page.ts';
 import { withMarkup, type SiteQuestion } from './load-questions.ts';
 
 const schedule = createFsrsScheduler();
 
 export interface ReviewStore {
-  readonly reviewOf: ReviewLookup;
-  readonly save: (question: SiteQuestion, review: Review) => void;
+  readonly history: () => StudyHistory;
+  readonly save: (question: SiteQuestion, answer: RatedAnswer) => void;
+  readonly weakestTopics: () => string | null;
 }
 
 /** Runs a drill: shows a question, then its answer, and asks for a rating. */
@@ -28,7 +29,7 @@ export class DrillPanel {
   constructor(questions: readonly SiteQuestion[], store: ReviewStore) {
     this.#questions = questions;
     this.#store = store;
-    this.#queue = new DrillQueue(questions, store.reviewOf);
+    this.#queue = new DrillQueue(questions, store.history());
     this.#showNext();
   }
 
@@ -54,6 +55,7 @@ export class DrillPanel {
 
   #showQuestion(question: SiteQuestion): HTMLElement {
     const review = this.#queue.reviewOf(question);
+    const reason = this.#queue.reasonOf(question);
     const state = review ? `Asked ${plural(review.times, 'time')} before` : 'New';
     const heading = withMarkup(html('h2', { tabindex: -1 }), question.questionHtml);
     const reveal = button('Show the answer', () => this.#showAnswer(question, prompt), 'primary');
@@ -64,9 +66,10 @@ export class DrillPanel {
     ]);
     this.element.replaceChildren(
       html('p', { class: 'drill-state eyebrow' }, [
-        html('span', {}, taskTitle(question.task)),
-        html('span', {}, `${state} · ${this.#queue.summary(new Date()).left} to go`),
+        html('span', {}, lessonTitle(question.lesson)),
+        html('span', {}, `${question.isCore ? 'Core · ' : ''}${state} · ${this.#queue.summary(new Date()).left} to go`),
       ]),
+      ...(reason ? [html('p', { class: 'forward-reason' }, describeReason(reason))] : []),
       heading,
       prompt,
     );
@@ -89,7 +92,7 @@ export class DrillPanel {
     });
     prompt.replaceWith(
       answer,
-      html('p', { class: 'aside' }, ['Lesson: ', link(question.task.manifest.title, taskPageUrl(question.task.id))]),
+      html('p', { class: 'aside' }, ['Lesson: ', link(question.lesson.title, lessonUrl(question.lesson))]),
       html('div', { 'class': 'grades', 'role': 'group', 'aria-labelledby': 'how' }, [
         html('p', { id: 'how', class: 'aside' }, 'How did it go? The question returns in:'),
         ...buttons,
@@ -101,7 +104,7 @@ export class DrillPanel {
   #rate(question: SiteQuestion, grade: Grade): void {
     const review = schedule(this.#queue.reviewOf(question), grade, new Date());
     this.#queue.record(question, { grade, review });
-    this.#store.save(question, review);
+    this.#store.save(question, { grade, review });
     this.#moveTo(this.#showNext());
   }
 
@@ -114,17 +117,23 @@ export class DrillPanel {
       next && `The next question is due in ${formatTimeUntil(next, now)}.`,
       deferred > 0 ? `New questions left for another day: ${deferred}.` : 'To study anyway, browse all questions.',
     ];
+    const weakestTopics = this.#store.weakestTopics();
     const restart = (): void => {
-      this.#queue = new DrillQueue(this.#questions, this.#store.reviewOf);
+      this.#queue = new DrillQueue(this.#questions, this.#store.history());
       this.#moveTo(this.#showNext());
     };
     this.element.replaceChildren(
       heading,
       html('p', {}, sentences.filter(Boolean).join(' ')),
+      ...(weakestTopics === null ? [] : [html('p', {}, weakestTopics)]),
       ...(deferred > 0
         ? [button(`Practise ${Math.min(deferred, NEW_QUESTIONS_MAX)} more now`, restart, 'primary')]
         : []),
     );
     return heading;
   }
+}
+
+function lessonUrl({ id, taskLabel }: Lesson): URL {
+  return taskLabel === null ? pageUrl(id) : taskPageUrl(id);
 }

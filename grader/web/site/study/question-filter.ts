@@ -1,23 +1,33 @@
 import type { Task } from '../../../results/model.ts';
-import { shuffleQuestions } from '../../../study/next-question.ts';
-import { isAbout } from '../../../study/topics.ts';
-import { mentions, wordsOf } from '../../../study/words.ts';
-import { taskTitle } from '../../../workbook/task-title.ts';
+import { lessonTitle, listLessons } from '../../../study/lesson.ts';
+import { coreFirst, shuffleQuestions } from '../../../study/next-question.ts';
+import { searchQuestions } from '../../../study/search-questions.ts';
+import { shortId } from '../../../workbook/task-id.ts';
 import { html } from '../../viewer/elements.ts';
-import { findTask, keepInUrl, labelledSelect } from './app-page.ts';
+import { keepInUrl, labelledSelect } from './app-page.ts';
 import type { SiteQuestion } from './load-questions.ts';
 
 /** The controls that choose the questions. They keep their values in the URL. */
 export class QuestionFilter {
   readonly element: HTMLElement;
   readonly #tasks: readonly Task[];
-  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'quorum' });
+  readonly #questions: readonly SiteQuestion[];
+  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'core, 1-5, quorum' });
   readonly #shuffle = html('input', { type: 'checkbox', id: 'shuffle' });
-  #task: Task | undefined;
+  /** Empty for all lessons. */
+  #lessonId: string;
 
-  constructor(tasks: readonly Task[], query: URLSearchParams, onChange: () => void) {
+  constructor(
+    tasks: readonly Task[],
+    questions: readonly SiteQuestion[],
+    query: URLSearchParams,
+    onChange: () => void,
+  ) {
     this.#tasks = tasks;
-    this.#task = findTask(tasks, query.get('task'));
+    this.#questions = questions;
+    const lessons = listLessons(questions, tasks);
+    const name = query.get('task');
+    this.#lessonId = lessons.find(({ id }) => id === name || shortId(id) === name)?.id ?? '';
     this.#search.value = query.get('search') ?? '';
     this.#shuffle.checked = query.has('shuffle');
     const change = (name: string, value: string): void => {
@@ -26,10 +36,10 @@ export class QuestionFilter {
     };
     this.#search.addEventListener('input', () => change('search', this.topic));
     this.#shuffle.addEventListener('change', () => change('shuffle', this.#shuffle.checked ? 'yes' : ''));
-    const options = tasks.map((task) => [task.id, taskTitle(task)] as const);
+    const options = lessons.map((lesson) => [lesson.id, lessonTitle(lesson)] as const);
     this.element = html('div', { class: 'question-filter' }, [
-      labelledSelect('Task', [['', 'All tasks'], ...options], this.#task?.id ?? '', (id) => {
-        this.#task = findTask(this.#tasks, id);
+      labelledSelect('Task', [['', 'All tasks'], ...options], this.#lessonId, (id) => {
+        this.#lessonId = id;
         change('task', id);
       }),
       html('div', { class: 'field' }, [html('label', { for: 'search' }, 'Search'), this.#search]),
@@ -41,20 +51,23 @@ export class QuestionFilter {
     return this.#search.value.trim();
   }
 
-  get hasTask(): boolean {
-    return this.#task !== undefined;
+  get hasLesson(): boolean {
+    return this.#lessonId !== '';
   }
 
-  select(questions: readonly SiteQuestion[]): readonly SiteQuestion[] {
+  /** Returns the chosen questions, or a message if there are none. */
+  select(): readonly SiteQuestion[] | string {
     const { topic } = this;
-    return questions.filter(
-      (one) =>
-        (!this.#task || one.task === this.#task) &&
-        (topic === '' || isAbout(one, topic) || mentions(one.answer, wordsOf(topic))),
-    );
+    const found = searchQuestions(topic, this.#tasks, this.#questions, 'Try another search.');
+    if (typeof found === 'string') return found.replaceAll(/`([^`]*)`/g, '“$1”');
+    const chosen = found.filter(({ lesson }) => !this.hasLesson || lesson.id === this.#lessonId);
+    if (chosen.length > 0) return chosen;
+    return topic === ''
+      ? 'This task has no interview questions. Choose another.'
+      : `There are no questions about “${topic}” in this task. Try all tasks.`;
   }
 
   order(questions: readonly SiteQuestion[]): readonly SiteQuestion[] {
-    return this.#shuffle.checked ? shuffleQuestions(questions, Date.now()) : questions;
+    return this.#shuffle.checked ? shuffleQuestions(questions, Date.now()) : coreFirst(questions);
   }
 }

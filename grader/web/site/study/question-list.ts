@@ -1,26 +1,31 @@
-import { describeReview } from '../../../report/views/review-texts.ts';
-import { isDue, type ReviewLookup } from '../../../study/next-question.ts';
-import { taskTitle } from '../../../workbook/task-title.ts';
+import { describeReason, describeState } from '../../../report/views/review-texts.ts';
+import { forwardReason, type StudyHistory } from '../../../study/history.ts';
+import { lessonTitle, listLessons } from '../../../study/lesson.ts';
 import { html } from '../../viewer/elements.ts';
 import { withMarkup, type SiteQuestion } from './load-questions.ts';
 
-/** Lists the questions by task with their due times. Each opens to show its answer. */
-export function renderQuestionList(questions: readonly SiteQuestion[], reviewOf: ReviewLookup): readonly HTMLElement[] {
+/** Lists the questions by lesson with their due times. Each opens to show its answer. */
+export function renderQuestionList(questions: readonly SiteQuestion[], history: StudyHistory): readonly HTMLElement[] {
   const now = new Date();
   const renderEntry = (question: SiteQuestion): HTMLElement => {
-    const review = reviewOf(question);
+    const state = describeState(question, history, now);
+    const reason = forwardReason(question, history);
     return html('details', {}, [
       html('summary', {}, [
-        withMarkup(html('span'), question.questionHtml),
-        html('span', { class: isDue(review, now) ? 'note is-due' : 'note' }, describeReview(review, now)),
+        html('span', {}, [
+          withMarkup(html('span'), question.questionHtml),
+          ...(question.isCore ? [' ', html('span', { class: 'note' }, 'core')] : []),
+          ...(reason ? [' ', html('span', { class: 'forward-reason' }, describeReason(reason))] : []),
+        ]),
+        html('span', { class: state === 'due' ? 'note is-due' : 'note' }, state),
       ]),
       withMarkup(html('div', { class: 'prose' }), question.answerHtml),
     ]);
   };
-  return [...new Set(questions.map(({ task }) => task))].map((task) =>
+  return listLessons(questions).map((lesson) =>
     html('section', { class: 'question-group' }, [
-      html('h2', {}, taskTitle(task)),
-      ...questions.filter((one) => one.task === task).map(renderEntry),
+      html('h2', {}, lessonTitle(lesson)),
+      ...questions.filter((one) => one.lesson.id === lesson.id).map(renderEntry),
     ]),
   );
 }

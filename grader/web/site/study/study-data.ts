@@ -1,9 +1,8 @@
+import type { Question } from '../../../study/questions.ts';
+
 export const QUESTIONS_ASSET = 'interview.json';
 
-export interface RenderedQuestion {
-  /** The task's id. */
-  readonly task: string;
-  readonly slug: string;
+export interface RenderedQuestion extends Omit<Question, 'question' | 'answer'> {
   readonly questionHtml: string;
   /** Its links are relative to the interview page. */
   readonly answerHtml: string;

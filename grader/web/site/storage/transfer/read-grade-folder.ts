@@ -1,15 +1,8 @@
 import { isRecord } from '../../../../harness/kernel/plain.ts';
 import { DOWNLOAD_INDEX } from '../../../../progress/download-layout.ts';
 import { formatTaskRecords, parseTaskRecords } from '../../../../progress/task-records.ts';
-import {
-  collectRecords,
-  ENTRY_CHECKS,
-  isVersion,
-  parseChecked,
-  RECORD_NAMES,
-  type Version,
-  type Work,
-} from '../work.ts';
+import { collectRecords, ENTRY_CHECKS, RECORD_NAMES } from '../../../../study/records.ts';
+import { isVersion, parseChecked, type Version, type Work } from '../work.ts';
 import { FILE_BYTES_MAX, readText, type Entry, type Skipped } from './read-entries.ts';
 
 const BACKUP = /^\.grade\/backup\/([a-z\d][\w-]*)\/\d+-(\w[\w.-]*)$/;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { zipOf, type ZipEntry } from '../../../../class/testing/zip.ts';
 import { fakeTask } from '../../../../testing/fake-task.ts';
 import { firstStarterOf } from '../../../../testing/released-starters.ts';
-import { mergeRecords } from '../merge-records.ts';
+import { mergeRecords } from '../../../../study/records.ts';
 import type { Work } from '../work.ts';
 import { readImport } from './read-import.ts';
 import { writeDownload } from './write-download.ts';

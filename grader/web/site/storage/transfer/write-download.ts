@@ -7,7 +7,8 @@ import {
 } from '../../../../progress/download-layout.ts';
 import { formatTaskRecords } from '../../../../progress/task-records.ts';
 import { taskFolder } from '../../../../workbook/task-folders.ts';
-import { RECORD_NAMES, type Version, type Work } from '../work.ts';
+import { RECORD_NAMES } from '../../../../study/records.ts';
+import type { Version, Work } from '../work.ts';
 
 const README = `# Your work on The Consensus
 

@@ -5,7 +5,7 @@ import { loadBook, taskPageUrl } from '../../assets.ts';
 import type { Book } from '../../book.ts';
 import { readImport, type Import } from '../transfer/read-import.ts';
 import { findReplacements } from '../transfer/replacements.ts';
-import { RECORD_NAMES, type RecordName } from '../work.ts';
+import { RECORD_NAMES, type RecordName } from '../../../../study/records.ts';
 import type { Workspace } from '../workspace-types.ts';
 import { confirmReplacements } from './import-confirmation.ts';
 import { messageOf } from '../../../../support/message-of.ts';

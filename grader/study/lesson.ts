@@ -1,0 +1,49 @@
+import type { Task } from '../results/model.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
+import { taskLabel } from '../workbook/task-title.ts';
+
+/** A page that has interview questions: a task's lesson, or one without a task. */
+export interface Lesson {
+  /** The task's id, if there is a task. It is the lesson's key in `.grade/`. */
+  readonly id: string;
+  readonly title: string;
+  /** `Task 3` or `Elective`; null for a lesson without a task. */
+  readonly taskLabel: string | null;
+  /** Relative to the workbook. */
+  readonly folder: string;
+  /** A search for one of these finds all of the lesson's questions. */
+  readonly topics: readonly string[];
+}
+
+export const PRODUCTION_LESSON: Lesson = {
+  id: 'production',
+  title: 'Consensus in production',
+  taskLabel: null,
+  folder: 'tasks/production',
+  topics: [],
+};
+
+export function lessonOf(task: Task): Lesson {
+  const { title, subtrack, concepts } = task.manifest;
+  return {
+    id: task.id,
+    title,
+    taskLabel: taskLabel(task),
+    folder: taskFolder(task.id),
+    topics: [subtrack, ...concepts],
+  };
+}
+
+/** Returns the lessons of the tasks, and then the other lessons of the questions. */
+export function listLessons(
+  questions: readonly { readonly lesson: Lesson }[],
+  tasks: readonly Task[] = [],
+): readonly Lesson[] {
+  const lessons = [...tasks.map(lessonOf), ...questions.map(({ lesson }) => lesson)];
+  return [...new Map(lessons.map((lesson) => [lesson.id, lesson])).values()];
+}
+
+/** Such as `Task 3: Commitment`. */
+export function lessonTitle(lesson: Lesson): string {
+  return lesson.taskLabel === null ? lesson.title : `${lesson.taskLabel}: ${lesson.title}`;
+}
