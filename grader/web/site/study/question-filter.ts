@@ -12,7 +12,7 @@ export class QuestionFilter {
   readonly element: HTMLElement;
   readonly #tasks: readonly Task[];
   readonly #questions: readonly SiteQuestion[];
-  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'core, 1-5, quorum' });
+  readonly #search = html('input', { type: 'search', id: 'search', placeholder: 'core, 1-5, raft' });
   readonly #shuffle = html('input', { type: 'checkbox', id: 'shuffle' });
   /** Empty for all lessons. */
   #lessonId: string;
