@@ -88,13 +88,17 @@ test('has no dead links and mentions no command that the edition lacks', async (
   expect(read('README.md')).toContain('](tasks/task-20-tendermint/README.md)');
   expect(read('README.md')).toContain('## This edition');
   expect(read('tasks/ctx.md')).toContain('`ctx.id`');
+  expect(read('tasks/interview-route.md')).toContain('](production/README.md)');
+  expect(read('tasks/production/interview.md')).toContain('what-is-a-witness');
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
     expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class|site)|--reveal|npm cit/);
 });
 
 test('gives a learner starters, grading, hints and replays', async () => {
   const { grade } = learner();
-  expect(await grade()).toMatchObject({ code: 0, err: '' });
+  const map = await grade();
+  expect(map).toMatchObject({ code: 0, err: '' });
+  expect(map.out).toContain('ten-day route: tasks/interview-route.md');
   expect(read(file)).toBe(starter);
   writeFileSync(join(out, file), reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
   const graded = await grade('task-03', '--seeds', '1');

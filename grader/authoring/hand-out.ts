@@ -49,6 +49,8 @@ const LEARNER_FILES: FilePatterns = {
     FIGURE_FILES,
     'tasks/ctx.md',
     'tasks/glossary.md',
+    'tasks/interview-route.md',
+    'tasks/production/{README,interview}.md',
     'tasks/comparisons/*.md',
     `${TASK_FOLDERS}/{README.md,contract.ts,interview.md}`,
   ],

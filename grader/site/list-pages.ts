@@ -28,6 +28,7 @@ export interface SitePage {
 const APPS = {
   play: 'Play',
   puzzles: 'Puzzles',
+  quiz: 'Quiz',
   interview: 'Interview practice',
   work: 'Your work',
   solutions: 'Solutions',
@@ -47,6 +48,7 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
       view: {
         ...homeView(taskStatuses(source.tasks, {}), []),
         hasIntroduction: pages.has('introduction/'),
+        hasRoute: pages.has('interview-route/'),
         hasCluster,
       },
     },

@@ -27,11 +27,17 @@ export const SECTIONS: readonly Section[] = [
     title: 'Practice',
     pages: [
       {
+        path: 'interview-route/',
+        title: 'Ten days to an interview',
+        description: 'What to read, write and practise, in one hour a day.',
+      },
+      {
         path: 'play/',
         title: 'Play',
         description: 'Control a cluster that runs your code: lose messages and crash servers.',
       },
       { path: 'puzzles/', title: 'Puzzles', description: 'Each puzzle has a bug. Find the events that expose it.' },
+      { path: 'quiz/', title: 'Quiz', description: 'Solve new questions each time, and have your answers checked.' },
       {
         path: 'interview/',
         title: 'Interview practice',
@@ -47,6 +53,11 @@ export const SECTIONS: readonly Section[] = [
         path: 'introduction/',
         title: 'Introduction',
         description: 'What consensus is, and how the tasks work. Start here.',
+      },
+      {
+        path: 'production/',
+        title: 'Consensus in production',
+        description: 'Placement, timeouts, slow disks and recovery, and when to use something else.',
       },
       { path: 'glossary/', title: 'Glossary', description: 'Look up a term, or a rule that the grader names.' },
       {

@@ -99,6 +99,18 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
+  test.each([PHONE, { width: 1280, height: 720 }])('the first screen leads to the route at %o', async (viewport) => {
+    const { page } = await openSitePage(server, '', { viewport });
+    const link = page.getByRole('link', { name: 'ten-day route' });
+    const box = await link.boundingBox();
+    expect(box && box.y + box.height).toBeLessThan(viewport.height);
+    await link.click();
+    expect(await page.getByRole('link', { name: 'quiz on logs' }).getAttribute('href')).toBe(
+      '../quiz/?topic=logs&count=3',
+    );
+    await page.close();
+  });
+
   test('the home page loads at most 200 KB for its cluster', async () => {
     expect(await homeClusterBytes(await sharedBrowser(), server.url)).toBeLessThanOrEqual(200_000);
   });

@@ -60,6 +60,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
         const puzzle = puzzles.find((one) => one.name === name);
         return puzzle ? `${linkBetween(path, 'play/')}?task=${puzzle.task}&puzzle=${name}` : null;
       },
+      pageLink: (page) => linkBetween(path, page),
       terminalNote: await renderSiteTemplate(source, 'terminal-note', { file: task?.manifest.file ?? '' }),
       editorLine: task && (await renderSiteTemplate(source, 'editor-line', { file: task.manifest.file })),
     });
@@ -81,6 +82,8 @@ export async function sitePathsByFile({ workbook, tasks }: SiteSource): Promise<
     ['tasks/README.md', 'introduction/'],
     ['tasks/ctx.md', 'ctx/'],
     ['tasks/glossary.md', 'glossary/'],
+    ['tasks/interview-route.md', 'interview-route/'],
+    ['tasks/production/README.md', 'production/'],
     ...tasks.flatMap(({ id }): [string, string][] => [
       [`${taskFolder(id)}/README.md`, taskPage(id)],
       [`${taskFolder(id)}/contract.ts`, contractPage(id)],

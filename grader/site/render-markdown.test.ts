@@ -5,6 +5,7 @@ function render(markdown: string) {
   return renderMarkdown(markdown, {
     resolveLink: (target) => (target.startsWith('gone') ? null : target.replace('.md', '/')),
     puzzleLink: (name) => (name === 'figure-8' ? 'play/?task=3&puzzle=figure-8' : null),
+    pageLink: (path) => `../${path}`,
     runAssetOf: (target) => (target === 'run.svg' ? 'run.json' : undefined),
     terminalNote: '<p>NOTE</p>',
     editorLine: '<p>EDITOR</p>\n',
@@ -42,6 +43,26 @@ test.each([
   expect(html).toContain(expected);
   expect(html).not.toContain('NOTE');
 });
+
+test.each([
+  ['quiz', 'quiz/', 'mixed quiz'],
+  ['quiz --count 3', 'quiz/?count=3', 'mixed quiz'],
+  ['quiz logs --count 3', 'quiz/?topic=logs&amp;count=3', 'quiz on logs'],
+  ['interview', 'interview/', 'interview cards'],
+  ['interview core', 'interview/?search=core', 'core cards'],
+  ['interview 5', 'interview/?search=5', 'cards of task 5'],
+  ['interview 1-3', 'interview/?search=1-3', 'cards of tasks 1 to 3'],
+  ['interview split brain', 'interview/?search=split+brain', 'cards on “split brain”'],
+])('links `npx grade %s` to its page', (command, address, text) => {
+  expect(render(`Try \`npx grade ${command}\``).html).toBe(`<p>Try the <a href="../${address}">${text}</a></p>\n`);
+});
+
+test.each(['quiz logs --json', 'interview 5 --list', 'play --puzzle withheld'])(
+  'keeps `npx grade %s`, which has no page',
+  (command) => {
+    expect(render(`\`npx grade ${command}\``).html).toContain(`<code>npx grade ${command}</code>`);
+  },
+);
 
 test('replaces the marked line under “Steps”, and keeps the others without a note', () => {
   const line = '**In a terminal:** run `npx grade 3`.';

@@ -1,6 +1,7 @@
 import type { MarkdownIt, Token } from 'markdown-it';
 import { createParser } from '../support/markdown.ts';
 import { highlightTypeScript } from './highlight.ts';
+import { practiceLink, type PracticeContext } from './practice-link.ts';
 
 /** A Markdown file as HTML. */
 export interface RenderedMarkdown {
@@ -16,11 +17,9 @@ export interface Heading {
   readonly text: string;
 }
 
-export interface MarkdownContext {
+export interface MarkdownContext extends PracticeContext {
   /** Returns the address of a link's or image's target on the site, or null if the site lacks it. */
   readonly resolveLink: (target: string) => string | null;
-  /** Returns the link to a puzzle, or null if there is none of that name. */
-  readonly puzzleLink: (name: string) => string | null;
   /** Returns the name of the asset that has a figure's runs, or undefined if it has none. */
   readonly runAssetOf?: (target: string) => string | undefined;
   /** HTML to insert before the first block that has a terminal command outside a marked line. */
@@ -32,7 +31,6 @@ export interface MarkdownContext {
 const COMMAND = 'npx grade';
 /** Starts a paragraph or list item that applies only in a terminal. */
 const TERMINAL_MARKER = '**In a terminal:**';
-const PUZZLE_COMMAND = /^(?:npx grade play )?--puzzle (\S+)$/;
 
 const parser = createSiteParser();
 
@@ -43,7 +41,7 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
   if (context.editorLine !== undefined) replaceLineUnderSteps(tokens, context.editorLine);
   for (const token of tokens) {
     rewriteLinks(token.children ?? [], context);
-    if (!isMarked(token)) linkPuzzles(token.children ?? [], context);
+    if (!isMarked(token)) linkCommands(token.children ?? [], context);
   }
   labelCells(tokens);
   const headings = addAnchors(tokens);
@@ -115,22 +113,20 @@ function rewriteLinks(tokens: readonly Token[], { resolveLink, runAssetOf }: Mar
   }
 }
 
-/** Turns a puzzle's name into a link, and its whole command into "the puzzle" with that link. */
-function linkPuzzles(tokens: readonly Token[], { puzzleLink }: MarkdownContext): void {
+/** Replaces each command that has a page on the site by a phrase with a link. */
+function linkCommands(tokens: readonly Token[], context: MarkdownContext): void {
   const { escapeHtml } = parser.utils;
   for (const [i, token] of tokens.entries()) {
     if (token.type !== 'code_inline') continue;
-    const name = PUZZLE_COMMAND.exec(token.content)?.[1] ?? token.content;
-    const address = puzzleLink(name);
-    if (address === null) continue;
+    const link = practiceLink(token.content, context);
+    if (link === null) continue;
     const before = tokens
       .slice(0, i)
       .map(({ content }) => content)
       .join('');
-    const noun = /(?:^|[.?!])\s*$/.test(before) ? 'The puzzle ' : 'the puzzle ';
-    const link = `<a href="${escapeHtml(address)}">${escapeHtml(name)}</a>`;
+    const prefix = /(?:^|[.?!])\s*$/.test(before) ? link.prefix.replace('the', 'The') : link.prefix;
     token.type = 'html_inline';
-    token.content = token.content.startsWith(COMMAND) ? noun + link : link;
+    token.content = `${prefix}<a href="${escapeHtml(link.address)}">${escapeHtml(link.text)}</a>`;
   }
 }
 

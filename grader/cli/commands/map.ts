@@ -5,13 +5,18 @@ import { mapLines } from '../../report/terminal/map-lines.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { introductionLines } from '../actions/introduction-lines.ts';
+import { routeLines } from '../actions/route-lines.ts';
 
 /** `grade` without arguments: prints the task map, with the learner's progress and the next task. */
 export async function showMap({ root, terminal, loadTasks }: Session): Promise<ExitCode> {
   const [discovery, progress, damaged] = await Promise.all([loadTasks(), readProgress(root), checkProgressFile(root)]);
   const changed = await findChangedTasks(root, discovery.tasks, progress);
   const options = reportOptions(root, terminal);
-  terminal.print([...mapLines(discovery, progress, options, changed), ...introductionLines(progress, options)]);
+  terminal.print([
+    ...mapLines(discovery, progress, options, changed),
+    ...introductionLines(progress, options),
+    ...routeLines(options),
+  ]);
   if (damaged !== null) terminal.note(damaged);
   return discovery.broken.length > 0 ? exitCodes.graderError : exitCodes.passed;
 }

@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readPuzzleSolutions } from '../../authoring/puzzles.ts';
+import { renderMarkdown, type RenderedMarkdown } from '../../site/render-markdown.ts';
+import { splitSections } from '../../study/sections.ts';
+import { releasedTasks } from './released-tasks.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const solutions = await Promise.all(releasedTasks.map(({ id }) => readPuzzleSolutions(root, id)));
+const PAGES = ['interview-route.md', 'production/README.md'];
+const route = read('interview-route.md');
+
+function read(page: string): string {
+  return readFileSync(join(root, 'tasks', page), 'utf8');
+}
+
+function render(page: string): RenderedMarkdown {
+  return renderMarkdown(read(page), {
+    resolveLink: (target) => target,
+    puzzleLink: (name) => (solutions.some((byName) => name in byName) ? name : null),
+    pageLink: (path) => path,
+    terminalNote: '',
+  });
+}
+
+test('the route has ten days of sixty minutes', () => {
+  const minutes = splitSections(route)
+    .filter(({ heading }) => heading.startsWith('Day '))
+    .map(({ body }) => [...body.matchAll(/, (\d+) min:/g)].reduce((sum, [, count]) => sum + Number(count), 0));
+  expect(minutes).toEqual(Array(10).fill(60));
+});
+
+test('the route names tasks and steps that exist', () => {
+  const links = [...route.matchAll(/\[task (\d+)([^\]]*)\]\(([^)#]+)/g)];
+  expect(links.length).toBeGreaterThan(10);
+  for (const [link, task, steps = '', page = ''] of links) {
+    expect(read(page), link).toContain(`# Task ${task}:`);
+    for (const step of steps.match(/\d+/g) ?? []) expect(read(page), link).toContain(`### Step ${step}:`);
+  }
+});
+
+test.each(PAGES)('%s links to pages and headings that exist', (page) => {
+  const links = [...read(page).matchAll(/\]\((?!https:)([^)#]*)(?:#([^)]+))?\)/g)];
+  expect(links.length).toBeGreaterThan(5);
+  for (const [link, target, anchor] of links) {
+    const anchors = render(target ? join(dirname(page), target) : page).headings.map(({ id }) => id);
+    if (anchor !== undefined) expect(anchors, link).toContain(anchor);
+  }
+});
+
+test.each(PAGES)('%s names only existing puzzles, and commands that the site can link', (page) => {
+  expect(render(page).html.match(/npx grade (?!watch)[^<]*/g)).toBeNull();
+});

@@ -1,0 +1,47 @@
+/** The link that replaces a command on the site. */
+export interface PracticeLink {
+  readonly address: string;
+  readonly text: string;
+  /** Words before the link that fit it into a sentence, such as `the puzzle `. */
+  readonly prefix: string;
+}
+
+export interface PracticeContext {
+  /** Returns the link to a puzzle, or null if there is none of that name. */
+  readonly puzzleLink: (name: string) => string | null;
+  /** Returns the link to a page of the site. Without it, only puzzles are linked. */
+  readonly pageLink?: (path: string) => string;
+}
+
+const PUZZLE_COMMAND = /^(npx grade play )?--puzzle (\S+)$/;
+const QUIZ_COMMAND = /^npx grade quiz(?: ([a-z]+))?(?: --count (\d+))?$/;
+const INTERVIEW_COMMAND = /^npx grade interview((?: \w[\w-]*)*)$/;
+
+/** Returns the link for a puzzle's name, or for the command of a puzzle, quiz or drill. Returns null for other code. */
+export function practiceLink(code: string, { puzzleLink, pageLink }: PracticeContext): PracticeLink | null {
+  const quiz = QUIZ_COMMAND.exec(code);
+  if (quiz && pageLink) {
+    const [, topic, count] = quiz;
+    const text = topic ? `quiz on ${topic}` : 'mixed quiz';
+    return { address: pageLink('quiz/') + queryString({ topic, count }), text, prefix: 'the ' };
+  }
+  const search = INTERVIEW_COMMAND.exec(code)?.[1]?.trim();
+  if (search !== undefined && pageLink)
+    return { address: pageLink('interview/') + queryString({ search }), text: describeCards(search), prefix: 'the ' };
+  const [, command, name = code] = PUZZLE_COMMAND.exec(code) ?? [];
+  const address = puzzleLink(name);
+  return address === null ? null : { address, text: name, prefix: command ? 'the puzzle ' : '' };
+}
+
+function queryString(parameters: Readonly<Record<string, string | undefined>>): string {
+  const given = Object.entries(parameters).filter((entry): entry is [string, string] => Boolean(entry[1]));
+  return given.length > 0 ? `?${new URLSearchParams(given).toString()}` : '';
+}
+
+function describeCards(search: string): string {
+  if (search === '') return 'interview cards';
+  if (search === 'core') return 'core cards';
+  if (/^\d+$/.test(search)) return `cards of task ${search}`;
+  if (/^\d+-\d+$/.test(search)) return `cards of tasks ${search.replace('-', ' to ')}`;
+  return `cards on “${search}”`;
+}
