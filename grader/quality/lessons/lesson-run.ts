@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
 import type { Envelope } from '../../harness/cluster/fleet-environment.ts';
+import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { messageKey, type NextStep } from '../../harness/cluster/next-steps.ts';
 import { StepwiseRun } from '../../harness/cluster/replay.ts';
 import type { Choice } from '../../harness/cluster/schedule.ts';
@@ -36,6 +37,8 @@ export interface LessonSetup extends Omit<RunSetup, 'servers' | 'atOnce'> {
   readonly servers: number;
   /** Exports that replace the reference's, to show what a mistake leads to. */
   readonly replace?: LoadedModule;
+  /** Creates the nodes, instead of the references and `replace`. */
+  readonly open?: OpenNode;
   /** Makes disk writes wait for a `written` step. Otherwise they complete at once. */
   readonly hasSlowDisks?: true;
 }
@@ -56,7 +59,7 @@ export interface Drawing<State> {
   /** Returns an arrow's label, undefined for the default label, or null to leave the message out. */
   readonly label?: (envelope: Envelope) => string | null | undefined;
   /** Summarizes a node's state. The summary is drawn at the start and whenever it changes. */
-  readonly summary?: (state: State, node: NodeId) => string | undefined;
+  summary?(state: State, node: NodeId): string | undefined;
 }
 
 /** A run of the reference solutions in which a lesson's example chooses every step. It can be drawn as a figure. */
@@ -72,7 +75,7 @@ export class LessonRun<State> {
 
   /** Starts all nodes. By default, the run checks the same rules as `grade play`. */
   static async start<State>(taskId: string, setup: LessonSetup): Promise<LessonRun<State>> {
-    const { replace, hasSlowDisks, ...stage } = setup;
+    const { replace, open, hasSlowDisks, ...stage } = setup;
     const { part, exports } = tasks.find(({ id }) => id === taskId)?.manifest ?? { part: '', exports: [] };
     const submission = async (): Promise<LoadedModule> => ({ ...(await references[taskId]?.()), ...replace });
     const host = new RealmCodeHost({ task: taskId, part, exports, submissionFile: '', submission, references });
@@ -86,7 +89,7 @@ export class LessonRun<State> {
       servers,
       clients,
       checkers: checkersNamed(stage.checkers ?? nodeFactoryOf(part).byHand?.(part)?.checkers ?? []),
-      open: (init) => host.openNode(0, init),
+      open: open ?? ((init) => host.openNode(0, init)),
       ...(!hasSlowDisks && { atOnce: { mayFire: () => false } }),
     });
     onTestFinished(() => stepwise.close());
@@ -143,10 +146,14 @@ export class LessonRun<State> {
 
   /** Advances the clock to the timer's deadline and fires it. */
   fire(node: NodeId, timer: string): Promise<void> {
-    const due = this.#run
+    return this.play({ do: 'fire', node, timer }, this.deadlineOf(node, timer));
+  }
+
+  /** Returns when a timer is due, or undefined if it isn't running. */
+  deadlineOf(node: NodeId, timer: string): number | undefined {
+    return this.#run
       .next()
-      .find(({ step: { choice } }) => choice.do === 'fire' && choice.node === node && choice.timer === timer);
-    return this.play({ do: 'fire', node, timer }, due?.step.at);
+      .find(({ step: { choice } }) => choice.do === 'fire' && choice.node === node && choice.timer === timer)?.step.at;
   }
 
   /** Advances the clock to the earliest deadline of any timer and fires it. Returns that time. */
@@ -243,9 +250,8 @@ export class LessonRun<State> {
   }
 
   #drawSummaries(): void {
-    const { columns, summary } = this.#drawing;
-    for (const node of Object.keys(columns)) {
-      const text = summary?.(this.state(node), node);
+    for (const node of Object.keys(this.#drawing.columns)) {
+      const text = this.#drawing.summary?.(this.state(node), node);
       if (text !== undefined && text !== this.#summaries.get(node)) this.#rows.push({ kind: 'note', text, node });
       this.#summaries.set(node, text);
     }
