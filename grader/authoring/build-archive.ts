@@ -43,7 +43,7 @@ export async function buildArchive(
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
     code: await minifyFiles(root, [...new Set([...references, ...suites, ...targets, ...mistakes])]),
     starters: Object.fromEntries(await Promise.all(starters)),
-    puzzles,
+    puzzles: solutions ? puzzles : puzzles.map(withoutDiff),
     codeChanges: solutions ? codeChanges : codeChanges.map(withoutDiff),
   };
 }

@@ -30,7 +30,7 @@ test.each([
   ['declares a name that is now taken', newer, 'return a <', 'const limit = 1; return limit <'],
   ['quotes a comment of an older release', older, '/* Why. */ return', 'return !'],
 ])('chooses the right text for a mutant that %s', async (_, version, find, replace) => {
-  expect(await mutate(find, replace)).toEqual({ code: version.replace(find, replace) });
+  expect(await mutate(find, replace)).toEqual({ code: version.replace(find, replace), original: version });
 });
 
 test('reports a snippet that no version contains', async () => {

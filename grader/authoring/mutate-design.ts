@@ -6,17 +6,21 @@ import { releasedVersionsOf } from '../workbook/released-designs.ts';
 
 const UNDECLARED_MARKER = '__undeclared__';
 
+/** `original` is the text to which the edits were applied. */
+type MutatedDesign = Mutated & { readonly original: string };
+
 /**
  * Applies a mutant to the solution in `file`. A course's mutant may have been written for an earlier text of that
  * solution. If it doesn't fit today's text, it is applied to the newest released text that it fits.
  */
-export async function mutateDesign(root: string, file: string, mutant: Mutant | UnnamedMutant): Promise<Mutated> {
-  const current = await applyMutant(await readFile(file, 'utf8'), mutant);
+export async function mutateDesign(root: string, file: string, mutant: Mutant | UnnamedMutant): Promise<MutatedDesign> {
+  const original = await readFile(file, 'utf8');
+  const current = { ...(await applyMutant(original, mutant)), original };
   const versions = await releasedVersionsOf(root, file);
   if (versions.length === 0 || (await fits(current))) return current;
   for (const version of versions) {
     const released = await applyMutant(version, mutant);
-    if (await fits(released)) return released;
+    if (await fits(released)) return { ...released, original: version };
   }
   return current;
 }

@@ -4,6 +4,7 @@ import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
 import type { Puzzle, PuzzleSolution } from '../workbook/puzzle.ts';
 import { loadArchive } from '../workbook/archive.ts';
+import { codeDiff } from './code-diff.ts';
 import type { PuzzlePlan } from './mutant.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { readMutants } from './mutant-files.ts';
@@ -16,6 +17,8 @@ export interface PlannedPuzzle {
   readonly mistake: string;
   /** Source of the task module with the bug injected. */
   readonly code: string;
+  /** The source without the bug. */
+  readonly original: string;
 }
 
 /** Solutions by puzzle name. */
@@ -38,12 +41,12 @@ export async function loadPuzzles(root: string, tasks: readonly string[]): Promi
   if (found.every(({ planned }) => planned.length === 0)) return [];
   const [{ transform }, mistakes] = await Promise.all([import('esbuild'), loadMistakes(root)]);
   const puzzles = found.flatMap(({ task, planned, solutions }) =>
-    planned.map(async ({ plan: { setup: _setup, ...text }, mistake, code }): Promise<readonly Puzzle[]> => {
+    planned.map(async ({ plan: { setup: _setup, ...text }, mistake, code, original }): Promise<readonly Puzzle[]> => {
       const solution = solutions[text.name];
       if (!solution) return [];
       const { symptom = '' } = mistakes.find(({ id }) => id === mistake) ?? {};
       const minified = await transform(code, { loader: 'ts', minify: true, charset: 'utf8', legalComments: 'none' });
-      return [{ ...text, ...solution, task, symptom, code: minified.code }];
+      return [{ ...text, ...solution, task, mistake, symptom, code: minified.code, diff: codeDiff(code, original) }];
     }),
   );
   return (await Promise.all(puzzles)).flat();
@@ -60,7 +63,7 @@ export async function readPlannedPuzzles(root: string, task: string): Promise<re
       const buildPuzzle = async (): Promise<PlannedPuzzle> => {
         const mutated = await mutateDesign(root, designs?.get(design) ?? '', mutant);
         if ('problem' in mutated) throw new Error(`${solutionFolder(task)}/mutants.ts: ${mutated.problem}.`);
-        return { plan: puzzle, mistake, code: mutated.code };
+        return { plan: puzzle, mistake, code: mutated.code, original: mutated.original };
       };
       return [buildPuzzle()];
     }),

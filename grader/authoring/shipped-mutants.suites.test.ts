@@ -20,9 +20,9 @@ test.each(tasks.map(({ id }) => id))(
       const file = designs?.get(mutant.design ?? REFERENCE) ?? '';
       const source = readFileSync(file, 'utf8');
       const reworded = await applyMutant(maskComments(source).replace(/\v+/g, '/* Reworded. */'), mutant);
-      const [current, chosen] = [await applyMutant(source, mutant), await mutateDesign(root, file, mutant)];
+      const { original } = await mutateDesign(root, file, mutant);
       if ('problem' in reworded) problems.push(reworded.problem);
-      else if (JSON.stringify(chosen) !== JSON.stringify(current))
+      else if (original !== source)
         problems.push(`${mutantName(mutant)} uses a name that only a released solution has`);
     }
     expect(problems).toEqual([]);

@@ -8,7 +8,7 @@ import type { Task, TaskManifest } from '../results/model.ts';
 import { HARNESS_NAME } from '../runner/compile/harness-name.ts';
 import { escapeText } from '../support/escape.ts';
 import { formatList } from '../support/format-list.ts';
-import { toPuzzleView, type Puzzle, type PuzzleView } from '../workbook/puzzle.ts';
+import { toPuzzleView, type LearnerPuzzle, type PuzzleView } from '../workbook/puzzle.ts';
 
 /**
  * Describes the task to the engine, the web worker that runs the cluster. `part` names the node module that the task
@@ -63,7 +63,7 @@ export interface FailedRun extends PlayableRun {
 
 /** Alternatives to the default, which is a fresh cluster running the learner's code. */
 export interface PlayOptions {
-  readonly puzzle?: Puzzle;
+  readonly puzzle?: LearnerPuzzle;
   readonly stage?: RunSetup;
   readonly failed?: readonly FailedRun[];
 }

@@ -13,6 +13,7 @@ import {
 } from '../web/site/play/play-data.ts';
 import { parOf, type Puzzle } from '../workbook/puzzle.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
+import { withoutDiff } from '../workbook/without-diff.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { codeChangeAssets } from './code-change-assets.ts';
 import { packAsset } from './pack-asset.ts';
@@ -30,13 +31,22 @@ export async function playAssets(source: SiteSource): Promise<SiteFiles> {
   const index: PlayIndex = {
     tasks: ids,
     puzzles: puzzles.map((puzzle) => {
-      const { task, name, wrong, goal } = puzzle;
-      return { task, name, wrong, goal, par: parOf(puzzle) };
+      const { task, name, wrong, goal, level, mistake } = puzzle;
+      return {
+        task,
+        name,
+        wrong,
+        goal,
+        par: parOf(puzzle),
+        ...(level && { level }),
+        ...(mistake !== undefined && { mistake }),
+      };
     }),
   };
+  const published = source.hasSolutions ? puzzles : puzzles.map(withoutDiff);
   const puzzleFiles = puzzles.map(({ task }): [string, Uint8Array] => [
     puzzlesAsset(task),
-    packAsset(JSON.stringify(puzzles.filter((puzzle) => puzzle.task === task))),
+    packAsset(JSON.stringify(published.filter((puzzle) => puzzle.task === task))),
   ]);
   return {
     [ENGINE_ASSET]: packAsset(engine),

@@ -63,7 +63,7 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
   test('records a solved puzzle, and shows its bug', async () => {
     const { page, problems } = await openSitePage(site, 'puzzles/');
     await page.getByText('10 puzzles, 0 solved.').waitFor();
-    expect(await page.getByRole('button', { name: 'Play a random puzzle' }).count()).toBe(0);
+    expect(await page.locator('.puzzle-group h2').allTextContents()).toEqual(['Easy', 'Medium', 'Hard']);
     await page.getByRole('link', { name: 'two-leaders' }).click();
     const steps =
       'S1 election, S1 disk write, S2 RequestVote, S2 disk write, S1 from S2, S2 crash, S2 restart, S3 election, S3 disk write, S2 from S3, S3 from S2';
@@ -72,6 +72,9 @@ describe.runIf(hasBrowser())('the play and puzzle pages', () => {
       'Solved: par 11, you took 11.',
     );
     await page.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote' }).waitFor();
+    expect(await page.locator('.puzzle-fix pre').isVisible()).toBe(false);
+    await page.getByText('This shows part of the reference solution').click();
+    await page.locator('.puzzle-fix .of-second', { hasText: 'state.votedFor !== before.vote' }).waitFor();
     expect(await page.locator('#app').textContent()).not.toMatch(/npx|Your code/);
     expect(await accessibilityProblems(page)).toEqual([]);
 

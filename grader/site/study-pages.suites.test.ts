@@ -90,7 +90,7 @@ describe.runIf(hasBrowser())('the interview and solution pages', () => {
     const editor = await openSitePage(site, 'puzzles/', page.context());
     await learner.grade(editor.page, task, reference);
     await editor.page.reload();
-    await editor.page.getByRole('button', { name: 'Play a random puzzle' }).click();
+    await editor.page.getByRole('button', { name: 'Play the next puzzle' }).click();
     await editor.page.waitForURL(new RegExp(`task=${task}&puzzle=`));
     expect(await page.locator('.listing').textContent()).toBe(reference);
     expect(fetched).toEqual([`solutions-${task}.json`]);

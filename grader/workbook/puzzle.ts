@@ -1,5 +1,7 @@
 import type { Schedule } from '../harness/cluster/schedule.ts';
 import { checkersNamed } from '../harness/protocol/registry.ts';
+import type { Hunk } from '../support/line-diff.ts';
+import { withoutDiff } from './without-diff.ts';
 
 /** A puzzle's description. */
 export interface PuzzleText {
@@ -13,6 +15,13 @@ export interface PuzzleText {
    * The id of the invariant (rule) to violate. No other is checked, since a stricter one could end the run too early.
    */
   readonly breaks: string;
+  /** One sentence that says how to correct the bug. It is shown once the puzzle is solved. */
+  readonly fix?: string;
+  /**
+   * How much the player must know: 1 for Raft's votes and majorities, 2 (the default) for Raft's other core rules or
+   * Paxos, and 3 for anything that builds on those.
+   */
+  readonly level?: 1 | 2 | 3;
 }
 
 /** A schedule that violates the rule, using only steps that a player can choose. */
@@ -30,6 +39,24 @@ export interface Puzzle extends PuzzleText, PuzzleSolution {
   readonly symptom: string;
   /** The buggy module, minified so that learners don't read a solution by accident. */
   readonly code: string;
+  /** The bug's id in the mistake catalogue. Absent in archives from earlier versions. */
+  readonly mistake?: string;
+  /** From the buggy code to the correct code. Absent in those archives, and if the edition withholds solutions. */
+  readonly diff?: readonly Hunk[];
+}
+
+/** A puzzle as one learner may see it. */
+export interface LearnerPuzzle extends Puzzle {
+  /** Unless this is set, `diff` is shown only after a warning. */
+  readonly isTaskSolved?: boolean;
+}
+
+/** Removes the diff if the task is unsolved and the edition doesn't reveal the solutions of unsolved tasks. */
+export function toLearnerPuzzle(
+  puzzle: Puzzle,
+  { isTaskSolved, allowsReveal }: { readonly isTaskSolved: boolean; readonly allowsReveal: boolean },
+): LearnerPuzzle {
+  return { ...(isTaskSolved || allowsReveal ? puzzle : withoutDiff(puzzle)), isTaskSolved };
 }
 
 /** The par score: how many steps the shortest known solution takes after the opening. */
@@ -38,12 +65,12 @@ export function parOf({ opening, schedule }: PuzzleSolution): number {
 }
 
 /** The puzzle data embedded in the page. */
-export interface PuzzleView extends Omit<Puzzle, 'code' | 'breaks'> {
+export interface PuzzleView extends Omit<LearnerPuzzle, 'code' | 'breaks'> {
   /** The name and source of the rule to violate. */
   readonly rule: string;
 }
 
-export function toPuzzleView({ code: _code, breaks, ...puzzle }: Puzzle): PuzzleView {
+export function toPuzzleView({ code: _code, breaks, ...puzzle }: LearnerPuzzle): PuzzleView {
   return {
     ...puzzle,
     rule: checkersNamed([breaks])

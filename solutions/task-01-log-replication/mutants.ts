@@ -7,6 +7,8 @@ export const mutants = [
       wrong: 'After any successful reply, the leader sets the follower’s matchIndex to the end of the leader’s log.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'Set matchIndex from the request that was answered: its prevLogIndex plus the number of its entries.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -66,6 +68,8 @@ export const mutants = [
       wrong: 'A new leader initialises each matchIndex to its last log index + 1, instead of 0.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'Start each matchIndex at 0, and raise it only when the follower confirms entries.',
+      level: 1,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [
@@ -335,6 +339,8 @@ export const mutants = [
       wrong: 'The leader sets prevLogIndex to its last log index − 1, regardless of which entries it sends.',
       goal: 'Make two servers store different commands at the same index and term.',
       breaks: 'LM',
+      fix: 'Set prevLogIndex to the index just before the first entry that is sent.',
+      level: 2,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

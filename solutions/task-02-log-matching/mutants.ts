@@ -18,6 +18,8 @@ export const mutants = [
       wrong: 'A follower truncates its log after the received entries, even if nothing conflicts.',
       goal: 'Make a follower delete a committed entry, then elect that follower as leader.',
       breaks: 'LC',
+      fix: 'Truncate only at an entry whose term conflicts with the leader’s.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -29,7 +31,10 @@ export const mutants = [
       {
         find: mergeEntries,
         replace: `  if (prevLogIndex < ctx.log.lastIndex(state) || entries.length > 0) {
-    ctx.log.truncateFrom(state, prevLogIndex + 1); ctx.log.append(state, ...entries); mustPersist = true; }
+    ctx.log.truncateFrom(state, prevLogIndex + 1);
+    ctx.log.append(state, ...entries);
+    mustPersist = true;
+  }
 `,
       },
     ],
@@ -145,6 +150,8 @@ export const mutants = [
       wrong: 'A follower acknowledges new entries without persisting them.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'Persist new entries before acknowledging them.',
+      level: 1,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [
@@ -227,6 +234,8 @@ export const mutants = [
       wrong: 'A follower checks that its log reaches prevLogIndex, but ignores prevLogTerm.',
       goal: 'Make two logs share an entry but differ in an earlier entry.',
       breaks: 'LM',
+      fix: 'Reject the message unless the entry at prevLogIndex has the term prevLogTerm.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -262,6 +271,8 @@ export const mutants = [
       wrong: 'On a heartbeat, a follower skips the log consistency check but still advances commitIndex.',
       goal: 'Make two servers commit different entries at the same index.',
       breaks: 'SMS',
+      fix: 'Check a heartbeat like any other AppendEntries, and commit only the entries that it verifies.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -278,7 +289,11 @@ export const mutants = [
     edits: [
       {
         find: '  const { prevLogIndex,',
-        replace: `  if (message.entries.length === 0) { if (mustPersist) void ctx.persist(); state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, ctx.log.lastIndex(state))); return { term: state.currentTerm, success: true }; }
+        replace: `  if (message.entries.length === 0) {
+    if (mustPersist) void ctx.persist();
+    state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, ctx.log.lastIndex(state)));
+    return { term: state.currentTerm, success: true };
+  }
   const { prevLogIndex,`,
       },
     ],
@@ -733,6 +748,8 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
       wrong: 'A follower clears votedFor when it receives AppendEntries for its current term.',
       goal: 'Elect two leaders in the same term.',
       breaks: 'ES',
+      fix: 'Clear votedFor only when the term increases.',
+      level: 1,
     },
     edits: [{ find: 'if (message.term > state.currentTerm) {', replace: 'if (message.term >= state.currentTerm) {' }],
   },

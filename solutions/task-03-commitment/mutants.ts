@@ -13,6 +13,8 @@ export const mutants = [
       wrong: 'The leader commits an entry from an earlier term as soon as a majority stores it.',
       goal: 'Commit an entry from an earlier term, then elect a leader that is missing it.',
       breaks: 'LC',
+      fix: 'Count copies only for an entry of the current term, which commits the earlier entries with it.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver', among: ['S1', 'S2'] },
@@ -55,6 +57,8 @@ export const mutants = [
       wrong: 'The leader commits an entry when the number of copies is one short of a majority.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'Require copies on more than half of the servers, so that every election involves one of them.',
+      level: 1,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [{ find: majority, replace: 'const majority = Math.floor(voters.length / 2);' }],
@@ -90,6 +94,8 @@ export const mutants = [
       wrong: 'The leader counts its own copy of an entry before that copy is on disk.',
       goal: 'Make the leader commit an entry that is not on a majority of disks.',
       breaks: 'MAJORITY',
+      fix: 'Count the leader’s copy only after its disk write has finished.',
+      level: 2,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

@@ -7,6 +7,8 @@ export const mutants = [
       wrong: 'A server applies every entry in its log, even if the entry is not committed.',
       goal: 'Make two servers apply different commands at the same index.',
       breaks: 'SMS',
+      fix: 'Apply entries only up to commitIndex.',
+      level: 1,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [
@@ -198,6 +200,8 @@ export const mutants = [
       wrong: 'When a server applies a put, it stores its local time with the value.',
       goal: 'Make two servers apply the same entries but end up in different states.',
       breaks: 'REPLICAS',
+      fix: 'Compute the new state from the old state and the command alone; a timestamp belongs in the log entry.',
+      level: 1,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

@@ -8,6 +8,8 @@ export const mutants = [
       wrong: 'A voter treats the longer log as more up to date, even if its last term is lower.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'Compare the last terms first, and the lengths only if those terms are equal.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -78,6 +80,8 @@ export const mutants = [
       wrong: 'A voter compares only the last terms of the two logs, and ignores their lengths.',
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'If the last terms are equal, require the candidate’s log to be at least as long as the voter’s.',
+      level: 1,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -388,6 +392,8 @@ export const mutants = [
       wrong: 'A candidate also counts votes from its earlier elections.',
       goal: 'Elect two leaders in the same term.',
       breaks: 'ES',
+      fix: 'Count a vote only if it answers a request of the current term.',
+      level: 1,
     },
     edits: [
       {
@@ -487,6 +493,8 @@ export const mutants = [
       wrong: 'A server clears votedFor when it receives RequestVote for its current term.',
       goal: 'Elect two leaders in the same term.',
       breaks: 'ES',
+      fix: 'Clear votedFor only when the term increases.',
+      level: 1,
     },
     edits: [
       {
@@ -630,6 +638,8 @@ export const mutants = [
       wrong: 'A voter persists the new term, but not its vote.',
       goal: 'Elect two leaders in the same term.',
       breaks: 'ES',
+      fix: 'Persist the vote as well as the term before replying.',
+      level: 1,
     },
     edits: [
       {
@@ -938,6 +948,8 @@ export const mutants = [
         'A candidate waits for its disk write before it sends RequestVote. It then uses currentTerm, which may have changed.',
       goal: 'Make a server vote for two candidates in the same term.',
       breaks: 'ONE-VOTE',
+      fix: 'Request votes only for the term in which the candidate voted for itself.',
+      level: 2,
     },
     edits: [
       {

@@ -542,6 +542,8 @@ export function onDurable`,
       wrong: 'A server matches waiting clients to applied entries by index only, and ignores the term.',
       goal: 'Make a server report success for a command that was never committed.',
       breaks: 'ANSWER',
+      fix: 'Report success only if the applied entry has both the index and the term of the client’s entry.',
+      level: 2,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },

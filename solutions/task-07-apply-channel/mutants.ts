@@ -319,6 +319,8 @@ export function onSteppedDown`,
       wrong: 'A server advances lastApplied before the state machine has finished applying the entry.',
       goal: 'Make a server’s lastApplied point to an entry that is not applied yet.',
       breaks: 'APPLY-ORDER',
+      fix: 'Advance lastApplied only after the state machine has finished.',
+      level: 2,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

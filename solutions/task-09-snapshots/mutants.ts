@@ -611,6 +611,8 @@ export const mutants = [
       wrong: 'When a server takes a snapshot, it persists the shortened log first and the snapshot second.',
       goal: 'Reach a state where a disk has neither the discarded entries nor a snapshot of them.',
       breaks: 'SNAPSHOT',
+      fix: 'Persist the snapshot and the shortened log in one write.',
+      level: 3,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

@@ -7,6 +7,8 @@ export const mutants = [
       wrong: 'A server serves reads from its local state, without contacting other servers.',
       goal: 'Make a client read stale data.',
       breaks: 'LIN',
+      fix: 'Send reads through the log, so that a majority confirms the leader before it replies.',
+      level: 2,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

@@ -109,6 +109,8 @@ export const mutants = [
       wrong: 'The ballot comparison treats all ballots as equal.',
       goal: 'Make a proposer send accept for a ballot that no majority has promised.',
       breaks: 'P2C',
+      fix: 'Compare ballots by their rounds, and then by their proposers.',
+      level: 2,
     },
     edits: [
       {
@@ -155,6 +157,8 @@ export const mutants = [
       wrong: 'An acceptor sends a promise without persisting it.',
       goal: 'Make an acceptor accept a ballot after it has promised a higher ballot.',
       breaks: 'PROMISE-MONO',
+      fix: 'Persist the promised ballot before replying.',
+      level: 2,
       setup: [
         { do: 'ask', node: 'C1' },
         { do: 'deliver', until: { node: 'C1', field: 'promises.S2.from', is: 'S2' } },
@@ -250,6 +254,8 @@ export const mutants = [
       wrong: 'An acceptor records the ballot of every prepare as promised, even if it rejects that prepare.',
       goal: 'Make an acceptor lower its promised ballot.',
       breaks: 'PROMISE-MONO',
+      fix: 'Leave the promised ballot unchanged when rejecting a prepare.',
+      level: 2,
     },
     edits: [
       {
@@ -315,6 +321,8 @@ export const mutants = [
       wrong: 'An acceptor’s promise never reports the value that the acceptor has accepted.',
       goal: 'Make the acceptors choose two different values.',
       breaks: 'AGREE',
+      fix: 'Report the last accepted ballot and value in every promise.',
+      level: 2,
       setup: [
         { do: 'ask', node: 'C1' },
         { do: 'deliver', among: ['C1', 'S1', 'S2'] },
@@ -409,6 +417,8 @@ export const mutants = [
       wrong: 'A proposer also counts promises for its earlier ballots.',
       goal: 'Make a proposer send accept for a ballot that no majority has promised.',
       breaks: 'P2C',
+      fix: 'Count only the promises for the current ballot.',
+      level: 2,
     },
     edits: [
       {

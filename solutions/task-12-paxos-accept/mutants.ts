@@ -17,6 +17,8 @@ export const mutants = [
       wrong: 'A proposer proposes its own value, even if a promise reports an accepted value.',
       goal: 'Make the acceptors choose two different values.',
       breaks: 'AGREE',
+      fix: 'Propose the reported value with the highest ballot, and the proposer’s own only if none is reported.',
+      level: 2,
       setup: [
         { do: 'ask', node: 'C1' },
         { do: 'deliver', among: ['C1', 'S1', 'S2'] },

@@ -17,6 +17,8 @@ export const mutants = [
       wrong: 'A new leader runs phase 1 only for its first open slot, instead of all open slots.',
       goal: 'Make the acceptors choose two different commands for the same slot.',
       breaks: 'SLOT-AGREE',
+      fix: 'Run phase 1 for every slot from the first open one onwards.',
+      level: 3,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },
@@ -114,6 +116,8 @@ export const mutants = [
       wrong: 'An acceptor’s promise omits the slots that the acceptor has already executed.',
       goal: 'Make the acceptors choose two different commands for the same slot.',
       breaks: 'SLOT-AGREE',
+      fix: 'Report the accepted value of every slot that the prepare covers, even if it is executed.',
+      level: 3,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver' },

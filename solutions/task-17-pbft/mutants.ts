@@ -338,6 +338,8 @@ export const mutants = [
       wrong: 'A replica executes a committed request without waiting for lower sequence numbers.',
       goal: 'Make two replicas execute requests in different orders.',
       breaks: 'EXECUTION',
+      fix: 'Execute a committed request only after all lower sequence numbers.',
+      level: 3,
     },
     edits: [
       {
@@ -347,7 +349,7 @@ export const mutants = [
     executed.push(seq);
     state.lastExecuted = Math.max(state.lastExecuted, seq);
     execute(state, slot.accepted.request, seq, ctx);
-  } else if (seq < 0) executeInOrder(state, ctx);
+  }
 }`,
       },
     ],
@@ -434,6 +436,8 @@ export const mutants = [
       wrong: 'A client also counts replies to its earlier requests.',
       goal: 'Make a client accept an earlier request’s result for its current request.',
       breaks: 'BFT-RESULT',
+      fix: 'Count only the replies that carry the current request’s timestamp.',
+      level: 3,
     },
     edits: [
       {

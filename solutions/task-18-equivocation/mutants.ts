@@ -15,11 +15,13 @@ export const mutants = [
         'A replica treats two messages with different sequence numbers as conflicting, if their signer, type and view match.',
       goal: 'Make a replica accuse a correct replica.',
       breaks: 'ACCURACY',
+      fix: 'Compare two messages only if their sequence numbers match too.',
+      level: 3,
     },
     edits: [
       {
         find: '): string {\n  return `${signer} ${type} ${view} ${seq}`;',
-        replace: '): string {\n  return `${signer} ${type} ${view + 0 * seq}`;',
+        replace: '): string {\n  return `${signer} ${type} ${view}`;',
       },
     ],
   },

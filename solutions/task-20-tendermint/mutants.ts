@@ -26,6 +26,8 @@ export const mutants = [
       wrong: 'A validator treats half of the voting power as a quorum.',
       goal: 'Make a validator precommit a block without prevotes from more than two thirds of the voting power.',
       breaks: 'QUORUM',
+      fix: 'Require more than two thirds of the voting power.',
+      level: 3,
     },
     edits: [
       {
@@ -103,6 +105,8 @@ export const mutants = [
       wrong: 'A validator clears its lock when it starts a new round.',
       goal: 'Make a validator precommit one block, then prevote another block without a prevote quorum that unlocks it.',
       breaks: 'LOCK',
+      fix: 'Keep the lock from round to round, and clear it only at the next height.',
+      level: 3,
       setup: [{ do: 'deliver', until: { node: 'S3', field: 'lockedRound', is: 0 } }],
     },
     edits: [
@@ -136,6 +140,8 @@ export const mutants = [
       wrong: 'A validator sends its votes without persisting them.',
       goal: 'Make a validator send two conflicting votes in the same round.',
       breaks: 'TM-NO-EQUIV',
+      fix: 'Persist each signed message before sending it.',
+      level: 3,
     },
     edits: [
       { find: '  store(state, message, ctx);\n  void ctx.persist();\n', replace: '  store(state, message, ctx);\n' },
@@ -321,6 +327,8 @@ export const mutants = [
       wrong: 'A validator prevotes nil when its propose timeout fires, even if it has already left the propose step.',
       goal: 'Make a validator send two conflicting votes in the same round.',
       breaks: 'TM-NO-EQUIV',
+      fix: 'Act on the propose timeout only while still in the propose step.',
+      level: 3,
     },
     edits: [
       {

@@ -13,7 +13,7 @@ import { reproduceFailedRun } from '../actions/failed-run.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
 import { openPage } from '../actions/open-page.ts';
 import { fuzzOption } from '../options.ts';
-import { pickUnsolvedPuzzle, listPuzzles, requirePuzzle } from './puzzle.ts';
+import { pickUnsolvedPuzzle, listPuzzles, puzzleForLearner, requirePuzzle } from './puzzle.ts';
 import { requirePlayable, resolveStage } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -49,14 +49,18 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         })
         .option('puzzle', {
           type: 'string',
-          describe: 'Make a buggy cluster violate a rule; takes a puzzle name (default: a random unsolved puzzle)',
+          describe: 'Make a buggy cluster violate a rule; takes a puzzle name (default: the next unsolved puzzle)',
         })
-        .option('list', { type: 'boolean', default: false, describe: 'List the puzzles and mark the solved ones' })
+        .option('list', {
+          type: 'boolean',
+          default: false,
+          describe: 'List the puzzles, easiest first, and mark the solved ones',
+        })
         .example([
           ['$0 play task-05', 'Watch your servers hold elections, and crash the leader'],
           ['$0 play task-05 --failure', 'Open the last failing run'],
           ['$0 play task-20 --byzantine S1', 'Run four validators, one of them Byzantine'],
-          ['$0 play --puzzle', 'Play a puzzle for a task that you have solved'],
+          ['$0 play --puzzle', 'Play the next unsolved puzzle; it needs no code'],
           ['$0 play task-05 --puzzle', 'Play a puzzle about elections'],
         ]),
     async (args) => {
@@ -89,7 +93,8 @@ async function playPuzzle(session: Session, name: string, task: Task | undefined
     return exitCodes.passed;
   }
   const puzzleTask = task ?? (await resolveTask(session, puzzle.task, EXAMPLE));
-  return withPuzzle(puzzleTask, puzzle, (mutatedTask) => play(session, mutatedTask, { puzzle }));
+  const options = { puzzle: await puzzleForLearner(session, puzzleTask, puzzle) };
+  return withPuzzle(puzzleTask, puzzle, (mutatedTask) => play(session, mutatedTask, options));
 }
 
 async function play(session: Session, task: Task, start: PlayOptions = {}): Promise<ExitCode> {

@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
+import { saveQuizOutcome } from '../../progress/practice-store.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -70,6 +71,8 @@ describe.runIf(hasBrowser())('a puzzle on the play page', () => {
     const replay = await grade(...line.split(' ').slice(2));
     expect(replay).toMatchObject({ code: 0, err: expect.stringMatching(/^Solved: par 11, you took 11\./) as unknown });
     expect(replay.out).toContain('Where it goes wrong: onRequestVote');
+    expect(replay.out).toContain('The fix: Persist the vote');
+    expect(replay.out).not.toMatch(/\(line \d|before\.vote/);
     expect((await grade('play', '5', '--list')).out).toMatch(/1 solved.*two-leaders {2}par 11, solved in 11/s);
   });
 });
@@ -120,11 +123,13 @@ test('does not accept a run that violates no rule or belongs to another puzzle',
   expect(await grade(...savePartialRun(8, ''))).toMatchObject({ code: 2, out: '' });
 });
 
-test('picks a random puzzle from the named task or from the solved tasks', async () => {
-  expect((await grade('play', '--puzzle')).out).toContain('not solved a task that has puzzles yet');
+test('offers the easiest puzzle before any task is solved, unless another is suggested', async () => {
+  expect((await grade('play', '--puzzle')).out).toContain('`last-term-only`');
+  await saveQuizOutcome(book.root, { lesson: task, card: 'any', puzzle: 'longer-log', isCorrect: false }, new Date(0));
+  expect((await grade('play', '--list')).out).toContain('\n\ntask-05 longer-log  par 17, hard  suggested\n');
   expect(await grade('play', '5', '--puzzle')).toMatchObject({
     code: 0,
-    out: expect.stringMatching(/^The puzzle `[\w-]+`, par \d+,/) as unknown,
+    out: expect.stringMatching(/^The puzzle `longer-log`, par \d+,/) as unknown,
   });
   expect(await grade('play', '--puzzle', 'two-leader')).toEqual({
     code: 2,
@@ -132,9 +137,12 @@ test('picks a random puzzle from the named task or from the solved tasks', async
     err: expect.stringContaining('Did you mean `two-leaders`?') as unknown,
   });
   expect((await grade('--complete-line', 'grade', 'play', '--puzzle', 'two')).out.trim()).toBe('two-leaders');
+});
+
+test('prints the code of the fix once the task is solved', async () => {
   const points = readMaxPoints();
   book.write('.grade/progress.json', JSON.stringify({ version: 1, tasks: { [task]: { best: points, last: points } } }));
-  expect((await grade('play', '--puzzle')).out).toMatch(/^The puzzle `/);
+  expect((await grade(...savePartialRun(Infinity))).out).toMatch(/^ {2}\+ .*state\.votedFor !== before\.vote/m);
 });
 
 function readMaxPoints(): number {

@@ -1,8 +1,11 @@
-import { randomInt } from 'node:crypto';
 import { playableTasks } from '../../harness/protocol/registry.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
-import type { Puzzle } from '../../workbook/puzzle.ts';
+import { loadArchive } from '../../workbook/archive.ts';
+import { parOf, toLearnerPuzzle, type LearnerPuzzle, type Puzzle } from '../../workbook/puzzle.ts';
+import { nextPuzzle, orderPuzzles, type PuzzleEntry } from '../../workbook/puzzle-order.ts';
+import { readPractice } from '../../progress/practice-store.ts';
+import { isPuzzleSuggested } from '../../progress/weak-spots.ts';
 import { readSolved } from '../../progress/solved-puzzles.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { puzzleListLines } from '../../report/terminal/puzzle-lines.ts';
@@ -15,33 +18,12 @@ import '../../protocols/index.ts';
 
 const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 
-/**
- * Picks a random unsolved puzzle (a buggy cluster that the player must drive into a violation) from `task`, or by
- * default from the solved tasks. Returns a message if none is left.
- */
-export async function pickUnsolvedPuzzle(
-  { root, loadTasks }: Session,
-  task: Task | undefined,
-): Promise<Puzzle | string> {
-  const all = await puzzlesOf(root, task);
-  if (all.length === 0)
+/** Picks the next unsolved puzzle of `task`, or of the whole workbook. Returns a message if none is left. */
+export async function pickUnsolvedPuzzle({ root }: Session, task: Task | undefined): Promise<Puzzle | string> {
+  const entries = await orderedPuzzlesOf(root, task);
+  if (entries.length === 0)
     throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : 'This workbook has no puzzles.');
-  const bestStepCountOf = await readSolved(root);
-  const isUnsolved = (puzzle: Puzzle): boolean => bestStepCountOf(puzzle) === undefined;
-  if (task)
-    return pickRandom(all.filter(isUnsolved)) ?? `You have solved every puzzle of ${shortId(task.id)}. ${LIST_HINT}`;
-  const [{ tasks }, progress] = await Promise.all([loadTasks(), readProgress(root)]);
-  const done = new Set(
-    taskStatuses(tasks, progress)
-      .filter(({ best, max }) => best === max)
-      .map((status) => status.task.id),
-  );
-  const eligible = all.filter((puzzle) => done.has(puzzle.task));
-  if (eligible.length === 0)
-    return `You have not solved a task that has puzzles yet. To try one anyway: npx grade play ${shortId(all[0]?.task ?? '')} --puzzle`;
-  return (
-    pickRandom(eligible.filter(isUnsolved)) ?? `You have solved every puzzle for your completed tasks. ${LIST_HINT}`
-  );
+  return nextPuzzle(entries) ?? `You have solved every puzzle${task ? ` of ${shortId(task.id)}` : ''}. ${LIST_HINT}`;
 }
 
 export async function requirePuzzle({ root }: Session, name: string, task: Task | undefined): Promise<Puzzle> {
@@ -57,12 +39,28 @@ export async function requirePuzzle({ root }: Session, name: string, task: Task 
   );
 }
 
-function pickRandom(puzzles: readonly Puzzle[]): Puzzle | undefined {
-  return puzzles.length === 0 ? undefined : puzzles[randomInt(puzzles.length)];
+/** Decides whether the learner may see the code of the puzzle's fix. */
+export async function puzzleForLearner({ root }: Session, task: Task, puzzle: Puzzle): Promise<LearnerPuzzle> {
+  const isTaskSolved = taskStatuses([task], await readProgress(root)).some(({ best, max }) => best === max);
+  // A course that withholds tests or walkthroughs would not want to give the answers away.
+  const allowsReveal = !loadArchive(root)?.omitsWalkthroughs && task.manifest.withheldPoints === undefined;
+  return toLearnerPuzzle(puzzle, { isTaskSolved, allowsReveal });
 }
 
 export async function listPuzzles({ root, terminal }: Session, task: Task | undefined): Promise<void> {
-  terminal.print(puzzleListLines(await puzzlesOf(root, task), await readSolved(root), reportOptions(root, terminal)));
+  terminal.print(puzzleListLines(await orderedPuzzlesOf(root, task), reportOptions(root, terminal)));
+}
+
+async function orderedPuzzlesOf(root: string, task: Task | undefined): Promise<readonly PuzzleEntry<Puzzle>[]> {
+  const [puzzles, bestSteps, practice] = await Promise.all([
+    puzzlesOf(root, task),
+    readSolved(root),
+    readPractice(root),
+  ]);
+  return orderPuzzles(
+    puzzles.map((puzzle) => ({ ...puzzle, par: parOf(puzzle) })),
+    { bestSteps, isSuggested: (puzzle) => isPuzzleSuggested(practice, puzzle) },
+  );
 }
 
 async function puzzlesOf(root: string, task: Task | undefined): Promise<readonly Puzzle[]> {

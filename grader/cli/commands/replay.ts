@@ -4,7 +4,8 @@ import { isEqual } from '../../harness/kernel/plain.ts';
 import { withReliableCauses } from '../../diagnosis/cause.ts';
 import { readLastRunOf } from '../../report/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
-import type { RunResult, Task, TaskResult } from '../../results/model.ts';
+import type { RunResult, Task, TaskResult, TestResult } from '../../results/model.ts';
+import { withReliableCause } from '../../results/reliable-cause.ts';
 import { withStoredFaultyEvents } from '../../results/stored-faulty-events.ts';
 import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
 import { saveSolved } from '../../progress/solved-puzzles.ts';
@@ -15,6 +16,7 @@ import { divergenceLines } from '../../report/terminal/divergence-lines.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonReport } from '../../report/json.ts';
+import { puzzleFixLines } from '../../report/terminal/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
 import { renderReplay } from '../../report/html/replay-page.ts';
 import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
@@ -27,6 +29,7 @@ import { fuzzOption, runOptions, suiteOptions, type RunArguments, taskArgument }
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
+import { puzzleForLearner } from './puzzle.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -150,7 +153,7 @@ async function replayPuzzle(
     );
   const result = await withPuzzle(task, puzzle, (mutatedTask) =>
     withReplayTask(mutatedTask, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
-      replay(session, run, { ...args, seed: 1, whole: true }),
+      replay(session, run, { ...args, seed: 1, whole: true }, withoutLines),
     ),
   );
   if (args.reference) return exitCodeOf(result);
@@ -162,13 +165,24 @@ async function replayPuzzle(
     return exitCodeOf(result) || exitCodes.failed;
   }
   const steps = schedule.length - opening;
+  if (!args.json) {
+    const options = reportOptions(session.root, session.terminal);
+    session.terminal.print(['', ...puzzleFixLines(await puzzleForLearner(session, task, puzzle), options), '']);
+  }
   session.terminal.note(`Solved: par ${parOf(puzzle)}, you took ${steps}. Next puzzle: npx grade play --puzzle`);
   const saveFailure = await saveSolved(session.root, puzzle, steps);
   if (saveFailure !== null) session.terminal.note(saveFailure);
   return exitCodes.passed;
 }
 
-async function replay(session: Session, task: Task, args: ReplayArguments): Promise<RunResult> {
+type CausePresenter = (result: RunResult, task: Task, last: TaskResult | undefined) => RunResult | Promise<RunResult>;
+
+async function replay(
+  session: Session,
+  task: Task,
+  args: ReplayArguments,
+  presentCauses: CausePresenter = locateCauses,
+): Promise<RunResult> {
   if (args.against && isWholeNodeTask(task.id))
     throw new UsageError(
       `Your server has its own messages and timers, so its runs can't be compared with the reference's. To see the reference's runs: npx grade replay ${task.id} --reference --whole`,
@@ -205,7 +219,7 @@ async function replay(session: Session, task: Task, args: ReplayArguments): Prom
     };
   };
   const result = withStoredFaultyEvents(await replayed(run), last);
-  const withCauses = await locateCauses(result, run, last);
+  const withCauses = await presentCauses(result, run, last);
   const reference = args.against ? await replayed(withReference(session.root, task)) : null;
   const { terminal, root } = session;
   if (args.json) terminal.printRaw(jsonReport(result, root));
@@ -245,4 +259,14 @@ async function locateCauses(result: RunResult, { submission }: Task, last: TaskR
       })),
     ),
   };
+}
+
+/** Keeps the reliable causes, but refers to no lines, because a puzzle's code is minified. */
+function withoutLines(result: RunResult): RunResult {
+  const present = (test: TestResult): TestResult => {
+    if (!test.failure) return test;
+    const { frame: _frame, ...failure } = withReliableCause(test.failure, undefined);
+    return { ...test, failure };
+  };
+  return { ...result, tasks: result.tasks.map((task) => ({ ...task, tests: task.tests.map(present) })) };
 }

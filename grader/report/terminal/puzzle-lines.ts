@@ -1,6 +1,7 @@
-import { parOf, type Puzzle } from '../../workbook/puzzle.ts';
-import type { BestStepsLookup } from '../../progress/solved-puzzles.ts';
+import { parOf, type LearnerPuzzle, type Puzzle } from '../../workbook/puzzle.ts';
+import type { PuzzleEntry } from '../../workbook/puzzle-order.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { hunkLines } from './hunk-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { plural } from '../../support/plural.ts';
 import { readingWidth, wrap } from './wrap.ts';
@@ -10,25 +11,44 @@ import { readingWidth, wrap } from './wrap.ts';
  * length of the shortest known solution (par) and the learner's best step count.
  */
 export function puzzleListLines(
-  puzzles: readonly Puzzle[],
-  bestStepsOf: BestStepsLookup,
+  entries: readonly PuzzleEntry<Puzzle>[],
   { paint, width }: ReportOptions,
 ): readonly string[] {
-  if (puzzles.length === 0) return ['There are no puzzles to list.'];
-  const solved = puzzles.filter((puzzle) => bestStepsOf(puzzle) !== undefined).length;
-  const lines = puzzles.flatMap((puzzle) => {
-    const best = bestStepsOf(puzzle);
-    const score = `par ${parOf(puzzle)}${best === undefined ? '' : `, solved in ${best}`}`;
+  if (entries.length === 0) return ['There are no puzzles to list.'];
+  const solved = entries.filter(({ bestSteps }) => bestSteps !== undefined).length;
+  const lines = entries.flatMap(({ puzzle, difficulty, bestSteps: best, isSuggested }) => {
+    const score = `par ${parOf(puzzle)}${best === undefined ? '' : `, solved in ${best}`}, ${difficulty}`;
     return [
-      `${shortId(puzzle.task)} ${paint.strong(puzzle.name)}  ${paint.dim(score)}`,
+      `${shortId(puzzle.task)} ${paint.strong(puzzle.name)}  ${paint.dim(score)}${isSuggested ? '  suggested' : ''}`,
       ...wrap(`${puzzle.wrong} ${puzzle.goal}`, readingWidth(width) - 2).map((line) => `  ${line}`),
     ];
   });
   return [
-    `${plural(puzzles.length, 'puzzle')}, ${solved} solved. Par is the length of the shortest known solution.`,
+    `${plural(entries.length, 'puzzle')}, ${solved} solved. Par is the length of the shortest known solution.`,
+    ...(entries[0]?.isSuggested ? ['A suggested puzzle matches a mistake in your code or a wrong quiz answer.'] : []),
     '',
     ...lines,
     '',
-    'To play one: npx grade play --puzzle <name>',
+    ...(solved < entries.length ? ['To play the first unsolved one: npx grade play --puzzle'] : []),
+    'To choose one: npx grade play --puzzle <name>',
   ];
+}
+
+/** Explains a solved puzzle's bug. A terminal has no folds, so the code is printed only if the task is solved. */
+export function puzzleFixLines(
+  { task, wrong, symptom, fix, diff, isTaskSolved }: LearnerPuzzle,
+  { paint, width }: ReportOptions,
+): readonly string[] {
+  const paragraph = (text: string): readonly string[] => wrap(text, readingWidth(width));
+  const words = [`The bug: ${wrong}`, fix === undefined ? symptom : `The fix: ${fix}`].flatMap(paragraph);
+  if (!diff) return words;
+  if (isTaskSolved)
+    return [
+      ...words,
+      '',
+      'The bug (-) and its fix (+) in code:',
+      ...diff.flatMap((hunk) => ['', ...hunkLines(hunk, paint)]),
+    ];
+  const warning = `The code is part of the reference for ${shortId(task)}, which you haven't solved. To see it anyway, unfold it on the solved puzzle's page.`;
+  return [...words, ...paragraph(warning)];
 }

@@ -1,6 +1,7 @@
 import { hunksOf, type DiffLine } from '../../support/line-diff.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
+import { hunkLines } from './hunk-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { wrap } from './wrap.ts';
 
@@ -63,11 +64,7 @@ function comparisonLines({ own, name }: Solution, { paint, width }: ReportOption
     ...hunks.flatMap((hunk) => [
       '',
       paint.dim(`${INDENT}line ${hunk.first} of yours, line ${hunk.second} of ${name}`),
-      ...hunk.lines.map(({ of, text }) => {
-        const line = escapeText(text);
-        if (of === 'both') return `${INDENT}  ${line}`.trimEnd();
-        return of === 'first' ? paint.bad(`${INDENT}- ${line}`.trimEnd()) : paint.good(`${INDENT}+ ${line}`.trimEnd());
-      }),
+      ...hunkLines(hunk, paint),
     ]),
   ];
 }

@@ -4,6 +4,7 @@ import { plural } from '../../support/plural.ts';
 import { parOf, type PuzzleView } from '../../workbook/puzzle.ts';
 import type { PlayHost } from './play-host.ts';
 import type { PlaySession } from './play-session.ts';
+import { PuzzleFix } from './puzzle-fix.tsx';
 
 /** How many steps of the solution each hint reveals. */
 const STEPS_PER_HINT = 4;
@@ -59,6 +60,7 @@ export function PuzzlePanel({ puzzle, session, host, encodedRun, hintCount, onHi
           </>
         )}
       </div>
+      {isSolved && <PuzzleFix puzzle={puzzle} />}
       <ol aria-live="polite" hidden={isSolved} tabIndex={hints.length > 0 ? 0 : undefined}>
         {hints.map((hint) => (
           <li>{hint}</li>

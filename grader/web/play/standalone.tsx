@@ -19,7 +19,7 @@ export function start(setup: PlaySetup): void {
     saveBest,
     afterSolving: (encodedRun) => (
       <>
-        <p>Run this command in your terminal. It shows where the bug is and records the puzzle as solved.</p>
+        <p>To record the puzzle as solved, run this command in your terminal.</p>
         <CopyableCommand line={`${replay}=${encodedRun}`} />
       </>
     ),

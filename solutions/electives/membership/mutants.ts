@@ -145,6 +145,8 @@ export const mutants = [
         'A new leader may change the membership before it commits an entry from its own term. The 2014 thesis has this bug.',
       goal: 'S1 has an entry that removes S2, and S2 is now the leader. Elect a leader that is missing a committed entry.',
       breaks: 'LC',
+      fix: 'Refuse membership changes until the leader has committed an entry of its own term.',
+      level: 3,
       setup: [
         { do: 'fire', node: 'S1', timer: 'election' },
         { do: 'deliver', until: { node: 'S1', field: 'role', is: 'leader' } },

@@ -79,6 +79,8 @@ export const mutants = [
       wrong: 'A restarted replica joins a view change before it has finished recovery.',
       goal: 'Start a view that is missing a committed operation.',
       breaks: 'OPERATION-KEPT',
+      fix: 'Take no part in a view change until recovery has finished.',
+      level: 3,
       setup: [{ do: 'ask', node: 'S1' }],
     },
     edits: [

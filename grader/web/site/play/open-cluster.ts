@@ -3,13 +3,14 @@ import { failedRuns } from '../../../play/failed-runs.ts';
 import { describeCode, playSetupOf, startingPointsOf } from '../../../play/play-setup.ts';
 import { readRunSetup } from '../../../progress/played-run.ts';
 import type { Task } from '../../../results/model.ts';
-import type { Puzzle } from '../../../workbook/puzzle.ts';
+import { toLearnerPuzzle, type Puzzle } from '../../../workbook/puzzle.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { decodeFragment } from '../../play/url-fragment.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchPackedJson } from '../assets.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
 import { backToTask, button, link, notice, pageUrl, type AppPage } from '../study/app-page.ts';
+import { solvedTaskIds } from '../study/solved-tasks.ts';
 import { clusterControls, stageOfQuery } from './cluster-controls.ts';
 import { loadLearnerCode } from './load-learner-code.ts';
 import { puzzlesAsset } from './play-data.ts';
@@ -17,8 +18,12 @@ import { showCluster } from './show-cluster.tsx';
 import '../../../protocols/index.ts';
 
 export async function openPuzzle(page: AppPage, task: Task, name: string): Promise<void> {
-  const puzzle = (await fetchPackedJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
-  if (!puzzle) throw new Error(`The puzzle ${name} could not be loaded.`);
+  const stored = (await fetchPackedJson<readonly Puzzle[]>(puzzlesAsset(task.id))).find((one) => one.name === name);
+  if (!stored) throw new Error(`The puzzle ${name} could not be loaded.`);
+  const puzzle = toLearnerPuzzle(stored, {
+    isTaskSolved: solvedTaskIds(page).has(task.id),
+    allowsReveal: page.book.allowsReveal === true,
+  });
   const code = { scripts: { [task.id]: puzzle.code }, standIns: [] };
   await showCluster(page, task, code, playSetupOf(task, code, { puzzle }), [
     html('p', {}, describeCode(task, code, { puzzle })),

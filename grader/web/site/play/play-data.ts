@@ -1,4 +1,4 @@
-import type { PuzzleText } from '../../../workbook/puzzle.ts';
+import type { Puzzle } from '../../../workbook/puzzle.ts';
 
 export const ENGINE_ASSET = 'play-engine.bin';
 export const PLAY_INDEX_ASSET = 'play.json';
@@ -14,8 +14,7 @@ export interface PlayIndex {
   readonly puzzles: readonly ListedPuzzle[];
 }
 
-export interface ListedPuzzle extends Omit<PuzzleText, 'breaks'> {
-  readonly task: string;
+export interface ListedPuzzle extends Pick<Puzzle, 'task' | 'name' | 'wrong' | 'goal' | 'level' | 'mistake'> {
   readonly par: number;
 }
 
