@@ -69,7 +69,7 @@ export const mutants = [
       goal: 'Elect a leader that is missing a committed entry.',
       breaks: 'LC',
       fix: 'Start each matchIndex at 0, and raise it only when the follower confirms entries.',
-      level: 1,
+      level: 2,
       setup: [{ do: 'fire', node: 'S1', timer: 'election' }, { do: 'deliver' }],
     },
     edits: [

@@ -948,7 +948,7 @@ export const mutants = [
         'A candidate waits for its disk write before it sends RequestVote. It then uses currentTerm, which may have changed.',
       goal: 'Make a server vote for two candidates in the same term.',
       breaks: 'ONE-VOTE',
-      fix: 'Request votes only for the term in which the candidate voted for itself.',
+      fix: 'Build the requests before waiting, so that they carry the term in which the candidate voted for itself.',
       level: 2,
     },
     edits: [

@@ -19,8 +19,8 @@ import '../../protocols/index.ts';
 const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 
 /** Picks the next unsolved puzzle of `task`, or of the whole workbook. Returns a message if none is left. */
-export async function pickUnsolvedPuzzle({ root }: Session, task: Task | undefined): Promise<Puzzle | string> {
-  const entries = await orderedPuzzlesOf(root, task);
+export async function pickUnsolvedPuzzle(session: Session, task: Task | undefined): Promise<Puzzle | string> {
+  const entries = await orderedPuzzlesOf(session, task);
   if (entries.length === 0)
     throw new UsageError(task ? `${shortId(task.id)} has no puzzle. ${LIST_HINT}` : 'This workbook has no puzzles.');
   return nextPuzzle(entries) ?? `You have solved every puzzle${task ? ` of ${shortId(task.id)}` : ''}. ${LIST_HINT}`;
@@ -47,18 +47,24 @@ export async function puzzleForLearner({ root }: Session, task: Task, puzzle: Pu
   return toLearnerPuzzle(puzzle, { isTaskSolved, allowsReveal });
 }
 
-export async function listPuzzles({ root, terminal }: Session, task: Task | undefined): Promise<void> {
-  terminal.print(puzzleListLines(await orderedPuzzlesOf(root, task), reportOptions(root, terminal)));
+export async function listPuzzles(session: Session, task: Task | undefined): Promise<void> {
+  const { root, terminal } = session;
+  terminal.print(puzzleListLines(await orderedPuzzlesOf(session, task), reportOptions(root, terminal)));
 }
 
-async function orderedPuzzlesOf(root: string, task: Task | undefined): Promise<readonly PuzzleEntry<Puzzle>[]> {
+async function orderedPuzzlesOf(
+  { root, loadTasks }: Session,
+  task: Task | undefined,
+): Promise<readonly PuzzleEntry<Puzzle>[]> {
   const [puzzles, bestSteps, practice] = await Promise.all([
     puzzlesOf(root, task),
     readSolved(root),
     readPractice(root),
   ]);
+  // A course may have deleted a task, but kept its solutions for the later tasks.
+  const ids = new Set((await loadTasks()).tasks.map(({ id }) => id));
   return orderPuzzles(
-    puzzles.map((puzzle) => ({ ...puzzle, par: parOf(puzzle) })),
+    puzzles.filter((puzzle) => ids.has(puzzle.task)).map((puzzle) => ({ ...puzzle, par: parOf(puzzle) })),
     { bestSteps, isSuggested: (puzzle) => isPuzzleSuggested(practice, puzzle) },
   );
 }
