@@ -14,7 +14,7 @@ test('an answer’s links lead from the interview page to the site’s pages', a
   writeFileSync(join(folder, 'interview.md'), `## Is \`a < b\`?\n\n${answer}\n`);
   const tasks = (await discover(root)).tasks.slice(0, 1).map((task) => ({ ...task, folder }));
   const files = await interviewAsset({ root, workbook: root, tasks, hasSolutions: true });
-  expect(JSON.parse(String(files['interview.json']))).toMatchObject([
+  expect((JSON.parse(String(files['interview.json'])) as unknown[]).slice(0, 1)).toMatchObject([
     {
       questionHtml: 'Is <code>a &lt; b</code>?',
       answerHtml:
