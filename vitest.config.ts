@@ -34,6 +34,8 @@ const secondTier = [
   // The proof keeps every core busy, so it runs last. Beside it, the tests of pages would time out.
   mergeConfig(graderTests('proof', [PROOF]), { test: { sequence: { groupOrder: 1 } } }),
 ];
+/** Slow checks of the quiz's code changes, which run on request. */
+const evidence = [graderTests('evidence', ['grader/**/*.evidence.ts'])];
 /** The hidden suites, on the learner's files. `npm test` leaves them out. */
 const tasks: TestProjectInlineConfiguration = {
   extends: true,
@@ -43,7 +45,7 @@ const tasks: TestProjectInlineConfiguration = {
 
 export default defineConfig(({ mode }) => ({
   test: {
-    projects: mode === 'suites' ? secondTier : [...firstTier, tasks],
+    projects: { suites: secondTier, evidence }[mode] ?? [...firstTier, tasks],
     maxWorkers: '100%',
     // Concurrent tests start their own processes, so two are enough to keep the cores busy.
     maxConcurrency: 2,

@@ -4,7 +4,7 @@ import { PaxosScript } from '../scripts/paxos.ts';
 export const paxos: Catalogue<PaxosScript> = {
   protocol: 'Paxos',
   assumptions: (servers) =>
-    `Assume ${servers} acceptors and a single decision. Proposers may compete, but eventually only one remains, and it retries with a higher ballot after a timeout that is long enough for both phases.`,
+    `Assume ${servers} acceptors and a single decision. No ballot is ever reused. Proposers may compete, but eventually only one remains, and it retries with a higher ballot after a timeout that is long enough for both phases.`,
   setup: { servers: 3, clients: 2, checkers: ['AGREE'] },
   Script: PaxosScript,
   changes: [
@@ -98,7 +98,7 @@ export const paxos: Catalogue<PaxosScript> = {
         'Once an acceptor has accepted a value, it ignores accept requests for any other value, even under a higher ballot.',
       breaks: 'liveness',
       explanation:
-        'Ignoring a request is the same as losing it, so this is safe. But acceptors can accept different values before any is chosen. If they can’t change their votes, no value may ever reach a majority.',
+        'Ignoring a request is the same as losing it, so this is safe. But acceptors can accept different values before any is chosen. If they can’t change their votes, it can happen that no value ever reaches a majority.',
       card: 'two-of-three-acceptors-hold-the-value-v-is-v-chosen',
       edits: [
         {
@@ -160,7 +160,7 @@ export const paxos: Catalogue<PaxosScript> = {
       name: 'repeat-promise',
       task: 'task-11-paxos-prepare',
       description:
-        'An acceptor also answers a prepare request whose ballot equals the one that it has promised, and so can send two promises for one ballot. Proposers still count each acceptor once.',
+        'An acceptor also answers a prepare request whose ballot equals the one that it has promised, and so can send two promises for one ballot.',
       breaks: 'nothing',
       explanation:
         'A ballot belongs to one proposer, so an equal ballot is a duplicate of the same request. The network can duplicate promises anyway, which is why a proposer counts each acceptor once and starts phase 2 once.',

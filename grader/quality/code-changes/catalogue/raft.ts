@@ -124,10 +124,10 @@ export const raft: Catalogue<RaftScript> = {
       name: 'commit-on-all',
       task: 'task-03-commitment',
       description:
-        'To advance commitIndex, a leader takes the lowest index that the servers have acknowledged, its own disk included. That entry must still be from its current term.',
+        'To advance commitIndex, a leader takes the highest index that all servers have acknowledged, its own disk included. That entry must still be from its current term.',
       breaks: 'liveness',
       explanation:
-        'The lowest index is on every server, and therefore on a majority, so each commit is still safe. But a single server that stays down stops all further commits.',
+        'That entry is on every server, and therefore on a majority, so each commit is still safe. But a single server that stays down stops all further commits.',
       card: 'when-exactly-is-a-raft-log-entry-committed',
       edits: [
         {
@@ -179,6 +179,7 @@ export const raft: Catalogue<RaftScript> = {
       card: 'how-does-raft-make-sure-that-a-new-leader-has-all-committed-entries',
       edits: [{ find: 'candidate.lastLogIndex >= voter', replace: 'candidate.lastLogIndex > voter' }],
       async play(script) {
+        script.sentences.push('All three logs are empty.');
         await script.campaign('S1', 1, 'S2');
         await script.campaign('S2', 2, 'S3');
       },

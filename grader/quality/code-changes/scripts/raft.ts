@@ -13,6 +13,7 @@ export class RaftScript extends Script<RaftState> {
   /** Lets `node` time out until it reaches `term`. */
   async campaign(node: NodeId, term: number, voter: NodeId): Promise<void> {
     const { run } = this;
+    const retry = term - run.state(node).currentTerm > 1 ? 'After a failed attempt, ' : '';
     while (run.state(node).currentTerm < term) {
       await run.fire(node, 'election');
       await run.deliverAll({ type: 'RequestVote', among: [node, voter] });
@@ -21,7 +22,7 @@ export class RaftScript extends Script<RaftState> {
     const [candidate, other] = [node, voter].map((one) => this.#nameWithLog(one));
     this.sentences.push(
       run.state(node).role === 'leader'
-        ? `${candidate} wins term ${term} with the vote of ${other}.`
+        ? `${retry}${candidate} wins term ${term} with the vote of ${other}.`
         : `${candidate} campaigns in term ${term}, but ${other} refuses its vote.`,
     );
   }
@@ -40,7 +41,7 @@ export class RaftScript extends Script<RaftState> {
     await run.ask(leader, put(key));
     const request = run.inFlight().find(({ to }) => to === follower);
     const append = `${leader} appends ${key} at index ${run.state(leader).log.length}`;
-    if (follower) await this.#replicate(leader, follower, `${append} and sends it to ${follower}`);
+    if (follower) await this.#replicate(leader, follower, `${append} and replicates to ${follower}`);
     else {
       await run.lose();
       this.sentences.push(`${append}, but its messages are lost.`);
@@ -87,7 +88,9 @@ export class RaftScript extends Script<RaftState> {
       return keys.length === 0 ? [] : [`${node} commits ${formatList(keys)}`];
     });
     const outcome = commits.join(', and ') || 'Nothing is committed';
-    this.sentences.push(`${action} (log afterwards: ${this.#describeLog(follower)}). ${outcome}.`);
+    const { log, matchIndex } = this.run.state(leader);
+    const reply = matchIndex[follower] === log.length ? 'acknowledges' : 'refuses';
+    this.sentences.push(`${action}, which ${reply} (log afterwards: ${this.#describeLog(follower)}). ${outcome}.`);
   }
 
   #committedKeys(node: NodeId): readonly string[] {

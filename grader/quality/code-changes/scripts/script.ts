@@ -36,7 +36,7 @@ export abstract class Script<State = unknown> {
   async reboot(node: NodeId): Promise<void> {
     await this.run.play({ do: 'crash', node });
     await this.run.play({ do: 'restart', node });
-    this.sentences.push(`${node} crashes and restarts.`);
+    this.sentences.push(`${node} crashes, and restarts with only what is on its disk.`);
   }
 
   /** Lets timers fire in order, and delivers every message between running nodes. Stops at the first progress. */

@@ -9,7 +9,7 @@ import { applyChange } from './apply-change.ts';
 import { catalogues } from './catalogue/index.ts';
 import { playChange } from './play-change.ts';
 
-// Too slow for CI. After editing the catalogue: VERIFY_CHANGES=1 npm run test:suites -- quality/code-changes
+// Takes minutes, so it is in neither tier. After editing the catalogue, run `npx vitest run --mode evidence`.
 
 const root = join(import.meta.dirname, '../../..');
 const { tasks } = await discover(root);
@@ -17,7 +17,7 @@ const cases = catalogues.flatMap((catalogue) => catalogue.changes.map((plan) => 
 const casesThatBreak = (what: string) => cases.filter(([, { breaks }]) => breaks === what);
 const [SEEDS, STEPS_PER_SEED, STALLED_TIMEOUTS] = [200, 200, 300];
 
-describe.runIf(process.env['VERIFY_CHANGES'] === '1')('the keys of the code changes', () => {
+describe('the keys of the code changes', () => {
   test.for(casesThatBreak('nothing'))('%s passes all suites of its task', async ([name, plan]) => {
     const { changed } = await applyChange(root, plan);
     const results = await gradeDesigns(root, [{ name, task: plan.task, code: changed }], { children: 1 });
