@@ -45,6 +45,10 @@ export const benchmarks: readonly Benchmark[] = [
     name: 'cluster',
     description: 'The cluster view’s frames and memory during ten minutes, the last minute against the first',
   },
+  {
+    name: 'quiz',
+    description: 'The time to generate a quiz question, and how often a constant guess is right',
+  },
 ];
 
 /** Bundles and runs a benchmark, and returns its output. */

@@ -1,0 +1,36 @@
+import type { Figure, QuizQuestion } from '../question.ts';
+import type { TopicName } from '../quiz-topics.ts';
+import { createQuiz } from '../quiz.ts';
+import { range } from '../sampling.ts';
+
+/** Multiplies the samples, for a longer check after changing a generator. */
+const SCALE = Number(process.env['QUIZ_SAMPLE_SCALE'] ?? 1);
+
+/** Returns the first question of the quizzes with seeds from 0. */
+export function sampleQuestions(topic: TopicName, count: number): readonly QuizQuestion[] {
+  return range(count * SCALE).flatMap((seed) => [...createQuiz({ topics: [topic], seed, count: 1 }, []).questions()]);
+}
+
+export function figureOf<Kind extends Figure['kind']>(
+  { figures }: QuizQuestion,
+  kind: Kind,
+  index = 0,
+): Extract<Figure, { kind: Kind }> {
+  const figure = figures[index];
+  if (figure?.kind !== kind) throw new Error(`Figure ${index} is not of the kind "${kind}".`);
+  return figure as Extract<Figure, { kind: Kind }>;
+}
+
+export function subsetsOf<T>(items: readonly T[]): readonly (readonly T[])[] {
+  return range(2 ** items.length).map((bits) => items.filter((_, i) => bits & (1 << i)));
+}
+
+/** Returns the share of the most frequent key. "All" counts as one answer, whatever the options are. */
+export function bestGuessRate(questions: readonly QuizQuestion[]): number {
+  const counts = new Map<string, number>();
+  for (const { form, key } of questions) {
+    const isAll = form.kind === 'several' && key.length === form.options.length;
+    for (const answer of [key.join(), ...(isAll ? ['all'] : [])]) counts.set(answer, (counts.get(answer) ?? 0) + 1);
+  }
+  return Math.max(...counts.values()) / questions.length;
+}
