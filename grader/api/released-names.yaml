@@ -6,6 +6,7 @@ commands:
   - next
   - hint
   - interview
+  - quiz
   - concepts
   - compare
   - fuzz

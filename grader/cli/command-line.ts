@@ -23,6 +23,7 @@ import { addInterview } from './commands/interview.ts';
 import { addNext } from './commands/next.ts';
 import { addNode } from './commands/node.ts';
 import { addPlay } from './commands/play.ts';
+import { addQuiz } from './commands/quiz.ts';
 import { addReplay } from './commands/replay.ts';
 import { addReport } from './commands/report.ts';
 import { addReset } from './commands/reset.ts';
@@ -37,6 +38,7 @@ const commands: Readonly<Record<CommandWord, AddCommand>> = {
   next: addNext,
   hint: addHint,
   interview: addInterview,
+  quiz: addQuiz,
   concepts: addConcepts,
   compare: addCompare,
   fuzz: addFuzz,

@@ -4,6 +4,7 @@ const learnerCommands = [
   'next',
   'hint',
   'interview',
+  'quiz',
   'concepts',
   'compare',
   'fuzz',

@@ -13,7 +13,7 @@ import {
 } from '../../report/terminal/question-lines.ts';
 import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
-import type { Prompt } from '../terminal/prompt.ts';
+import { isQuit, type Prompt } from '../terminal/prompt.ts';
 
 export interface DrillContext {
   /** The questions, in the order in which to ask them. */
@@ -92,10 +92,6 @@ async function askQuestion(
       ).map((line) => `  ${line}`),
     );
   }
-}
-
-function isQuit(text: string): boolean {
-  return /^\s*q(uit)?\s*$/i.test(text);
 }
 
 function parseGrade(text: string): Grade | undefined {

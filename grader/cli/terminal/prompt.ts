@@ -65,3 +65,7 @@ export function openPrompt(
     close: () => terminal.close(),
   };
 }
+
+export function isQuit(text: string): boolean {
+  return /^\s*q(uit)?\s*$/i.test(text);
+}

@@ -1,0 +1,97 @@
+import { randomInt } from 'node:crypto';
+import { quizJson } from '../../report/quiz-documents.ts';
+import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { selectTopics, TOPIC_NAMES } from '../../study/quiz/quiz-topics.ts';
+import { createQuiz, FRESH_SEED_LIMIT, QUESTION_COUNT_MAX } from '../../study/quiz/quiz.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import { loadCodeChanges } from '../../workbook/load-code-changes.ts';
+import { practiseQuiz } from '../actions/practise-quiz.ts';
+import { writeQuiz } from '../actions/write-quiz.ts';
+import { requireInteger, SEED_MAX } from '../options.ts';
+import type { AddCommand, Session } from '../session.ts';
+import { openPrompt } from '../terminal/prompt.ts';
+
+export const addQuiz: AddCommand = (yargs, session, finish) =>
+  yargs.command(
+    'quiz [topic..]',
+    'Answer generated questions, and have your answers checked',
+    (command) =>
+      command
+        .positional('topic', {
+          type: 'string',
+          array: true,
+          default: [] as string[],
+          defaultDescription: 'all',
+          describe: TOPIC_NAMES.join(', '),
+        })
+        .options({
+          count: {
+            type: 'number',
+            requiresArg: true,
+            describe: 'Number of questions (default: 5, or 7 without a topic)',
+          },
+          seed: { type: 'number', requiresArg: true, describe: 'Repeat the quiz with this seed' },
+          json: { type: 'boolean', default: false, describe: 'Print the questions and their keys as JSON' },
+          format: { type: 'string', requiresArg: true, describe: 'markdown: write a sheet and a separate key' },
+          out: {
+            type: 'string',
+            requiresArg: true,
+            describe: 'The sheet’s file (default: .grade/quiz.md), or - for standard output',
+          },
+        })
+        .example([
+          ['$0 quiz', 'Answer one question of each kind'],
+          ['$0 quiz elections --count 10', 'Practise one kind'],
+          ['$0 quiz raft --format markdown --out week-3.md', 'Write week-3.md and week-3-key.md'],
+        ]),
+    async (args) => finish(await runQuiz(session, { ...args, topic: args.topic.join(' ') })),
+  );
+
+interface QuizArguments {
+  readonly topic: string;
+  readonly count: unknown;
+  readonly seed: unknown;
+  readonly json: boolean;
+  readonly format: unknown;
+  readonly out: string | undefined;
+}
+
+async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode> {
+  const { root, terminal } = session;
+  const output = chooseOutput(args);
+  const request = {
+    topics: selectTopics(args.topic),
+    seed: requireInteger('--seed', args.seed ?? randomInt(FRESH_SEED_LIMIT), 0, SEED_MAX),
+    count: args.count === undefined ? undefined : requireInteger('--count', args.count, 1, QUESTION_COUNT_MAX),
+  };
+  const { tasks } = await session.loadTasks();
+  const changes = await loadCodeChanges(
+    root,
+    tasks.map(({ id }) => id),
+  );
+  const quiz = createQuiz(request, changes);
+  if (quiz.count < (request.count ?? 0)) terminal.note(`This topic ends after question ${quiz.count}.`);
+  if (output === 'json') terminal.printRaw(quizJson(quiz));
+  if (output === 'markdown') await writeQuiz(session, quiz, args.out);
+  if (output !== 'terminal') return exitCodes.passed;
+  if (!terminal.canAsk)
+    throw new UsageError(
+      'A quiz needs an interactive terminal. To get the questions and their keys, add --format markdown or --json.',
+    );
+  const prompt = openPrompt();
+  try {
+    return await practiseQuiz(session, quiz, changes, prompt.ask);
+  } finally {
+    prompt.close();
+  }
+}
+
+function chooseOutput({ json, format, out }: QuizArguments): 'terminal' | 'json' | 'markdown' {
+  if (Array.isArray(format) || Array.isArray(out))
+    throw new UsageError('--format and --out can each be given only once.');
+  if (format !== undefined && format !== 'markdown' && format !== 'json')
+    throw new UsageError('A quiz has two formats: markdown and json.');
+  if (json && format === 'markdown') throw new UsageError('Use either --json or --format markdown.');
+  if (out !== undefined && format !== 'markdown') throw new UsageError('--out requires --format markdown.');
+  return format ?? (json ? 'json' : 'terminal');
+}

@@ -1,0 +1,61 @@
+import { checkAnswer, describeForm, formatAnswer } from '../study/quiz/answer.ts';
+import { TOPICS } from '../study/quiz/quiz-topics.ts';
+import type { NumberedQuestion, Quiz } from '../study/quiz/quiz.ts';
+import { figureLines } from './terminal/quiz-figure-lines.ts';
+import { quizCommand } from './views/quiz-texts.ts';
+
+const QUIZ_HEADING = '# Consensus quiz';
+const JSON_VERSION = 1;
+const FIGURE_WIDTH = 80;
+
+/** Formats the questions as Markdown. The seed is left out, because it gives the key away. */
+export function quizSheet(quiz: Quiz): string {
+  return formatDocument([QUIZ_HEADING], quiz, ({ setting, figures, prompt, form }) => [
+    ...setting,
+    ...figures.map((figure) => ['```text', ...figureLines(figure, FIGURE_WIDTH), '```'].join('\n')),
+    `**${prompt}** ${describeForm(form)}`,
+    'Answer: ____________________',
+  ]);
+}
+
+export function quizKey(quiz: Quiz): string {
+  const opening = [`${QUIZ_HEADING}: key`, `Made with \`${quizCommand(quiz)}\`.`];
+  return formatDocument(opening, quiz, (question) => {
+    const { form, key, witnesses, misconceptions } = question;
+    return [
+      `**${formatAnswer(form, key)}**`,
+      witnesses
+        .flatMap(({ text, events = [] }) => [`- ${text}`, ...events.map((event, i) => `  ${i + 1}. ${event}`)])
+        .join('\n'),
+      ...misconceptions
+        .filter(({ answer }) => checkAnswer(question, answer).misconception)
+        .map(({ answer, text }) => `If you answered "${formatAnswer(form, answer)}": ${text}`),
+    ];
+  });
+}
+
+function formatDocument(
+  opening: readonly string[],
+  quiz: Quiz,
+  paragraphsOf: (question: NumberedQuestion) => readonly string[],
+): string {
+  const sections = [...quiz.questions()].flatMap((question) => [
+    `## ${question.number}. ${TOPICS[question.topic].title}`,
+    ...paragraphsOf(question),
+  ]);
+  return `${[...opening, ...sections].join('\n\n')}\n`;
+}
+
+export function quizJson(quiz: Quiz): string {
+  const questions = [...quiz.questions()].map(({ topic, setting, figures, prompt, form, key, witnesses, study }) => ({
+    topic,
+    setting,
+    figures,
+    prompt,
+    form,
+    key,
+    witnesses: witnesses.map(({ option, text, events }) => ({ option, text, events })),
+    study,
+  }));
+  return `${JSON.stringify({ version: JSON_VERSION, seed: quiz.seed, topics: quiz.topics, questions }, null, 2)}\n`;
+}

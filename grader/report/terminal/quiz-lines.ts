@@ -1,0 +1,62 @@
+import { describeForm, type Feedback } from '../../study/quiz/answer.ts';
+import { TOPICS } from '../../study/quiz/quiz-topics.ts';
+import type { NumberedQuestion } from '../../study/quiz/quiz.ts';
+import type { ReportOptions } from './paint.ts';
+import { figureLines } from './quiz-figure-lines.ts';
+import { readingWidth, wrapAfter } from './wrap.ts';
+
+const INDENT = '  ';
+
+export function quizParagraph(text: string, { width }: ReportOptions, marker = ''): readonly string[] {
+  return wrapAfter(INDENT + marker, text, readingWidth(width));
+}
+
+export function quizQuestionLines(
+  question: NumberedQuestion,
+  count: number,
+  options: ReportOptions,
+): readonly string[] {
+  const { number, topic, setting, figures, prompt, form } = question;
+  const { paint, width } = options;
+  return separated([
+    wrapAfter(`${number} of ${count}: `, TOPICS[topic].title, width).map(paint.strong),
+    ...setting.map((text) => quizParagraph(text, options)),
+    sideBySide(
+      figures.map((figure) => figureLines(figure, width - INDENT.length)),
+      width,
+    ),
+    [...quizParagraph(prompt, options).map(paint.strong), ...quizParagraph(describeForm(form), options).map(paint.dim)],
+  ]);
+}
+
+export function feedbackLines(
+  { isCorrect, verdict, witnesses, misconception }: Feedback,
+  lessonFolder: string | undefined,
+  options: ReportOptions,
+): readonly string[] {
+  const { paint } = options;
+  return separated([
+    quizParagraph(verdict, options, isCorrect ? '✓ ' : '✗ ').map(isCorrect ? paint.good : paint.bad),
+    witnesses.flatMap(({ text, events = [] }) => [
+      ...quizParagraph(text, options, '- '),
+      ...events.flatMap((event, i) => quizParagraph(event, options, `${INDENT}${i + 1}. `)),
+    ]),
+    misconception === undefined ? [] : quizParagraph(misconception, options),
+    isCorrect || lessonFolder === undefined ? [] : [paint.dim(`${INDENT}Lesson: ${lessonFolder}/README.md`)],
+  ]);
+}
+
+/** Stacks the figures instead if they are too wide. */
+function sideBySide(figures: readonly (readonly string[])[], width: number): readonly string[] {
+  const columnWidth = Math.max(...figures.flat().map(({ length }) => length)) + 2 * INDENT.length;
+  const lines =
+    columnWidth * figures.length > width
+      ? separated(figures).slice(1)
+      : (figures[0] ?? []).map((_, row) => figures.map((figure) => (figure[row] ?? '').padEnd(columnWidth)).join(''));
+  return lines.map((line) => (INDENT + line).trimEnd());
+}
+
+/** Puts a blank line before each block that has lines. */
+function separated(blocks: readonly (readonly string[])[]): readonly string[] {
+  return blocks.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+}
