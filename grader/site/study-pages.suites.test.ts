@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import glob from 'fast-glob';
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { createQuiz } from '../study/quiz/quiz.ts';
 import { accessibilityProblems, hasBrowser } from '../testing/browser.ts';
 import { addLearner, type SiteLearner } from '../testing/site-learner.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../testing/site.ts';
@@ -13,7 +14,7 @@ const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 const overflowOf = (page: Page) => page.evaluate('document.documentElement.scrollWidth - innerWidth');
 
-describe.runIf(hasBrowser())('the interview and solution pages', () => {
+describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
   let folder: string;
   let site: SiteServer;
   let learner: SiteLearner;
@@ -43,6 +44,58 @@ describe.runIf(hasBrowser())('the interview and solution pages', () => {
     );
     expect(await overflowOf(page)).toBe(0);
     expect(await accessibilityProblems(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
+
+  test('a wrong quiz answer on a phone gets a run to watch, survives a reload, and brings its card forward', async () => {
+    const [question] = createQuiz({ topics: ['commitment'], seed: 5, count: 1 }, []).questions();
+    const { page, problems } = await openSitePage(site, 'quiz/?topic=commitment&seed=5&count=1', {
+      ...PHONE,
+      reducedMotion: 'reduce',
+    });
+    const answer = async (text: string) => {
+      await page.getByLabel('Your answer').fill(text);
+      await page.getByRole('button', { name: 'Check' }).tap();
+    };
+    await answer('two');
+    await page.getByText('Answer with a whole number').waitFor();
+    await answer('0');
+    const verdict = page.getByText(`Not quite. The answer is: ${question?.key.join()}.`);
+    await verdict.waitFor();
+    expect(await overflowOf(page)).toBe(0);
+    expect(await accessibilityProblems(page)).toEqual([]);
+
+    const entries = await page.locator('.quiz-logs td').allTextContents();
+    await page.getByRole('button', { name: 'Watch it run' }).tap();
+    await page.locator('dialog .log-grid').waitFor();
+    expect(
+      (await page.locator('dialog .log-grid tbody .log-entry').allTextContents()).join('').replaceAll(/\D/g, ''),
+    ).toBe(entries.join(''));
+
+    await page.reload();
+    await verdict.waitFor();
+    await page.getByRole('button', { name: 'Finish' }).tap();
+    await page.getByText('Your weakest topic is “Commitment” (a wrong quiz answer)').waitFor();
+    await page.getByRole('link', { name: 'Practise the cards' }).tap();
+    expect(await page.locator('.drill h2').textContent()).toContain('an entry from an earlier term');
+    expect(problems).toEqual([]);
+  });
+
+  test('the quiz takes several choices, folds reference code behind a warning, and reports a bad address', async () => {
+    const [question] = createQuiz({ topics: ['reads'], seed: 5, count: 1 }, []).questions();
+    const { page, problems } = await openSitePage(site, 'quiz/?topic=reads&seed=5');
+    await page.getByRole('button', { name: 'Check' }).click();
+    await page.getByText('Choose an answer first.').waitFor();
+    for (const name of ['none', ...(question?.key ?? [])]) await page.getByRole('checkbox', { name }).check();
+    await page.keyboard.press('Enter');
+    expect(await page.locator('h3:focus').textContent()).toMatch(/^Correct/);
+
+    await page.getByLabel('Topic').selectOption('changes');
+    expect(await page.locator('.quiz summary').textContent()).toContain('which you have not solved yet');
+    expect(await page.locator('.diff-listing').isHidden()).toBe(true);
+
+    await page.goto(`${site.url}quiz/?count=many`);
+    await page.getByText('The count in this address must be a whole number').waitFor();
     expect(problems).toEqual([]);
   });
 

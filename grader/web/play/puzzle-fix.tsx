@@ -1,8 +1,6 @@
 import type { JSX } from 'preact';
-import type { Hunk } from '../../support/line-diff.ts';
 import type { PuzzleView } from '../../workbook/puzzle.ts';
-
-const SIGNS = { both: ' ', first: '−', second: '+' } as const;
+import { DiffListing } from './diff-listing.tsx';
 
 /** Explains a solved puzzle's bug. The code is folded until the learner has solved the task. */
 export function PuzzleFix({ puzzle }: { readonly puzzle: PuzzleView }): JSX.Element {
@@ -18,21 +16,9 @@ export function PuzzleFix({ puzzle }: { readonly puzzle: PuzzleView }): JSX.Elem
             The bug (−) and its fix (+) in code
             {!isTaskSolved && '. This shows part of the reference solution of a task that you haven’t solved.'}
           </summary>
-          <pre tabIndex={0} role="region" aria-label="The bug and its fix" translate={false}>
-            {diff.map(renderHunk)}
-          </pre>
+          <DiffListing hunks={diff} label="The bug and its fix" />
         </details>
       )}
     </div>
-  );
-}
-
-function renderHunk({ lines }: Hunk): JSX.Element {
-  return (
-    <code>
-      {lines.map(({ of, text }) => (
-        <span class={`of-${of}`}>{`${SIGNS[of]} ${text}\n`}</span>
-      ))}
-    </code>
   );
 }

@@ -6,7 +6,6 @@ import { prefersReducedMotion } from '../../cluster/hooks.ts';
 import { Playback } from '../../cluster/playback.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { html } from '../../viewer/elements.ts';
-import { fetchJson } from '../assets.ts';
 import { loadStyleSheet } from '../load-style-sheet.ts';
 
 const STYLES_ASSET = 'run-dialog.css';
@@ -16,19 +15,31 @@ interface Run {
   readonly playback: Playback;
 }
 
-/** Plays a figure's runs in a dialog. Resolves when it closes. Rejects if the asset is missing or damaged. */
-export async function showRunDialog(asset: string, description: string): Promise<void> {
-  const [diagrams] = await Promise.all([fetchJson<readonly NamedDiagram[]>(asset), loadStyleSheet(STYLES_ASSET)]);
+export interface RunDialogOptions {
+  /** What the run belongs to, such as `figure`. */
+  readonly owner: string;
+  readonly description: string;
+  /** The row at which the first run starts to play. */
+  readonly firstRow?: number;
+}
+
+/** Plays recorded runs in a dialog. Resolves when it closes. Rejects if they are damaged. */
+export async function showRunDialog(
+  diagrams: readonly NamedDiagram[],
+  { owner, description, firstRow }: RunDialogOptions,
+): Promise<void> {
+  await loadStyleSheet(STYLES_ASSET);
   const runs = diagrams.map(({ name, diagram }) => ({ name, playback: new Playback(new DiagramIndex(diagram)) }));
   const [first] = runs;
-  if (!first) throw new Error(`${asset} has no run.`);
-  const dialog = html('dialog', { 'class': 'run-dialog', 'aria-label': 'The figure’s run' });
+  if (!first) throw new Error(`The ${owner} has no run.`);
+  if (firstRow !== undefined) first.playback.moveTo(firstRow);
+  const dialog = html('dialog', { 'class': 'run-dialog', 'aria-label': `The ${owner}’s run` });
   document.body.append(dialog);
   try {
     await new Promise((resolve, reject) => {
       dialog.addEventListener('close', resolve);
       dialog.showModal();
-      const props = { runs, first, description, onClose: () => dialog.close(), onError: reject };
+      const props = { runs, first, owner, description, onClose: () => dialog.close(), onError: reject };
       render(<RunDialog {...props} />, dialog);
       dialog.querySelector<HTMLElement>('.time-run')?.focus();
     });
@@ -38,15 +49,14 @@ export async function showRunDialog(asset: string, description: string): Promise
   }
 }
 
-interface RunDialogProps {
+interface RunDialogProps extends RunDialogOptions {
   readonly runs: readonly Run[];
   readonly first: Run;
-  readonly description: string;
   readonly onClose: () => void;
   readonly onError: (error: unknown) => void;
 }
 
-function RunDialog({ runs, first, description, onClose, onError }: RunDialogProps): JSX.Element | null {
+function RunDialog({ runs, first, owner, description, onClose, onError }: RunDialogProps): JSX.Element | null {
   const [error] = useErrorBoundary(onError) as readonly unknown[];
   const [{ name, playback }, choose] = useState(first);
   useLayoutEffect(() => {
@@ -59,7 +69,7 @@ function RunDialog({ runs, first, description, onClose, onError }: RunDialogProp
       <div class="run-dialog-bar">
         <p>{description}</p>
         <button type="button" onClick={onClose}>
-          Back to the figure
+          Back to the {owner}
         </button>
       </div>
       {runs.length > 1 && (

@@ -1,6 +1,8 @@
+import type { NamedDiagram } from '../../../results/diagram.ts';
 import { html } from '../../viewer/elements.ts';
+import { fetchJson } from '../assets.ts';
 
-const LOAD_FAILED = 'This run could not be shown. Check your connection, then reload the page.';
+export const LOAD_FAILED = 'This run could not be shown. Check your connection, then reload the page.';
 
 /** Makes the figures' “Watch it run” buttons work. The view and the run load on the first click. */
 export function watchFigures(): void {
@@ -15,8 +17,14 @@ async function watch(button: HTMLElement): Promise<void> {
   // A disabled button would lose the focus.
   button.ariaDisabled = 'true';
   try {
-    const { showRunDialog } = await import('./run-dialog.tsx');
-    await showRunDialog(button.dataset['figureRun'] ?? '', button.parentElement?.querySelector('img')?.alt ?? '');
+    const [{ showRunDialog }, diagrams] = await Promise.all([
+      import('./run-dialog.tsx'),
+      fetchJson<readonly NamedDiagram[]>(button.dataset['figureRun'] ?? ''),
+    ]);
+    await showRunDialog(diagrams, {
+      owner: 'figure',
+      description: button.parentElement?.querySelector('img')?.alt ?? '',
+    });
   } catch (error) {
     console.error(error);
     button.after(html('span', { role: 'alert' }, LOAD_FAILED));

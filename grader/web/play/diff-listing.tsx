@@ -1,0 +1,28 @@
+import type { JSX } from 'preact';
+import type { Hunk } from '../../support/line-diff.ts';
+
+const SIGNS = { both: ' ', first: '−', second: '+' } as const;
+
+export function DiffListing({
+  hunks,
+  label,
+}: {
+  readonly hunks: readonly Hunk[];
+  readonly label: string;
+}): JSX.Element {
+  return (
+    <pre class="diff-listing" tabIndex={0} role="region" aria-label={label} translate={false}>
+      {hunks.map(renderHunk)}
+    </pre>
+  );
+}
+
+function renderHunk({ lines }: Hunk): JSX.Element {
+  return (
+    <code>
+      {lines.map(({ of, text }) => (
+        <span class={`of-${of}`}>{`${SIGNS[of]} ${text}\n`}</span>
+      ))}
+    </code>
+  );
+}

@@ -1,0 +1,51 @@
+import { h, render } from 'preact';
+import { TOPIC_NAMES, TOPICS } from '../../../study/quiz/quiz-topics.ts';
+import { createQuiz, FRESH_SEED_LIMIT } from '../../../study/quiz/quiz.ts';
+import { UsageError } from '../../../support/usage-error.ts';
+import type { CodeChange } from '../../../workbook/code-change.ts';
+import { html } from '../../viewer/elements.ts';
+import { fetchPackedJson } from '../assets.ts';
+import { CODE_CHANGES_ASSET } from '../play/play-data.ts';
+import { readQuizRequest } from '../quiz/quiz-address.ts';
+import { QuizView } from '../quiz/quiz-view.tsx';
+import { createStorageNotice } from '../storage/storage-notice.ts';
+import { keepInUrl, labelledSelect, link, notice, pageUrl, startPage } from '../study/app-page.ts';
+
+startPage(async (page) => {
+  const changes = await fetchPackedJson<readonly CodeChange[]>(CODE_CHANGES_ASSET);
+  const content = html('div');
+
+  /** Shows the quiz that the address names. */
+  function show(): void {
+    const query = new URLSearchParams(location.search);
+    const quiz = createQuiz(readQuizRequest(query, Math.floor(Math.random() * FRESH_SEED_LIMIT)), changes);
+    if (!query.has('seed')) keepInUrl('seed', String(quiz.seed));
+    const onNewQuiz = (): void => {
+      startOver();
+      content.querySelector('h2')?.focus();
+    };
+    render(null, content);
+    render(h(QuizView, { page, quiz, changes, onNewQuiz }), content);
+  }
+
+  function startOver(): void {
+    keepInUrl('seed', '');
+    show();
+  }
+
+  const chosen = page.query.get('topic') ?? '';
+  const offered = TOPIC_NAMES.filter((name) => name !== 'changes' || changes.length > 0);
+  const options = new Map([['', 'All topics'], ...offered.map((name) => [name, TOPICS[name].title] as const)]);
+  if (!options.has(chosen)) options.set(chosen, chosen);
+  const select = labelledSelect('Topic', [...options], chosen, (topic) => {
+    keepInUrl('topic', topic);
+    startOver();
+  });
+  page.app.replaceChildren(createStorageNotice(page.workspace), select, content);
+  try {
+    show();
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    page.app.replaceChildren(notice(error.message, [link('Start a quiz on all topics', pageUrl('quiz'))]));
+  }
+});
