@@ -3,6 +3,9 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readPuzzleSolutions } from '../../authoring/puzzles.ts';
 import { renderMarkdown, type RenderedMarkdown } from '../../site/render-markdown.ts';
+import { readAllQuestions } from '../../study/questions.ts';
+import { selectTopics } from '../../study/quiz/quiz-topics.ts';
+import { searchQuestions } from '../../study/search-questions.ts';
 import { splitSections } from '../../study/sections.ts';
 import { releasedTasks } from './released-tasks.ts';
 
@@ -51,4 +54,15 @@ test.each(PAGES)('%s links to pages and headings that exist', (page) => {
 
 test.each(PAGES)('%s names only existing puzzles, and commands that the site can link', (page) => {
   expect(render(page).html.match(/npx grade (?!watch)[^<]*/g)).toBeNull();
+});
+
+test('every quiz and drill of the route has questions', async () => {
+  const questions = await readAllQuestions(root, releasedTasks);
+  const commands = [...route.matchAll(/`npx grade (quiz|interview)(.*?)(?: --count \d+)?`/g)];
+  expect(commands.length).toBeGreaterThan(10);
+  for (const [command, name, topic = ''] of commands)
+    expect(
+      name === 'quiz' ? selectTopics(topic) : searchQuestions(topic, releasedTasks, questions, ''),
+      command,
+    ).toBeInstanceOf(Array);
 });
