@@ -25,6 +25,7 @@ const RESERVED_NAMES = [
   'shared-mistakes',
   'accepted',
   'comparisons',
+  'production',
   'questions',
   'results',
 ];
