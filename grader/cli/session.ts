@@ -1,4 +1,5 @@
 import type { Argv } from 'yargs';
+import type { DiagnosisWorker } from '../diagnosis/diagnosis-worker.ts';
 import type { ExitCode } from '../results/exit-code.ts';
 import type { Discovery } from '../results/model.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
@@ -13,6 +14,8 @@ export interface Environment {
   /** Paths of the grader's compiled entry points. */
   readonly toolkit: Toolkit;
   readonly terminal: Terminal;
+  /** Lets consecutive commands in one process share a thread. By default, each grading starts its own. */
+  readonly diagnosisWorker?: DiagnosisWorker;
 }
 
 /** The context that every command receives. */

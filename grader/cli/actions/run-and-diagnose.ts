@@ -16,7 +16,9 @@ export async function runAndDiagnose(
   const { tasks, host } = request;
   const hasPreview = terminal.canAsk && !tasks.some(({ isReference }) => isReference);
   const lastRuns = hasPreview ? await Promise.all(tasks.map(({ id }) => readLastRun(root, id))) : [];
-  const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
+  const diagnosisWorker = host
+    ? undefined
+    : (session.diagnosisWorker ?? createDiagnosisWorker(toolkit.diagnosis, root));
   const prepareDiagnosis = diagnosisWorker?.listener();
   const status = createRunStatus(terminal, tasks);
   try {

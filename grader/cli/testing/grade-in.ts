@@ -2,7 +2,9 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
+import { createDiagnosisWorker, type DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
+import { onFileFinished } from '../../testing/cleanup.ts';
 import type { FixtureWorkbook } from '../../testing/workbook.ts';
 import type * as Cli from '../cli.ts';
 import { createTerminal } from '../terminal/terminal.ts';
@@ -38,6 +40,10 @@ export function gradeIn(book: Pick<FixtureWorkbook, 'root' | 'bundle' | 'cli' | 
       stdio: ['ignore', 'pipe', 'pipe'],
     });
   };
+  const toolkit = toolkitIn(book.bundle);
+  // Loading TypeScript into a new thread would cost more than most of these gradings.
+  const idleWorkers: DiagnosisWorker[] = [];
+  onFileFinished(() => Promise.all(idleWorkers.map((worker) => worker.close())));
   const grade: CommandLine['grade'] = async (...args) => {
     const { runCommand } = (await import(pathToFileURL(book.cli).href)) as typeof Cli;
     const printed = { out: '', err: '' };
@@ -46,7 +52,9 @@ export function gradeIn(book: Pick<FixtureWorkbook, 'root' | 'bundle' | 'cli' | 
       stderr: { write: (chunk) => (printed.err += chunk) },
       env: environment(),
     });
-    const code = await runCommand({ root: book.root, cwd: book.root, toolkit: toolkitIn(book.bundle), terminal }, args);
+    const diagnosisWorker = idleWorkers.pop() ?? createDiagnosisWorker(toolkit.diagnosis, book.root);
+    const code = await runCommand({ root: book.root, cwd: book.root, toolkit, terminal, diagnosisWorker }, args);
+    idleWorkers.push(diagnosisWorker);
     return { code, ...printed };
   };
   return { start, finish, grade, spawnGrade: (...args) => finish(start(args)) };
