@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { gradeVariants } from '../quality/grade-variants.ts';
 import { counterexampleLines } from '../report/terminal/counterexample-lines.ts';
 import { plain } from '../report/terminal/paint.ts';
 import { counterexampleView } from '../report/views/counterexample-view.ts';
@@ -24,20 +25,33 @@ const outcomesOf = ({ tests }: TaskResult) => tests.map(({ name, verdict, hash }
 /** The grading of task 5's reference without prints, which both modes are compared with. */
 let quietGrading: ReturnType<typeof gradeCode> | undefined;
 
+const unpassedTestsOf = ({ tests }: TaskResult) => tests.filter(({ verdict }) => verdict !== 'pass');
+
+test('each reference passes if every function prints its arguments', { timeout: 900_000 }, async () => {
+  const variants = sample(tasks).map(({ id }) => ({ name: id, task: id, code: withPrints(referenceOf(id)) }));
+  // In one process, the JIT compiles the harness only once.
+  const results = await gradeVariants(root, variants, { seeds: 1, children: 1 });
+  expect(results.map((result) => [result.task, unpassedTestsOf(result)])).toEqual(
+    variants.map(({ task }) => [task, []]),
+  );
+});
+
+// Both modes use the same console, so one task covers the way that prints leave the sandbox.
+test.runIf(sandbox)('an isolated reference passes if every function prints its arguments', async () => {
+  const id = 'task-01-log-replication';
+  const { result } = await gradeCode(id, withPrints(referenceOf(id)), {
+    ...everyTest,
+    ...(sandbox && { host: sandbox }),
+  });
+  expect(unpassedTestsOf(result)).toEqual([]);
+});
+
 const modes = [
-  { mode: 'a local run', request: {}, printingTasks: tasks },
-  // Both modes use the same console, so one task covers the way that prints leave the sandbox.
-  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox }, printingTasks: tasks.slice(0, 1) }] : []),
+  { mode: 'a local run', request: {} },
+  ...(sandbox ? [{ mode: 'an isolated run', request: { host: sandbox } }] : []),
 ];
 
-describe.each(modes)('in $mode', ({ request, printingTasks }) => {
-  const ids = printingTasks.map(({ id }) => id);
-
-  test.each(sample(ids))('%s passes if every function prints its arguments', async (id) => {
-    const { result } = await gradeCode(id, withPrints(referenceOf(id)), { ...everyTest, ...request });
-    expect(result.tests.filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
-  });
-
+describe.each(modes)('in $mode', ({ request }) => {
   test('prints that differ between runs change no verdict and no hash', async () => {
     const id = 'task-05-election-restriction';
     const prints = "console.log(++elections); console.count(); console.time(); process.stderr.write('x');";

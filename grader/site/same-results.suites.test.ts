@@ -9,7 +9,7 @@ import { hasWebKit, openInWebKit } from '../testing/webkit.ts';
 import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
-import { gradeInTerminal } from './testing/grade-in-terminal.ts';
+import { gradeInTerminal, type GradeTasks } from './testing/grade-in-terminal.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { tasks } = await discover(root);
@@ -41,13 +41,14 @@ const BUGS = {
 } as const;
 
 let site: string;
-let inTerminal: Grade;
-const terminalResults = new Map<string, Promise<TaskResult>>();
+let inTerminal: GradeTasks;
+const terminalResults = new Map<string, TaskResult>();
+const keyOf = (task: string, sources: Record<string, string>, seeds?: number) => JSON.stringify([task, sources, seeds]);
 
 /** Grades each submission only once, for all browsers. */
-function terminalResult(task: string, sources: Record<string, string>, seeds?: number): Promise<TaskResult> {
-  const key = JSON.stringify([task, sources, seeds]);
-  const result = terminalResults.get(key) ?? inTerminal(task, sources, seeds);
+async function terminalResult(task: string, sources: Record<string, string>, seeds?: number): Promise<TaskResult> {
+  const key = keyOf(task, sources, seeds);
+  const result = terminalResults.get(key) ?? ((await inTerminal([task], sources, seeds))[0] as TaskResult);
   terminalResults.set(key, result);
   return result;
 }
@@ -80,7 +81,11 @@ async function expectSameBugApartFromColumns(inBrowser: Grade, name: keyof typeo
 beforeAll(async () => {
   site = await buildTestSite();
   inTerminal = await gradeInTerminal(root);
-});
+  // One command takes half the time of one per task. A capstone would pick up the other references as earlier parts.
+  const ids = tasks.filter(({ own }) => !own).map(({ id }) => id);
+  for (const result of await inTerminal(ids, Object.fromEntries(ids.map((id) => [id, reference(id)])), SEEDS))
+    terminalResults.set(keyOf(result.task, { [result.task]: reference(result.task) }, SEEDS), result);
+}, 900_000);
 
 describe.runIf(hasBrowser())('Chromium gives the result of the command line', () => {
   let inChromium: Grade;
