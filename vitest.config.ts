@@ -1,5 +1,6 @@
 import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { SIMULATION_FLAGS } from './grader/runner/v8-flags.ts';
+import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
 import { MAIN_PATH_TESTS } from './grader/testing/main-path-tests.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
 
@@ -46,6 +47,7 @@ const tasks: TestProjectInlineConfiguration = {
 export default defineConfig(({ mode }) => ({
   test: {
     projects: { suites: secondTier, evidence }[mode] ?? [...firstTier, tasks],
+    sequence: { sequencer: LongestFirstSequencer },
     maxWorkers: '100%',
     // Concurrent tests start their own processes, so two are enough to keep the cores busy.
     maxConcurrency: 2,

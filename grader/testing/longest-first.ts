@@ -1,0 +1,17 @@
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+
+/** Small test files that take minutes. */
+const LONG_TESTS: readonly string[] = [
+  'grader/cli/steps.suites.test.ts',
+  'grader/quality/fuzz-targets.suites.test.ts',
+  'grader/quality/lessons/traps.suites.test.ts',
+  'grader/runner/scorecard.suites.test.ts',
+];
+
+/** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */
+export class LongestFirstSequencer extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const isLong = ({ moduleId }: TestSpecification): boolean => LONG_TESTS.some((file) => moduleId.endsWith(file));
+    return (await super.sort(files)).toSorted((a, b) => Number(isLong(b)) - Number(isLong(a)));
+  }
+}
