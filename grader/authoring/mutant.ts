@@ -7,6 +7,8 @@ import { replaceSnippet } from './snippet.ts';
 interface MutantBase {
   /** Name of the correct solution in `accepted/` to mutate. Defaults to the reference solution. */
   readonly design?: string;
+  /** A suite that kills the mutant. Where `--brief` stops at the first failure, it runs this suite first. */
+  readonly firstSuite?: string;
   readonly edits: readonly Edit[];
 }
 

@@ -29,6 +29,8 @@ export interface Variant {
   readonly about?: string;
   /** Marks a mutant that is graded only up to its first failing test, and not diagnosed. */
   readonly isKillOnly?: true;
+  /** See `Mutant.firstSuite`. */
+  readonly firstSuite?: string | undefined;
   /** The task, with the variant as its submission. */
   readonly task: Task;
 }
@@ -93,14 +95,14 @@ async function buildMutantVariants(
     .filter(({ mutant }) => mistake === undefined || ('mistake' in mutant && mutant.mistake === mistake));
   const built = await Promise.all(
     selected.map(async ({ file, mutant }, i): Promise<Variant | string> => {
-      const { design = REFERENCE } = mutant;
+      const { design = REFERENCE, firstSuite } = mutant;
       const source = designs.get(design);
       if (source === undefined) return `${file}: ${mutantName(mutant)}: there is no design ${design}.`;
       const mutated = await mutateDesign(root, source, mutant);
       if ('problem' in mutated) return `${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`;
       const submission = join(folder, `${task.id}-mutant-${i + 1}.ts`);
       await writeFile(submission, mutated.code);
-      const variant = { design, task: { ...task, submission } };
+      const variant = { design, firstSuite, task: { ...task, submission } };
       if ('about' in mutant) return { ...variant, kind: 'slip', about: mutant.about };
       return { ...variant, kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
     }),

@@ -4,6 +4,7 @@ import { formats } from '../report/formats/formats.ts';
 import { UsageError } from '../support/usage-error.ts';
 
 export const SEED_MAX = 2 ** 32 - 1;
+export const JOBS_MAX = 256;
 const SEEDS_MAX = 1_000_000;
 
 /** The yargs options shared by commands that run suites. */

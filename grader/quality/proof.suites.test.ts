@@ -1,4 +1,5 @@
 import { cpSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
@@ -8,6 +9,8 @@ import { discover } from '../workbook/discover.ts';
 import { checkInputs, isCached, openMeasurementCache } from './cache.ts';
 
 const TIMEOUT_MS = 60 * 60 * 1000;
+/** Two tasks are checked at once, and every further process has to warm up its own JIT. */
+const JOBS = Math.ceil(availableParallelism() / 2);
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks, broken } = await discover(root);
@@ -32,7 +35,7 @@ test.concurrent.for(ids)(
   async (task, { skip }) => {
     const inputs = await checkInputs(root, task);
     skip(process.env['CI'] === undefined && isCached(root, task, inputs), 'unchanged since it last passed');
-    const { code, out, err } = await grade('dev', 'check', task, '--brief');
+    const { code, out, err } = await grade('dev', 'check', task, '--brief', '--jobs', String(JOBS));
     expect(code, out || err).toBe(0);
     await record(task, inputs, () => Promise.resolve(true));
   },

@@ -20,6 +20,8 @@ export interface RoundRequest {
   readonly units: readonly Unit[];
   /** How many child processes run at once. */
   readonly children: number;
+  /** The most units that one child process grades. */
+  readonly batchSizeMax?: number | undefined;
   readonly launch: (onLine: (line: ChildLine) => void) => SuiteProcess;
 }
 
@@ -52,7 +54,7 @@ export interface Round {
 }
 
 /** Spawns the children immediately, so that their slow startup overlaps with compilation. */
-export function startRound({ units, children, launch: spawn }: RoundRequest): Round {
+export function startRound({ units, children, batchSizeMax = BATCH_SIZE_MAX, launch: spawn }: RoundRequest): Round {
   const stopped = new AbortController();
   const running = new Set<SuiteProcess>();
   const launch: typeof spawn = (onLine) => {
@@ -61,7 +63,7 @@ export function startRound({ units, children, launch: spawn }: RoundRequest): Ro
     void child.ended.then(() => running.delete(child));
     return child;
   };
-  const queue = splitIntoBatches(units, children);
+  const queue = splitIntoBatches(units, children, batchSizeMax);
   const first = queue.splice(0, children).map((batch) => ({ units: batch, attempt: startAttempt(launch, batch) }));
   return {
     units,
@@ -97,10 +99,10 @@ export function startRound({ units, children, launch: spawn }: RoundRequest): Ro
  * Divides the units among child processes. A few units are assigned round-robin, since later tasks take longer. Many
  * are cut into consecutive batches, which bounds how much each child loads and evens out finishing times.
  */
-function splitIntoBatches(units: readonly Unit[], children: number): (readonly Unit[])[] {
-  if (units.length > children * BATCH_SIZE_MAX) {
-    return Array.from({ length: Math.ceil(units.length / BATCH_SIZE_MAX) }, (_, i) =>
-      units.slice(i * BATCH_SIZE_MAX, (i + 1) * BATCH_SIZE_MAX),
+function splitIntoBatches(units: readonly Unit[], children: number, sizeMax: number): (readonly Unit[])[] {
+  if (units.length > children * sizeMax) {
+    return Array.from({ length: Math.ceil(units.length / sizeMax) }, (_, i) =>
+      units.slice(i * sizeMax, (i + 1) * sizeMax),
     );
   }
   return Array.from({ length: children }, (_, child) =>

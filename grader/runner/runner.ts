@@ -32,6 +32,7 @@ export interface RunnerSettings {
   readonly lastResults?: (task: Task) => readonly TestResult[];
   /** How many child processes run at once. The default depends on the numbers of cores and tasks. */
   readonly children?: number;
+  readonly batchSizeMax?: RoundRequest['batchSizeMax'];
 }
 
 /** Grades the same tasks repeatedly, one run at a time. Suites and reference solutions are compiled only once. */
@@ -71,7 +72,7 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
   const children = runsSeparately
     ? layout.length
     : (request.children ?? defaultChildCount(layout.length, backend.cores));
-  const newRound = (): Round => startRound({ units: newUnits(), children, launch });
+  const newRound = (): Round => startRound({ units: newUnits(), children, batchSizeMax: request.batchSizeMax, launch });
   const previews = openPreviews(tasks, limits, launch, (task) =>
     request.lastResults ? testsToPreview(request.lastResults(task), leadingTests(layout, children, task)) : [],
   );

@@ -13,7 +13,7 @@ export async function runWithStatus(
   { root, toolkit, terminal }: Session,
   tasks: readonly Task[],
   options: SuiteOptions,
-  request: Pick<RunRequest, 'host' | 'wanted' | 'children' | 'onTest'> = {},
+  request: Pick<RunRequest, 'host' | 'wanted' | 'children' | 'batchSizeMax' | 'onTest'> = {},
 ): Promise<RunResult> {
   const status = createRunStatus(terminal, tasks, {
     wanted: request.wanted,

@@ -1,12 +1,11 @@
 import { availableParallelism } from 'node:os';
 import { fuzzTask } from '../actions/fuzz-task.ts';
 import { resolveTask, withFuzzing } from '../actions/resolve-tasks.ts';
-import { requireInteger, runOptions, suiteOptions, taskArgument } from '../options.ts';
+import { JOBS_MAX, requireInteger, runOptions, suiteOptions, taskArgument } from '../options.ts';
 import type { AddCommand } from '../session.ts';
 
 const SECONDS_DEFAULT = 60;
 const SECONDS_MAX = 86_400;
-const JOBS_MAX = 256;
 
 export const addFuzz: AddCommand = (yargs, session, finish) =>
   yargs.command(

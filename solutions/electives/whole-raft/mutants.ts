@@ -47,6 +47,7 @@ export const mutants = [
   { mistake: 'WR-OLD-TERM', edits: [{ find: 'if (termAt(state, index) !== state.currentTerm) return;', replace: '' }] },
   {
     mistake: 'WR-OLD-TERM',
+    firstSuite: 'replication',
     design: 'handlers',
     second: true,
     edits: [
@@ -68,6 +69,7 @@ export const mutants = [
   },
   {
     mistake: 'WR-LATE-TRUNCATION',
+    firstSuite: 'replication',
     design: 'ticks',
     second: true,
     edits: [
@@ -84,6 +86,7 @@ export const mutants = [
   },
   {
     mistake: 'WR-VOTE-NOT-SAVED',
+    firstSuite: 'recovery',
     design: 'ticks',
     second: true,
     edits: [{ find: 'state.votedFor = from;\n  state.dirty = true;', replace: 'state.votedFor = from;' }],
@@ -100,6 +103,7 @@ export const mutants = [
   },
   {
     mistake: 'WR-ENTRY-NOT-SAVED',
+    firstSuite: 'recovery',
     design: 'handlers',
     second: true,
     edits: [
@@ -121,6 +125,7 @@ export const mutants = [
   },
   {
     mistake: 'WR-SNAPSHOT-SESSIONS',
+    firstSuite: 'snapshots',
     design: 'ticks',
     second: true,
     edits: [
@@ -162,6 +167,7 @@ export const mutants = [
   },
   {
     about: 'counts an acknowledgement from an earlier term',
+    firstSuite: 'replication',
     edits: [
       {
         find: 'if (rpc.term !== state.currentTerm) return;',
@@ -175,6 +181,7 @@ export const mutants = [
   },
   {
     about: "accepts entries from an earlier term's leader",
+    firstSuite: 'replication',
     edits: [
       {
         find: 'if (rpc.term < state.currentTerm) return',
@@ -184,22 +191,27 @@ export const mutants = [
   },
   {
     about: "compares only the logs' lengths",
+    firstSuite: 'replication',
     edits: [{ find: 'if (lastLogTerm !== lastTerm(state)) return lastLogTerm > lastTerm(state);', replace: '' }],
   },
   {
     about: "compares only the logs' last terms",
+    firstSuite: 'replication',
     edits: [{ find: 'return lastLogIndex >= lastIndex(state);', replace: 'return true;' }],
   },
   {
     about: 'takes matchIndex from its own log',
+    firstSuite: 'replication',
     edits: [{ find: 'rpc.prevLogIndex + rpc.entries.length :', replace: 'lastIndex(state) :' }],
   },
   {
     about: 'keeps matchIndex from an earlier term',
+    firstSuite: 'replication',
     edits: [{ find: 'state.matchIndex[peer] = 0;', replace: 'state.matchIndex[peer] ??= 0;' }],
   },
   {
     about: "commits beyond the message's entries",
+    firstSuite: 'recovery',
     edits: [
       { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 3' },
       {
@@ -210,10 +222,12 @@ export const mutants = [
   },
   {
     about: 'checks only that the previous entry exists',
+    firstSuite: 'replication',
     edits: [{ find: 'termAt(state, prevLogIndex) !== prevLogTerm)', replace: 'prevLogIndex > lastIndex(state))' }],
   },
   {
     about: 'sends its vote before saving it',
+    firstSuite: 'recovery',
     edits: [
       {
         find: 'state.votedFor = candidate;\n  void ctx.persist();',
@@ -224,10 +238,12 @@ export const mutants = [
   },
   {
     about: 'has no durable term',
+    firstSuite: 'recovery',
     edits: [{ find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
   },
   {
     about: "does not save the leader's new entries",
+    firstSuite: 'recovery',
     edits: [
       {
         find: 'state.log.push({ term: state.currentTerm, request });\n  void ctx.persist();',
@@ -237,6 +253,7 @@ export const mutants = [
   },
   {
     about: 'starts no timer after a restart',
+    firstSuite: 'recovery',
     edits: [
       {
         find: 'return resetElectionTimer(ctx);',
@@ -246,6 +263,7 @@ export const mutants = [
   },
   {
     about: 'has no sessions',
+    firstSuite: 'requests',
     edits: [
       {
         find: 'const session = machine.sessions.get(request.clientId);',
@@ -255,6 +273,7 @@ export const mutants = [
   },
   {
     about: 'executes a request with a lower seq',
+    firstSuite: 'requests',
     edits: [
       {
         find: "if (session && request.seq < session.seq) return { type: 'error', code: OUTCOME_UNKNOWN };",
@@ -264,6 +283,7 @@ export const mutants = [
   },
   {
     about: "serves reads from the leader's memory",
+    firstSuite: 'requests',
     edits: [
       {
         find: 'state.waiting.set(lastIndex(state) + 1',
@@ -274,6 +294,7 @@ export const mutants = [
   },
   {
     about: 'reports a definite error when it steps down',
+    firstSuite: 'requests',
     edits: [
       {
         find: "ctx.reply({ type: 'error', code: OUTCOME_UNKNOWN }, caller)",
@@ -283,6 +304,7 @@ export const mutants = [
   },
   {
     about: "replies with the result of another leader's entry",
+    firstSuite: 'requests',
     edits: [
       {
         find: "for (const caller of state.waiting.values()) ctx.reply({ type: 'error', code: OUTCOME_UNKNOWN }, caller);\n  state.waiting.clear();",
@@ -292,18 +314,22 @@ export const mutants = [
   },
   {
     about: 'takes no snapshots',
+    firstSuite: 'snapshots',
     edits: [{ find: 'const SNAPSHOT_EVERY = 10;', replace: 'const SNAPSHOT_EVERY = Infinity;' }],
   },
   {
     about: 'shares the state machine with its snapshot',
+    firstSuite: 'snapshots',
     edits: [{ find: 'machine: copyOf(state.machine)', replace: 'machine: state.machine' }],
   },
   {
     about: 'installs a late snapshot',
+    firstSuite: 'snapshots',
     edits: [{ find: 'snapshot.lastIncludedIndex > state.commitIndex', replace: 'snapshot.lastIncludedIndex > 0' }],
   },
   {
     about: 'does not save an installed snapshot',
+    firstSuite: 'snapshots',
     edits: [
       {
         find: 'state.snapshot = snapshot;\n  void ctx.persist();',
@@ -313,6 +339,7 @@ export const mutants = [
   },
   {
     about: 'takes 0 for the last term of a compacted log',
+    firstSuite: 'snapshots',
     edits: [{ find: '?? state.snapshot.lastIncludedTerm;', replace: '?? 0;' }],
   },
   {
@@ -322,6 +349,7 @@ export const mutants = [
   },
   {
     about: 'discards the entries after a snapshot that it installs',
+    firstSuite: 'snapshots',
     design: 'rpc-loops',
     edits: [
       {
@@ -332,6 +360,7 @@ export const mutants = [
   },
   {
     about: 'takes its commit index as the read index before its no-op has committed',
+    firstSuite: 'requests',
     design: 'ticks',
     edits: [{ find: 'Math.max(state.commitIndex, role.noOpIndex)', replace: 'state.commitIndex' }],
   },
@@ -347,16 +376,19 @@ export const mutants = [
   },
   {
     about: 'does not save its new term and its vote for itself when it becomes a candidate',
+    firstSuite: 'recovery',
     design: 'ticks',
     edits: [{ find: 'adoptTerm(state, state.term + 1);', replace: 'state.term += 1;' }],
   },
   {
     about: 'rejects its unflushed batch when it stops leading, but does not empty the batch',
+    firstSuite: 'requests',
     design: 'pre-vote',
     edits: [{ find: 'state.batch = [];\n  state.waiting.clear();', replace: 'state.waiting.clear();' }],
   },
   {
     about: 'restarts its election timer only for an append that passes the consistency check',
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [
       {
@@ -371,6 +403,7 @@ export const mutants = [
   },
   {
     about: 'answers a forwarded request with error 11 when it is not the leader, and the forwarder passes that on',
+    firstSuite: 'requests',
     design: 'handlers',
     edits: [
       {
@@ -401,6 +434,7 @@ export const mutants = [
   },
   {
     about: 'saves the trimmed log and the new snapshot in two separate writes',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [
       {
@@ -411,6 +445,7 @@ export const mutants = [
   },
   {
     about: 'records a request in the session only if it succeeded',
+    firstSuite: 'requests',
     design: 'pre-vote',
     edits: [
       {
@@ -496,6 +531,7 @@ export const mutants = [
   },
   {
     about: "accepts entries from an earlier term's leader",
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [
       {
@@ -506,6 +542,7 @@ export const mutants = [
   },
   {
     about: "compares only the logs' lengths",
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [
       { find: 'if (candidate.lastTerm !== lastTerm(state)) return candidate.lastTerm > lastTerm(state);', replace: '' },
@@ -513,11 +550,13 @@ export const mutants = [
   },
   {
     about: "compares only the logs' last terms",
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [{ find: 'return request.lastIndex >= lastIndex(state);', replace: 'return true;' }],
   },
   {
     about: 'checks only that the previous entry exists',
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [
       { find: 'termAt(state, append.prevIndex) !== append.prevTerm', replace: 'append.prevIndex > lastIndex(state)' },
@@ -525,11 +564,13 @@ export const mutants = [
   },
   {
     about: 'takes matchIndex from its own log',
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [{ find: 'Math.max(progress.matchIndex, endOf(sent))', replace: 'lastIndex(state)' }],
   },
   {
     about: 'counts an acknowledgement from an earlier term',
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [
       {
@@ -540,6 +581,7 @@ export const mutants = [
   },
   {
     about: "commits beyond the message's entries",
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [
       { find: 'MAX_ENTRIES_PER_MESSAGE = 64', replace: 'MAX_ENTRIES_PER_MESSAGE = 3' },
@@ -548,6 +590,7 @@ export const mutants = [
   },
   {
     about: 'takes a falsy value for a missing key',
+    firstSuite: 'replication',
     edits: [
       {
         find: "if (value === undefined) return { type: 'error', code: KEY_MISSING };",
@@ -557,21 +600,25 @@ export const mutants = [
   },
   {
     about: 'takes a falsy value for a missing key',
+    firstSuite: 'replication',
     design: 'ticks',
     edits: [{ find: '!machine.data.has(request.key)', replace: '!machine.data.get(request.key)' }],
   },
   {
     about: 'gives error 22 for a missing key',
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [{ find: 'code: 20', replace: 'code: 22' }],
   },
   {
     about: 'gives error 20 for a different value',
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [{ find: 'code: 22', replace: 'code: 20' }],
   },
   {
     about: 'learns of commits only along with new entries',
+    firstSuite: 'replication',
     edits: [
       {
         find: 'commitUpTo(state, Math.min(leaderCommit,',
@@ -581,6 +628,7 @@ export const mutants = [
   },
   {
     about: 'learns of commits only along with new entries',
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [
       {
@@ -591,17 +639,20 @@ export const mutants = [
   },
   {
     about: 'applies an entry as soon as it stores it',
+    firstSuite: 'replication',
     edits: [
       { find: 'Math.min(leaderCommit, prevLogIndex + entries.length)', replace: 'prevLogIndex + entries.length' },
     ],
   },
   {
     about: 'applies an entry as soon as it stores it',
+    firstSuite: 'replication',
     design: 'ticks',
     edits: [{ find: 'Math.min(append.commitIndex, matchIndex)', replace: 'matchIndex' }],
   },
   {
     about: "replies with the result of another leader's entry",
+    firstSuite: 'requests',
     design: 'pre-vote',
     edits: [
       {
@@ -613,6 +664,7 @@ export const mutants = [
   },
   {
     about: 'lowers nextIndex for every rejection, even an old one',
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [
       {
@@ -623,27 +675,32 @@ export const mutants = [
   },
   {
     about: 'has no durable term',
+    firstSuite: 'recovery',
     design: 'handlers',
     edits: [{ find: "['term', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
   },
   {
     about: 'has no durable log',
+    firstSuite: 'recovery',
     design: 'pre-vote',
     edits: [{ find: "['term', 'votedFor', 'snapshot', 'log']", replace: "['term', 'votedFor', 'snapshot']" }],
   },
   {
     about: 'has no durable log',
+    firstSuite: 'recovery',
     edits: [
       { find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['currentTerm', 'votedFor', 'snapshot']" },
     ],
   },
   {
     about: 'does not save its new term and its vote for itself when it becomes a candidate',
+    firstSuite: 'recovery',
     design: 'handlers',
     edits: [{ find: 'state.votes = new Set();\n  void ctx.persist();', replace: 'state.votes = new Set();' }],
   },
   {
     about: "does not save the leader's new entries",
+    firstSuite: 'recovery',
     design: 'handlers',
     edits: [
       {
@@ -654,6 +711,7 @@ export const mutants = [
   },
   {
     about: 'starts no timer after a restart',
+    firstSuite: 'recovery',
     design: 'handlers',
     edits: [
       {
@@ -664,6 +722,7 @@ export const mutants = [
   },
   {
     about: 'has no sessions',
+    firstSuite: 'requests',
     design: 'handlers',
     edits: [
       { find: 'executeOnce(state.machine, entry.request)', replace: 'execute(state.machine.values, entry.request)' },
@@ -671,6 +730,7 @@ export const mutants = [
   },
   {
     about: 'executes a request with a lower seq',
+    firstSuite: 'requests',
     design: 'pre-vote',
     edits: [
       {
@@ -681,19 +741,23 @@ export const mutants = [
   },
   {
     about: 'answers a retry with write_ok instead of the original reply',
+    firstSuite: 'requests',
     edits: [{ find: 'return session.reply;', replace: "return { type: 'write_ok' };" }],
   },
   {
     about: "refuses a seq that doesn't follow the last one",
+    firstSuite: 'requests',
     edits: [{ find: 'session && request.seq < session.seq', replace: 'session && request.seq !== session.seq + 1' }],
   },
   {
     about: "refuses a seq that doesn't follow the last one",
+    firstSuite: 'requests',
     design: 'handlers',
     edits: [{ find: 'request.seq < session.seq', replace: 'request.seq !== session.seq + 1' }],
   },
   {
     about: 'takes a snapshot as the leader only when every follower has the entries',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [
       {
@@ -705,15 +769,18 @@ export const mutants = [
   },
   {
     about: 'shares the state machine with its snapshot',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [{ find: 'machine: copyMachine(state.machine)', replace: 'machine: state.machine' }],
   },
   {
     about: 'saves the trimmed log and the new snapshot in two separate writes',
+    firstSuite: 'snapshots',
     edits: [{ find: 'state.snapshot = snapshot;', replace: 'void ctx.persist();\n  state.snapshot = snapshot;' }],
   },
   {
     about: 'does not restore its snapshot after a restart',
+    firstSuite: 'snapshots',
     design: 'handlers',
     edits: [
       {
@@ -724,6 +791,7 @@ export const mutants = [
   },
   {
     about: 'does not restore the indices of its snapshot after a restart',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [
       {
@@ -734,20 +802,24 @@ export const mutants = [
   },
   {
     about: 'sends no snapshot',
+    firstSuite: 'snapshots',
     design: 'handlers',
     edits: [{ find: "return send(peer, { type: 'install', term, snapshot }, ctx);", replace: 'return;' }],
   },
   {
     about: 'sends no snapshot',
+    firstSuite: 'snapshots',
     edits: [{ find: 'ctx.send(peer, rpc);', replace: "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);" }],
   },
   {
     about: 'does not save an installed snapshot',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [{ find: 'restoreSnapshot(state);\n    void ctx.persist();', replace: 'restoreSnapshot(state);' }],
   },
   {
     about: 'keeps its own values when it installs a snapshot',
+    firstSuite: 'snapshots',
     edits: [
       {
         find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot(state);',
@@ -758,6 +830,7 @@ export const mutants = [
   },
   {
     about: 'keeps its own sessions when it installs a snapshot',
+    firstSuite: 'snapshots',
     design: 'handlers',
     edits: [
       {
@@ -769,6 +842,7 @@ export const mutants = [
   },
   {
     about: 'discards the entries after a snapshot that it installs',
+    firstSuite: 'snapshots',
     edits: [
       {
         find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
@@ -778,11 +852,13 @@ export const mutants = [
   },
   {
     about: 'keeps its whole log when it installs a snapshot',
+    firstSuite: 'snapshots',
     design: 'handlers',
     edits: [{ find: '- state.snapshot.index) : [];', replace: '- state.snapshot.index) : state.log;' }],
   },
   {
     about: 'keeps its whole log when it installs a snapshot',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [
       {
@@ -793,25 +869,30 @@ export const mutants = [
   },
   {
     about: 'installs a late snapshot',
+    firstSuite: 'snapshots',
     design: 'handlers',
     edits: [{ find: 'snapshot.index > state.lastApplied', replace: 'snapshot.index >= state.snapshot.index' }],
   },
   {
     about: 'rejects entries that begin inside its snapshot',
+    firstSuite: 'snapshots',
     edits: [{ find: 'prevLogIndex > lastIncludedIndex && termAt', replace: 'termAt' }],
   },
   {
     about: 'rejects entries that begin inside its snapshot',
+    firstSuite: 'snapshots',
     design: 'handlers',
     edits: [{ find: 'prevIndex < state.snapshot.index || termAt', replace: 'termAt' }],
   },
   {
     about: 'takes 0 for the last term of a compacted log',
+    firstSuite: 'snapshots',
     design: 'pre-vote',
     edits: [{ find: 'return termAt(state, lastIndex(state)) ?? 0;', replace: 'return state.log.at(-1)?.term ?? 0;' }],
   },
   {
     about: 'acknowledges its whole log instead of the entries in the message',
+    firstSuite: 'replication',
     design: 'handlers',
     edits: [
       {
@@ -826,6 +907,7 @@ export const mutants = [
   },
   {
     about: 'does not tell a pre-candidate of its newer term',
+    firstSuite: 'replication',
     design: 'pre-vote',
     edits: [
       {
@@ -837,6 +919,7 @@ export const mutants = [
   },
   {
     about: 'takes any one follower for a majority when it confirms a read',
+    firstSuite: 'requests',
     design: 'ticks',
     edits: [
       {
@@ -848,6 +931,7 @@ export const mutants = [
   },
   {
     about: 'compares a late snapshot with its own snapshot, not with its commit index',
+    firstSuite: 'snapshots',
     edits: [
       {
         find: 'snapshot.lastIncludedIndex > state.commitIndex',
@@ -857,6 +941,7 @@ export const mutants = [
   },
   {
     about: 'rejects a snapshot that it already has',
+    firstSuite: 'snapshots',
     edits: [
       {
         find: 'if (snapshot.lastIncludedIndex > state.commitIndex) {',
@@ -867,10 +952,12 @@ export const mutants = [
   },
   {
     about: 'takes matchIndex from its current snapshot, not from the one that it sent',
+    firstSuite: 'snapshots',
     edits: [{ find: ': rpc.snapshot.lastIncludedIndex;', replace: ': state.snapshot.lastIncludedIndex;' }],
   },
   {
     about: 'refuses a retry like an outdated request',
+    firstSuite: 'requests',
     edits: [
       {
         find: 'if (session && request.seq === session.seq) return session.reply;',
@@ -880,6 +967,7 @@ export const mutants = [
   },
   {
     about: 'refuses a retry like an outdated request',
+    firstSuite: 'requests',
     design: 'handlers',
     edits: [
       {

@@ -63,6 +63,26 @@ test('--brief diagnoses one mutant per mistake, and still requires all others to
   expect(code).toBe(1);
 });
 
+test('--brief starts with a mutant’s firstSuite, and goes on if that passes', async () => {
+  writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
+  writeTemporarily(
+    `${task}/hidden/extra.test.ts`,
+    `import { raftRules, table, test } from '#harness/suite';
+    const row = { name: 'ours', calls: [{ call: 'majority', with: ['S1'] }], returns: 1, because: 'Why.' };
+    test('added', () => table({ rule: raftRules.commitment, rows: [row] }));`,
+  );
+  const mutants = ['0', '1'].map((replace) => ({
+    about: `returns ${replace}`,
+    firstSuite: 'extra',
+    edits: [{ find: 'Math.floor(servers.length / 2) + 1', replace }],
+  }));
+  writeTemporarily(OUR_MUTANTS, `export const mutants = ${JSON.stringify(mutants)};`);
+  const { out } = await grade('dev', 'check', 'one', '--brief', '--jobs', '1', '--json');
+  expect(JSON.parse(out)).toMatchObject({
+    tasks: [{ problems: [], slips: [{ killedBy: ['extra'] }, { killedBy: ['unit'] }] }],
+  });
+});
+
 test('--mistake grades only the reference and that mistake’s mutants', async () => {
   writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'the same', ${SURVIVING} }];`);
   const { code, out } = await grade('dev', 'check', '--mistake', 'l41-half');

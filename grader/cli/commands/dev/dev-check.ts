@@ -19,7 +19,7 @@ import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
 import { checkJson, checkLines, problemLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
-import { runOptions, suiteOptions, type RunArguments } from '../../options.ts';
+import { JOBS_MAX, requireInteger, runOptions, suiteOptions, type RunArguments } from '../../options.ts';
 import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
@@ -66,6 +66,11 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
           default: false,
           describe: 'List the diagnoses of each mutant and the signals that support them',
         })
+        .option('jobs', {
+          type: 'number',
+          requiresArg: true,
+          describe: 'Number of processes (default: up to one per core)',
+        })
         .example([
           ['$0 dev check', 'All tasks'],
           ['$0 dev check --mistake L3-HALF', 'One mistake, while you tune its signals'],
@@ -84,6 +89,8 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
 
 /** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
 const BRIEF_MIXES = 2;
+/** Most mutants fail their first tests, so a smaller batch would spend most of its time warming up the JIT. */
+const KILL_ONLY_BATCH_SIZE = 64;
 
 /** Keeps the first few mixes. Only the first mutant of each injected (`planted`) mistake is graded in full. */
 function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
@@ -97,11 +104,18 @@ function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
         const { kind, planted } = variant;
         if (kind === 'mix') return [];
         const isKillOnly = kind === 'slip' || (planted && !isFirst(planted.mistake, i));
-        return isKillOnly ? { ...variant, isKillOnly } : variant;
+        return isKillOnly ? asKillOnly(variant) : variant;
       }),
       ...mixes,
     ],
   };
+}
+
+/** The other suites still follow `firstSuite`, so an outdated one only costs time. */
+function asKillOnly(variant: Variant): Variant {
+  const { task, firstSuite } = variant;
+  const tests = task.manifest.tests.toSorted((a, b) => Number(b.suite === firstSuite) - Number(a.suite === firstSuite));
+  return { ...variant, isKillOnly: true, task: { ...task, manifest: { ...task.manifest, tests } } };
 }
 
 type CheckFindings = Omit<CheckReport, 'wallMs'>;
@@ -112,6 +126,7 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   readonly brief: boolean;
   readonly mistake?: unknown;
   readonly signals: boolean;
+  readonly jobs?: number | undefined;
 }
 
 async function check(
@@ -122,6 +137,7 @@ async function check(
 ): Promise<ExitCode> {
   const { root, terminal } = session;
   if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
+  const jobs = args.jobs === undefined ? undefined : requireInteger('--jobs', args.jobs, 1, JOBS_MAX);
   const startedAt = performance.now();
   // Locating the faulty function improves the diagnosis but is slow, so `--brief` skips it.
   const options: SuiteOptions = {
@@ -149,7 +165,7 @@ async function check(
   if (host !== 'realm') hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
-  const { diagnosed = [], ...findings } = await checkVariants({ session, prepared, options, progress }, hosts);
+  const { diagnosed = [], ...findings } = await checkVariants({ session, prepared, options, progress, jobs }, hosts);
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
@@ -162,6 +178,7 @@ interface CheckContext {
   readonly prepared: PreparedCheck;
   readonly options: SuiteOptions;
   readonly progress: CheckProgress | undefined;
+  readonly jobs: number | undefined;
 }
 
 /** Checks all variants on each host (in-process or isolated), and reports results that differ between hosts. */
@@ -223,13 +240,15 @@ async function gradeVariants(
 }
 
 function runVariants(
-  { session, progress }: CheckContext,
+  { session, progress, jobs }: CheckContext,
   variants: readonly Variant[],
   options: SuiteOptions,
   host: HostCommand | undefined,
 ): Promise<RunResult> {
   // The suites check their own definitions while they run on these files.
   const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
+  // A variant that is graded in full takes longer than the start of a process.
+  const children = jobs ?? (options.untilFailure ? undefined : availableParallelism());
   return runWithStatus(
     session,
     variants.map(({ task }) => task),
@@ -237,8 +256,8 @@ function runVariants(
     {
       ...(host && { host }),
       ...(progress && { onTest: progress(variants, options) }),
-      // A variant that is graded in full takes longer than the start of a process.
-      ...(!options.untilFailure && { children: Math.min(availableParallelism(), variants.length) }),
+      ...(children !== undefined && { children: Math.min(children, variants.length) }),
+      ...(options.untilFailure && { batchSizeMax: KILL_ONLY_BATCH_SIZE }),
     },
   );
 }
