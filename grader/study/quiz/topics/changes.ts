@@ -8,7 +8,10 @@ const DEFINITIONS =
 export function changeQuestion(change: CodeChange): QuizQuestion {
   const { name, task, protocol, description, breaks, explanation, events, card, puzzle } = change;
   return {
-    setting: [`An implementation of ${protocol} follows its paper, except for one change. ${description}`, DEFINITIONS],
+    setting: [
+      `An implementation of ${protocol} is changed in one way, and otherwise follows its paper. ${description}`,
+      DEFINITIONS,
+    ],
     figures: [],
     prompt: 'What does this change break?',
     form: { kind: 'one', options: ['safety', 'liveness', 'nothing'] },

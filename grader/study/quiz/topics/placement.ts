@@ -101,7 +101,7 @@ export function latencyQuestion(random: Random): QuizQuestion {
         text: 'Your answer is the time of the slowest follower. The leader waits only for a majority.',
       },
       {
-        answer: [String(timeFor(quorum + 1))],
+        answer: [String(timeFor(Math.min(quorum + 1, copiesAfter(Infinity))))],
         text: 'Your answer waits for one more reply. The leader’s own copy counts towards the majority.',
       },
     ],

@@ -48,3 +48,9 @@ test.for(Object.entries(oracles))('the key of "%s" agrees with a search', ([open
 test('every variant has an oracle', () => {
   expect(new Set(questions.map(({ prompt }) => prompt)).size).toBe(Object.keys(oracles).length);
 });
+
+test('a misconception about latency leads to one of the round trips', () => {
+  for (const question of sampleQuestions('quorums', 2000).filter(({ prompt }) => prompt.includes('milliseconds')))
+    for (const { answer } of question.misconceptions)
+      expect(serversOf(question).map(({ ms }) => String(ms))).toContain(answer[0]);
+});

@@ -67,7 +67,7 @@ function questionAbout(history: History, read: RegisterOperation): QuizQuestion 
       },
       {
         answer: withoutLateWrites.length > 0 ? withoutLateWrites : key,
-        text: 'Your answer would be right if the write that timed out had succeeded by then.',
+        text: 'Your answer would be right if the write that timed out had taken effect before its client gave up.',
       },
     ],
     study: {
