@@ -72,6 +72,7 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
       (await page.locator('dialog .log-grid tbody .log-entry').allTextContents()).join('').replaceAll(/\D/g, ''),
     ).toBe(entries.join(''));
 
+    await page.evaluate(`new Promise((resolve) => { onhashchange = () => resolve(); location.hash = 'content'; })`);
     await page.reload();
     await verdict.waitFor();
     await page.getByRole('button', { name: 'Finish' }).tap();

@@ -39,15 +39,26 @@ function restorePosition(): Position {
   return saved?.assets === assets ? saved : { assets, number: 1, results: [] };
 }
 
-export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX.Element {
+function usePosition(): readonly [Position, (position: Position) => void] {
   const [position, setPosition] = useState(restorePosition);
+  useLayoutEffect(() => {
+    const save = (): void => history.replaceState(position, '');
+    save();
+    // A link within the page moves to another history entry.
+    addEventListener('hashchange', save);
+    return () => removeEventListener('hashchange', save);
+  }, [position]);
+  return [position, setPosition];
+}
+
+export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX.Element {
+  const [position, setPosition] = usePosition();
   const { assets, number, answer, results } = position;
   const question = useQuestion(quiz, number);
   const card = useRef<HTMLElement>(null);
   const opening = useRef(position);
   useLayoutEffect(() => {
     if (position === opening.current) return;
-    history.replaceState(position, '');
     const heading = card.current?.querySelector<HTMLElement>(answer === undefined ? 'h2' : 'h3');
     heading?.focus({ preventScroll: true });
     (answer === undefined ? heading : heading?.closest('.quiz-result'))?.scrollIntoView({ block: 'nearest' });
