@@ -75,6 +75,6 @@ export function jsonNext({ next, missing, changed, due }: NextTaskAdvice, electi
 }
 
 /** Wraps content with `format` and `version`. Increase `version` when a field changes its meaning. */
-function documentOf(name: string, content: object): string {
+export function documentOf(name: string, content: object): string {
   return `${JSON.stringify({ format: `the-consensus/${name}`, version: 1, ...content }, null, 2)}\n`;
 }

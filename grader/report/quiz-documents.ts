@@ -1,11 +1,11 @@
 import { checkAnswer, describeForm, formatAnswer } from '../study/quiz/answer.ts';
 import { TOPICS } from '../study/quiz/quiz-topics.ts';
 import type { NumberedQuestion, Quiz } from '../study/quiz/quiz.ts';
+import { documentOf } from './json-study.ts';
 import { figureLines } from './terminal/quiz-figure-lines.ts';
 import { quizCommand } from './views/quiz-texts.ts';
 
 const QUIZ_HEADING = '# Consensus quiz';
-const JSON_VERSION = 1;
 const FIGURE_WIDTH = 80;
 
 /** Formats the questions as Markdown. The seed is left out, because it gives the key away. */
@@ -57,5 +57,5 @@ export function quizJson(quiz: Quiz): string {
     witnesses: witnesses.map(({ option, text, events }) => ({ option, text, events })),
     study,
   }));
-  return `${JSON.stringify({ version: JSON_VERSION, seed: quiz.seed, topics: quiz.topics, questions }, null, 2)}\n`;
+  return documentOf('quiz', { seed: quiz.seed, topics: quiz.topics, questions });
 }

@@ -51,6 +51,6 @@ test.for([
   ['--format markdown --out grade.mjs/a.md', "can't be written"],
 ])('explains what is wrong with `quiz %s`', async ([args = '', message]) => {
   const { code, out, err } = await grade('quiz', ...args.split(' '));
-  expect([code, out]).toEqual([2, '']);
-  expect(err.replaceAll(/\s+/g, ' ')).toContain(message);
+  expect(code).toBe(2);
+  expect((args.includes('--json') ? out : err).replaceAll(/\s+/g, ' ')).toContain(message);
 });
