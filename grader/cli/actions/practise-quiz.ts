@@ -11,7 +11,7 @@ import type { Session } from '../session.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { Prompt } from '../terminal/prompt.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { allowsReveal } from './allows-reveal.ts';
+import { hasArchive } from '../../workbook/archive.ts';
 import { askQuiz } from './ask-quiz.ts';
 
 /** Asks the quiz, records each answer in the workbook, and prints a summary. */
@@ -25,9 +25,8 @@ export async function practiseQuiz(
   const { tasks } = await session.loadTasks();
   const statuses = taskStatuses(tasks, await readProgress(root));
   const lessons = [PRODUCTION_LESSON, ...tasks.map(lessonOf)];
-  const revealable = statuses.flatMap(({ task, best, max }) =>
-    best === max || allowsReveal(root, task) ? task.id : [],
-  );
+  // A hand-out shows a solution only once its task is solved.
+  const revealable = statuses.flatMap(({ task, best, max }) => (best === max || !hasArchive(root) ? task.id : []));
   let lastWarning: string | null = null;
   const { results, isInterrupted } = await askQuiz(quiz, {
     changes: changes.filter(({ task }) => revealable.includes(task)),

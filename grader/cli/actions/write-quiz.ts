@@ -14,7 +14,7 @@ const MARKDOWN_EXTENSION = /\.md$/i;
 export async function writeQuiz({ root, cwd, terminal }: Session, quiz: Quiz, out: string | undefined): Promise<void> {
   if (out === '-') {
     terminal.printRaw(quizSheet(quiz));
-    return terminal.note(`For the key: ${quizCommand(quiz)} --format markdown`);
+    return terminal.note(`For the key: ${quizCommand(quiz)} --format markdown --out quiz-${quiz.seed}.md`);
   }
   if (out !== undefined && !MARKDOWN_EXTENSION.test(out))
     throw new UsageError(`--out needs a file name that ends in .md, not \`${out}\`.`);

@@ -1,7 +1,7 @@
 import { playableTasks } from '../../harness/protocol/registry.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
-import { allowsReveal } from '../actions/allows-reveal.ts';
+import { hasArchive } from '../../workbook/archive.ts';
 import { parOf, toLearnerPuzzle, type LearnerPuzzle, type Puzzle } from '../../workbook/puzzle.ts';
 import { nextPuzzle, orderPuzzles, type PuzzleEntry } from '../../workbook/puzzle-order.ts';
 import { readPractice } from '../../progress/practice-store.ts';
@@ -43,7 +43,7 @@ export async function requirePuzzle({ root }: Session, name: string, task: Task 
 export async function puzzleForLearner({ root }: Session, task: Task, puzzle: Puzzle): Promise<LearnerPuzzle> {
   const isTaskSolved = taskStatuses([task], await readProgress(root)).some(({ best, max }) => best === max);
   // A course that withholds tests or walkthroughs would not want to give the answers away.
-  return toLearnerPuzzle(puzzle, { isTaskSolved, allowsReveal: allowsReveal(root, task) });
+  return toLearnerPuzzle(puzzle, { isTaskSolved, allowsReveal: !hasArchive(root) });
 }
 
 export async function listPuzzles(session: Session, task: Task | undefined): Promise<void> {
