@@ -136,7 +136,7 @@ function commandSection(): readonly string[] {
         ],
         [
           '`speed`',
-          'the commands; add `failures`, `kernel`, `linearizability`, `explore` or `site` for another benchmark',
+          'the commands; add `failures`, `kernel`, `linearizability`, `explore`, `site`, `cluster` or `quiz` for another benchmark',
         ],
         ['`diagnoses`', 'nothing; lists the diagnoses of generated mutants for review (`--seed 7 --limit 100`)'],
         ['`page`', 'nothing; regenerates this page from [tallies.json](../quality/tallies.json)'],
