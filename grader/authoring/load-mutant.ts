@@ -1,5 +1,5 @@
 import type { Plugin } from 'esbuild';
-import { installCompartmentGuard } from '../harness/cluster/guard.ts';
+import { trackRejections } from '../harness/cluster/guard.ts';
 import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { openLive } from '../harness/cluster/live-node.ts';
 import type { Parts } from '../harness/protocol/node-factory.ts';
@@ -16,7 +16,7 @@ const MUTANT_MODULE = 'planted';
  */
 export async function loadMutant(root: string, part: string, code?: string): Promise<OpenNode> {
   // An unhandled rejection in the mutant must count as its failure instead of ending the process.
-  installCompartmentGuard();
+  trackRejections();
   const references = referencesIn(root);
   const factory = nodeFactoryOf(part);
   // `partsWith` lists all task modules of a node that contains `part`.

@@ -158,12 +158,15 @@ export function takeUnhandledRejection(): { readonly error: unknown } | null {
   return found;
 }
 
-let installed = false;
+let areGlobalsGuarded = false;
+let areRejectionsTracked = false;
 
-/** Installs only rejection tracking, for code that runs in a SES compartment with `createGuardedGlobals`. */
+/**
+ * For a process whose node code runs only in SES compartments with `createGuardedGlobals`. Its own globals are frozen,
+ * so later calls of `installGuard` leave them alone.
+ */
 export function installCompartmentGuard(): void {
-  if (installed) return;
-  installed = true;
+  areGlobalsGuarded = true;
   trackRejections();
 }
 
@@ -174,8 +177,8 @@ export function installCompartmentGuard(): void {
 export function installGuard(files: readonly string[]): void {
   nodeFiles = files;
   setLearnerFiles(files);
-  if (installed) return;
-  installed = true;
+  if (areGlobalsGuarded) return;
+  areGlobalsGuarded = true;
   guardFunction(Date, 'now', 'Date.now');
   guardFunction(Math, 'random', 'Math.random');
   guardFunction(performance, 'now', 'performance.now');
@@ -283,7 +286,9 @@ function captureStream(name: 'stdout' | 'stderr'): void {
 }
 
 /** Records unhandled rejections while node code runs, and passes all others to the previous listeners. */
-function trackRejections(): void {
+export function trackRejections(): void {
+  if (areRejectionsTracked) return;
+  areRejectionsTracked = true;
   const previousListeners = process.listeners('unhandledRejection');
   process.removeAllListeners('unhandledRejection');
   process.on('unhandledRejection', (error, promise) => {
