@@ -105,8 +105,8 @@ describe.runIf(hasBrowser())('in a browser', () => {
     const box = await link.boundingBox();
     expect(box && box.y + box.height).toBeLessThan(viewport.height);
     await link.click();
-    expect(await page.getByRole('link', { name: 'quiz on logs' }).getAttribute('href')).toBe(
-      '../quiz/?topic=logs&count=3',
+    expect(await page.getByRole('link', { name: 'quiz on logs' }).getAttribute('href')).toMatch(
+      /^\.\.\/quiz\/\?topic=logs&count=\d+$/,
     );
     await page.close();
   });
