@@ -100,7 +100,7 @@ const layers = [
   ['authoring', 'class', 'maelstrom', 'vitest', 'web'],
   ['site'],
   ['cli'],
-  ['bench', 'quality', 'testing'],
+  ['quality', 'testing'],
 ];
 
 /** Imports are relative, so each depth of subfolder needs its own pattern. */
@@ -121,7 +121,7 @@ function layerRules(layer, index) {
 }
 
 /** These files may import from any layer. */
-const testFiles = ['grader/**/*.test.ts', 'grader/{bench,quality}/**', 'grader/**/testing/**'];
+const testFiles = ['grader/**/*.test.ts', 'grader/quality/**', 'grader/**/testing/**'];
 
 /** The files that learners edit. Any other file under `tasks/` may be a helper of a suite. */
 const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname }).flatMap((path) => {

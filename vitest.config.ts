@@ -5,7 +5,7 @@ import { MAIN_PATH_TESTS } from './grader/testing/main-path-tests.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
 
 const SLOW_TESTS = ['grader/**/*.e2e.test.ts', 'grader/**/*.suites.test.ts'];
-const PROOF = 'grader/quality/proof.suites.test.ts';
+const PROOF = 'grader/quality/proof/proof.suites.test.ts';
 
 /** A selection of the grader's own tests. */
 function graderTests(

@@ -23,11 +23,7 @@ import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/
 import { referencesIn } from '../workbook/reference-in.ts';
 import { countedTasks, shortId } from '../workbook/task-id.ts';
 
-const MAINTAINER_FILES = [
-  'grader/{bench,quality,testing}/**',
-  'grader/vitest/plugin.ts',
-  'templates/{new-task,hand-out}/**',
-];
+const MAINTAINER_FILES = ['grader/{quality,testing}/**', 'grader/vitest/plugin.ts', 'templates/{new-task,hand-out}/**'];
 
 /** The sources of `grade site`, which need packages that a hand-out doesn't install. */
 const SITE_FILES = ['grader/site/**', 'grader/web/site/**', 'grader/web/shims/node-path.ts', 'templates/site/**'];

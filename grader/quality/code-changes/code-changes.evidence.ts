@@ -4,7 +4,7 @@ import { loadMutant } from '../../authoring/load-mutant.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playRandomSteps } from '../../harness/protocol/manual-run.ts';
 import { discover } from '../../workbook/discover.ts';
-import { gradeDesigns } from '../designs.ts';
+import { gradeDesigns } from '../proof/designs.ts';
 import { applyChange } from './apply-change.ts';
 import { catalogues } from './catalogue/index.ts';
 import { playChange } from './play-change.ts';

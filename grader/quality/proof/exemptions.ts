@@ -1,0 +1,98 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { DesignMutation, MutationResults } from './suites.ts';
+import type { Tally } from './measurement.ts';
+import { solutionFolder } from '../../workbook/task-folders.ts';
+
+/**
+ * An entry of `solutions/<task>/survivors.json`, explaining why some mutations leave the program correct. It can cover
+ * one edit (`change`), a line (`at`) or a function (`in`), in one solution (`design`) or all. It matches by text, so
+ * edits elsewhere in the file don't invalidate it.
+ */
+export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' | 'at' | 'change'>> {
+  readonly why: string;
+}
+
+type ExemptMutation = DesignMutation & Pick<Exemption, 'why'>;
+
+export interface ClassifiedMutations {
+  /** Survivors (mutations that pass all tests) that have an exemption. */
+  readonly exempt: readonly ExemptMutation[];
+  /** Survivors without an exemption: bugs that the suites miss, or mutations not yet reviewed. */
+  readonly unexplained: readonly DesignMutation[];
+  /** Mutations killed despite an exemption. Either the test or the exemption is wrong. */
+  readonly disputed: readonly ExemptMutation[];
+}
+
+/** Checks a task's killed and surviving mutations against its exemptions. */
+export function classifyMutations(
+  root: string,
+  task: string,
+  { killed, survivors }: MutationResults,
+): ClassifiedMutations {
+  const exemptions = readExemptions(root, task);
+  return {
+    exempt: findExempt(survivors, exemptions),
+    unexplained: survivors.filter((survivor) => !exemptions.some((exemption) => covers(exemption, survivor))),
+    // An exemption for a whole line or function applies only to its survivors.
+    disputed: findExempt(
+      killed,
+      exemptions.filter(({ change }) => change !== undefined),
+    ),
+  };
+}
+
+export type MutationCount = 'killed' | 'exempt' | 'unexplained';
+
+/** Counts a task's mutations. A finding about a survivor includes the entry that would exempt it. */
+export function tallyMutations(root: string, task: string, results: MutationResults): Tally<MutationCount> {
+  const { exempt, unexplained, disputed } = classifyMutations(root, task, results);
+  return {
+    counts: { killed: results.killed.length, exempt: exempt.length, unexplained: unexplained.length },
+    findings: [
+      ...unexplained.map(
+        ({ design, line, at, change }) =>
+          `${design}, line ${line}: this mutation survives without an exemption: \`\` ${JSON.stringify({ at, change, why: '' })} \`\``,
+      ),
+      ...disputed.map(
+        ({ design, line, change, why }) =>
+          `${design}, line ${line}: \`\` ${change} \`\` is killed, but exempt because “${why}” Fix the test or narrow the exemption.`,
+      ),
+    ],
+  };
+}
+
+function findExempt(mutations: readonly DesignMutation[], exemptions: readonly Exemption[]): readonly ExemptMutation[] {
+  return mutations.flatMap((mutation) => {
+    const exemption = exemptions.find((candidate) => covers(candidate, mutation));
+    return exemption ? [{ ...mutation, why: exemption.why }] : [];
+  });
+}
+
+/** Returns the exemptions that no longer match any survivor. */
+export function findStaleExemptions(
+  root: string,
+  task: string,
+  survivors: readonly DesignMutation[],
+): readonly Exemption[] {
+  return readExemptions(root, task).filter((exemption) => !survivors.some((survivor) => covers(exemption, survivor)));
+}
+
+function covers({ design, in: name, at, change }: Exemption, candidate: DesignMutation): boolean {
+  return (
+    (design ?? candidate.design) === candidate.design &&
+    (name ?? candidate.in) === candidate.in &&
+    (at ?? candidate.at) === candidate.at &&
+    (change ?? candidate.change) === candidate.change
+  );
+}
+
+function readExemptions(root: string, task: string): readonly Exemption[] {
+  const file = join(root, solutionFolder(task), 'survivors.json');
+  try {
+    return JSON.parse(readFileSync(file, 'utf8')) as readonly Exemption[];
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+    throw new Error(`${file} can't be read: ${(error as Error).message}`, { cause: error });
+  }
+}

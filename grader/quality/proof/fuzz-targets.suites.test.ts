@@ -1,0 +1,32 @@
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { searchForFailure } from '../../runner/fuzz.ts';
+import { toolkitIn } from '../../runner/toolkit.ts';
+import { realBundle } from '../../testing/workbook.ts';
+import { discover } from '../../workbook/discover.ts';
+import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
+import { referenceIn } from '../../workbook/reference-in.ts';
+
+/** whole-raft's cases take about a minute on an idle machine. */
+const TIMEOUT_MS = 10 * 60 * 1000;
+
+const root = fileURLToPath(new URL('../../..', import.meta.url));
+const { tasks } = await discover(root);
+
+test.each(tasks)(
+  'the reference of $id passes its fuzz targets, and no case is discarded',
+  { timeout: TIMEOUT_MS },
+  async (task) => {
+    const { result } = await searchForFailure({
+      root,
+      toolkit: toolkitIn(realBundle()),
+      task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
+      workers: 1,
+      firstSeed: 10_000,
+      seeds: 300,
+      savedSeeds: [],
+    });
+    const { verdict, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
+    expect({ verdict, suiteFaults }).toEqual({ verdict: 'pass' });
+  },
+);

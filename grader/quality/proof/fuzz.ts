@@ -1,0 +1,59 @@
+import { readFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { mapInBatches } from '../../harness/suite/in-batches.ts';
+import { searchForFailure } from '../../runner/fuzz.ts';
+import { toolkitIn } from '../../runner/toolkit.ts';
+import { realBundle } from '../../testing/workbook.ts';
+import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
+import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
+import { gradingInputs } from './cache.ts';
+import type { FalseFailureCount } from './designs.ts';
+import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
+
+export const FUZZ_SECONDS = 10;
+/** Each design gets its own range of seeds, none of which was used to develop the targets. */
+const SEEDS = { first: 700_000_000, perDesign: 10_000_000 } as const;
+
+/** Fuzzes the correct designs of a task, each on one core. The sample has one design. */
+export async function measureFuzzing({
+  root,
+  task,
+  isSample,
+  cached,
+}: MeasurementContext): Promise<Tally<FalseFailureCount>> {
+  const { id } = task;
+  const all = hasFuzzTargets(root, id) ? [...(designsIn(root, id) ?? [])] : [];
+  const designs = isSample ? drawSample(all, 1, `fuzz ${id}`) : all;
+  const inputs = [
+    FUZZ_SECONDS,
+    await gradingInputs(root, id),
+    ...designs.map(([, file]) => readFileSync(file, 'utf8')),
+  ];
+  return cached(`${id}-fuzz`, inputs.join('\n'), async () => {
+    const toolkit = toolkitIn(realBundle());
+    const failed: string[] = [];
+    let runs = 0;
+    await mapInBatches([...designs.entries()], availableParallelism(), async ([i, [name, submission]]) => {
+      const endsAt = performance.now() + 1000 * FUZZ_SECONDS;
+      const request = {
+        root,
+        toolkit,
+        task: withFuzzTest({ ...task, submission }),
+        workers: 1,
+        firstSeed: SEEDS.first + i * SEEDS.perDesign,
+        savedSeeds: [],
+      };
+      const isTimeUp = (): boolean => performance.now() >= endsAt;
+      const { cases, failingSeed, result } = await searchForFailure({ ...request, seeds: null, isTimeUp });
+      if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
+      else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);
+      runs += cases;
+      if (name !== REFERENCE) return;
+      // A case that the reference fails is discarded, and only a search that runs to its end reports those.
+      const repeated = await searchForFailure({ ...request, seeds: cases });
+      for (const { seed } of repeated.result.tasks[0]?.tests.at(-1)?.suiteFaults ?? [])
+        failed.push(`${name}: seed ${seed}`);
+    });
+    return { counts: { designs: designs.length, runs, failures: failed.length }, findings: failed };
+  });
+}

@@ -1,0 +1,176 @@
+import { CAUSE_SAMPLE } from './causes.ts';
+import { BUSY, IDLE } from './designs.ts';
+import { FUZZ_SECONDS } from './fuzz.ts';
+import { MISTAKE_SAMPLE } from './hints.ts';
+import { SAMPLE_SEED, type Tally } from './measurement.ts';
+import { measurements } from './measurements.ts';
+import { SWEEP_SEEDS } from './scripts.ts';
+import { MUTATION_SAMPLE } from './suites.ts';
+import type { Tallies } from './tallies.ts';
+
+export const QUALITY_PAGE = 'grader/docs/PROOF.md';
+
+type Row = readonly (string | number)[];
+
+/** Renders PROOF.md, the report on the grader's quality. */
+export function renderQualityPage(tallies: Tallies): string {
+  const blocks = [
+    '# Quality measurements',
+    'No figure here comes from real learners. Percentages are rounded down.',
+    `Apart from [new code](#new-code), the figures come from seeded samples (seed ${SAMPLE_SEED}) of the tasks and electives, measured at ${describeProvenance(tallies)}. They are **regression coverage**: tests and diagnosis rules were tuned on such cases, so the figures overstate accuracy on code that the grader has not seen.`,
+    ...newCodeSection(),
+    ...mutationSection(tallies),
+    ...diagnosisSection(tallies),
+    ...falseFailureSection(tallies),
+    ...speedSection(tallies),
+    ...commandSection(),
+  ];
+  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+}
+
+function describeProvenance(tallies: Tallies): string {
+  const distinct = (key: 'commit' | 'hardware'): string =>
+    new Intl.ListFormat('en-GB').format(new Set(Object.values(tallies).map((tally) => tally[key])));
+  return `${distinct('commit')} on ${distinct('hardware')}`;
+}
+
+/** `npm run proof` can't repeat this measurement: it needs files that nothing has been tuned to. */
+function newCodeSection(): readonly string[] {
+  return [
+    '## New code',
+    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. The files are **model-labelled** and are not in this repository. They were graded once, at 27f88115. Other models then read each report with only the file beside it, and said what to change.',
+    table(
+      [
+        'Tasks',
+        'Bugs',
+        'Found',
+        'Right change',
+        'Led to it by the report',
+        'Median lines',
+        'With a misleading sentence',
+      ],
+      [
+        ['Core', 20, 19, 19, 19, 23, 4],
+        ['`whole-raft`', 15, 12, 12, 8, 31, 3],
+      ],
+    ),
+    'The readers know the protocols, so they overstate what a beginner would see. They judged for themselves whether the report had led them, and called no sentence false. In the core tasks, the grader named the right function in all 19 reports. It marked a line in six, and the first mark was right in five.',
+    'The missed core bug proposes again after a restart, which is harmless here, because task 20’s `ctx.getValue` returns the same value. Two missed `whole-raft` bugs still pass: an old heartbeat’s reply confirms a read, and a late snapshot lowers `lastApplied`. The third, a refused retry, now has a test. Some reports have also been improved since, without a new measurement.',
+  ];
+}
+
+function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
+  return [
+    '## Mutation testing',
+    `[Stryker](https://stryker-mutator.io) mutates each reference, except its \`throw\` statements; the sample has ${MUTATION_SAMPLE.stryker} mutants per task. Semantic mutations apply to every correct design: swapped statements, stale reads, a missing or extra \`await\`, numbers compared as text. That sample has up to ${MUTATION_SAMPLE.semantic} per task.`,
+    ...tallyTable(
+      ['Mutations', 'Mutants', 'Killed', 'Exempt', 'Other survivors'],
+      { Stryker: stryker, Semantic: semantic },
+      ({ killed, exempt, unexplained }) => {
+        const total = killed + exempt + unexplained;
+        return [total, countAndShare(killed, total), exempt, unexplained];
+      },
+    ),
+    'A survivor is exempt if `solutions/<task>/survivors.json` explains why it is still correct. These exemptions are **model-labelled**, not proven, and some cover a whole line or function instead of one mutation.',
+  ];
+}
+
+function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string[] {
+  return [
+    '## Diagnosis',
+    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. The signals were tuned to the catalogued mutants. One stays unnamed if its mistake would not explain the counterexample.`,
+    ...tallyTable(
+      ['First answer', 'Programs', 'Correct', 'Wrong', 'None'],
+      {
+        'Mistake of a catalogued mutant': mistakes,
+        'Either mistake of two combined mutants': pairs,
+        'Faulty function of a generated mutant': causes,
+      },
+      ({ right, wrong, silent }) => [
+        right + wrong + silent,
+        countAndShare(right, right + wrong + silent),
+        wrong,
+        silent,
+      ],
+    ),
+  ];
+}
+
+function falseFailureSection({ idle, busy, fuzz }: Tallies): readonly string[] {
+  return [
+    '## False failures',
+    `Correct designs are graded on seeds outside the default range. With one grading per processor, the designs of each of ${measurements.idle.sampleTasks} tasks share ${IDLE.sampleSeeds} seeds per scenario. A busy machine runs ${BUSY.concurrency} gradings at once, for ${measurements.busy.sampleTasks} tasks with ${BUSY.sampleSeeds} seeds. Fuzzing gives one design each of ${measurements.fuzz.sampleTasks} tasks ${FUZZ_SECONDS} seconds on one core. A run is a simulation, a table row or a generated case.`,
+    ...tallyTable(
+      ['Setting', 'Designs', 'Runs', 'False failures'],
+      { 'One grading per processor': idle, 'Busy machine': busy, Fuzzing: fuzz },
+      ({ designs, runs, failures }) => [designs, runs, failures],
+    ),
+  ];
+}
+
+function speedSection({ speed }: Tallies): readonly string[] {
+  return [
+    '## Speed',
+    'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook. Only the last row uses cached results; its memory is that of the round that fills the cache.',
+    ['```', ...(speed?.lines ?? ['Not measured.']), '```'].join('\n'),
+    'Rejecting a history as not linearizable means ruling out every order, and an operation with an unknown outcome may take effect at any later point. With 50 clients on one key, that can take about a minute (`npm run proof -- speed linearizability`). Task 10’s scenarios have at most five clients.',
+  ];
+}
+
+function commandSection(): readonly string[] {
+  return [
+    '## Measuring again',
+    '`npm run proof` measures all samples and rewrites this page. It resumes after an interruption. To measure a part, add any of these arguments after `--`. If you also name a task, that task is measured in depth and the result is only printed.',
+    table(
+      ['Argument', 'Measures'],
+      [
+        ['`suites`, `semantic-mutations`', 'the two kinds of mutation'],
+        ['`hints`, `causes`', 'the named mistake, and the faulty function'],
+        [
+          '`idle`, `designs`, `fuzz`',
+          'false failures with one grading per processor, on a busy machine, and in fuzzing',
+        ],
+        [
+          '`scripts`',
+          `false failures of scripted scenarios, on ${formatNumber(SWEEP_SEEDS)} seeds; only on request, because all tasks take hours`,
+        ],
+        [
+          '`speed`',
+          'the commands; add `failures`, `kernel`, `linearizability`, `explore`, `site`, `cluster` or `quiz` for another benchmark',
+        ],
+        ['`diagnoses`', 'nothing; lists the diagnoses of generated mutants for review (`--seed 7 --limit 100`)'],
+        ['`page`', 'nothing; regenerates this page from [tallies.json](../quality/proof/tallies.json)'],
+      ],
+      '---',
+    ),
+  ];
+}
+
+/** Renders one row for each tally, and then their findings. */
+function tallyTable<Count extends string>(
+  head: Row,
+  tallies: Readonly<Record<string, Tally<Count> | undefined>>,
+  cellsOf: (counts: Tally<Count>['counts']) => Row,
+): readonly string[] {
+  const rows = Object.entries(tallies).map(([name, tally]) => [
+    name,
+    ...(tally ? cellsOf(tally.counts) : ['not measured']),
+  ]);
+  const findings = Object.values(tallies).flatMap((tally) => tally?.findings ?? []);
+  return [table(head, rows), findings.map((text) => `- ${text}`).join('\n')];
+}
+
+function table(head: Row, rows: readonly Row[], alignment = '---:'): string {
+  return [head, head.map((_, i) => (i === 0 ? '---' : alignment)), ...rows]
+    .map((cells) => `| ${cells.map((cell) => (typeof cell === 'number' ? formatNumber(cell) : cell)).join(' | ')} |`)
+    .join('\n');
+}
+
+/** Rounds the share down, so that only a complete result shows as 100 %. */
+function countAndShare(part: number, whole: number): string {
+  return whole === 0 ? '0' : `${formatNumber(part)} (${Math.floor((part * 100) / whole)} %)`;
+}
+
+function formatNumber(value: number): string {
+  return value.toLocaleString('en');
+}
