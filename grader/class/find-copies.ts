@@ -1,7 +1,7 @@
 import { basename, dirname } from 'node:path/posix';
 import { checksumOf } from '../progress/download-layout.ts';
 import type { Task } from '../results/model.ts';
-import { ignoredAmong } from '../runner/ignored-files.ts';
+import { ignoredAmong } from '../runner/parent/ignored-files.ts';
 import { solutionFolder, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
 import type { Attempt } from './download.ts';
 import { holds, type Hold } from './holds.ts';

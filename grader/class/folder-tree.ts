@@ -1,6 +1,6 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readUntrustedFile } from '../runner/read-untrusted-file.ts';
+import { readUntrustedFile } from '../runner/source/read-untrusted-file.ts';
 import type { SubmissionTree } from './tree.ts';
 import { zipTree } from './zip-tree.ts';
 

@@ -5,7 +5,7 @@ import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { withDiagrams } from '../report/diagram/with-diagrams.ts';
 import type { RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
-import type { RunListener } from '../runner/round.ts';
+import type { RunListener } from '../runner/parent/round.ts';
 import { fingerprintResult } from './fingerprint.ts';
 import { readStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
 import { createSearchScope, readSubmission } from './read-submission.ts';

@@ -2,7 +2,7 @@ import { realpath } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { DOWNLOAD_INDEX, isForeignFolder, readDownloadStamp, type DownloadStamp } from '../progress/download-layout.ts';
 import type { LoadProblem } from '../results/model.ts';
-import { SOURCE_BYTES_MAX } from '../runner/read-source.ts';
+import { SOURCE_BYTES_MAX } from '../runner/source/read-source.ts';
 import { messageOf } from '../support/message-of.ts';
 import type { Attempt } from './download.ts';
 import { folderTree } from './folder-tree.ts';

@@ -1,5 +1,5 @@
 import type { LoadProblem, Task } from '../results/model.ts';
-import { missingFileProblem } from '../runner/read-source.ts';
+import { missingFileProblem } from '../runner/source/read-source.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { chooseVersion, type Choice, type GradedVersion } from './choose-version.ts';

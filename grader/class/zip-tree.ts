@@ -2,8 +2,8 @@ import { open } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { fromBufferPromise, fromFdPromise, type Entry, type ZipFile } from 'yauzl';
 import type { LoadProblem } from '../results/model.ts';
-import { rejectedFileProblem, SAFE_OPEN_FLAGS } from '../runner/read-untrusted-file.ts';
-import { missingFileProblem, SOURCE_BYTES_MAX, decodeSource, tooLargeProblem } from '../runner/read-source.ts';
+import { rejectedFileProblem, SAFE_OPEN_FLAGS } from '../runner/source/read-untrusted-file.ts';
+import { missingFileProblem, SOURCE_BYTES_MAX, decodeSource, tooLargeProblem } from '../runner/source/read-source.ts';
 import { messageOf } from '../support/message-of.ts';
 import type { SubmissionTree } from './tree.ts';
 

@@ -2,7 +2,7 @@ import { isCommand } from '../workbook/command-words.ts';
 import { installStarters } from '../progress/install-starters.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
 import { jsonError } from '../report/json.ts';
-import { withSpareChild } from '../runner/spawn-child.ts';
+import { withSpareChild } from '../runner/parent/spawn-child.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { showMap } from './commands/map.ts';

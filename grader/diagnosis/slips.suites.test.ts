@@ -6,7 +6,7 @@ import { screenLines } from '../report/terminal/screen-lines.ts';
 import { taskViewLines } from '../report/terminal/task-lines.ts';
 import { taskView } from '../report/views/view.ts';
 import type { FoundTypeError } from '../results/model.ts';
-import type { RunnerRequest } from '../runner/open-runner.ts';
+import type { RunnerRequest } from '../runner/node-runner.ts';
 import { gradeCode, root } from '../testing/grade-code.ts';
 import { designsIn } from '../workbook/designs-in.ts';
 import { discover } from '../workbook/discover.ts';

@@ -18,7 +18,7 @@ import { escapeText } from '../support/escape.ts';
 import { jsonReport } from '../report/json.ts';
 import { plain } from '../report/terminal/paint.ts';
 import { runLines } from '../report/terminal/run-lines.ts';
-import { run } from '../runner/run.ts';
+import { run } from '../runner/run-once.ts';
 import { sample } from '../testing/sample.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { buildHostileSource, hostileCases, hostileTestNames, type HostileCase } from './testing/hostile.ts';

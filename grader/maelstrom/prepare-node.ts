@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CompiledNodeCode } from './host-in-realm.ts';
 import type { LoadProblem, ReplacedPart, Task } from '../results/model.ts';
-import { prepareEarlierParts } from '../runner/prepare-job.ts';
+import { prepareEarlierParts } from '../runner/parent/prepare-job.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 
 export interface PreparedNode {

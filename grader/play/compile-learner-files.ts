@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import type { LoadProblem, Task } from '../results/model.ts';
 import { exportedNames } from '../runner/compile/exported-names.ts';
 import { fileCompiler } from '../runner/compile/file-compiler.ts';
-import { isStarter, readSource } from '../runner/read-source.ts';
+import { isStarter, readSource } from '../runner/source/read-source.ts';
 import type { Toolkit } from '../runner/toolkit.ts';
 import { newWorkFolder } from '../runner/work-folder.ts';
 import { compileScripts } from './compile-scripts.ts';

@@ -2,7 +2,7 @@ import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { PartlyWritten } from '../harness/suite/binding.ts';
 import type { LoadProblem, Task, TaskManifest } from '../results/model.ts';
 import type { CompiledScript } from '../runner/compile/compile-script.ts';
-import { prepareEarlierParts, type PartCompiler } from '../runner/prepare-job.ts';
+import { prepareEarlierParts, type PartCompiler } from '../runner/parent/prepare-job.ts';
 import { REFERENCE_ONLY, type LearnerCode } from './play-setup.ts';
 import '../protocols/index.ts';
 

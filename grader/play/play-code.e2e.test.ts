@@ -9,7 +9,7 @@ import { initialSchedule, openManualRun, playManualRun, playRandomSteps } from '
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { Task } from '../results/model.ts';
-import { run as gradeTasks } from '../runner/run.ts';
+import { run as gradeTasks } from '../runner/run-once.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { withStubs } from '../testing/partly-written.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';

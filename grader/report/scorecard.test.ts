@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Measurement } from '../harness/suite/outcome.ts';
 import type { TaskResult, Verdict } from '../results/model.ts';
-import { taskResult } from '../runner/task-result.ts';
+import { taskResult } from '../runner/parent/task-result.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { readLastRun, saveLastRun } from './last-run.ts';

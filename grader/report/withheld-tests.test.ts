@@ -4,7 +4,7 @@ import { withPublicTests } from '../authoring/hand-out.ts';
 import { createStatementAdapter, parseWithheldPoints } from '../authoring/learners-pages.ts';
 import { taskStatuses } from '../progress/task-status.ts';
 import type { Progress, Task, TaskResult, Verdict } from '../results/model.ts';
-import { taskResult } from '../runner/task-result.ts';
+import { taskResult } from '../runner/parent/task-result.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { withWithheldPoints } from '../results/withheld-points.ts';
 import { formatNamed } from './formats/formats.ts';

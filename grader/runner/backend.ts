@@ -2,7 +2,7 @@ import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { Task } from '../results/model.ts';
 import type { ChildLine, Job } from './job.ts';
 import type { Limits } from './limits.ts';
-import type { Preparation } from './prepare-job.ts';
+import type { Preparation } from './parent/prepare-job.ts';
 
 /** What a runner needs from its platform: files and processes in Node.js, or memory and web workers in a browser. */
 export interface Backend {

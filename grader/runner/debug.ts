@@ -4,8 +4,8 @@ import { pathToFileURL } from 'node:url';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { LoadProblem, ManifestTest, Task, TestResult } from '../results/model.ts';
 import type { DebugMode } from './job.ts';
-import { launchChild } from './launch.ts';
-import { createLedger } from './ledger.ts';
+import { superviseChild } from './parent/supervise-child.ts';
+import { createLedger } from './parent/ledger.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import type { Toolkit } from './toolkit.ts';
 import { newWorkFolder } from './work-folder.ts';
@@ -56,8 +56,8 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
   const limits = stop ? interactiveLimits : { ...defaultLimits, ...request.limits };
   // The ledger collects the test's result. The job has a single submission (unit), whose index is 0.
   const ledger = createLedger(0, task.id, task.manifest, limits, (name) => name === test.name);
-  const tools = { ...toolkit, child: toolkit.debug, worker: toolkit.debug };
-  const child = launchChild({
+  const tools = { ...toolkit, child: toolkit.debug, binding: toolkit.debug };
+  const child = superviseChild({
     file: tools.child,
     folder,
     limits,
@@ -73,7 +73,7 @@ export async function debugRun(request: DebugRequest): Promise<DebugRun> {
   const end = (): void => child.stop();
   signal.addEventListener('abort', end);
   try {
-    const { prepare } = await import('./prepare.ts');
+    const { prepare } = await import('./parent/compile-job-files.ts');
     const { job, problems } = await prepare({ root, tasks: [task], folder, toolkit: tools, options })();
     const problem = problems.get(0);
     if (problem || signal.aborted) {

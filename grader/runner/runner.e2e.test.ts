@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { discover } from '../workbook/discover.ts';
 import type { RunResult, Task } from '../results/model.ts';
-import { openRunner } from './open-runner.ts';
+import { openRunner } from './node-runner.ts';
 import type { Runner } from './runner.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { fixtureWorkbook } from '../testing/workbook.ts';

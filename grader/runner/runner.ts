@@ -2,12 +2,12 @@ import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { ManifestTest, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import { knownFailure } from '../results/known-failure.ts';
 import type { Backend } from './backend.ts';
-import { createLedger, type TestLedger } from './ledger.ts';
+import { createLedger, type TestLedger } from './parent/ledger.ts';
 import { defaultLimits, suiteProcessLimits, type Limits } from './limits.ts';
-import type { Preparation } from './prepare-job.ts';
-import { openPreviews, testsToPreview } from './preview.ts';
-import { startRound, type RunListener, type Round, type RoundRequest } from './round.ts';
-import { taskResult } from './task-result.ts';
+import type { Preparation } from './parent/prepare-job.ts';
+import { openPreviews, testsToPreview } from './parent/preview.ts';
+import { startRound, type RunListener, type Round, type RoundRequest } from './parent/round.ts';
+import { taskResult } from './parent/task-result.ts';
 
 /** A unit is one submission with a group of its tests, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;

@@ -5,8 +5,8 @@ export interface Toolkit {
   /** The child process that runs test suites. */
   readonly child: string;
   /** The module that binds suites to submissions in the suite process. */
-  readonly worker: string;
-  /** Replaces both `child` and `worker` for `grade debug`. It uses neither threads nor vitest. */
+  readonly binding: string;
+  /** Replaces both `child` and `binding` for `grade debug`. It uses neither threads nor vitest. */
   readonly debug: string;
   /** The process that compiles untrusted submissions. */
   readonly compiler: string;
@@ -25,7 +25,7 @@ export interface Toolkit {
 export function toolkitIn(bundle: string): Toolkit {
   return {
     child: join(bundle, 'child.js'),
-    worker: join(bundle, 'worker.js'),
+    binding: join(bundle, 'binding.js'),
     debug: join(bundle, 'debug.js'),
     compiler: join(bundle, 'compiler.js'),
     host: join(bundle, 'host.mjs'),

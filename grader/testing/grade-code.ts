@@ -8,8 +8,8 @@ import type { Failure } from '../harness/suite/outcome.ts';
 import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult } from '../results/model.ts';
-import { run } from '../runner/run.ts';
-import type { RunnerRequest } from '../runner/open-runner.ts';
+import { run } from '../runner/run-once.ts';
+import type { RunnerRequest } from '../runner/node-runner.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { discover } from '../workbook/discover.ts';
 

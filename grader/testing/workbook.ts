@@ -42,7 +42,7 @@ export function fixtureWorkbook(tasks: readonly FixtureTask[]): FixtureWorkbook 
   const real = realBundle();
   const link = (file: string): string => JSON.stringify(pathToFileURL(join(real, file)).href);
   write('bundle/child.js', `import ${link('child.js')};\n`);
-  write('bundle/worker.js', `export * from ${link('worker.js')};\n`);
+  write('bundle/binding.js', `export * from ${link('binding.js')};\n`);
   write('bundle/harness.js', 'export const lastIndex = (log) => log.length;\n');
   write('bundle/suite.js', FAKE_SUITE);
   write('package.json', '{ "type": "module" }\n');

@@ -1,6 +1,6 @@
 import type { RunResult } from '../results/model.ts';
 import { titleOf } from '../results/test-title.ts';
-import { run } from '../runner/run.ts';
+import { run } from '../runner/run-once.ts';
 import { toolkitIn } from '../runner/toolkit.ts';
 import { findSuite } from './find-suite.ts';
 import { errorOfTest } from './test-error.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { discover } from './discover.ts';
-import { ignoredFiles } from '../runner/ignored-files.ts';
+import { ignoredFiles } from '../runner/parent/ignored-files.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
 test('reports copies of a task’s folder as ignored instead of as tasks', async () => {

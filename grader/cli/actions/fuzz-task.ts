@@ -6,7 +6,7 @@ import { FUZZ_TEST, type FuzzProgress } from '../../results/fuzz-test.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult, Task, TaskResult } from '../../results/model.ts';
 import { searchForFailure, type FuzzOutcome, type FuzzRequest } from '../../runner/fuzz.ts';
-import { readSource } from '../../runner/read-source.ts';
+import { readSource } from '../../runner/source/read-source.ts';
 import { plural } from '../../support/plural.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { Session } from '../session.ts';

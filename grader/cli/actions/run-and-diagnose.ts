@@ -1,7 +1,7 @@
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { readLastRun } from '../../report/last-run.ts';
 import type { RunResult } from '../../results/model.ts';
-import { run, type RunRequest } from '../../runner/run.ts';
+import { run, type RunRequest } from '../../runner/run-once.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { createRunStatus } from '../terminal/run-status.ts';

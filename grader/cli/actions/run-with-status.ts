@@ -1,6 +1,6 @@
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task } from '../../results/model.ts';
-import { run, type RunRequest } from '../../runner/run.ts';
+import { run, type RunRequest } from '../../runner/run-once.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import type { Session } from '../session.ts';
 import { createRunStatus } from '../terminal/run-status.ts';

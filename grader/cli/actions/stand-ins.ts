@@ -1,5 +1,5 @@
 import type { Task } from '../../results/model.ts';
-import { hasStubs, readSource } from '../../runner/read-source.ts';
+import { hasStubs, readSource } from '../../runner/source/read-source.ts';
 import { formatList } from '../../support/format-list.ts';
 import type { Session } from '../session.ts';
 

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
-import { taskResult } from '../../runner/task-result.ts';
+import { taskResult } from '../../runner/parent/task-result.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
-import type { RunListener } from '../../runner/round.ts';
+import type { RunListener } from '../../runner/parent/round.ts';
 import { snapshotSharedInputs, snapshotTaskInputs } from '../../workbook/result-inputs.ts';
 import { isUnchanged, type Snapshot } from '../../workbook/snapshot.ts';
 import type { Environment } from '../session.ts';

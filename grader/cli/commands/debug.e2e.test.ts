@@ -9,7 +9,7 @@ import { afterEach, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { saveLastRun } from '../../report/last-run.ts';
-import { run } from '../../runner/run.ts';
+import { run } from '../../runner/run-once.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { createSession } from '../session.ts';

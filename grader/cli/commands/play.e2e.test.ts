@@ -6,7 +6,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 import { saveLastRun } from '../../report/last-run.ts';
-import { run } from '../../runner/run.ts';
+import { run } from '../../runner/run-once.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';

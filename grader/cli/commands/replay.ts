@@ -20,7 +20,7 @@ import { puzzleFixLines } from '../../report/terminal/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
 import { renderReplay } from '../../report/html/replay-page.ts';
 import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
-import { readSource } from '../../runner/read-source.ts';
+import { readSource } from '../../runner/source/read-source.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';

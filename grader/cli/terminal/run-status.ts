@@ -5,7 +5,7 @@ import { describeTestProgress } from '../../report/views/test-progress.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { knownFailure } from '../../results/known-failure.ts';
 import type { Task } from '../../results/model.ts';
-import type { RunListener } from '../../runner/round.ts';
+import type { RunListener } from '../../runner/parent/round.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { Terminal } from './terminal.ts';

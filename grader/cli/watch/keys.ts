@@ -1,6 +1,6 @@
 import { hashSubmissions } from '../../progress/changed-files.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
-import { run } from '../../runner/run.ts';
+import { run } from '../../runner/run-once.ts';
 import { readProgress } from '../../progress/progress.ts';
 import { coreFirst } from '../../study/next-question.ts';
 import { readQuestions } from '../../study/questions.ts';

@@ -19,7 +19,7 @@ import {
   type WatchFooter,
 } from '../../report/terminal/watch-lines.ts';
 import { runView } from '../../report/views/view.ts';
-import { openRunner } from '../../runner/open-runner.ts';
+import { openRunner } from '../../runner/node-runner.ts';
 import { reportFooter } from '../actions/report-footer.ts';
 import { addDiagnoses } from '../actions/add-diagnoses.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';

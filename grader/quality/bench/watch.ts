@@ -17,7 +17,7 @@ import { watchTasks } from '../../cli/watch/watch-tasks.ts';
 import { discover } from '../../workbook/discover.ts';
 import { plain } from '../../report/terminal/paint.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
-import { run } from '../../runner/run.ts';
+import { run } from '../../runner/run-once.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
 import { solutionFolder, taskFolder } from '../../workbook/task-folders.ts';
 

@@ -6,7 +6,7 @@ import { diagnosisInputs, gradingInputs, checkInputs } from './cache.ts';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
 test.each([
-  ['grader/runner/run.ts', gradingInputs],
+  ['grader/runner/run-once.ts', gradingInputs],
   ['grader/api/suite.ts', gradingInputs],
   ['grader/diagnosis/diagnose.ts', diagnosisInputs],
   ['grader/authoring/prepare-check.ts', checkInputs],

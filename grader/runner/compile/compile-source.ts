@@ -17,7 +17,7 @@ import { exportReplacerSource } from './export-replacer.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
 import { parseCode } from './parse-code.ts';
 import { inlineSourceMap } from './source-map.ts';
-import { findPartlyWritten } from '../partly-written.ts';
+import { findPartlyWritten } from '../suite-thread/partly-written.ts';
 import { findPortabilityProblem } from '../portability/find-problem.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { archivedCode } from '../../workbook/archive.ts';
-import { sourceOf } from '../source-of.ts';
+import { sourceOf } from '../source/source-of.ts';
 import { compileSource, type CompileResult, type CompileTarget } from './compile-source.ts';
 
 export interface SubmissionTarget extends CompileTarget {

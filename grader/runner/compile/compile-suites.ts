@@ -98,8 +98,8 @@ function boundApiSource(submissionIndex: number, suite: string, names: readonly 
   const url = (file: string): string => JSON.stringify(pathToFileURL(file).href);
   return [
     `import * as harness from ${url(toolkit.suite)};`,
-    `import { bindWorker } from ${url(toolkit.worker)};`,
-    `const bound = harness.bindSuite(bindWorker(${submissionIndex}, ${JSON.stringify(suite)}));`,
+    `import { createBinding } from ${url(toolkit.binding)};`,
+    `const bound = harness.bindSuite(createBinding(${submissionIndex}, ${JSON.stringify(suite)}));`,
     `export const { ${names.join(', ')} } = { ...harness, ...bound };`,
     '',
   ].join('\n');

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { PartCompiler } from '../prepare-job.ts';
-import { hasStubs } from '../read-source.ts';
-import { sourceOf } from '../source-of.ts';
+import type { PartCompiler } from '../parent/prepare-job.ts';
+import { hasStubs } from '../source/read-source.ts';
+import { sourceOf } from '../source/source-of.ts';
 import { compileSubmission, type SubmissionTarget } from './compile-submission.ts';
 
 /** Creates a compiler that reads submissions from disk and writes to `folder`, which must exist. */

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { discover } from '../../workbook/discover.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { RunResult, Task } from '../../results/model.ts';
-import { run } from '../../runner/run.ts';
+import { run } from '../../runner/run-once.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
 
 /** Code to be graded in place of a task's file. */

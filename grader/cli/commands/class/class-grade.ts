@@ -25,7 +25,7 @@ import { escapeText } from '../../../support/escape.ts';
 import { plural } from '../../../support/plural.ts';
 import { progressBar } from '../../../report/terminal/progress-bar.ts';
 import { wrap } from '../../../report/terminal/wrap.ts';
-import { run } from '../../../runner/run.ts';
+import { run } from '../../../runner/run-once.ts';
 import { isElective, shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';

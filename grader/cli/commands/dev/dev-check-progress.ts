@@ -1,7 +1,7 @@
 import { describeVariant } from '../../../authoring/check.ts';
 import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
-import type { RunListener } from '../../../runner/round.ts';
+import type { RunListener } from '../../../runner/parent/round.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 

@@ -1,6 +1,6 @@
 import type { Task } from '../../../results/model.ts';
 import type { CompiledForm } from '../../../runner/compile/compile-script.ts';
-import type { PartCompiler } from '../../../runner/prepare-job.ts';
+import type { PartCompiler } from '../../../runner/parent/prepare-job.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
 import { hasStubs } from '../language/client.ts';
 import { moduleUrl } from './asset-names.ts';

@@ -1,7 +1,7 @@
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { Task } from '../../../results/model.ts';
 import type { Backend } from '../../../runner/backend.ts';
-import { prepareUnits } from '../../../runner/prepare-job.ts';
+import { prepareUnits } from '../../../runner/parent/prepare-job.ts';
 import { fetchAsset, fetchJson } from '../assets.ts';
 import type { Book, Sources } from '../book.ts';
 import { MODULE_FOLDER, moduleUrl, SUITE_WORKER, suitesAsset, suiteUrl } from './asset-names.ts';

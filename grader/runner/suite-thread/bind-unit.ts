@@ -1,0 +1,151 @@
+import type { TestLine } from '../../harness/suite/outcome.ts';
+import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
+import { shortenTexts } from '../../harness/suite/shorten-texts.ts';
+import { caseLogsFor, TABLE_SUITE, type CaseLogs } from './case-logs.ts';
+import { loadersOf } from '../compile/import-compiled.ts';
+import type { Job, JobUnit } from '../job.ts';
+import { earlyCheckSettings } from './partly-written.ts';
+import type { SuiteEnvironment } from './suite-environment.ts';
+import { locateSuiteError } from './suite-error.ts';
+import '../../protocols/index.ts';
+import { nameOfTest } from '../../results/test-title.ts';
+
+/** Registers a test with the test runner. */
+export type RegisterTest = SuiteBinding['register'];
+
+/** A unit of a job, and the environment in which its suites run. */
+export interface UnitContext {
+  readonly job: Job;
+  readonly unitIndex: number;
+  readonly environment: SuiteEnvironment;
+}
+
+/** Frequent enough for the parent's watchdog. */
+const HEARTBEAT_INTERVAL_MS = 250;
+/** Faster progress updates would be unreadable, and each one wakes the parent process. */
+const PROGRESS_INTERVAL_MS = 50;
+
+/** Captured before the harness replaces the clock to keep submissions deterministic. */
+const nowMs = performance.now.bind(performance);
+
+/** Creates a function that returns true at most once every `ms` milliseconds. */
+function throttle(ms: number): () => boolean {
+  let lastMs = -Infinity;
+  return () => {
+    const now = nowMs();
+    if (now - lastMs < ms) return false;
+    lastMs = now;
+    return true;
+  };
+}
+
+const isHeartbeatDue = throttle(HEARTBEAT_INTERVAL_MS);
+const isProgressDue = throttle(PROGRESS_INTERVAL_MS);
+
+/** Sends a rate-limited heartbeat. */
+function sendHeartbeat({ send }: SuiteEnvironment): void {
+  if (isHeartbeatDue()) send({ kind: 'heartbeat' });
+}
+
+/** With `untilFailure`: the indexes of submissions that have failed a test, whose remaining tests are skipped. */
+const failedUnits = new Set<number>();
+
+/**
+ * Connects a suite to its submission and to the parent's message channel. A unit is one submission with its task's
+ * suites. Its `part` names the node module that the task implements, and `own` holds the learner's earlier solutions.
+ */
+export function bindUnit(context: UnitContext, suiteName: string, register: RegisterTest): SuiteBinding {
+  const { job, unitIndex, environment } = context;
+  const { send, importModule, sandboxes } = environment;
+  const unit = job.units[unitIndex];
+  if (!unit) throw new Error(`The job has no unit ${unitIndex}.`);
+  const suite = unit.suites.find(({ name }) => name === suiteName) ?? { name: suiteName, tests: [] };
+
+  const hosts = sandboxes?.forUnit(unit, (kind) =>
+    kind === 'heartbeat' ? sendHeartbeat(environment) : send({ kind, unit: unitIndex }),
+  );
+  const logs = caseLogsFor(job, unit);
+  const writeTestLine = (line: TestLine): void => {
+    const error = 'verdict' in line && line.verdict === 'grader-error' ? line.failure : undefined;
+    // An author needs the whole message of a faulty suite.
+    const sent = error
+      ? { ...line, failure: { ...error, summary: locateSuiteError(error.summary, job.folder) } }
+      : shortenTexts(line);
+    send({ kind: 'test', unit: unitIndex, suite: suiteName, line: sent });
+  };
+  let pendingTests = suite.tests.length;
+  /** The parent stops this process at the last `end` line, so that line waits for the search for the faulty lines. */
+  let deferredEnd: TestLine | undefined;
+  const runTest = async (body: () => Promise<void>): Promise<void> => {
+    if (failedUnits.has(unitIndex)) return;
+    // The verdict is reported through `emit`, so the rejection can be ignored.
+    await body().catch(() => undefined);
+    if (!deferredEnd || !logs) return;
+    // A failure is still useful without its lines.
+    await reportFaultyLines(context, unit, binding, logs).catch(() => undefined);
+    writeTestLine(deferredEnd);
+  };
+  const binding: SuiteBinding = {
+    task: unit.task,
+    part: unit.part,
+    exports: unit.exports,
+    messagesMax: unit.messagesMax,
+    submissionFile: unit.submissionFile,
+    isReference: unit.isReference,
+    register: (test, body, warmUp) => {
+      send({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
+      if (suite.tests.includes(test)) register(test, () => runTest(body), warmUp);
+      else logs?.noteSkippedTest(suiteName, body);
+    },
+    nameOf: (key) =>
+      nameOfTest(
+        key,
+        unit.tests.filter((test) => test.suite === suiteName),
+      ),
+    emit: (line) => {
+      // The search for the faulty lines may run tests that another process reports.
+      if (!suite.tests.includes(line.test)) return;
+      if (line.kind === 'alive' && !isProgressDue()) return;
+      if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.beginTest();
+      if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
+      const isLast = line.kind === 'end' && --pendingTests === 0 && suite === unit.suites.at(-1);
+      if (!isLast || !logs?.hasFailure || job.options.withoutLines) return writeTestLine(line);
+      deferredEnd = line;
+      writeTestLine({ ...line, kind: 'ended' });
+    },
+    onAnswer: () => sendHeartbeat(environment),
+    submission: async (instance) => {
+      send({ kind: 'loading', unit: unitIndex });
+      try {
+        return await importModule(urlOfInstance(unit.submission, instance));
+      } finally {
+        send({ kind: 'loaded', unit: unitIndex });
+      }
+    },
+    ...loadersOf({ references: job.references, own: unit.own }, importModule),
+    ...hosts,
+    ...earlyCheckSettings(unit, suiteName),
+    ...(logs && { cases: logs.forSuite(suiteName) }),
+    options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
+  };
+  return binding;
+}
+
+async function reportFaultyLines(
+  { unitIndex, environment }: UnitContext,
+  unit: JobUnit,
+  binding: SuiteBinding,
+  logs: CaseLogs,
+): Promise<void> {
+  const { send, sandboxes, importSuite } = environment;
+  // Imported lazily, so that passing runs don't load the parser.
+  const { searchLines } = await import('./line-search.ts');
+  await searchLines({
+    binding,
+    environment,
+    logs: await logs.complete(() => importSuite(unitIndex, TABLE_SUITE)),
+    url: unit.submission,
+    openSandbox: sandboxes && ((code) => sandboxes.forInstrumented(unit, code, () => sendHeartbeat(environment))),
+    onFindings: (test, findings) => send({ kind: 'located', unit: unitIndex, test, findings: shortenTexts(findings) }),
+  });
+}

@@ -1,0 +1,170 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { adviceFor } from '../../diagnosis/advice.ts';
+import { counterexampleLines } from '../../report/terminal/counterexample-lines.ts';
+import { plain } from '../../report/terminal/paint.ts';
+import { counterexampleView } from '../../report/views/counterexample-view.ts';
+import { hintsForCounterexample } from '../../report/views/hint-sequence.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
+
+// Forcing the loop's condition to true makes it infinite, which the search has to survive.
+const halfIsEnough = `function isMajority(count, size) {
+  return 2 * count >= size;
+}
+export function quorumMatch({ self, voters, matchIndex, lastDurableSelf }) {
+  const held = voters.map((id) => (id === self ? lastDurableSelf : (matchIndex[id] ?? 0)));
+  let index = Math.max(...held);
+  while (!isMajority(held.filter((last) => last >= index).length, voters.length)) index--;
+  return index;
+}
+export function nextCommitIndex(view) {
+  const index = quorumMatch(view);
+  return index > view.commitIndex && view.termAt(index) === view.currentTerm ? index : view.commitIndex;
+}`;
+
+let halfIsEnoughGraded: ReturnType<typeof gradeCode> | undefined;
+/** The ordinary grading, which several tests compare theirs with. */
+const gradeHalfIsEnough = () => (halfIsEnoughGraded ??= gradeCode('task-03-commitment', halfIsEnough));
+
+test('marks a wrong comparison in a helper, and gives three different hints about that row', async () => {
+  const { result, failure } = await gradeHalfIsEnough();
+  expect(result.cause).toMatchObject({ function: 'quorumMatch', line: 4 });
+  expect(result.cause?.lines).toContain(2);
+  expect(failure?.frame?.marks).toContainEqual({
+    line: 2,
+    function: 'isMajority',
+    notes: ['count = 1', 'size = 2', 'returns true'],
+  });
+  const advice = adviceFor(result);
+  if (advice.kind !== 'counterexample') throw new Error(advice.kind);
+  const [question, rule, pointer] = hintsForCounterexample(advice, result).hints;
+  expect(question).toContain(failure?.during);
+  expect(question).not.toContain('disk');
+  expect(rule).toContain(failure?.summary);
+  expect(pointer).toMatch(/^This failure disappears if .* on line \d/);
+});
+
+test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {
+  const local = await gradeHalfIsEnough();
+  const isolated = await gradeCode('task-03-commitment', halfIsEnough, sandbox ? { host: sandbox } : {});
+  expect(local.failure?.frame).toBeDefined();
+  expect(isolated.failure?.frame).toEqual(local.failure?.frame);
+});
+
+test('keeps every verdict if the code hangs only when it is instrumented', async () => {
+  const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
+  const { result, failure } = await gradeCode('task-03-commitment', hanging, { limits: { heartbeatTimeoutMs: 2000 } });
+  const expected = await gradeHalfIsEnough();
+  expect(failure?.frame).toBeUndefined();
+  expect(result.tests.map(({ verdict, runs }) => [verdict, runs])).toEqual(
+    expected.result.tests.map(({ verdict, runs }) => [verdict, runs]),
+  );
+});
+
+test('marks an index that is off by one, as the README shows', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
+  const code = reference.replace('prevLogIndex + 1 + firstNew', 'prevLogIndex + firstNew');
+  const line = code.split('\n').findIndex((text) => text.includes('const index =')) + 1;
+  const { result } = await gradeCode('task-02-log-matching', code);
+  expect(result.cause?.lines?.[0]).toBe(line);
+  const view = counterexampleView({ ...result, file: 'tasks/task-02-log-matching/log-matching.ts' }, root);
+  const screen = view && counterexampleLines(view, { width: 80, paint: plain }).join('\n');
+  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(`\n${screen}\n`);
+});
+
+test('shows the private state that blocks a stalled run', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-04-state-machine/state-machine.ts'), 'utf8');
+  const code = `export function applyCommitted(state, ...rest) {
+  if (state.own.isParked) return;
+  state.own.isParked = state.commitIndex === 0;
+  return applyAll(state, ...rest);
+}
+${reference.replace(/export (async )?function applyCommitted/, '$1function applyAll')}`;
+  const { failure } = await gradeCode('task-04-state-machine', code, {
+    wanted: (name) => name === 'applies nothing that another leader replaces',
+  });
+  expect(failure?.stalledState?.at(-1)).toContain('own.isParked = true');
+});
+
+test('finds the same lines when the failing test runs in a process of its own', async () => {
+  const { result, failure } = await gradeHalfIsEnough();
+  const split = await gradeCode('task-03-commitment', halfIsEnough, {
+    runsSeparately: ({ name }) => name === result.counterexample,
+  });
+  expect(failure?.frame).toBeDefined();
+  expect(split.failure?.frame).toEqual(failure?.frame);
+});
+
+const stuckSearch = `function holders(view, index) {
+  let count = 0;
+  for (const voter of view.voters)
+    count += Number((voter === view.self ? view.lastDurableSelf : view.matchIndex[voter]) >= index);
+  return count;
+}
+export function quorumMatch(view) {
+  let [low, high] = [0, 1024];
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2);
+    if (2 * holders(view, middle) > view.voters.length) low = middle;
+    else high = middle - 1;
+  }
+  return low;
+}
+export const nextCommitIndex = (view) => quorumMatch(view);
+`;
+
+test.each([
+  ['tables', /majority holds|more than half/],
+  ['a cluster run', /Figure 8 when the old/],
+])('stops an endless loop in %s, and marks it instead of the loop that it calls', async (_, names) => {
+  const request = { wanted: (name: string) => names.test(name), limits: { heartbeatTimeoutMs: 600_000 } };
+  const { result, failure } = await gradeCode('task-03-commitment', stuckSearch, request);
+  expect(counterexampleOf(result)?.verdict).toBe('timeout');
+  expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });
+  expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9, 10, 11] });
+  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/^low = \d+,high = \d+,condition true$/);
+  if (!sandbox) return;
+  const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
+  expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
+});
+
+test('stops an endless loop that prints by its counter, and shows its first prints', async () => {
+  const printing = stuckSearch.replace('const middle', "console.log('searching', low, high, view); $&");
+  const { result, failure } = await gradeCode('task-03-commitment', printing, {
+    wanted: (name) => name.startsWith('finds the highest'),
+  });
+  expect(counterexampleOf(result)?.verdict).toBe('timeout');
+  expect(failure?.output).toContainEqual(expect.stringContaining('searching 0 1024'));
+  expect(result.cause?.lines).toContain(11);
+});
+
+test('stops a loop that appends to the log, whose iterations get ever slower', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
+  const { failure } = await gradeCode(
+    'task-02-log-matching',
+    reference.replace('ctx.log.append(', 'while (index > 0) $&'),
+  );
+  expect(failure?.finding).toBe('ENDLESS-LOOP');
+  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/log \(\d+ items\) → \(\d+ items\)/);
+});
+
+test('allows a linear scan of a large input', async () => {
+  const scan = readFileSync(join(root, 'solutions/task-03-commitment/accepted/followers-alone.ts'), 'utf8');
+  const { result } = await gradeCode('task-03-commitment', scan, {
+    wanted: (name) => name.startsWith('finds the highest'),
+  });
+  expect(result.tests[0]?.verdict).toBe('pass');
+});
+
+test('explains a retry storm by its ballots', async () => {
+  const reference = readFileSync(join(root, 'solutions/task-11-paxos-prepare/paxos-prepare.ts'), 'utf8');
+  const impatient = reference.replace('RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', '1');
+  const { failure } = await gradeCode('task-11-paxos-prepare', impatient, {
+    wanted: (name) => name.startsWith('agrees through'),
+  });
+  expect(failure?.finding).toBe('MESSAGE-STORM');
+  expect(failure?.got).toMatch(/^C1 and C2 started \d+ ballots in \d+ ms, and no ballot was accepted by a majority$/);
+  expect(failure?.expected).toContain('Paxos Made Simple §2.4');
+});
