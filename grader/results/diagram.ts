@@ -1,5 +1,5 @@
 import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../harness/protocol/diagram-adapter.ts';
-import type { HistoryView } from './history.ts';
+import type { HistoryDiagram } from './history-diagram.ts';
 
 /**
  * The data from which the cluster view and the sequence diagram draw a run: one row per event, and arrows for messages.
@@ -33,7 +33,7 @@ export interface NamedDiagram {
   readonly name: string;
   readonly diagram: Diagram;
   /** The client history, if it is not linearizable. */
-  readonly history?: HistoryView;
+  readonly history?: HistoryDiagram;
 }
 
 export interface DiagramNode {

@@ -1,4 +1,4 @@
-import type { BarView, HistoryView } from '../../results/history.ts';
+import type { HistoryBar, HistoryDiagram } from '../../results/history-diagram.ts';
 import type { Paint } from './paint.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 
@@ -20,14 +20,14 @@ const TAIL = 4;
  * Draws a non-linearizable client history as one bar per operation, followed by its explanation. Uses the first layout
  * that fits: one lane per client, one bar per line, or plain text.
  */
-export function historyLines(view: HistoryView, { width, paint }: HistoryOptions): readonly string[] {
+export function historyLines(view: HistoryDiagram, { width, paint }: HistoryOptions): readonly string[] {
   const limit = Math.min(width, WIDTH_MAX);
   const picture = laneLines(view, paint, limit) ?? rowLines(view, paint, limit) ?? listLines(view, limit);
   return [...picture, '', ...wrap(view.sentence, limit).map(paint.strong), ...wrap(view.claim, limit)];
 }
 
 /** Draws one lane per client. Returns undefined if that exceeds `limit`. */
-function laneLines({ bars, times }: HistoryView, paint: Paint, limit: number): readonly string[] | undefined {
+function laneLines({ bars, times }: HistoryDiagram, paint: Paint, limit: number): readonly string[] | undefined {
   const columns = columnsOf(bars, times.length);
   const clientWidth = Math.max(...bars.map(({ client }) => widthOf(client)));
   const end = (columns.at(-1) ?? 0) + TAIL;
@@ -50,7 +50,7 @@ function laneLines({ bars, times }: HistoryView, paint: Paint, limit: number): r
 }
 
 /** Assigns each endpoint the leftmost column that preserves the order and fits its bar's label. */
-function columnsOf(bars: readonly BarView[], count: number): readonly number[] {
+function columnsOf(bars: readonly HistoryBar[], count: number): readonly number[] {
   const columns: number[] = [];
   for (let rank = 0; rank < count; rank++) {
     const before = columns.at(-1);
@@ -68,8 +68,8 @@ function columnsOf(bars: readonly BarView[], count: number): readonly number[] {
 }
 
 /** Packs a client's bars into rows. Only an unfinished operation forces an extra row. */
-function rowsOf(bars: readonly BarView[]): readonly (readonly BarView[])[] {
-  const rows: BarView[][] = [];
+function rowsOf(bars: readonly HistoryBar[]): readonly (readonly HistoryBar[])[] {
+  const rows: HistoryBar[][] = [];
   for (const bar of bars) {
     const row = rows.find((other) => {
       const to = other.at(-1)?.to ?? null;
@@ -94,7 +94,7 @@ function axisLines(times: readonly string[], columns: readonly number[], clientW
 }
 
 /** Draws a bar of the given width, optionally with its label inside. */
-function barText({ label, to, isWrong }: BarView, width: number, isLabelled: boolean): string {
+function barText({ label, to, isWrong }: HistoryBar, width: number, isLabelled: boolean): string {
   const [left, dash, right] = isWrong ? ['┝', '━', '┥'] : ['├', '─', '┤'];
   const inner = width - 2 - (isLabelled ? widthOf(label) : 0);
   const before = isLabelled ? Math.floor(inner / 2) : 0;
@@ -103,12 +103,12 @@ function barText({ label, to, isWrong }: BarView, width: number, isLabelled: boo
   return left + dash.repeat(before) + (isLabelled ? label : '') + tail;
 }
 
-function paintBar({ isWrong }: BarView, text: string, paint: Paint): string {
+function paintBar({ isWrong }: HistoryBar, text: string, paint: Paint): string {
   return isWrong ? paint.bad(text) : text;
 }
 
 /** Draws one line per operation: client, label, times and bar. Returns undefined if that exceeds `limit`. */
-function rowLines({ bars, times }: HistoryView, paint: Paint, limit: number): readonly string[] | undefined {
+function rowLines({ bars, times }: HistoryDiagram, paint: Paint, limit: number): readonly string[] | undefined {
   const intervals = bars.map(({ from, to }) => `${times[from] ?? ''}–${to === null ? '' : (times[to] ?? '')} ms`);
   const intervalWidth = times.every((time) => time === '') ? 0 : Math.max(...intervals.map(widthOf)) + GAP.length;
   const labels = Math.max(...bars.map(({ label }) => widthOf(label)));
@@ -126,7 +126,7 @@ function rowLines({ bars, times }: HistoryView, paint: Paint, limit: number): re
 }
 
 /** Lists the operations as plain text. */
-function listLines({ bars, times }: HistoryView, limit: number): readonly string[] {
+function listLines({ bars, times }: HistoryDiagram, limit: number): readonly string[] {
   const when = (rank: number): string => (times[rank] ? `${times[rank]} ms` : `time ${rank + 1}`);
   return bars.flatMap(({ client, label, from, to }) => {
     const [first = '', ...rest] = wrap(

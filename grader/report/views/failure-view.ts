@@ -1,5 +1,5 @@
 import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
-import type { HistoryView } from '../../results/history.ts';
+import type { HistoryDiagram } from '../../results/history-diagram.ts';
 import { isElective, shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { historyLines } from '../terminal/history-lines.ts';
@@ -17,7 +17,7 @@ export interface FailureView {
   /** For a table test, the failed rows after the first. */
   readonly others: readonly OtherRow[];
   /** The client history of a linearizability violation, otherwise null. */
-  readonly history: HistoryView | null;
+  readonly history: HistoryDiagram | null;
   /** `history` drawn as text for HTML and Markdown reports; empty without one. */
   readonly picture: readonly string[];
   /** Servers, seed and length of the run; empty for a table test. */

@@ -1,5 +1,5 @@
 import type { Explanation, ShownOperation } from '../../harness/checkers/linearizability/explain.ts';
-import type { HistoryView } from '../../results/history.ts';
+import type { HistoryDiagram } from '../../results/history-diagram.ts';
 import { escapeText } from '../../support/escape.ts';
 
 /**
@@ -10,7 +10,7 @@ export function historyView({
   sentence,
   claim,
   shown,
-}: Pick<Explanation, 'sentence' | 'claim' | 'shown'>): HistoryView {
+}: Pick<Explanation, 'sentence' | 'claim' | 'shown'>): HistoryDiagram {
   const endpoints = shown.flatMap((operation, i) => [
     endpointOf(operation, i, false),
     ...(operation.returnedAt === undefined ? [] : [endpointOf(operation, i, true)]),

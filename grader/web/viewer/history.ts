@@ -1,8 +1,8 @@
-import type { BarView, HistoryView } from '../../results/history.ts';
+import type { HistoryBar, HistoryDiagram } from '../../results/history-diagram.ts';
 import { html } from './elements.ts';
 
 /** Draws a non-linearizable history as a timeline, with one bar per operation from call to return. */
-export function renderHistory({ bars, times, sentence, claim }: HistoryView): HTMLElement {
+export function renderHistory({ bars, times, sentence, claim }: HistoryDiagram): HTMLElement {
   // A rank is an index into `times`. The scale leaves space after the last tick for operations that never return.
   const toPercent = (rank: number): number => (100 * rank) / Math.max(1, times.length);
   const ticks = times.map((time, rank) =>
@@ -16,7 +16,7 @@ export function renderHistory({ bars, times, sentence, claim }: HistoryView): HT
 }
 
 function renderOperation(
-  { client, label, from, to, isWrong }: BarView,
+  { client, label, from, to, isWrong }: HistoryBar,
   toPercent: (rank: number) => number,
 ): HTMLElement {
   const [left, right] = [toPercent(from), to === null ? 100 : toPercent(to)];
