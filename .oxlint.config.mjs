@@ -98,7 +98,7 @@ const layers = [
   ['report'],
   ['play'],
   ['authoring', 'class', 'maelstrom', 'vitest', 'web'],
-  ['site'],
+  ['web/build'],
   ['cli'],
   ['quality', 'testing'],
 ];
@@ -110,13 +110,14 @@ function layerRules(layer, index) {
       .slice(index)
       .flat()
       .filter((other) => other !== folder);
-    return [0, 1, 2, 3].map((depth) => ({
-      files: [`grader/${folder}/${'*/'.repeat(depth)}*.{ts,tsx}`],
-      rules: noImport(
-        `^(\\.\\./){${depth + 1}}(${forbidden.join('|')})/`,
-        `${folder} may import only from lower layers.`,
-      ),
-    }));
+    return [0, 1, 2, 3].map((depth) => {
+      const subfolder = `${folder}/${'*/'.repeat(depth)}`;
+      const paths = forbidden.map((other) => posix.relative(subfolder, other).replaceAll('.', '\\.'));
+      return {
+        files: [`grader/${subfolder}*.{ts,tsx}`],
+        rules: noImport(`^(${paths.join('|')})/`, `${folder} may import only from lower layers.`),
+      };
+    });
   });
 }
 

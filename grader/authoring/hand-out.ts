@@ -26,7 +26,12 @@ import { countedTasks, shortId } from '../workbook/task-id.ts';
 const MAINTAINER_FILES = ['grader/{quality,testing}/**', 'grader/vitest/plugin.ts', 'templates/{new-task,hand-out}/**'];
 
 /** The sources of `grade site`, which need packages that a hand-out doesn't install. */
-const SITE_FILES = ['grader/site/**', 'grader/web/site/**', 'grader/web/shims/node-path.ts', 'templates/site/**'];
+const SITE_FILES = [
+  'grader/web/build/site/**',
+  'grader/web/site/**',
+  'grader/web/shims/node-path.ts',
+  'templates/site/**',
+];
 
 /**
  * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { expect, test } from 'vitest';
 import { buildArchive } from '../authoring/build-archive.ts';
-import { bundleForSite } from '../site/bundle-for-site.ts';
+import { bundleForSite } from '../web/build/site/bundle-for-site.ts';
 import { sample } from '../testing/sample.ts';
 import { archiveKey } from '../workbook/archive.ts';
 import { discover } from '../workbook/discover.ts';

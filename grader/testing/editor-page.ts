@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bundleForSite } from '../site/bundle-for-site.ts';
-import { languageAssets } from '../site/language-assets.ts';
+import { bundleForSite } from '../web/build/site/bundle-for-site.ts';
+import { languageAssets } from '../web/build/site/language-assets.ts';
 import { tasksOf } from '../web/site/book.ts';
 import { discover } from '../workbook/discover.ts';
 import { scratchFolder } from './scratch.ts';

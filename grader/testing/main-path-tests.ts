@@ -7,7 +7,7 @@ export const MAIN_PATH_TESTS: readonly string[] = [
   'grader/cli/cli.e2e.test.ts',
   'grader/cli/steps.e2e.test.ts',
   'grader/cli/commands/hint.e2e.test.ts',
-  'grader/site/grading.e2e.test.ts',
+  'grader/web/build/site/grading.e2e.test.ts',
   // An instructor checks the references and grades a class.
   'grader/cli/course.e2e.test.ts',
   // A candidate practises the interview questions.

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import type { TaskResult } from '../results/model.ts';
-import { bundleForSite } from '../site/bundle-for-site.ts';
-import type { SiteServer } from '../site/serve-site.ts';
+import { bundleForSite } from '../web/build/site/bundle-for-site.ts';
+import type { SiteServer } from '../web/build/site/serve-site.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 

@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import type { BrowserContext, BrowserContextOptions } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import { serveSite, type SiteServer } from '../site/serve-site.ts';
-import { writeSite } from '../site/write-site.ts';
+import { serveSite, type SiteServer } from '../web/build/site/serve-site.ts';
+import { writeSite } from '../web/build/site/write-site.ts';
 import { discover } from '../workbook/discover.ts';
 import { collectProblems, sharedBrowser, type OpenedPage } from './browser.ts';
 import { onFileFinished } from './cleanup.ts';

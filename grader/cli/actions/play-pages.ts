@@ -32,7 +32,7 @@ async function writePlayPage(
   const failed = failedRuns(result);
   if (failed.length === 0 || whyUnplayable(task) !== undefined) return [];
   // Imported on demand because it loads the compiler.
-  const { renderPlay } = await import('../../play/play-page.ts');
+  const { renderPlay } = await import('../../web/build/play/play-page.ts');
   const file = join(root, '.grade', 'play', `${shortId(task.id)}.html`);
   const page = await renderPlay(root, task, toolkit, { failed });
   // If the code no longer loads or the disk is full, skip the page. The report is still useful without it.

@@ -100,7 +100,7 @@ async function playPuzzle(session: Session, name: string, task: Task | undefined
 async function play(session: Session, task: Task, start: PlayOptions = {}): Promise<ExitCode> {
   const { root, terminal, toolkit } = session;
   // Imported on demand because it loads the compiler.
-  const { renderPlay } = await import('../../play/play-page.ts');
+  const { renderPlay } = await import('../../web/build/play/play-page.ts');
   const page: string | LoadProblem = await renderPlay(root, task, toolkit, start);
   if (typeof page !== 'string') return reportLoadError(session, page);
   const file = join(root, '.grade', 'play.html');

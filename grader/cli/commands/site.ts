@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import type { SiteSource } from '../../site/site-source.ts';
+import type { SiteSource } from '../../web/build/site/site-source.ts';
 import { formatList } from '../../support/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -76,11 +76,15 @@ export const addSite: AddCommand = (yargs, session, finish) =>
       if (publicSource) await requireNothingWithheld(session, source);
       // Listening first reports a busy port before anything is written.
       const server = serve
-        ? await (await import('../../site/serve-site.ts')).serveSite(resolve(cwd, folder), port ?? DEFAULT_PORT)
+        ? await (
+            await import('../../web/build/site/serve-site.ts')
+          ).serveSite(resolve(cwd, folder), port ?? DEFAULT_PORT)
         : null;
       try {
         terminal.status('Building the site…');
-        const files = await (await import('../../site/write-site.ts')).writeSite(source, resolve(cwd, folder));
+        const files = await (
+          await import('../../web/build/site/write-site.ts')
+        ).writeSite(source, resolve(cwd, folder));
         say(`The site is in ${folder}: ${plural(files, 'file')}, with ${describeContents(source)}.`);
         if (!source.hasSolutions) say(REFERENCES_WARNING);
         if (!server) say('Copy the folder to any static web host, or add --serve to preview it.');
@@ -96,7 +100,7 @@ async function chooseSource(
   session: Session,
   { tasks: list, from, publicOnly, solutions, walkthroughs }: SourceOptions,
 ): Promise<SiteSource> {
-  const { sourceOfHandout, sourceOfWorkbook } = await import('../../site/choose-source.ts');
+  const { sourceOfHandout, sourceOfWorkbook } = await import('../../web/build/site/choose-source.ts');
   if (from === undefined) {
     const tasks = await resolveTaskList(session, list);
     return sourceOfWorkbook(session.root, tasks, {
@@ -116,7 +120,7 @@ async function chooseSource(
 }
 
 async function requireNothingWithheld(session: Session, source: SiteSource): Promise<void> {
-  const { findWithheld } = await import('../../site/find-withheld.ts');
+  const { findWithheld } = await import('../../web/build/site/find-withheld.ts');
   const withheld = findWithheld(source, await resolveTaskList(session, undefined));
   if (withheld.length === 0) return;
   throw new UsageError(

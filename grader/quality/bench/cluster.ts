@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Browser, type Page } from 'playwright-core';
-import { serveSite } from '../../site/serve-site.ts';
+import { serveSite } from '../../web/build/site/serve-site.ts';
 import { findChromium } from '../../testing/find-browser.ts';
 import { homeClusterBytes } from './home-cluster-bytes.ts';
 import { gradeCommand, measureCommand, solvedWorkbook } from './measure-command.ts';

@@ -28,7 +28,7 @@ export async function fetchJson<T>(name: string): Promise<T> {
   return (await (await fetchAsset(name)).json().catch(() => failToLoad(name))) as T;
 }
 
-/** Fetches the text of a file that `site/pack-asset.ts` has compressed. */
+/** Fetches the text of a file that `web/build/site/pack-asset.ts` has compressed. */
 export async function fetchPacked(name: string): Promise<string> {
   const { body } = await fetchAsset(name);
   return new Response(body?.pipeThrough(new DecompressionStream('deflate-raw'))).text().catch(() => failToLoad(name));

@@ -1,6 +1,6 @@
 // The script of `404.html`. The site may be under any path, so it looks for its root among the address's folders.
 
-/** Defined by `site/build-site.ts`. */
+/** Defined by `web/build/site/build-site.ts`. */
 declare const ASSET_FOLDER: string;
 
 async function isSiteRoot(url: string): Promise<boolean> {

@@ -1,7 +1,7 @@
 import type { Deployment, OfflineStatus } from './deployment.ts';
 import { isIntact } from './is-intact.ts';
 
-/** Defined by `site/build-site.ts`. Browsers install the worker again whenever it changes. */
+/** Defined by `web/build/site/build-site.ts`. Browsers install the worker again whenever it changes. */
 declare const DEPLOYMENT: Deployment;
 
 // TypeScript can't load the types of service workers together with those of pages.

@@ -1,4 +1,4 @@
-/** `site/handlebars-plugin.ts` compiles imported templates. */
+/** `web/build/site/handlebars-plugin.ts` compiles imported templates. */
 declare module '*.hbs' {
   const template: import('handlebars').TemplateDelegate<object>;
   export default template;

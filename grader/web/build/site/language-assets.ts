@@ -1,0 +1,65 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Plugin } from 'esbuild';
+import { loadMistakes, type LoadedMistake } from '../../../diagnosis/load-mistakes.ts';
+import { LANGUAGE_WORKER, mistakesAsset, TYPES_ASSET } from '../../site/language/asset-names.ts';
+import { bundleForSite } from './bundle-for-site.ts';
+import { collectTypes } from './collect-types.ts';
+import type { SiteFiles, SiteSource } from './site-source.ts';
+
+/** Builds the language worker, the types that it needs, and a module with the mistakes of each task. */
+export async function languageAssets(source: SiteSource): Promise<SiteFiles> {
+  const [worker, mistakes] = await Promise.all([bundleWorker(source), mistakeAssets(source)]);
+  return { ...worker, ...mistakes, [TYPES_ASSET]: JSON.stringify(collectTypes(source)) };
+}
+
+function bundleWorker(source: SiteSource): Promise<SiteFiles> {
+  return bundleForSite(source, {
+    entryPoints: { [LANGUAGE_WORKER.replace(/\.js$/, '')]: 'grader/web/site/language/worker.ts' },
+    splitting: true,
+    chunkNames: 'language-[hash]',
+    // TypeScript must not take the simulator's `process` shim for Node.js.
+    define: { 'process.browser': 'true' },
+    plugins: [compilerPlugin(source.root)],
+  });
+}
+
+/** The list of all the standard library's types in ts-morph: 3 MB, of which the types asset has the few that are needed. */
+const EMBEDDED_LIBRARY = /^const libFiles = \[\{$.*?^ {4}\}\];$/ms;
+
+function compilerPlugin(root: string): Plugin {
+  return {
+    name: 'compiler-for-browser',
+    setup: (setup) => {
+      setup.onResolve({ filter: /\/with-timeout\.ts$/ }, () => ({
+        path: join(root, 'grader/web/shims/with-timeout.ts'),
+      }));
+      setup.onLoad({ filter: /ts-morph-common\.js$/ }, async ({ path }) => ({
+        contents: (await readFile(path, 'utf8')).replace(EMBEDDED_LIBRARY, 'const libFiles = [];'),
+      }));
+    },
+  };
+}
+
+async function mistakeAssets(source: SiteSource): Promise<SiteFiles> {
+  const all = await loadMistakes(source.workbook);
+  const assets = source.tasks.map(async ({ id }) => {
+    const mistakes = all.filter(({ task }) => task === null || task === id);
+    return [mistakesAsset(id), await bundleMistakes(source, mistakes)] as const;
+  });
+  return Object.fromEntries(await Promise.all(assets));
+}
+
+/** Returns a module that exports these mistakes as `mistakes`. */
+async function bundleMistakes(source: SiteSource, mistakes: readonly LoadedMistake[]): Promise<string> {
+  const entries = mistakes.map(
+    ({ task, file }, i) => `{ ...renameDeprecatedFields(m${i}), ...${JSON.stringify({ task, file })} }`,
+  );
+  const contents = [
+    `import { renameDeprecatedFields } from ${JSON.stringify(join(source.root, 'grader/diagnosis/mistake.ts'))};`,
+    ...mistakes.map(({ file }, i) => `import { mistake as m${i} } from ${JSON.stringify(`./${file}`)};`),
+    `export const mistakes = [${entries.join(', ')}];`,
+  ].join('\n');
+  const files = await bundleForSite(source, { stdin: { contents, resolveDir: source.workbook }, tsconfigRaw: {} });
+  return Object.values(files).join('');
+}
