@@ -29,7 +29,6 @@ async function regradedAfter(change: () => void): Promise<readonly string[]> {
 beforeEach(() => {
   root = scratchFolder();
   for (const folder of GRADER_FOLDERS.split(' ')) write(`grader/${folder}/a.ts`, '');
-  write('grader/report/last-run.ts', '');
   write('package.json', JSON.stringify({ imports: { '#course/*': './course/*.ts' } }));
   write('course/values.ts', 'export const wanted = 6;');
   write('course/index.ts', "export * from './values.ts'; import './index.ts';");

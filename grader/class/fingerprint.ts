@@ -11,7 +11,7 @@ const GRADER_FILES: FilePatterns = {
   required: [
     'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
     // Stored results include diagrams, which are built from the report's view models.
-    'grader/report/{diagram/**/*,views/**/*,last-run}.ts',
+    'grader/report/{diagram,views}/**/*.ts',
   ],
   ignore: ['**/*.test.ts', '**/testing/**'],
 };

@@ -5,7 +5,7 @@ import type { TaskResult, Verdict } from '../results/model.ts';
 import { taskResult } from '../runner/parent/task-result.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
-import { readLastRun, saveLastRun } from './last-run.ts';
+import { readLastRun, saveLastRun } from '../progress/last-run.ts';
 import { plain } from './terminal/paint.ts';
 import { screenLines } from './terminal/screen-lines.ts';
 import { taskView } from './views/view.ts';

@@ -1,7 +1,7 @@
 import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import { readLastRunOf } from '../../report/last-run.ts';
+import { readLastRunOf } from '../../progress/last-run.ts';
 import type { Task, TestResult } from '../../results/model.ts';
 import type { PlayOptions } from '../../play/play-setup.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';

@@ -1,5 +1,6 @@
 import { readFailingSeeds, saveFailingSeed } from '../../progress/fuzz-seeds.ts';
-import { removeFuzzFailure, saveFuzzFailure } from '../../report/last-run.ts';
+import { removeFuzzFailure, saveFuzzFailure } from '../../progress/last-run.ts';
+import { withDiagrams } from '../../report/diagram/with-diagrams.ts';
 import { fuzzFailureLines, fuzzSummaryLines } from '../../report/terminal/fuzz-lines.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { FUZZ_TEST, type FuzzProgress } from '../../results/fuzz-test.ts';
@@ -109,7 +110,7 @@ async function reportFailure(
   const isRepeatable = exitCodeOf(alone) === exitCodes.failed;
   const result = isRepeatable ? fuzzResultOf(await addDiagnoses(session, alone)) : found;
   terminal.print(fuzzFailureLines(result, { seed, isKnown, isRepeatable }, reportOptions(root, terminal)));
-  const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, result, seed));
+  const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, await withDiagrams(result), seed));
   if (notSaved) terminal.note(notSaved.sentence);
   return exitCodes.failed;
 }

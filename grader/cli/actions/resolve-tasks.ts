@@ -3,7 +3,7 @@ import { hasArchive } from '../../workbook/archive.ts';
 import { referencesIn } from '../../workbook/reference-in.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { selectTasks } from '../../workbook/select.ts';
-import { readLastRun, readLastRunOf } from '../../report/last-run.ts';
+import { readLastRun, readLastRunOf } from '../../progress/last-run.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { shortId } from '../../workbook/task-id.ts';

@@ -1,5 +1,5 @@
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRun } from '../../progress/last-run.ts';
 import type { RunResult } from '../../results/model.ts';
 import { run, type RunRequest } from '../../runner/run-once.ts';
 import type { Session } from '../session.ts';

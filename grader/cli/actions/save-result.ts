@@ -1,8 +1,10 @@
-import { saveLastRun } from '../../report/last-run.ts';
-import type { RunResult } from '../../results/model.ts';
+import { saveLastRun } from '../../progress/last-run.ts';
+import { withDiagrams } from '../../report/diagram/with-diagrams.ts';
+import type { Results, RunResult } from '../../results/model.ts';
 import { saveDiagnosedMistakes } from '../../progress/practice-store.ts';
 import { saveProgress } from '../../progress/progress.ts';
 import type { ByTask } from '../../progress/task-records.ts';
+import type { SaveFailure } from '../../progress/task-store.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -16,7 +18,7 @@ export async function saveResult(
 ): Promise<boolean> {
   const { tasks } = await loadTasks();
   let hasDiskSpace = true;
-  for (const failure of [await saveProgress(root, tasks, result, hashes), await saveLastRun(root, result)]) {
+  for (const failure of [await saveProgress(root, tasks, result, hashes), await saveWithDiagrams(root, result)]) {
     if (failure === null) continue;
     terminal.note(failure.sentence);
     if (failure.isDiskFull) hasDiskSpace = false;
@@ -24,4 +26,9 @@ export async function saveResult(
   const warning = await saveDiagnosedMistakes(root, result.tasks, new Date());
   if (warning !== null) terminal.note(warning);
   return hasDiskSpace;
+}
+
+/** Saves the last run, with diagrams in place of its traces. */
+export async function saveWithDiagrams(root: string, { tasks }: Results): Promise<SaveFailure | null> {
+  return saveLastRun(root, { tasks: await Promise.all(tasks.map(withDiagrams)) });
 }

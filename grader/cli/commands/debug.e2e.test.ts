@@ -8,7 +8,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterEach, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import { saveLastRun } from '../../report/last-run.ts';
+import { saveWithDiagrams } from '../actions/save-result.ts';
 import { run } from '../../runner/run-once.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -110,7 +110,7 @@ test("defaults to the last failure, here a unit test's call with its arguments",
   expect((await grade('debug', '3')).out).toContain('task-03 has not been graded yet');
   const { root, toolkit } = book;
   const { tasks } = await discover(root);
-  await saveLastRun(
+  await saveWithDiagrams(
     root,
     await run({
       root,

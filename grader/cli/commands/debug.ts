@@ -3,7 +3,7 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import { debugRun, type DebugRequest } from '../../runner/debug.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import { readLastRunOf } from '../../report/last-run.ts';
+import { readLastRunOf } from '../../progress/last-run.ts';
 import type { ManifestTest, Task, TestResult } from '../../results/model.ts';
 import { withReplayTask } from '../../play/with-replay-task.ts';
 import { DEBUG_PORT, attachDebuggerLines } from '../../report/terminal/debug-lines.ts';

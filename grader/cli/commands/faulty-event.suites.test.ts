@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { applyMutant, type Mutant } from '../../authoring/mutant.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRun } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { Diagram, NamedDiagram } from '../../results/diagram.ts';
 import type { Task } from '../../results/model.ts';

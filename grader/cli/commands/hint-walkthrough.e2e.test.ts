@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { saveLastRun } from '../../report/last-run.ts';
+import { saveLastRun } from '../../progress/last-run.ts';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';

@@ -1,7 +1,7 @@
 import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { saveLastRun } from '../../report/last-run.ts';
+import { saveLastRun } from '../../progress/last-run.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../../results/model.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';

@@ -1,7 +1,7 @@
 import { adviceFor } from '../../diagnosis/advice.ts';
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { advanceHintLevel } from '../../progress/hint-store.ts';
-import { readLastRunOf, type LastRun } from '../../report/last-run.ts';
+import { readLastRunOf, type LastRun } from '../../progress/last-run.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';

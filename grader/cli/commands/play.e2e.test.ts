@@ -5,7 +5,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
-import { saveLastRun } from '../../report/last-run.ts';
+import { saveWithDiagrams } from '../actions/save-result.ts';
 import { run } from '../../runner/run-once.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { copyTask } from '../../testing/copy-task.ts';
@@ -144,7 +144,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     const [found] = (await discover(root)).tasks.filter(({ id }) => id === task);
     if (!found) throw new Error('The task is missing.');
     const gradeAndSave = async () =>
-      saveLastRun(
+      saveWithDiagrams(
         root,
         await run({
           root,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Schedule } from '../../harness/cluster/schedule.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { withReliableCauses } from '../../diagnosis/cause.ts';
-import { readLastRunOf } from '../../report/last-run.ts';
+import { readLastRunOf } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { RunResult, Task, TaskResult, TestResult } from '../../results/model.ts';
 import { withReliableCause } from '../../results/reliable-cause.ts';

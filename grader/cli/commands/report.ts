@@ -1,4 +1,4 @@
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRun } from '../../progress/last-run.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { withWithheldPoints } from '../../results/withheld-points.ts';
 import { countedTasks, shortId } from '../../workbook/task-id.ts';

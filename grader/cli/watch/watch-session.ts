@@ -5,7 +5,7 @@ import { hashSubmissions } from '../../progress/changed-files.ts';
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { differingLines } from '../../support/differing-lines.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import { readLastRun } from '../../report/last-run.ts';
+import { readLastRun } from '../../progress/last-run.ts';
 import type { RunResult, Task, TaskResult, Verdict } from '../../results/model.ts';
 import { blankLine, type Block } from '../../report/terminal/blocks.ts';
 import { runFooterLines } from '../../report/terminal/run-lines.ts';

@@ -1,7 +1,7 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradeIn } from '../../../../cli/testing/grade-in.ts';
-import { readLastRun } from '../../../../report/last-run.ts';
+import { readLastRun } from '../../../../progress/last-run.ts';
 import type { TaskResult } from '../../../../results/model.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { discover } from '../../../../workbook/discover.ts';

@@ -1,8 +1,9 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { diagramOf } from './diagram/diagram-of.ts';
-import { readLastRun, saveLastRun } from './last-run.ts';
+import { diagramOf } from '../report/diagram/diagram-of.ts';
+import { saveWithDiagrams } from '../cli/actions/save-result.ts';
+import { readLastRun } from './last-run.ts';
 import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
 import { exampleTrace } from '../testing/example-run.ts';
 import { scratchFolder } from '../testing/scratch.ts';
@@ -40,9 +41,9 @@ function result(task: string, overrides: Partial<TaskResult> = {}): RunResult {
 test("saves each task's last result without traces", async () => {
   const root = scratchFolder();
   expect(await readLastRun(root, 'task-01-a')).toBeNull();
-  expect(await saveLastRun(root, result('task-01-a', { points: 1 }))).toBeNull();
-  expect(await saveLastRun(root, result('task-01-a'))).toBeNull();
-  expect(await saveLastRun(root, result('task-02-b'))).toBeNull();
+  expect(await saveWithDiagrams(root, result('task-01-a', { points: 1 }))).toBeNull();
+  expect(await saveWithDiagrams(root, result('task-01-a'))).toBeNull();
+  expect(await saveWithDiagrams(root, result('task-02-b'))).toBeNull();
   const { trace: _, ...failure } = failing.failure ?? { summary: '' };
   const { result: saved } = (await readLastRun(root, 'task-01-a')) ?? {};
   expect(saved).toEqual({ ...result('task-01-a').tasks[0], tests: [{ ...failing, failure }] });
@@ -52,7 +53,7 @@ test("saves each task's last result without traces", async () => {
 test('saves a failing run as a diagram', async () => {
   const root = scratchFolder();
   const failure = { summary: 'LC broken', trace: exampleTrace() };
-  await saveLastRun(root, result('task-01-a', { tests: [{ ...failing, failure }] }));
+  await saveWithDiagrams(root, result('task-01-a', { tests: [{ ...failing, failure }] }));
   const [saved] = (await readLastRun(root, 'task-01-a'))?.result.tests ?? [];
   expect(saved?.failure).toEqual({ summary: 'LC broken' });
   expect(saved?.diagram).toEqual(diagramOf(failure));
@@ -61,16 +62,16 @@ test('saves a failing run as a diagram', async () => {
 
 test('does not overwrite the last result with an unjudged one', async () => {
   const root = scratchFolder();
-  await saveLastRun(root, result('task-01-a'));
+  await saveWithDiagrams(root, result('task-01-a'));
   for (const verdict of ['grader-error', 'not-run'] as const) {
-    await saveLastRun(root, result('task-01-a', { tests: [{ ...failing, verdict }], points: 5 }));
+    await saveWithDiagrams(root, result('task-01-a', { tests: [{ ...failing, verdict }], points: 5 }));
   }
   expect((await readLastRun(root, 'task-01-a'))?.result.points).toBe(0);
 });
 
 test('ignores a corrupt file or one of another version', async () => {
   const root = scratchFolder();
-  await saveLastRun(root, result('task-01-a'));
+  await saveWithDiagrams(root, result('task-01-a'));
   const file = join(root, '.grade/last/task-01-a.json');
   const good = readFileSync(file, 'utf8');
   const garbage = [
@@ -89,7 +90,7 @@ test('ignores a corrupt file or one of another version', async () => {
     writeFileSync(file, text);
     expect(await readLastRun(root, 'task-01-a'), text).toBeNull();
   }
-  await saveLastRun(root, result('task-01-a'));
+  await saveWithDiagrams(root, result('task-01-a'));
   expect(readFileSync(file, 'utf8')).toBe(good);
 });
 
@@ -97,7 +98,7 @@ test('returns an error message if the file cannot be written', async () => {
   const root = scratchFolder();
   mkdirSync(join(root, '.grade'));
   writeFileSync(join(root, '.grade/last'), '');
-  expect((await saveLastRun(root, result('task-01-a')))?.sentence).toMatch(
+  expect((await saveWithDiagrams(root, result('task-01-a')))?.sentence).toMatch(
     /not saved for `grade hint`: .*task-01-a.json can't be written/,
   );
 });

@@ -1,13 +1,12 @@
 import { readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { lastRunFile } from '../progress/changed-files.ts';
+import { lastRunFile } from './changed-files.ts';
 import { hasFuzzTest } from '../results/fuzz-test.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
-import { toSaveFailure, type SaveFailure } from '../progress/task-store.ts';
+import { toSaveFailure, type SaveFailure } from './task-store.ts';
 import type { Results, Task, TaskResult } from '../results/model.ts';
-import { isPlayableRun } from '../progress/played-run.ts';
+import { isPlayableRun } from './played-run.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
-import { withDiagrams } from './diagram/with-diagrams.ts';
 
 const VERSION = 1;
 
@@ -53,7 +52,10 @@ async function read(file: string, task: string): Promise<LastRun | null> {
   }
 }
 
-/** Saves each conclusive task result in its own file. Returns the first write error, or null. */
+/**
+ * Saves each conclusive task result in its own file. Returns the first write error, or null. Traces are large, so
+ * callers replace them with diagrams first.
+ */
 export async function saveLastRun(root: string, { tasks }: Results): Promise<SaveFailure | null> {
   const graded = tasks.filter(isConclusive);
   const saveFailures = await Promise.all(graded.map((result) => save(lastRunFile(root, result.task), result)));
@@ -63,7 +65,7 @@ export async function saveLastRun(root: string, { tasks }: Results): Promise<Sav
 /** Replaces the file atomically, so concurrent graders need no lock; the last write wins. */
 async function save(file: string, { cached: _, ...result }: TaskResult): Promise<SaveFailure | null> {
   try {
-    await writeFileWithParents(file, `${JSON.stringify({ version: VERSION, result: await withDiagrams(result) })}\n`);
+    await writeFileWithParents(file, `${JSON.stringify({ version: VERSION, result })}\n`);
     return null;
   } catch (error) {
     return toSaveFailure('The result was not saved for `grade hint`', file, error);
