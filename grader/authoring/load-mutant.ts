@@ -3,7 +3,7 @@ import { trackRejections } from '../harness/cluster/guard.ts';
 import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { openLive } from '../harness/cluster/live-node.ts';
 import type { Parts } from '../harness/protocol/node-factory.ts';
-import { nodeFactoryOf, taskOf } from '../harness/protocol/registry.ts';
+import { nodeFactoryOf, taskOf } from '../protocols/index.ts';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 

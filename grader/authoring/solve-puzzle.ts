@@ -7,7 +7,7 @@ import { setUp } from '../harness/explore/set-up.ts';
 import { randomFor } from '../harness/kernel/random.ts';
 import { playRandomSteps, openManualRun } from '../harness/protocol/manual-run.ts';
 import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
-import { checkersNamed, nodeFactoryOf } from '../harness/protocol/registry.ts';
+import { checkersNamed, nodeFactoryOf } from '../protocols/index.ts';
 import type { PuzzleSolution } from '../workbook/puzzle.ts';
 import { replayAsPlayer, toManualSchedule, shrinkSolution, type PuzzleCluster } from './manual-schedule.ts';
 

@@ -1,10 +1,9 @@
-import { nodeFactoryOf } from '../harness/protocol/registry.ts';
+import { isComparableWithReference, nodeFactoryOf } from '../protocols/index.ts';
 import type { PartlyWritten } from '../harness/suite/binding.ts';
 import type { LoadProblem, Task, TaskManifest } from '../results/model.ts';
 import type { CompiledScript } from '../runner/compile/compile-script.ts';
 import { prepareEarlierParts, type PartCompiler } from '../runner/parent/prepare-job.ts';
 import { REFERENCE_ONLY, type LearnerCode } from './play-setup.ts';
-import '../protocols/index.ts';
 
 /** Must produce scripts, because the engine can't import modules. */
 export interface PlayCompiler extends PartCompiler {
@@ -25,7 +24,7 @@ export async function compileScripts(task: Task, compiler: PlayCompiler): Promis
   if (problem) return problem;
   let standIns: readonly string[] = [];
   // The reference can't stand in for a function of a whole node, whose design is the learner's own.
-  if (hasStubs && !nodeFactoryOf(task.manifest.part).isWholeNode) {
+  if (hasStubs && isComparableWithReference(task.manifest.part)) {
     if (!partlyWritten) return REFERENCE_ONLY;
     standIns = chooseStandIns(task.manifest, partlyWritten);
   }

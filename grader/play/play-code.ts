@@ -6,13 +6,12 @@ import { findCause } from '../harness/localize/cause/find-cause.ts';
 import { repeatRun } from '../harness/localize/cause/repeat-run.ts';
 import { playManualRun } from '../harness/protocol/manual-run.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
-import { nodeFactoryOf } from '../harness/protocol/registry.ts';
+import { nodeFactoryOf } from '../protocols/index.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { Cause } from '../harness/suite/outcome.ts';
 import { createTrialHost, RealmCodeHost, type Submission } from '../harness/suite/realm-code-host.ts';
 import { StandInCodeHost } from '../harness/suite/stand-in-code-host.ts';
 import type { EngineSetup } from './play-setup.ts';
-import '../protocols/index.ts';
 
 /** Functions that evaluate the learner's files, by task id. */
 export type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;

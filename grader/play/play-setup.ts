@@ -1,4 +1,4 @@
-import { isWholeNodeTask } from '../harness/protocol/registry.ts';
+import { isComparableWithReference, isWholeNodeTask } from '../harness/protocol/registry.ts';
 import type { Schedule } from '../harness/cluster/schedule.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
@@ -42,8 +42,8 @@ export interface PlaySetup {
   readonly startingPoints: readonly [StartingPoint, ...StartingPoint[]];
   /** Enables the comparison with the reference solution. */
   readonly runsLearnerCode: boolean;
-  /** Set if the reference can't handle a step of the learner's design, so that the two can't be compared. */
-  readonly isWholeNode?: true;
+  /** Whether the reference can handle a step of the learner's design. */
+  readonly isComparableWithReference?: boolean;
   /**
    * The functions that the reference supplies in a partly written file. Two correct designs need not fit together, so a
    * violation may then be no fault of the learner's.
@@ -96,7 +96,7 @@ export function playSetupOf(
     startingPoints: startingPointsOf(manifest.part, options),
     runsLearnerCode: id in scripts && standIns.length < manifest.exports.length && !puzzle,
     ...(standIns.length > 0 && { standIns }),
-    ...(isWholeNodeTask(id) && { isWholeNode: true }),
+    isComparableWithReference: isComparableWithReference(manifest.part),
     ...(puzzle && { puzzle: toPuzzleView(puzzle) }),
   };
 }

@@ -18,5 +18,16 @@ export const protocols = Object.values(all)
   .map(normalizeProtocol)
   .sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
 
-// Importing this module registers the protocols with the harness.
 useProtocols(protocols);
+
+// Imported from here, a lookup always finds the registry filled. Only code that must also work with a single protocol,
+// like the harness and the home page's cluster, imports the registry itself.
+export {
+  checkersNamed,
+  isComparableWithReference,
+  isWholeNodeTask,
+  knownCheckers,
+  nodeFactoryOf,
+  playableTasks,
+  taskOf,
+} from '../harness/protocol/registry.ts';

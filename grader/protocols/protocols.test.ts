@@ -3,13 +3,12 @@ import { paxosTraceBuilder } from '../testing/harness/paxos-trace-builder.ts';
 import { pbftTraceBuilder } from '../testing/harness/pbft-trace-builder.ts';
 import { multiPaxosTraceBuilder } from '../testing/harness/multi-paxos-trace-builder.ts';
 import { TraceBuilder } from '../testing/harness/trace-builder.ts';
-import { checkersNamed, nodeFactoryOf, presentationOfTrace } from '../harness/protocol/registry.ts';
+import { checkersNamed, nodeFactoryOf, presentationOfTrace, useProtocols } from '../harness/protocol/registry.ts';
 import { protocols } from './index.ts';
 import { multiPaxos } from './multi-paxos/index.ts';
 import { paxos } from './paxos/index.ts';
 import { pbft } from './pbft/index.ts';
 import { raft } from './raft/index.ts';
-import './index.ts';
 
 test('detects the protocol from a trace', () => {
   const log = { currentTerm: 1, log: [] };
@@ -29,6 +28,12 @@ test('maps a part to the protocol that defines it, not to those that reuse it', 
   expect([nodeFactoryOf('machine'), nodeFactoryOf('prepare'), nodeFactoryOf('replica'), nodeFactoryOf('pbft')]).toEqual(
     [raft.factories[0], paxos.factories[0], multiPaxos.factories[0], pbft.factories[0]],
   );
+});
+
+test('a part of no protocol gets the Raft fixture, whatever the order of the protocols', ({ onTestFinished }) => {
+  onTestFinished(() => useProtocols(protocols));
+  useProtocols(protocols.toReversed());
+  expect(nodeFactoryOf('courseExercise')).toBe(raft.factories[0]);
 });
 
 test('checker names are unique across protocols', () => {

@@ -8,7 +8,7 @@ import { nearest } from '../../harness/kernel/nearest.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { NetworkOptions } from '../../harness/network/network.ts';
 import type { Behaviour } from '../../harness/node/behaviour.ts';
-import { knownCheckers } from '../../harness/protocol/registry.ts';
+import { knownCheckers } from '../../protocols/index.ts';
 import type { Call } from '../../harness/suite/fixture.ts';
 import type { Explored } from '../../harness/suite/explore.ts';
 import type { ResultsQuery } from '../../harness/suite/results.ts';

@@ -1,4 +1,4 @@
-import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
+import { isWholeNodeTask } from '../../protocols/index.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { readLastRunOf } from '../../progress/last-run.ts';

@@ -1,5 +1,5 @@
 import { manualRunNodes } from '../../harness/protocol/manual-run.ts';
-import { nodeFactoryOf, playableTasks } from '../../harness/protocol/registry.ts';
+import { nodeFactoryOf, playableTasks } from '../../protocols/index.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { serversMinOf, supportsByzantine, withByzantineServer } from '../../play/cluster-options.ts';
 import type { Task } from '../../results/model.ts';
@@ -7,7 +7,6 @@ import { NODES_MAX } from '../../progress/played-run.ts';
 import { compareTaskIds, shortId, taskNumber } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { requireInteger } from '../options.ts';
-import '../../protocols/index.ts';
 
 /**
  * Returns an error message if the task doesn't support `grade play`, the interactive cluster in the browser. That

@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 import type { Argv } from 'yargs';
-import { playableTasks } from '../../harness/protocol/registry.ts';
+import { playableTasks } from '../../protocols/index.ts';
 import { availableCommands } from '../../workbook/command-words.ts';
 import { formats } from '../../report/formats/formats.ts';
 import { exitCodes } from '../../results/exit-code.ts';

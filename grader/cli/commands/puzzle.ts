@@ -1,4 +1,4 @@
-import { playableTasks } from '../../harness/protocol/registry.ts';
+import { playableTasks } from '../../protocols/index.ts';
 import type { Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { hasArchive } from '../../workbook/archive.ts';
@@ -14,7 +14,6 @@ import { taskStatuses } from '../../progress/task-status.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import '../../protocols/index.ts';
 
 const LIST_HINT = 'Run `npx grade play --list` to list the puzzles.';
 

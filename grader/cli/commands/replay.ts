@@ -19,7 +19,7 @@ import { jsonReport } from '../../report/json.ts';
 import { puzzleFixLines } from '../../report/terminal/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
 import { renderReplay } from '../../report/html/replay-page.ts';
-import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
+import { isComparableWithReference } from '../../protocols/index.ts';
 import { readSource } from '../../runner/source/read-source.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
@@ -183,7 +183,7 @@ async function replay(
   args: ReplayArguments,
   presentCauses: CausePresenter = locateCauses,
 ): Promise<RunResult> {
-  if (args.against && isWholeNodeTask(task.id))
+  if (args.against && !isComparableWithReference(task.manifest.part))
     throw new UsageError(
       `Your server has its own messages and timers, so its runs can't be compared with the reference's. To see the reference's runs: npx grade replay ${task.id} --reference --whole`,
     );

@@ -14,6 +14,8 @@ export type Parts = Readonly<Record<string, LoadedModule>>;
 export interface NodeFactory<NodeParts = Parts, Module = LoadedModule> {
   /** Maps each of this factory's parts to the folder name of its task, in task order. */
   readonly tasks: Readonly<Record<string, string>>;
+  /** Set on the one factory that also serves parts of no protocol, such as those that `grade dev new` creates. */
+  readonly isDefault?: true;
   /** Lists all parts of the node in which `part` is tested. Some may belong to other protocols. */
   readonly partsWith: (part: string) => readonly string[];
   /** Assembles a node. `stack` selects the kind of node if the parts can form several. */

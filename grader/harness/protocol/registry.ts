@@ -17,12 +17,22 @@ export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
   presentations = protocols.flatMap(({ presentation }) => presentation ?? []).reverse();
 }
 
-/** Returns the factory for `part` (the name of a task's module), falling back to the first one registered. */
+/** Returns the factory for `part` (the name of a task's module), or the default if no protocol defines it. */
 export function nodeFactoryOf(part: string): NodeFactory {
-  return requireRegistered(factories.find(({ tasks }) => part in tasks) ?? factories[0]);
+  return requireRegistered(
+    factories.find(({ tasks }) => part in tasks) ?? factories.find(({ isDefault }) => isDefault),
+  );
 }
 
-/** Whether the learner writes the whole node in this task, so that no reference code fits together with theirs. */
+/**
+ * Whether the reference can take over a call or a schedule from a submission of `part`. Stand-ins for stubs, the
+ * searches for the faulty function and lines, and comparisons of runs all need that.
+ */
+export function isComparableWithReference(part: string): boolean {
+  return !nodeFactoryOf(part).isWholeNode;
+}
+
+/** Whether the learner designs the state and the messages in this task, so that reports can't interpret them. */
 export function isWholeNodeTask(task: string): boolean {
   return factories.some(({ isWholeNode, tasks }) => isWholeNode && Object.values(tasks).includes(task));
 }

@@ -25,7 +25,7 @@ import {
   type PureCall,
   type PureOutcome,
 } from '../cluster/code-host.ts';
-import { nodeFactoryOf, taskOf } from '../protocol/registry.ts';
+import { isComparableWithReference, nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
 import { beginPureTurn, connectProbes } from '../localize/lines/probe-recorder.ts';
 
@@ -251,7 +251,7 @@ const TRIAL_INSTANCE: Instance = 3;
  * no reference, or none that fits the submission's design.
  */
 export function createTrialHost(submission: Submission): CodeHost | undefined {
-  return submission.task in submission.references && !nodeFactoryOf(submission.part).isWholeNode
+  return submission.task in submission.references && isComparableWithReference(submission.part)
     ? new RealmCodeHost({ ...submission, submission: () => submission.submission(TRIAL_INSTANCE), isOnTrial: true })
     : undefined;
 }

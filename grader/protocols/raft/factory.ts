@@ -42,6 +42,7 @@ export const raftFactory: NodeFactory = defineFactory<RaftParts>({
   // These share a data format, so the search for a faulty function replaces them only as a group.
   together: [['newMachine', 'applyCommand', 'digest']],
   tasks,
+  isDefault: true,
   // Lists the task modules to load when testing one of them.
   partsWith: (part) => partOrder.slice(0, Math.max(CORE_PART_COUNT, partOrder.indexOf(part as keyof RaftParts) + 1)),
   returnRules: {

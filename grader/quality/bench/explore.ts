@@ -1,4 +1,4 @@
-import { checkersNamed } from '../../harness/protocol/registry.ts';
+import { checkersNamed } from '../../protocols/index.ts';
 import { explore } from '../../harness/explore/explore.ts';
 import type { Explored } from '../../api/suite.ts';
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
@@ -7,7 +7,6 @@ import { collectModels } from '../../testing/harness/collected-suite.ts';
 import { exploreNaively } from '../../testing/harness/naive-explorer.ts';
 import { paxosParts, raftNode } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
-import '../../protocols/index.ts';
 
 /*
  * Measures how fast some tasks' models are explored with the references, relative to a naive breadth-first search that

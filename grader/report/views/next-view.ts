@@ -1,4 +1,4 @@
-import { playableTasks } from '../../harness/protocol/registry.ts';
+import { playableTasks } from '../../protocols/index.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
@@ -7,7 +7,6 @@ import { escapeText } from '../../support/escape.ts';
 import { earlyCheckView } from './early-check-view.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
-import '../../protocols/index.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
 /** The suggested next action, with related commands or files. */

@@ -3,7 +3,7 @@ import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import { simplestFailure } from '../../harness/localize/counterexamples.ts';
 import type { CaseLog } from '../../harness/localize/lines/case-log.ts';
 import { locateLines, type InstrumentedSubmission } from '../../harness/localize/lines/locate-lines.ts';
-import { nodeFactoryOf } from '../../harness/protocol/registry.ts';
+import { isComparableWithReference } from '../../protocols/index.ts';
 import { MonitoredCodeHost } from '../../harness/suite/monitored-code-host.ts';
 import type { LineFindings } from '../../harness/suite/outcome.ts';
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
@@ -47,7 +47,7 @@ export async function searchLines({
     observed.set(test.name, findings);
     onFindings(test.name, findings);
   }
-  if (nodeFactoryOf(binding.part).isWholeNode) return;
+  if (!isComparableWithReference(binding.part)) return;
   const { code, probes, source } = openSandbox
     ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
     : insertProbes(withInlineSourceMap(text), 'module');

@@ -18,7 +18,7 @@ const STAND_IN_CAVEAT =
 
 export interface PlayViewProps {
   readonly session: PlaySession;
-  readonly setup: Pick<PlaySetup, 'runsLearnerCode' | 'isWholeNode' | 'standIns' | 'puzzle'>;
+  readonly setup: Pick<PlaySetup, 'runsLearnerCode' | 'isComparableWithReference' | 'standIns' | 'puzzle'>;
   /** The failed run that was opened, if any. */
   readonly failed?: StartingPoint['failed'];
   readonly codeLinks?: CodeLinks | undefined;
@@ -44,11 +44,11 @@ export function PlayView({
 }: PlayViewProps): JSX.Element {
   const { playback, cause, hasClock } = session;
   useChanges(playback);
-  const { runsLearnerCode, isWholeNode, standIns, puzzle } = setup;
+  const { runsLearnerCode, isComparableWithReference, standIns, puzzle } = setup;
   const { index, cursor } = playback;
   const position = `${index.version} ${cursor.row}`;
   const [comparison, setComparison] = useState<{ readonly position: string; readonly text: string }>();
-  const canCompare = runsLearnerCode && !isWholeNode;
+  const canCompare = runsLearnerCode && isComparableWithReference === true;
   const compare = async (): Promise<void> => {
     playback.goTo(cursor.row);
     setComparison({ position, text: 'Comparing with the reference…' });

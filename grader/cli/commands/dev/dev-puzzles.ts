@@ -2,7 +2,6 @@ import { parOf, type PuzzleSolution } from '../../../workbook/puzzle.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import type { AddCommand } from '../../session.ts';
-import '../../../protocols/index.ts';
 
 /**
  * `grade dev puzzles`: finds and stores each puzzle's solution, the steps that make its buggy code violate an

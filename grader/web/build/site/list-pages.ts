@@ -1,8 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { playableTasks } from '../../../harness/protocol/registry.ts';
+import { playableTasks } from '../../../protocols/index.ts';
 import { taskStatuses } from '../../../progress/task-status.ts';
-import '../../../protocols/index.ts';
 import type { Task } from '../../../results/model.ts';
 import { homeView } from '../../site/home/home-view.ts';
 import { isElective } from '../../../workbook/task-id.ts';

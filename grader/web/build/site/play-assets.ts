@@ -1,6 +1,6 @@
 import { transform } from 'esbuild';
 import { loadPuzzles } from '../../../authoring/puzzles.ts';
-import { playableTasks } from '../../../harness/protocol/registry.ts';
+import { playableTasks } from '../../../protocols/index.ts';
 import { referencesFor } from '../../../harness/suite/realm-code-host.ts';
 import type { Task } from '../../../results/model.ts';
 import { HARNESS_NAME } from '../../../runner/compile/harness-name.ts';
@@ -18,7 +18,6 @@ import { bundleForSite } from './bundle-for-site.ts';
 import { codeChangeAssets } from './code-change-assets.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
-import '../../../protocols/index.ts';
 
 /** Builds the playable cluster's engine, its puzzles, the list of both, and the quiz's code changes. */
 export async function playAssets(source: SiteSource): Promise<SiteFiles> {

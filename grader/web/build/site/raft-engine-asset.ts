@@ -1,4 +1,4 @@
-import { nodeFactoryOf, taskOf } from '../../../harness/protocol/registry.ts';
+import { nodeFactoryOf, taskOf } from '../../../protocols/index.ts';
 import { SCRIPT_PART } from '../../../study/quiz/raft/perform-script.ts';
 import { SCRIPT_ENGINE_ASSET } from '../../site/quiz/script-messages.ts';
 import { RAFT_ENGINE_ASSET, RAFT_PART } from '../../site/scenes/raft-cluster.ts';
@@ -6,7 +6,6 @@ import { referencesIn } from '../../../workbook/reference-in.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
-import '../../../protocols/index.ts';
 
 /** Whether the workbook has the references that the clusters of the home page and the introduction run. */
 export function hasLiveClusters(source: SiteSource): boolean {

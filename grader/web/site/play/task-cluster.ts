@@ -1,5 +1,5 @@
 import type { Schedule } from '../../../harness/cluster/schedule.ts';
-import { playableTasks } from '../../../harness/protocol/registry.ts';
+import { playableTasks } from '../../../protocols/index.ts';
 import { failedRuns } from '../../../play/failed-runs.ts';
 import { describeCode, playSetupOf, type PlayOptions, type PlaySetup } from '../../../play/play-setup.ts';
 import { anchorOf } from '../../../report/views/view.ts';
@@ -14,7 +14,6 @@ import { starterOf, type Book, type Sources } from '../book.ts';
 import type { Grading, Workspace } from '../storage/workspace.ts';
 import { engineScriptFor } from './engine-script.ts';
 import { compileLearnerCode } from './learner-scripts.ts';
-import '../../../protocols/index.ts';
 
 export interface TaskClusterOptions {
   readonly book: Book;
