@@ -44,7 +44,7 @@ export function classifyMutations(
 
 export type MutationCount = 'killed' | 'exempt' | 'unexplained';
 
-/** Counts a task's mutations. A finding about a survivor includes the entry that would exempt it. */
+/** Counts a task's mutations. A finding about a survivor quotes the `change` and `at` of its exemption. */
 export function tallyMutations(root: string, task: string, results: MutationResults): Tally<MutationCount> {
   const { exempt, unexplained, disputed } = classifyMutations(root, task, results);
   return {
@@ -52,11 +52,11 @@ export function tallyMutations(root: string, task: string, results: MutationResu
     findings: [
       ...unexplained.map(
         ({ design, line, at, change }) =>
-          `${design}, line ${line}: this mutation survives without an exemption: \`\` ${JSON.stringify({ at, change, why: '' })} \`\``,
+          `${design}, line ${line}: the change \`\` ${change} \`\` at \`\` ${at} \`\` survives without an exemption.`,
       ),
       ...disputed.map(
         ({ design, line, change, why }) =>
-          `${design}, line ${line}: \`\` ${change} \`\` is killed, but exempt because “${why}” Fix the test or narrow the exemption.`,
+          `${design}, line ${line}: \`\` ${change} \`\` is killed, but exempt because “${why}”`,
       ),
     ],
   };

@@ -38,7 +38,7 @@ function describeProvenance(tallies: Tallies): string {
 function newCodeSection(): readonly string[] {
   return [
     '## New code',
-    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. The files are **model-labelled** and are not in this repository. They were graded once, at 27f88115. Other models then read each report with only the file beside it, and said what to change.',
+    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. The files are **model-labelled** and are not in this repository. Code is unseen only once, so these figures are for 27f88115. Other models then read each report with only the file beside it, and said what to change.',
     table(
       [
         'Tasks',
@@ -54,14 +54,15 @@ function newCodeSection(): readonly string[] {
         ['`whole-raft`', 15, 12, 12, 8, 31, 3],
       ],
     ),
-    'The readers know the protocols, so they overstate what a beginner would see. They judged for themselves whether the report had led them, and called no sentence false. In the core tasks, the grader named the right function in all 19 reports. It marked a line in six, and the first mark was right in five.',
-    'The missed core bug proposes again after a restart, which is harmless here, because task 20’s `ctx.getValue` returns the same value. Two missed `whole-raft` bugs still pass: an old heartbeat’s reply confirms a read, and a late snapshot lowers `lastApplied`. The third, a refused retry, now has a test. Some reports have also been improved since, without a new measurement.',
+    'The readers know the protocols, so they overstate what a beginner would see. They judged for themselves whether the report had led them, and called no sentence false. In the core tasks, the grader named the right function in all 19 reports. Six also pointed to suspect lines, and in five the first such line was the faulty one.',
+    'The missed core bug proposes again after a restart, which is harmless here, because task 20’s `ctx.getValue` returns the same value. Two of the `whole-raft` bugs are known gaps in its tests: an old heartbeat’s reply confirms a read, and a late snapshot lowers `lastApplied`.',
   ];
 }
 
 function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
   return [
     '## Mutation testing',
+    'A mutant is a correct solution with one small edit. It is killed if it fails a test, and survives otherwise.',
     `[Stryker](https://stryker-mutator.io) mutates each reference, except its \`throw\` statements; the sample has ${MUTATION_SAMPLE.stryker} mutants per task. Semantic mutations apply to every correct design: swapped statements, stale reads, a missing or extra \`await\`, numbers compared as text. That sample has up to ${MUTATION_SAMPLE.semantic} per task.`,
     ...tallyTable(
       ['Mutations', 'Mutants', 'Killed', 'Exempt', 'Other survivors'],
@@ -79,7 +80,7 @@ function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string
   return [
     '## Diagnosis',
     `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. The signals were tuned to the catalogued mutants. One stays unnamed if its mistake would not explain the counterexample.`,
-    ...tallyTable(
+    countsTable(
       ['First answer', 'Programs', 'Correct', 'Wrong', 'None'],
       {
         'Mistake of a catalogued mutant': mistakes,
@@ -93,6 +94,7 @@ function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string
         silent,
       ],
     ),
+    '[tallies.json](../quality/proof/tallies.json) lists the programs with a wrong answer or none.',
   ];
 }
 
@@ -152,12 +154,20 @@ function tallyTable<Count extends string>(
   tallies: Readonly<Record<string, Tally<Count> | undefined>>,
   cellsOf: (counts: Tally<Count>['counts']) => Row,
 ): readonly string[] {
+  const findings = Object.values(tallies).flatMap((tally) => tally?.findings ?? []);
+  return [countsTable(head, tallies, cellsOf), findings.map((text) => `- ${text}`).join('\n')];
+}
+
+function countsTable<Count extends string>(
+  head: Row,
+  tallies: Readonly<Record<string, Tally<Count> | undefined>>,
+  cellsOf: (counts: Tally<Count>['counts']) => Row,
+): string {
   const rows = Object.entries(tallies).map(([name, tally]) => [
     name,
     ...(tally ? cellsOf(tally.counts) : ['not measured']),
   ]);
-  const findings = Object.values(tallies).flatMap((tally) => tally?.findings ?? []);
-  return [table(head, rows), findings.map((text) => `- ${text}`).join('\n')];
+  return table(head, rows);
 }
 
 function table(head: Row, rows: readonly Row[], alignment = '---:'): string {
