@@ -6,6 +6,12 @@ import { penalize } from './marks.ts';
 import type { Version } from './order-versions.ts';
 import type { SubmittedTask } from './read-submission.ts';
 
+/*
+ * Names say too little about which copy is the work, so `find-copies.ts` goes by exports, and every version is graded.
+ * Only times order versions. A download's index has its time and a checksum of each file, so that a file that was
+ * edited afterwards doesn't inherit the time.
+ */
+
 export interface GradedVersion extends Version {
   /** Before the late penalty. */
   readonly points: number;

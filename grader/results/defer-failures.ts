@@ -6,6 +6,7 @@ import { currentStep, stepProgress } from './step-progress.ts';
 /**
  * A lesson may ask for a simple version of a function first, and break it in a later step. While the learner still has
  * an earlier step to write, the tests of that later step are reported as not written. They earn no points either way.
+ * The result itself is changed, so that every output agrees.
  */
 export function deferFailures(tests: readonly TestResult[], steps: readonly TaskStep[] = []): readonly TestResult[] {
   const current = currentStep(stepProgress({ steps, tests }));

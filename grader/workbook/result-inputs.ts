@@ -7,7 +7,8 @@ import { listFiles, takeSnapshot, type Snapshot } from './snapshot.ts';
 import { taskFolder } from './task-folders.ts';
 
 // What a task's result depends on, for both the learner's cache and a class's stored results. Each of those adds the
-// submission, the seeds and the grader's own code.
+// submission, the seeds and the grader's own code. Imports are found by searching the text, so a cached run loads no
+// compiler. A computed path, or a file read with `fs`, counts only inside `hidden/` or `mistakes/`.
 
 /** Compiler settings, and lock files, which have a content hash of every package. */
 const PROJECT_FILES = [

@@ -2,6 +2,11 @@ import type { NodeId } from '../node/node.ts';
 import { findUnanswered, POLL_INTERVAL_MS, type LivenessCheckOptions } from './liveness-check.ts';
 import type { Convergence } from './scenario.ts';
 
+/*
+ * A final command hides bugs in which only a new command makes the cluster move, so some runs end idle: the clients
+ * stop, the faults heal, and the protocol's `view.convergence` must find no server behind.
+ */
+
 interface Lag {
   readonly summary: string;
   readonly nodes: readonly NodeId[];

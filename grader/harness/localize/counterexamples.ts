@@ -1,6 +1,11 @@
 import { isWholeNodeTask } from '../protocol/registry.ts';
 import type { FailureFacts } from './findings.ts';
 
+/*
+ * Apart from the counterexample, only the first failing run is shrunk. The others get no key events, and a long one
+ * keeps a shorter trace (`harness/suite/failed-run.ts`), because describing a stall costs more than running it.
+ */
+
 /** The facts from the lesson that decide which failure is reported first. */
 export interface Priority {
   /** The step to which the failure belongs, if the task has steps. */

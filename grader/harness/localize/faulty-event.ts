@@ -8,6 +8,13 @@ import { isNumberedEvent } from '../transcript/transcript.ts';
 import type { Cause } from './findings.ts';
 import type { RerunOutcome } from './cause/trials.ts';
 
+/*
+ * The faulty event is decided once, here, and the result stores its number as `failure.faultyEvent`. The terminal
+ * report, `grade replay` and the diagrams only read that number. A replay of the same run takes it from the last
+ * grading (`results/stored-faulty-events.ts`). For stored results without the field, diagrams match the cause's text
+ * (`report/diagram/legacy-faulty-event.ts`).
+ */
+
 /** The call of a table row, or the event of one node in a cluster run, during which the submission goes wrong. */
 export interface FaultyTurn {
   readonly node?: NodeId;

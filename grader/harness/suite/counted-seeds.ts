@@ -8,7 +8,8 @@ const DISCARDED_SEEDS_MAX = 20;
 
 /**
  * Supplies seeds until `count` valid runs are done. If the reference solution also fails on a seed, the scenario is at
- * fault: the seed is discarded ("excused"), replaced, and reported to `grade dev check`.
+ * fault: the seed is discarded ("excused"), replaced, and reported to `grade dev check`. With `--reference` the run
+ * counts, or every failing run of a faulty reference would be discarded.
  */
 export class CountedSeeds {
   readonly excused = new Set<number>();

@@ -9,7 +9,7 @@ export type Rerun = (binding: SuiteBinding, host: CodeHost) => Promise<Failure |
 
 /**
  * Gives feedback on a partly written file. Most tests stop at a stub, so they are rerun with the reference in place of
- * the stubs. The outcome never affects a verdict.
+ * the stubs. Two correct designs need not fit together, so the outcome never affects a verdict.
  */
 export class EarlyChecker {
   readonly #binding: SuiteBinding;

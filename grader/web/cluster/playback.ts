@@ -1,5 +1,10 @@
 import type { DiagramIndex } from './diagram-index.ts';
 
+/*
+ * A live run follows its simulated time, and hurries while only timers run. A shrunk or hand-made run has no natural
+ * rhythm, so each event gets its own moment.
+ */
+
 /** Real milliseconds per simulated one, at normal speed. A message then takes about 0.6 s. */
 const SLOWDOWN = 66;
 /** Only timers run during a longer gap between two events, so it passes faster. */

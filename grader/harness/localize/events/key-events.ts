@@ -14,6 +14,14 @@ import { stallEvidence } from './stall-evidence.ts';
 import { Timeline } from './timeline.ts';
 import { violationEvidence } from './violation-evidence.ts';
 
+/*
+ * Events are chosen by the history of the wrong value. The checker is rerun on ever fewer events, which leaves the
+ * witnesses that the last event contradicts. A violation's subjects, such as an entry or a key, are read from each
+ * recorded state, which shows the steps that stored and lost them. For a stall, `harness/localize/explain-stall.ts` and
+ * the protocol's `explainStall` choose the node that must act next, and the report shows the last change of each of its
+ * fields. Only the selected events are described.
+ */
+
 /** Enough for two votes, two wins and a crash, or for a value's storing, use, loss and replacement. */
 const KEY_EVENTS_MAX = 6;
 /** With less evidence than this, the latest changes at the nodes involved are added. */

@@ -8,6 +8,14 @@ import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
 import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
 
+/*
+ * A generated case depends only on its seed. Fuzzing processes report the seed that fails, and a new process shrinks
+ * and explains it, so the printed replay command is known to work. Shrinking lowers the random numbers that the
+ * generator drew, which serves configurations and rows alike. Each run enables only some fault kinds (swarm testing;
+ * Groce et al., ISSTA 2012). Fuzzing is not guided by coverage, because mutating the cases that reached new branches
+ * needed more cases for each of eight bugs tried. Those bugs were easy to find, so this says little about rare ones.
+ */
+
 /** A generator of table rows that test one rule. */
 export interface Property<State extends object = object> {
   readonly rule: Rule;
