@@ -32,9 +32,10 @@ export function snapshotSharedInputs(root: string): Snapshot {
 
 /** Reads the inputs of one task, including the files that they import from anywhere else. */
 export function snapshotTaskInputs(root: string, task: Task): Snapshot {
+  const { own: earlierTasks = [] } = task;
   return takeSnapshot(root, {
     files: [
-      ...[task, ...(task.own ?? [])].map(({ id }) => `${taskFolder(id)}/task.json`),
+      ...[task, ...earlierTasks].map(({ id }) => `${taskFolder(id)}/task.json`),
       `${taskFolder(task.id)}/contract.ts`,
       // Whole folders, because they also hold lists of added tests, and data that a suite may read.
       ...['hidden', 'mistakes'].flatMap((name) => listFiles(join(root, taskFolder(task.id), name))),

@@ -10,7 +10,8 @@ import { signedWithin } from '../signing/signed-content.ts';
 import { simulatedSigner } from '../signing/simulated.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { flipBit } from './bit-flip.ts';
-import { wrapByzantine, type ShellLore } from './byzantine-wrapper.ts';
+import { wrapByzantine } from './byzantine-wrapper.ts';
+import type { ForgeryOptions } from './forger.ts';
 
 type Vote = Signed<{ type: 'vote'; value: string; by: string }>;
 
@@ -44,7 +45,7 @@ const program: NodeProgram<object> = {
   },
 };
 
-const forgery: ShellLore = {
+const forgery: ForgeryOptions = {
   isSigned: true,
   lies: {
     contradict: (message) => ({ ...(message as Vote), value: 'other' }),

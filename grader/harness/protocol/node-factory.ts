@@ -1,4 +1,4 @@
-import type { ShellLore } from '../adversary/byzantine-wrapper.ts';
+import type { ForgeryOptions } from '../adversary/forger.ts';
 import type { RequestsAfter } from '../cluster/next-steps.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
 import type { Behaviour } from '../node/behaviour.ts';
@@ -39,7 +39,7 @@ export interface NodeFactory<NodeParts = Parts, Module = LoadedModule> {
   /** Returns the part whose `onTimer` receives a node's other timers. */
   readonly timerPart?: (node: NodeId) => string;
   /** How Byzantine nodes forge and sign this protocol's messages. */
-  readonly shell?: ShellLore;
+  readonly shell?: ForgeryOptions;
   /** Makes a program Byzantine, if the default wrapper configured by `shell` is not enough. */
   readonly shelled?: (
     program: NodeProgram<object>,

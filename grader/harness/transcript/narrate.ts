@@ -172,7 +172,8 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
 
 function isIdle(event: TraceEvent): boolean {
   if (event.kind !== 'step' || event.output.length > 0) return false;
-  return (formatterOf(event.before).rawChanges ? narrateChanges(event) : event.changed).length === 0;
+  const omitsMinorChanges = formatterOf(event.before).rawChanges !== undefined;
+  return (omitsMinorChanges ? narrateChanges(event) : event.changed).length === 0;
 }
 
 /** If a run ends with an apply or a client reply, the summary shows the preceding ones too. */

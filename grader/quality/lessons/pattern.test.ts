@@ -39,8 +39,8 @@ describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
     const own = traps.get(shortId(id)) ?? [];
     expect(own.length > 0).toBe(!WITHOUT_TRAP.includes(shortId(id)));
     const explained = folds.filter(({ summary }) => summary === 'Why this fails').map(({ step }) => step);
-    expect(new Set(explained)).toEqual(new Set(own.map(({ brokenIn }) => brokenIn)));
-    expect(own.filter(({ brokenIn }) => !isRevisionStep(brokenIn, steps))).toEqual([]);
+    expect(new Set(explained)).toEqual(new Set(own.map(({ brokenInStep }) => brokenInStep)));
+    expect(own.filter(({ brokenInStep }) => !isRevisionStep(brokenInStep, steps))).toEqual([]);
     for (const [i, { example }] of steps.entries())
       if (example !== undefined) expect(tests.find(({ name }) => name === example)?.step).toBe(i + 1);
   });

@@ -6,12 +6,12 @@ import type { Edit } from '../../authoring/mutant.ts';
 export interface Trap {
   /** What the simple version does, such as `adds up votes across ballots`. */
   readonly about: string;
-  /** Turn the reference into the learner's code before step `brokenIn`. */
+  /** Turn the reference into the learner's code before step `brokenInStep`. */
   readonly edits: readonly Edit[];
   /** The step that asks for the simple version. */
-  readonly writtenIn: number;
+  readonly writtenInStep: number;
   /** The step whose tests break it. */
-  readonly brokenIn: number;
+  readonly brokenInStep: number;
   /** The name of the test whose failure is reported. */
   readonly test: string;
   /** What the report must say for the lesson's text to be true. Its line breaks count as spaces. */

@@ -43,9 +43,11 @@ beforeAll(async () => {
   // A capstone's result also depends on the earlier tasks' files.
   const independent = cases.filter(([, , { own }]) => !own);
   for (let offset = 0; ; offset++) {
-    const round = independent.filter(([, , , { writtenIn, brokenIn }]) => writtenIn + offset < brokenIn);
+    const round = independent.filter(
+      ([, , , { writtenInStep, brokenInStep }]) => writtenInStep + offset < brokenInStep,
+    );
     if (round.length === 0) return;
-    for (const [, , task, trap] of round) await writeAfter(trap.writtenIn + offset, task, trap);
+    for (const [, , task, trap] of round) await writeAfter(trap.writtenInStep + offset, task, trap);
     await grade(...new Set(round.map(([name]) => name)));
   }
 }, 1_200_000);
@@ -64,12 +66,12 @@ test.for(cases)('%s: the version that %s passes its step, and fails the lessonâ€
     return { screen, result: (JSON.parse((await grade(name, '--json')).out) as RunResult).tasks[0] as TaskResult };
   }
 
-  for (let step = trap.writtenIn; step < trap.brokenIn - 1; step++) {
+  for (let step = trap.writtenInStep; step < trap.brokenInStep - 1; step++) {
     const { screen, result } = await gradeAfter(step);
     expect(failedTestsOf(result), screen).toEqual([]);
     expect(screen).not.toContain('Check this first');
   }
-  const { screen, result } = await gradeAfter(trap.brokenIn - 1);
+  const { screen, result } = await gradeAfter(trap.brokenInStep - 1);
   expect(result.counterexample, screen).toBe(trap.test);
   for (const pattern of trap.shows) expect(screen.replaceAll(/\s+/g, ' '), screen).toMatch(pattern);
 });

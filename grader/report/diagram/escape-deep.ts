@@ -1,6 +1,6 @@
 import { escapeText } from '../../support/escape.ts';
 
-/** Returns a copy in which every key and string is escaped, and no field is undefined. */
+/** Returns a copy without undefined fields, and with unprintable characters made visible. HTML is not escaped. */
 export function escapeDeep<T>(value: T): T {
   if (typeof value === 'string') return escapeText(value) as T;
   if (Array.isArray(value)) return value.map(escapeDeep) as T;

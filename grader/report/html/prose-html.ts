@@ -9,7 +9,7 @@ export interface Prose {
   readonly folder: string;
 }
 
-/** Template helpers that render Markdown as HTML: `prose` for paragraphs, `words` for a single line without links. */
+/** Template helpers that render Markdown as HTML: `prose` for paragraphs, `words` for a single line. */
 export interface ProseHelpers {
   readonly [name: string]: (value: never) => string;
   readonly prose: (text: Prose) => string;

@@ -4,7 +4,7 @@ import type { PlaySession, SessionProblem } from './play-session.ts';
 /** In simulated milliseconds. */
 const REFUSAL_SHOWN_MS = 50;
 
-/** Returns what stops the run, if the cursor is where it stops. */
+/** Returns a notice about an error, a refused request, or why the run stands still at the cursor. */
 export function sessionNotice(session: PlaySession): JSX.Element | undefined {
   const { problem, status, playback } = session;
   if (problem)

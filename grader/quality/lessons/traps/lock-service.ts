@@ -11,8 +11,8 @@ export const traps: readonly Trap[] = [
         replace: 'return { ok: true, value:',
       },
     ],
-    writtenIn: 4,
-    brokenIn: 5,
+    writtenInStep: 4,
+    brokenInStep: 5,
     test: 'loses no update when a holder pauses',
     shows: [
       /C2 ──read a with token/,

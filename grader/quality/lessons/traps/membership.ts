@@ -13,8 +13,8 @@ export const traps: readonly Trap[] = [
         replace: 'if (changeOf(state) || state.configuration.index > state.commitIndex) return',
       },
     ],
-    writtenIn: 5,
-    brokenIn: 6,
+    writtenInStep: 5,
+    brokenInStep: 6,
     test: 'loses no entry when two leaders start different changes',
     shows: [
       /S1 is the leader of term 3, but lacks entry \d+ of term 2, which S2 committed/,

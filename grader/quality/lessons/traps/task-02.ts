@@ -15,8 +15,8 @@ export const traps: readonly Trap[] = [
       { find: '{\n if (mustPersist) void ctx.persist();', replace: '{' },
       { find: 'if (mustPersist) void ctx.persist();', replace: '' },
     ],
-    writtenIn: 2,
-    brokenIn: 3,
+    writtenInStep: 2,
+    brokenInStep: 3,
     test: 'loses no committed entry to messages that arrive late',
     shows: [
       /log \[1\] → \[1 2 2\]/,

@@ -4,8 +4,8 @@ export const traps: readonly Trap[] = [
   {
     about: 'commits whatever a majority has',
     edits: [{ find: 'if (termAt(quorumIndex) !== currentTerm) return commitIndex;', replace: '' }],
-    writtenIn: 2,
-    brokenIn: 3,
+    writtenInStep: 2,
+    brokenInStep: 3,
     test: 'survives Figure 8 when the old entry is overwritten',
     shows: [
       /RequestVote\(term 5, last entry 2 of term 3\).*has entry 2 of term 2, and S5 doesn’t/,

@@ -11,8 +11,8 @@ export const traps: readonly Trap[] = [
       { find: 'resetElectionTimer(ctx);', replace: '' },
       { find: 'resetElectionTimer,', replace: '' },
     ],
-    writtenIn: 1,
-    brokenIn: 4,
+    writtenInStep: 1,
+    brokenInStep: 4,
     test: 'elects nobody who lacks a committed entry',
     shows: [
       /has entry 1 of term 2, and S\d doesn’t/,

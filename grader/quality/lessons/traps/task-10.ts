@@ -12,8 +12,8 @@ export const traps: readonly Trap[] = [
   await ctx.propose(request, commandOf(request));`,
       },
     ],
-    writtenIn: 2,
-    brokenIn: 5,
+    writtenInStep: 2,
+    brokenInStep: 5,
     test: 'reads nothing stale from a server that is cut off',
     shows: [
       /leads term 3.*finishes write x = 1/,

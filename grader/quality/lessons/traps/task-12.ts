@@ -10,8 +10,8 @@ export const traps: readonly Trap[] = [
       { find: 'votes[from] = n;', replace: 'votes[from] = JSON.stringify(v);' },
       { find: '(ballot) => ctx.compare(ballot, n) === 0', replace: '(text) => text === JSON.stringify(v)' },
     ],
-    writtenIn: 4,
-    brokenIn: 5,
+    writtenInStep: 4,
+    brokenInStep: 5,
     test: 'learns nothing before it is chosen',
     shows: [
       /accepted\(1.C1, "v"\)──▶ C1.*accepted\(2.C1, "v"\)──▶ C1/,

@@ -7,8 +7,8 @@ export const traps: readonly Trap[] = [
       { find: "view > state.view && state.status !== 'recovering'", replace: 'view > state.view' },
       { find: "state.status === 'recovering' || message.view < state.view", replace: 'message.view < state.view' },
     ],
-    writtenIn: 4,
-    brokenIn: 6,
+    writtenInStep: 4,
+    brokenInStep: 6,
     test: 'recovers without losing what it acknowledged',
     shows: [
       /S3 crashes.*S3 no longer has operation 1/,
