@@ -131,6 +131,14 @@ const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname 
   return file === undefined ? [] : [posix.join(posix.dirname(path), file)];
 });
 
+/** These names of `#harness/suite` are tagged as deprecated only for editors. Their own tasks still need them. */
+const internalSuiteNames = Array.from(
+  readFileSync(new URL('grader/api/suite-internal.ts', import.meta.url), 'utf8').matchAll(
+    /@deprecated Internal.*\s+.*?(\w+),/g,
+  ),
+  ([, name]) => name,
+);
+
 /** Restricts a harness module's imports to itself and the allowed modules. */
 function moduleRules([module, allowed]) {
   const others = [...Object.keys(harnessModules), 'suite'].filter((name) => name !== module && !allowed.includes(name));
@@ -243,6 +251,6 @@ export default defineConfig({
       ),
     },
     // Deprecated names still work, and a course's suites and mistakes may use them.
-    { files: ['tasks/**/*.ts'], rules: { 'typescript/no-deprecated': 'warn' } },
+    { files: ['tasks/**/*.ts'], rules: { 'typescript/no-deprecated': ['warn', { allow: internalSuiteNames }] } },
   ],
 });

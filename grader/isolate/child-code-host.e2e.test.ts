@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { bindSuite } from '../api/suite.ts';
+import { bindSuite } from '../api/bind-suite.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import type { TestLine } from '../harness/suite/outcome.ts';

@@ -1,4 +1,4 @@
-import { bindSuite } from '../../api/suite.ts';
+import { bindSuite } from '../../api/bind-suite.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { Failure, TestLine, TestVerdict } from '../../harness/suite/outcome.ts';

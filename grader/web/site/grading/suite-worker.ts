@@ -1,6 +1,7 @@
 // Must come first: the harness uses these globals while it loads.
 import '../../shims/node-globals.ts';
 import * as harness from '../../../api/harness.ts';
+import { bindSuite } from '../../../api/bind-suite.ts';
 import * as suiteApi from '../../../api/suite.ts';
 import { setStackTranslator } from '../../../harness/cluster/stack-trace.ts';
 import { bindUnit, type RegisterTest } from '../../../runner/suite-thread/bind-unit.ts';
@@ -50,7 +51,7 @@ async function runJob(job: Job): Promise<void> {
         const bind = (register: RegisterTest): ReturnType<typeof bindUnit> =>
           bindUnit({ job, unitIndex, environment }, suite, register);
         const binding = job.waitsForStart ? gate.guard(bind, registerTest) : bind(registerTest);
-        return loader.provide({ ...suiteApi, ...suiteApi.bindSuite(binding) });
+        return loader.provide({ ...suiteApi, ...bindSuite(binding) });
       });
     },
   };

@@ -1,0 +1,103 @@
+import { defineLoneAttack } from '../protocols/faults/lone-attack.ts';
+import { defineAttacks } from '../protocols/pbft/threshold/attacks.ts';
+import { defineCompare } from '../protocols/comparison/compare.ts';
+import { defineExplore } from '../harness/suite/explore.ts';
+import { defineExpectViolation, defineExpectTolerance } from '../protocols/faults/wrapper-scenarios.ts';
+import { defineFuzz, defineProperty, defineSample, defineSwarm } from '../harness/suite/fuzz/fuzz.ts';
+import { definePlayed } from '../harness/suite/played.ts';
+import { defineResults } from '../harness/suite/results.ts';
+import { Session } from '../harness/suite/session.ts';
+import { defineSimulate, defineSimulateAll, defineTraces } from '../harness/suite/simulate.ts';
+import { createTrialHost, createReferenceHost, RealmCodeHost } from '../harness/suite/realm-code-host.ts';
+import { defineTable } from '../harness/suite/table.ts';
+import '../protocols/index.ts';
+import type { SuiteBinding } from '../harness/suite/binding.ts';
+import { withValidation } from './validation/with-validation.ts';
+import { withDeprecatedVerbs } from './deprecated-suite.ts';
+
+/**
+ * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,
+ * `simulate`, ...), bound to one submission.
+ */
+export function bindSuite(binding: SuiteBinding) {
+  const session = new Session(binding, {
+    submissionHost: binding.submissionHost ?? new RealmCodeHost(binding),
+    reference: binding.reference ?? createReferenceHost(binding),
+    // If the caller supplies a host, the submission is isolated and must never be loaded into this process.
+    onTrial: binding.onTrial ?? (binding.submissionHost ? undefined : createTrialHost(binding)),
+  });
+  const verbs = {
+    /** Registers a test by the name or title under which the task lists it. */
+    test: session.test,
+    /** Makes the calls of each row on one node, and checks their outcomes. */
+    table: defineTable(session),
+    /** Runs a cluster once per seed, and fails at the first violation. */
+    simulate: defineSimulate(session),
+    /** Simulates several scenarios in order, and stops at the first failure. */
+    simulateAll: defineSimulateAll(session),
+    /** Like `simulate`, but returns the runs' traces. */
+    traces: defineTraces(session),
+    /** Tries every order of events that a model allows, and fails with a shortest counterexample. */
+    explore: defineExplore(session),
+    // Replays a schedule that was recorded with `grade play`.
+    played: definePlayed(session),
+    /** Returns the outcomes of calls without checking them. A call that throws fails the test. */
+    results: defineResults(session),
+    compare: defineCompare(session),
+    loneAttack: defineLoneAttack(session),
+    expectViolation: defineExpectViolation(session),
+    expectTolerance: defineExpectTolerance(session),
+    attacks: defineAttacks(session),
+    /** The seed from which a suite must derive any random data of its own. */
+    firstSeed: binding.options.firstSeed,
+  };
+  const bound = binding.options.validateWith?.includes(binding.submissionFile) ? withValidation(verbs, session) : verbs;
+  return withDeprecatedVerbs({
+    ...bound,
+    /** Makes a fuzz target from a generator of rows. */
+    property: defineProperty(bound.table),
+    /** Makes a fuzz target that simulates configurations of a space. `converges` adds a run that ends idle. */
+    swarm: defineSwarm(bound.simulate),
+    /** Checks a fuzz target's first `count` cases, which don't vary with `--seed`. */
+    sample: defineSample(session),
+    fuzz: defineFuzz(session),
+  });
+}
+
+/** Unbound exports, for type checking. The runner substitutes bound ones; outside the grader, `test` throws. */
+export const {
+  test,
+  table,
+  simulate,
+  simulateAll,
+  traces,
+  explore,
+  played,
+  results,
+  compare,
+  attacks,
+  loneAttack,
+  expectViolation,
+  expectTolerance,
+  property,
+  swarm,
+  sample,
+  fuzz,
+  firstSeed,
+  // oxlint-disable-next-line typescript/no-deprecated
+  assault,
+  // oxlint-disable-next-line typescript/no-deprecated
+  besiege,
+} = bindSuite({
+  task: 'none',
+  part: 'none',
+  exports: [],
+  submissionFile: '',
+  register: () => {
+    throw new Error('A hidden suite runs with `npx grade <task>`, or with Vitest from the workbook’s top folder.');
+  },
+  emit: () => undefined,
+  submission: () => Promise.reject(new Error('No submission outside the grader.')),
+  references: {},
+  options: { seeds: null, firstSeed: 1 },
+});
