@@ -46,7 +46,7 @@ export interface Call {
    * Mutates the objects nested in the result, to detect aliasing of the state. Expectations see the unmodified result.
    */
   readonly spoiled?: true;
-  /** Raises the limit on loop iterations, for an input that a correct solution may take millions of steps to scan. */
+  /** Allows 400 times the loop iterations, for an input that a correct solution may take millions of steps to scan. */
   readonly hasLargeInput?: true;
 }
 
