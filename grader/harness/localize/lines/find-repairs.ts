@@ -12,7 +12,7 @@ export interface Sample {
 /** An intervention with which the counterexample passes, and which breaks no passing case of the sample. */
 export interface Repair extends Intervention {
   /** How many failing cases it fixes, including the counterexample. The others may have bugs of their own. */
-  readonly fixed: number;
+  readonly fixedCaseCount: number;
 }
 
 /** The budget in node steps. Only long cluster runs exhaust it. */
@@ -43,10 +43,10 @@ export async function findRepairs(
     if (experiments.work > limit) break;
     if (!(await experiments.passes(reproduce, intervention)) || (await breaksPassingCase(intervention))) continue;
     if (unshrunk && !(await confirmsRepair(experiments, unshrunk, intervention))) continue;
-    let fixed = 1;
+    let fixedCaseCount = 1;
     for (const other of sample.failing)
-      if (other !== reproduce && (await experiments.passes(other, intervention))) fixed++;
-    repairs.push({ ...intervention, fixed });
+      if (other !== reproduce && (await experiments.passes(other, intervention))) fixedCaseCount++;
+    repairs.push({ ...intervention, fixedCaseCount });
   }
   return repairs;
 }

@@ -39,10 +39,13 @@ export type ChangeKind =
   | 'drop-first'
   | 'drop-last'
   | 'distinct'
+  /** Doesn't wait at an `await`. */
   | 'no-wait'
   | 'no-decrease'
+  /** Adds a write to disk after a state change. */
   | 'persist'
   | 'operator'
+  /** Uses another variable's value. */
   | 'substitute';
 
 /** A small change to the submission's behaviour, applied every time a probe is reached. */

@@ -27,7 +27,7 @@ async function vet(specs: readonly RunSpec[], log: Partial<CaseLog> = {}): Promi
   const vetted = await vetRepairs(
     new Experiments({ callPure } as unknown as CodeHost, probes),
     { rows: [], failedTests: [], passedRuns, priorityOf: () => ({}), ...log },
-    [0, 1].map((probe) => ({ probe, change: 'skip', fixed: 1 })),
+    [0, 1].map((probe) => ({ probe, change: 'skip', fixedCaseCount: 1 })),
   );
   return Object.fromEntries(vetted.map(({ probe, isHarmless }) => [probe, isHarmless]));
 }
