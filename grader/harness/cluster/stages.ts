@@ -8,22 +8,18 @@ export interface ServerSnapshot<State, Disk = State> {
 }
 
 /**
- * Describes where a request is stuck, by listing after `subject` the servers that have reached each stage. The keys of
- * `stages` are labels, and the result has the form `<subject>; <label> S1, S2; <label> no server`.
+ * Describes where a request is stuck, by listing the servers that have reached each stage of its processing. `stages`
+ * maps a label to its test. With the labels `stored on` and `applied on`, the result might be
+ * `entry 3; stored on S1, S2; applied on no server`.
  */
 export function describeStages<Server extends Pick<ServerSnapshot<unknown>, 'id'>>(
   subject: string,
   servers: readonly Server[],
   stages: Readonly<Record<string, (server: Server) => boolean>>,
 ): string {
-  const passed = Object.entries(stages).map(
-    ([stage, hasReached]) =>
-      `${stage} ${
-        servers
-          .filter(hasReached)
-          .map(({ id }) => id)
-          .join(', ') || 'no server'
-      }`,
-  );
-  return [subject, ...passed].join('; ');
+  const clauses = Object.entries(stages).map(([label, hasReached]) => {
+    const ids = servers.filter(hasReached).map(({ id }) => id);
+    return `${label} ${ids.join(', ') || 'no server'}`;
+  });
+  return [subject, ...clauses].join('; ');
 }
