@@ -15,7 +15,7 @@ import {
   type PureCall,
   type PureOutcome,
 } from '../harness/cluster/code-host.ts';
-import { HostTerminated } from '../harness/suite/session.ts';
+import { HostTerminated } from '../harness/suite/test-failure.ts';
 import { Connection, type DisconnectReason } from './connection.ts';
 import type { HostCommand } from './sandbox.ts';
 import type { HostLimits } from './host-limits.ts';

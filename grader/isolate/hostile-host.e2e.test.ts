@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { HostTerminated } from '../harness/suite/session.ts';
+import { HostTerminated } from '../harness/suite/test-failure.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { ChildCodeHost } from './child-code-host.ts';
 import type { HostLimits } from './host-limits.ts';

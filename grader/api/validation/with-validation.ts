@@ -35,9 +35,9 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
     (verb: VerbName) =>
     (...args: never[]): Promise<unknown> => {
       const problems = verbSchemas[verb](args[0], { path: verb, stateFields });
-      for (const problem of problems) session.reportSuiteProblem(problem);
+      for (const problem of problems) session.record.suiteProblems.push(problem);
       if (problems.length === 0)
-        for (const declared of casesOf[verb]?.(args[0] as never) ?? []) session.declareCase(declared);
+        for (const declared of casesOf[verb]?.(args[0] as never) ?? []) session.record.cases.push(declared);
       const result = new TrackedPromise<unknown>((resolve) => resolve(verbs[verb](...args)));
       calls.push({ verb, result });
       return result;
@@ -49,9 +49,11 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
       stateFields ??= await readStateFields(session);
       await body();
       if (calls.every(({ verb }) => verb === 'results'))
-        session.reportSuiteProblem('it checks nothing. Return or await a call of `table`, `simulate` or `explore`.');
+        session.record.suiteProblems.push(
+          'it checks nothing. Return or await a call of `table`, `simulate` or `explore`.',
+        );
       for (const { verb } of calls.filter(({ result }) => !result.isAwaited))
-        session.reportSuiteProblem(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
+        session.record.suiteProblems.push(`${verb}(…) is not awaited, so its failures are lost. Return or await it.`);
     });
 
   const names = Object.keys(verbSchemas) as VerbName[];
@@ -63,8 +65,7 @@ export function withValidation<Bound extends Verbs>(verbs: Bound, session: Sessi
  * if the task has no state.
  */
 async function readStateFields(session: Session): Promise<readonly string[] | undefined> {
-  // The submission can be loaded several times. Instance 0 is the primary copy.
-  const host = await session.holding([0]);
+  const host = await session.loader.loadSubmission([0]);
   const init: NodeInit = {
     node: 'S1',
     servers: ['S1', 'S2', 'S3', 'S4'],

@@ -1,7 +1,8 @@
 import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
 import { describeLimit } from './exceeded-limit.ts';
-import { TestFailure, type Session } from './session.ts';
+import type { Session } from './session.ts';
+import { TestFailure } from './test-failure.ts';
 
 /** A scenario is considered broken once the discarded seeds exceed the requested count by more than this. */
 const DISCARDED_SEEDS_MAX = 20;
@@ -38,12 +39,11 @@ export class CountedSeeds {
 
   /** Reruns a failing seed with the reference, using `play`. If that fails too, discards the seed and returns true. */
   async excuses(seed: number, play: (reference: CodeHost) => Promise<Run>, isWrong = hasFailed): Promise<boolean> {
-    // Load the reference solution, if this test can be run against it.
-    const reference = await this.#session.holdingReference();
+    const reference = await this.#session.loader.loadReference();
     const run = reference && (await play(reference));
     if (!run || !isWrong(run)) return false;
     const fault = { during: this.#scenarioName, seed, summary: summarizeOutcome(run) };
-    this.#session.disregard(fault);
+    this.#session.record.discardedRuns.push(fault);
     this.excused.add(seed);
     if (this.excused.size <= this.#count + DISCARDED_SEEDS_MAX) return true;
     throw new TestFailure('grader-error', {

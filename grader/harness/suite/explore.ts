@@ -20,7 +20,8 @@ import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { INCOMPLETE_EXPLORATIONS, type Reach } from './outcome.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import { TestFailure, type Session } from './session.ts';
+import type { Session } from './session.ts';
+import { TestFailure } from './test-failure.ts';
 
 /** A model to explore, and the names of the checkers that must hold in all its states. */
 export interface Explored extends Model {
@@ -42,8 +43,7 @@ const DIFFERENCE_LINES = 12;
 export function defineExplore(session: Session) {
   return async function explore(explored: Explored): Promise<void> {
     const { checkers: names, ...model } = explored;
-    // Load three separate copies (instances) of the submission's module.
-    const host = await session.holding([0, 1, 2]);
+    const host = await session.loader.loadSubmission([0, 1, 2]);
     host.during = model.name;
     const checkers = checkersNamed(names);
     const open: OpenNode = (init) => host.openNode(0, init);
@@ -52,7 +52,7 @@ export function defineExplore(session: Session) {
       checkers,
       open,
       concurrency: host.width,
-      onProgress: (states) => session.alive(states),
+      onProgress: (states) => session.reporter.progress(states),
     });
     const { found } = exploration;
     if (found) await confirmCounterexample(session, host, explored, exploration, found);
@@ -65,9 +65,8 @@ export function defineExplore(session: Session) {
     });
     if (difference) throw hiddenStateFailure(difference, model, exploration.states);
     if (exploration.missed) throw missedGoalFailure(exploration.missed, model, exploration.states);
-    // Add the result to the test's reproducibility hash.
-    session.seal(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
-    session.count(exploration.states, coverageOf(exploration));
+    session.record.addHash(digestOf(canonicalText([exploration.verdict, exploration.states, exploration.depth])));
+    session.record.addRun(exploration.states, coverageOf(exploration));
   };
 }
 
@@ -115,8 +114,7 @@ async function confirmCounterexample(
   }
   const run = await host.withOutput(() => play(schedule));
   if (!run.broken && !run.error) return;
-  // Let the search for the faulty function rerun this failure.
-  session.canRepeat(repeatRun((open) => play(schedule, open)));
+  session.localizer.setReproducer(repeatRun((open) => play(schedule, open)));
   await failWithCounterexample(session, run, states, origin);
 }
 

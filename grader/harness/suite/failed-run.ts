@@ -10,7 +10,8 @@ import { explainStall, type Stall } from '../localize/explain-stall.ts';
 import { selectKeyEvents } from '../localize/events/key-events.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 import type { Failure } from './outcome.ts';
-import { TestFailure, type Session } from './session.ts';
+import type { Session } from './session.ts';
+import { failWithFault, TestFailure } from './test-failure.ts';
 
 /** A failure includes at most this many trace events, taken from the end of the run. */
 const TRACE_EVENTS_MAX = 600;
@@ -57,13 +58,13 @@ export function failWithCounterexample(session: Session, run: Run, states: numbe
 }
 
 async function fail(session: Session, shown: Run, facts: FailureDetails): Promise<never> {
-  const details = { ...facts, ...evidenceOf(shown, session.mayReport(facts)) };
+  const details = { ...facts, ...evidenceOf(shown, session.triage.mayReport(facts)) };
   const { during } = details;
   // Emit the run's transcript, if requested. Runs found by model checking have no seed.
-  session.tell(shown, { during, ...(details.seed !== undefined && { seed: details.seed }) }, 'shown');
+  session.reporter.transcript(shown, { during, ...(details.seed !== undefined && { seed: details.seed }) }, 'shown');
   if (shown.error) {
     const { node, event, fault, output } = shown.error;
-    session.blame(fault, { ...details, during: `${during}; ${node} was handling ${event?.kind ?? 'a reply'}` }, output);
+    failWithFault(fault, { ...details, during: `${during}; ${node} was handling ${event?.kind ?? 'a reply'}` }, output);
   }
   if (shown.broken) {
     const { rule, violation } = shown.broken;

@@ -5,7 +5,8 @@ import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { Failure } from './outcome.ts';
-import { TestFailure, type Session } from './session.ts';
+import type { Session } from './session.ts';
+import { failWithFault, TestFailure } from './test-failure.ts';
 
 const emptyState: StateCopy = frozenCopy({});
 
@@ -60,7 +61,7 @@ export async function callInstrument(
     queue.push(...startRequests(last.effects));
   }
   node.close();
-  if (last.fault) session.blame(last.fault, about, output);
+  if (last.fault) failWithFault(last.fault, about, output);
   if (result) return result.is;
   const summary = last.pending
     ? `${call} never finished: its promise is still pending, and no event is left that could resolve it.`

@@ -2,7 +2,7 @@ import type { CodeHost } from '../cluster/code-host.ts';
 import { hasFailed, type Run } from '../cluster/simulation.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { Measurement } from './outcome.ts';
-import { TestFailure } from './session.ts';
+import { TestFailure } from './test-failure.ts';
 
 /** A row of a task's scorecard. A lower figure is better. */
 export interface Measure {

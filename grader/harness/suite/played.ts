@@ -14,24 +14,20 @@ import type { Session } from './session.ts';
  */
 export function definePlayed(session: Session) {
   return async function played(schedule: Schedule, stage?: RunSetup, standIns: readonly string[] = []): Promise<void> {
-    if (standIns.length > 0) session.useStandIns(standIns);
+    if (standIns.length > 0) session.loader.useStandIns(standIns);
     const during = 'as it was played';
-    // Load the primary copy (instance 0) of the submission.
-    const host = await session.holding([0]);
+    const host = await session.loader.loadSubmission([0]);
     // Names the run in the report of a hang.
     host.during = during;
     const play = async (open: OpenNode): Promise<Run> =>
       (await playManualRun(session.binding.part, schedule, open, stage)).run;
     const run = await play((init) => host.openNode(0, init));
-    // Emit the transcript, if transcripts of all runs were requested.
-    session.tell(run, { during }, 'whole');
+    session.reporter.transcript(run, { during }, 'whole');
     if (hasFailed(run)) {
-      // Let the search for the faulty function rerun this failure.
-      session.canRepeat(repeatRun(play));
+      session.localizer.setReproducer(repeatRun(play));
       await failWithRun(session, run, null, { during, culprits: [] });
     }
-    // Add the run to the test's reproducibility hash and coverage counters.
-    session.seal(run.trace.hash());
-    session.count(run.handled, reachOf(run.trace.events));
+    session.record.addHash(run.trace.hash());
+    session.record.addRun(run.handled, reachOf(run.trace.events));
   };
 }

@@ -1,7 +1,7 @@
 import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
-import { TestFailure } from './session.ts';
+import { TestFailure } from './test-failure.ts';
 import { describeCall, type CallOutcome, type Row } from './row.ts';
 import type { StepRecord } from '../localize/cause/step-record.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';

@@ -18,13 +18,12 @@ export function defineResults(session: Session) {
     rule,
     ...query
   }: ResultsQuery<State>): Promise<readonly CallOutcome<State>[]> {
-    // Load the primary copy (instance 0) of the submission.
-    const host = await session.holding([0]);
+    const host = await session.loader.loadSubmission([0]);
     // Run the calls as a table-test row without expectations.
     const row = { ...query, name: 'the calls that produce this test’s inputs', because: '' } as unknown as Row;
     const { calls } = await runRow(session, host, 0, row, rule);
     // The rest of the test depends on these results, so it can't be cross-checked against the reference solution.
-    session.goOnFromAnswers();
+    session.record.usesSubmissionResults = true;
     return calls as unknown as readonly CallOutcome<State>[];
   };
 }

@@ -22,7 +22,8 @@ import type { RunSetup } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
 import { takeMeasurements, type Measure } from './measure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import { TestFailure, type Session } from './session.ts';
+import type { Session } from './session.ts';
+import { TestFailure } from './test-failure.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
 
 export interface Simulated {
@@ -53,7 +54,7 @@ export function defineSimulate(session: Session) {
     if (!measures) return runSeeds(session, simulated, () => undefined);
     const simulate = (host: CodeHost, seed: number): Promise<Run> =>
       runScenario({ ...optionsOf(simulated, session.binding), seed, open: (init) => host.openNode(0, init) });
-    session.measureAfterPass((submission, reference) =>
+    session.record.measurers.push((submission, reference) =>
       takeMeasurements({ measures, seeds: simulated.seeds, simulate }, submission, reference),
     );
   };
@@ -83,10 +84,10 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   const { options } = session.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
   const count = options.seeds ?? seeds;
-  const { runs } = session;
+  const { runIndex } = session;
   let done = 0;
   // Load three separate copies (instances) of the submission. Ordinary runs use instance 0.
-  const host = await session.holding([0, 1, 2]);
+  const host = await session.loader.loadSubmission([0, 1, 2]);
   host.during = scenario.name;
   const simulation = new ScenarioRunner(simulated, session.binding, host);
   const counted = new CountedSeeds(session, scenario.name, count);
@@ -98,18 +99,17 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   ) {
     const results = await Promise.all(
       batch.map((seed) =>
-        simulation.run(seed, !options.onlyScripts && (runs + seed - options.firstSeed) % REPEAT_EVERY === 0),
+        simulation.run(seed, !options.onlyScripts && (runIndex + seed - options.firstSeed) % REPEAT_EVERY === 0),
       ),
     );
     for (const { run, again } of results) {
-      // Emit the transcript, if transcripts of all runs were requested.
-      session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
+      session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
       if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
-        const shrunk = session.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
+        const shrunk = session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
         const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
-        session.canRepeat(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
+        session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
         const shown = await simulation.withOutput(shrunk ?? run);
         await failWithRun(session, shrunk ? run : shown, shrunk && shown, {
           during: scenario.name,
@@ -118,11 +118,12 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
           culprits,
         });
       }
-      if (done === 1) session.logPassedRun({ events: run.handled, reproduce: simulation.repeatSeed(run.seed) });
+      if (done === 1)
+        session.localizer.logPassedRun({ events: run.handled, reproduce: simulation.repeatSeed(run.seed) });
       // A repeated run contributes to the test's reproducibility hash.
-      if (again) session.seal(checkDeterminism(run, again, scenario));
-      session.count(run.handled, reachOf(run.trace.events));
-      session.alive(done, count);
+      if (again) session.record.addHash(checkDeterminism(run, again, scenario));
+      session.record.addRun(run.handled, reachOf(run.trace.events));
+      session.reporter.progress(done, count);
       onRun(run);
     }
   }

@@ -13,7 +13,8 @@ import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
 import type { Pace } from './pace.ts';
 import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
-import { HostTerminated, RowCheckError, TestFailure, type Session } from './session.ts';
+import type { Session } from './session.ts';
+import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './test-failure.ts';
 import { repeatRow } from './repeat-row.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
@@ -44,7 +45,7 @@ export function defineTable(session: Session) {
     // The state's type matters only to the suite.
     const rows = input as unknown as readonly Row[];
     // Load two separate copies (instances) of the submission, one per pass.
-    const host = await session.holding([0, 1]);
+    const host = await session.loader.loadSubmission([0, 1]);
     const outcomes = new Map<Row, readonly CallOutcome[]>();
     const first = await runRows(session, host, 0, rows, rule, outcomes);
     const withExample = (failed: TestFailure): Failure => {
@@ -70,7 +71,7 @@ export function defineTable(session: Session) {
     const last = first.at(-1);
     if (isEndlessRow(last)) {
       const row = rows[first.length - 1] as Row;
-      session.canRepeat(reproducerOf(row));
+      session.localizer.setReproducer(reproducerOf(row));
       throw new TestFailure(last.verdict, { ...withExample(last), rows: failedRows([row], [last]) });
     }
     const second = once ? first : alignReversed(await runRows(session, host, 1, rows.toReversed(), rule), first);
@@ -94,8 +95,8 @@ export function defineTable(session: Session) {
       const result = first[i];
       const hasPassed = !(result instanceof TestFailure);
       if (hasPassed || result.failure.finding !== 'NOT-WRITTEN')
-        session.logRow({ calls: row.calls, hasPassed, reproduce });
-      if (result === shown) session.canRepeat(reproduce);
+        session.localizer.logRow({ calls: row.calls, hasPassed, reproduce });
+      if (result === shown) session.localizer.setReproducer(reproduce);
     }
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown)
@@ -105,8 +106,8 @@ export function defineTable(session: Session) {
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
       });
-    session.recordPassedTable(rows);
-    session.count(rows.length, { rows: rows.length });
+    session.testRunner.recordPassedTable(rows);
+    session.record.addRun(rows.length, { rows: rows.length });
   };
 }
 
@@ -145,7 +146,7 @@ async function runRows(
     host.width,
     async (row) => {
       // Rows can be slow, so send a heartbeat for each.
-      session.alive(done++, rows.length);
+      session.reporter.progress(done++, rows.length);
       host.during = row.name;
       const calls: CallOutcome[] = [];
       try {
@@ -228,7 +229,7 @@ export async function runRow(
   for (const call of row.calls) {
     const performed = await perform(resolveResultOf(call, calls, row, details));
     output.push(...performed.output);
-    if (performed.fault) session.blame(performed.fault, details, output);
+    if (performed.fault) failWithFault(performed.fault, details, output);
     if (performed.isPending && !call.mayWait) {
       throw new TestFailure('learner-error', {
         ...details,
@@ -285,7 +286,7 @@ async function openFixture(
     contents,
   };
   const node = await host.openBench(instance, init);
-  if (node.fault) session.blame(node.fault, details);
+  if (node.fault) failWithFault(node.fault, details);
   const fixture = new NodeFixture(node, {
     pace,
     isNodeTimer: (name) => nodeFactoryOf(session.binding.part).isNodeTimer?.(name, init.node) ?? false,

@@ -27,7 +27,8 @@ import { failWithRun } from '../../harness/suite/failed-run.ts';
 import type { CodeHost, Instance } from '../../harness/cluster/code-host.ts';
 import { callInstrument } from '../../harness/suite/instrument.ts';
 import { NO_PROGRESS, type Failure, type Measurement, type Reach } from '../../harness/suite/outcome.ts';
-import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import type { Session } from '../../harness/suite/session.ts';
+import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem } from '../../harness/suite/problem.ts';
 
 /**
@@ -68,11 +69,14 @@ const RUNS_MAX = 4 * SEEDS_MAX;
  */
 export function defineCompare(session: Session) {
   return async function compare(compared: Compared | MeasuredComparison): Promise<void> {
-    if ('measures' in compared) return session.measureAfterPass((host) => measureStacks(session, host, compared));
+    if ('measures' in compared) {
+      session.record.measurers.push((host) => measureStacks(session, host, compared));
+      return;
+    }
     const { name, rule, looksAt } = compared;
     const options = optionsOf(compared, session);
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
-    const host = await session.holding([0, 1]);
+    const host = await session.loader.loadSubmission([0, 1]);
     const comparison = new Comparison(session, host, options, {
       during: name,
       rule,
@@ -96,15 +100,18 @@ export function defineCompare(session: Session) {
       });
     const { completedRuns: runs } = comparison;
     const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, runs)];
-    // Emit a transcript if the user asked for transcripts of all runs.
-    session.tellAll(() => ({ during: name, events: runs.size, hash: digestOf(canonicalText(report)), lines: lines() }));
+    session.reporter.customTranscript(() => ({
+      during: name,
+      events: runs.size,
+      hash: digestOf(canonicalText(report)),
+      lines: lines(),
+    }));
     const problems = findReportProblems(report as Report, options, runs).filter(({ aspect }) =>
       looksAt.includes(aspect),
     );
     if (problems.length > 0) comparison.failWithProblems(problems);
-    // Add this result to the test's reproducibility hash.
-    session.seal(digestOf(canonicalText([report, tracesIn(runs)])));
-    for (const parsed of runs.values()) session.count(parsed.trace.events.length, coverageOf(parsed));
+    session.record.addHash(digestOf(canonicalText([report, tracesIn(runs)])));
+    for (const parsed of runs.values()) session.record.addRun(parsed.trace.events.length, coverageOf(parsed));
   };
 }
 
@@ -229,8 +236,7 @@ class Comparison {
       this.fail({ summary: `The code requested more than ${RUNS_MAX} runs for ${this.#options.seeds.length} seeds.` });
     const parsed = await this.#getTrace(spec);
     this.completedRuns.set(specKey(spec), parsed);
-    // Report progress, so that the test doesn't time out.
-    this.#session.alive(this.completedRuns.size, 2 * this.#options.seeds.length);
+    this.#session.reporter.progress(this.completedRuns.size, 2 * this.#options.seeds.length);
     return parsed.trace;
   }
 

@@ -15,7 +15,8 @@ import { reachOf } from '../../harness/transcript/reach.ts';
 import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
-import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import type { Session } from '../../harness/suite/session.ts';
+import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type Problem } from '../../harness/suite/problem.ts';
 
 /** The safety properties that can be attacked, each with its protocol and a checker that ignores faulty nodes. */
@@ -66,10 +67,10 @@ export interface LoneAttacked {
 export function defineLoneAttack(session: Session) {
   return async function loneAttack({ goal, rule, seeds }: LoneAttacked): Promise<void> {
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
-    const host = await session.holding([0, 1]);
+    const host = await session.loader.loadSubmission([0, 1]);
     const during = `the attack on ${goal}`;
     const fail = (problem: Problem | string, run?: Run): never => {
-      if (run) session.tell(run, { during, seed: run.seed }, 'shown');
+      if (run) session.reporter.transcript(run, { during, seed: run.seed }, 'shown');
       const runDetails = run && {
         servers: run.servers.length,
         seed: run.seed,
@@ -85,7 +86,7 @@ export function defineLoneAttack(session: Session) {
       });
     };
     const firstCall = await host.callPure(0, { call: 'attack', args: [goal], made: [] });
-    if (firstCall.fault) session.blame(firstCall.fault, { during, rule }, firstCall.output);
+    if (firstCall.fault) failWithFault(firstCall.fault, { during, rule }, firstCall.output);
     const secondCall = await host.callPure(1, { call: 'attack', args: [goal], made: [] });
     if (!isEqual(firstCall.result, secondCall.result))
       throw new TestFailure('learner-error', {
@@ -147,8 +148,7 @@ async function runWithControl(
   const open = (init: NodeInit): HostedNode | Promise<HostedNode> => host.openNode(0, init);
   const during = `the attack on ${goal}`;
   const run = await runAttack({ ...common, scenario: { name: during, servers: 3, adversaries: faulty, script } }, open);
-  // Emit a transcript if the user asked for transcripts of all runs.
-  session.tell(run, { during, seed }, 'whole');
+  session.reporter.transcript(run, { during, seed }, 'whole');
   if (run.error)
     fail(
       {
@@ -183,7 +183,7 @@ async function runWithControl(
   );
   if (controlRun.broken)
     fail(`${goal} is also violated with no faulty node, so the Byzantine behaviour is not the cause`, controlRun);
-  session.count(run.handled + controlRun.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
-  session.seal(run.trace.hash());
+  session.record.addRun(run.handled + controlRun.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
+  session.record.addHash(run.trace.hash());
   return true;
 }

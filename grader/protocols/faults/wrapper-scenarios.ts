@@ -9,7 +9,8 @@ import { failWithRun } from '../../harness/suite/failed-run.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import { victimFactory } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
-import { TestFailure, type Session } from '../../harness/suite/session.ts';
+import type { Session } from '../../harness/suite/session.ts';
+import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type CheckResult, type Problem } from '../../harness/suite/problem.ts';
 
 /**
@@ -34,7 +35,7 @@ const pbftInvariants = ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXEC
 function createProgressReporter(session: Session, all: readonly ToleranceCase[]): () => void {
   const total = all.reduce((sum, { seeds }) => sum + (session.binding.options.seeds ?? seeds), 0);
   let done = 0;
-  return () => session.alive(++done, total);
+  return () => session.reporter.progress(++done, total);
 }
 
 export function defineExpectViolation(session: Session) {
@@ -44,7 +45,7 @@ export function defineExpectViolation(session: Session) {
    * number 0.
    */
   return async function expectViolation(cases: readonly ViolationCase[]): Promise<void> {
-    const host = await session.holding([0]);
+    const host = await session.loader.loadSubmission([0]);
     const { seeds: seedsOverride } = session.binding.options;
     const reportProgress = createProgressReporter(session, cases);
     const failed: {
@@ -63,12 +64,11 @@ export function defineExpectViolation(session: Session) {
             codeHost.openNode(0, init),
           );
         const run = await runOn(host);
-        // Emit a transcript if the user asked for transcripts of all runs.
-        session.tell(run, { during: scenario.name, seed }, 'whole');
-        session.count(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
+        session.reporter.transcript(run, { during: scenario.name, seed }, 'whole');
+        session.record.addRun(run.handled, { ...reachOf(run.trace.events), ...(run.broken && { 'lies believed': 1 }) });
         // An error on the faulty node comes from the submission's wrapper.
         if (run.error && run.error.node in (scenario.adversaries ?? {}))
-          session.blame(
+          failWithFault(
             run.error.fault,
             { during: scenario.name, rule, seed, servers: run.servers.length },
             run.error.output,
@@ -85,14 +85,13 @@ export function defineExpectViolation(session: Session) {
           continue;
         reportProgress();
         if (problem !== undefined) failed.push({ name: scenario.name, problem, run, rule });
-        // Add this result to the test's reproducibility hash.
-        else session.seal(run.trace.hash());
+        else session.record.addHash(run.trace.hash());
       }
     }
     const [first] = failed;
     if (!first) return;
     const { run, rule, name, problem } = first;
-    session.tell(run, { during: name, seed: run.seed }, 'shown');
+    session.reporter.transcript(run, { during: name, seed: run.seed }, 'shown');
     const rows = failed.map((one) => ({ name: one.name, ...splitProblem(one.problem) }));
     throw new TestFailure('fail', {
       during: name,
@@ -119,7 +118,7 @@ function explainMissingViolation({ error, ceiling, broken }: Run, breaks: string
 export function defineExpectTolerance(session: Session) {
   /** Requires PBFT to tolerate the wrapper in every scenario, and the wrapper to forge no signatures. */
   return async function expectTolerance(cases: readonly ToleranceCase[]): Promise<void> {
-    const host = await session.holding([0]);
+    const host = await session.loader.loadSubmission([0]);
     const { options } = session.binding;
     const reportProgress = createProgressReporter(session, cases);
     for (const { scenario, seeds } of cases) {
@@ -135,12 +134,12 @@ export function defineExpectTolerance(session: Session) {
             checkers: checkersNamed(pbftInvariants),
           });
         const run = await runOn(host);
-        session.tell(run, { during: scenario.name, seed: run.seed }, 'whole');
+        session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
         if (hasFailed(run) && (await seedSource.excuses(seed, runOn))) continue;
         reportProgress();
         if (hasFailed(run)) await failWithRun(session, run, null, { during: scenario.name, culprits: [] });
-        session.count(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });
-        session.seal(run.trace.hash());
+        session.record.addRun(run.handled, { ...reachOf(run.trace.events), 'runs of PBFT with a liar': 1 });
+        session.record.addHash(run.trace.hash());
       }
     }
   };

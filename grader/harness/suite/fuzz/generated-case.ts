@@ -1,6 +1,7 @@
 import { isEndlessLoop } from '../../cluster/fault.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
-import type { Session, TestFailure } from '../session.ts';
+import type { Session } from '../session.ts';
+import type { TestFailure } from '../test-failure.ts';
 import { recordChoices, replayChoices, type Choices } from './choices.ts';
 import { shrinkChoices } from './shrink-choices.ts';
 
@@ -41,7 +42,11 @@ export class GeneratedCase {
     if (!referenceFailure) return failed;
     this.#isDiscarded = true;
     const { during = '', summary, got } = referenceFailure.failure;
-    this.#session.disregard({ during, seed: this.#seed, summary: got === undefined ? summary : `${summary} (${got})` });
+    this.#session.record.discardedRuns.push({
+      during,
+      seed: this.#seed,
+      summary: got === undefined ? summary : `${summary} (${got})`,
+    });
     return undefined;
   }
 
@@ -60,11 +65,11 @@ export class GeneratedCase {
   /** Reruns the case as an ordinary part of the test, unless it was discarded because the reference fails it too. */
   async rerun(): Promise<void> {
     if (this.#isDiscarded) return;
-    await this.#session.runCase(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
+    await this.#session.caseRunner.runGenerated(this.#seed, () => this.#target.check(replayChoices(this.#choices)));
   }
 
   async #shrink(original: TestFailure): Promise<void> {
-    const host = await this.#session.holding([0]);
+    const host = await this.#session.loader.loadSubmission([0]);
     const callsMax = host.calls + SHRINK_CALLS_MAX;
     let attemptsLeft = SHRINK_ATTEMPTS_PER_WEIGHT * this.#target.weight;
     this.#choices = await shrinkChoices(this.#choices, {
@@ -80,7 +85,7 @@ export class GeneratedCase {
   }
 
   #attempt(random: Random, code: 'submission' | 'reference'): Promise<TestFailure | undefined> {
-    return this.#session.attemptCase(this.#seed, () => this.#target.check(random), code);
+    return this.#session.caseRunner.tryGenerated(this.#seed, () => this.#target.check(random), code);
   }
 }
 

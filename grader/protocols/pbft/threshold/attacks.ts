@@ -9,7 +9,8 @@ import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
 import type { FailedRow, Failure } from '../../../harness/suite/outcome.ts';
 import type { Sizes } from './quorum-properties.ts';
-import { TestFailure, type Session } from '../../../harness/suite/session.ts';
+import type { Session } from '../../../harness/suite/session.ts';
+import { TestFailure } from '../../../harness/suite/test-failure.ts';
 import { runRow } from '../../../harness/suite/table.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 import { splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
@@ -35,11 +36,10 @@ const SHOWN_LINES = 60;
 export function defineAttacks(session: Session) {
   return async function attacks({ rule, rows }: Attacked): Promise<void> {
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
-    const host = await session.holding([0, 1]);
+    const host = await session.loader.loadSubmission([0, 1]);
     const failures: FailedCheck[] = [];
     for (const [i, row] of rows.entries()) {
-      // Report progress, so that the test doesn't time out.
-      session.alive(i, rows.length);
+      session.reporter.progress(i, rows.length);
       const failed = await new AttackCheck(session, host, row, rule).check();
       if (failed) failures.push(failed);
     }
@@ -86,10 +86,9 @@ class AttackCheck {
     const run = await this.#run(scenarioOf(attack, this.#sizes, this.#name));
     const outcome = attackOutcomeOf(run, attack);
     const runLabel = { during: `${this.#name}: an attack on ${attack.breaks}`, seed: run.seed };
-    // Emit a transcript if the user asked for those of all runs (`whole`) or of failing runs (`shown`).
-    this.#session.tell(run, runLabel, 'whole');
+    this.#session.reporter.transcript(run, runLabel, 'whole');
     const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
-    if (failed) this.#session.tell(run, runLabel, 'shown');
+    if (failed) this.#session.reporter.transcript(run, runLabel, 'shown');
     else this.#recordRun(run, outcome);
     return failed;
   }
@@ -122,8 +121,7 @@ class AttackCheck {
   }
 
   #recordRun(run: Run, outcome: string): void {
-    this.#session.count(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
-    // Add this result to the test's reproducibility hash.
-    this.#session.seal(digestOf(canonicalText([this.#name, run.trace.hash()])));
+    this.#session.record.addRun(run.handled, { ...reachOf(run.trace.events), [`attacks on ${outcome}`]: 1 });
+    this.#session.record.addHash(digestOf(canonicalText([this.#name, run.trace.hash()])));
   }
 }

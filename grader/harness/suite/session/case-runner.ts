@@ -1,0 +1,59 @@
+import type { SuiteOptions } from '../binding.ts';
+import type { PaceChooser } from '../pace.ts';
+import { catchFailure, type TestFailure } from '../test-failure.ts';
+import type { SessionState } from './session-state.ts';
+
+/** Runs the body of a test or of a generated case, and repeats it if its rows may have failed because of the pace. */
+export class CaseRunner {
+  readonly #state: SessionState;
+  readonly #paceChooser: PaceChooser;
+
+  constructor(state: SessionState, paceChooser: PaceChooser) {
+    this.#state = state;
+    this.#paceChooser = paceChooser;
+  }
+
+  async run(body: () => Promise<unknown>): Promise<void> {
+    const state = this.#state;
+    const loggedRows = state.binding.cases?.rows ?? [];
+    const before = { rowCount: loggedRows.length, record: state.record.copy(), printed: state.host.printed };
+    let isRepetition = false;
+    const failed = await this.#paceChooser.run(async () => {
+      if (isRepetition) {
+        loggedRows.length = before.rowCount;
+        state.record = before.record.copy();
+        state.host.printed = before.printed;
+        state.reproduce = undefined;
+      }
+      isRepetition = true;
+      const thrown = await catchFailure(body);
+      return thrown && { thrown, failure: thrown.failure, runs: state.record.runs };
+    });
+    if (failed) throw failed.thrown;
+  }
+
+  /** Runs a generated case, whose simulations use only its own seed. */
+  runGenerated(seed: number, body: () => Promise<unknown>, overrides: Partial<SuiteOptions> = {}): Promise<void> {
+    const { binding } = this.#state;
+    const options = { ...binding.options, firstSeed: seed, seeds: 1, ...overrides };
+    return this.#state.withOverrides({ binding: { ...binding, options }, caseSeed: seed }, () => this.run(body));
+  }
+
+  /** Silently runs a generated case and returns its unshrunk failure, if any. */
+  async tryGenerated(
+    seed: number,
+    body: () => Promise<unknown>,
+    code: 'submission' | 'reference',
+  ): Promise<TestFailure | undefined> {
+    const state = this.#state;
+    const host = code === 'reference' ? state.referenceHost : state.host;
+    if (!host) return undefined;
+    try {
+      return await state.withOverrides({ host, isRerun: true }, () =>
+        catchFailure(() => this.runGenerated(seed, body, { untilFailure: true })),
+      );
+    } finally {
+      state.reproduce = undefined;
+    }
+  }
+}

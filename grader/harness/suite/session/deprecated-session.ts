@@ -1,0 +1,147 @@
+import type { CodeHost, Instance } from '../../cluster/code-host.ts';
+import type { Fault } from '../../cluster/fault.ts';
+import type { Run } from '../../cluster/simulation.ts';
+import type { Reproducer } from '../../localize/cause/trials.ts';
+import type { LoggedRow, LoggedRun } from '../../localize/lines/case-log.ts';
+import type { SuiteOptions } from '../binding.ts';
+import type { MonitoredCodeHost } from '../monitored-code-host.ts';
+import type { DeclaredCase, Failure, Reach, RunTranscript, SuiteFault } from '../outcome.ts';
+import type { Row } from '../row.ts';
+import { failWithFault, type TestFailure } from '../test-failure.ts';
+import type { CaseRunner } from './case-runner.ts';
+import type { CodeLoader } from './code-loader.ts';
+import type { FailureLocalizer } from './failure-localizer.ts';
+import type { FailureTriage } from './failure-triage.ts';
+import type { SessionHosts } from './session-state.ts';
+import type { Measurer, TestRecord } from './test-record.ts';
+import type { TestReporter } from './test-reporter.ts';
+import type { TestRunner } from './test-runner.ts';
+
+/** Earlier forms of the constructor's second argument. */
+export type DeprecatedHosts = CodeHost | (Omit<SessionHosts, 'submissionHost'> & { readonly holder: CodeHost });
+
+export function normalizeHosts(hosts: SessionHosts | DeprecatedHosts): SessionHosts {
+  if ('load' in hosts) return { submissionHost: hosts };
+  return 'holder' in hosts ? { ...hosts, submissionHost: hosts.holder } : hosts;
+}
+
+/** The released members of `Session` that have moved, kept for third-party protocols. */
+export abstract class DeprecatedSession {
+  abstract readonly loader: CodeLoader;
+  abstract readonly reporter: TestReporter;
+  abstract readonly triage: FailureTriage;
+  abstract readonly localizer: FailureLocalizer;
+  abstract readonly caseRunner: CaseRunner;
+  abstract readonly testRunner: TestRunner;
+  abstract readonly record: TestRecord;
+  abstract readonly runIndex: number;
+
+  /** @deprecated Use `loader.loadSubmission`. */
+  holding(instances: readonly Instance[]): Promise<MonitoredCodeHost> {
+    return this.loader.loadSubmission(instances);
+  }
+
+  /** @deprecated Use `loader.loadReference`. */
+  holdingReference(): Promise<CodeHost | undefined> {
+    return this.loader.loadReference();
+  }
+
+  /** @deprecated Use `localizer.setReproducer`. */
+  canRepeat(reproduce: Reproducer, otherRuns: readonly Reproducer[] = []): void {
+    this.localizer.setReproducer(reproduce, otherRuns);
+  }
+
+  /** @deprecated Use `localizer.logRow`. */
+  logRow(row: Omit<LoggedRow, 'testIndex'>): void {
+    this.localizer.logRow(row);
+  }
+
+  /** @deprecated Use `localizer.logPassedRun`. */
+  logPassedRun(run: LoggedRun): void {
+    this.localizer.logPassedRun(run);
+  }
+
+  /** @deprecated Use `caseRunner.runGenerated`. */
+  runCase(seed: number, body: () => Promise<unknown>, overrides: Partial<SuiteOptions> = {}): Promise<void> {
+    return this.caseRunner.runGenerated(seed, body, overrides);
+  }
+
+  /** @deprecated Use `caseRunner.tryGenerated`. */
+  attemptCase(
+    seed: number,
+    body: () => Promise<unknown>,
+    code: 'submission' | 'reference',
+  ): Promise<TestFailure | undefined> {
+    return this.caseRunner.tryGenerated(seed, body, code);
+  }
+
+  /** @deprecated Use `testRunner.recordPassedTable`. */
+  recordPassedTable(rows: readonly Row[]): void {
+    this.testRunner.recordPassedTable(rows);
+  }
+
+  /** @deprecated Use `reporter.progress`. */
+  alive(done: number, of?: number): void {
+    this.reporter.progress(done, of);
+  }
+
+  /** @deprecated Use `reporter.transcript`. */
+  tell(run: Run, label: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
+    this.reporter.transcript(run, label, kind);
+  }
+
+  /** @deprecated Use `reporter.customTranscript`. */
+  tellAll(run: () => RunTranscript): void {
+    this.reporter.customTranscript(run);
+  }
+
+  /** @deprecated Use `record.addRun`. */
+  count(events: number, reach: Reach): void {
+    this.record.addRun(events, reach);
+  }
+
+  /** @deprecated Use `record.addHash`. */
+  seal(hash: string): void {
+    this.record.addHash(hash);
+  }
+
+  /** @deprecated Use `record.discardedRuns.push`. */
+  disregard(fault: SuiteFault): void {
+    this.record.discardedRuns.push(fault);
+  }
+
+  /** @deprecated Use `record.suiteProblems.push`. */
+  reportSuiteProblem(problem: string): void {
+    this.record.suiteProblems.push(problem);
+  }
+
+  /** @deprecated Use `record.cases.push`. */
+  declareCase(declared: DeclaredCase): void {
+    this.record.cases.push(declared);
+  }
+
+  /** @deprecated Use `record.measurers.push`. */
+  measureAfterPass(measurer: Measurer): void {
+    this.record.measurers.push(measurer);
+  }
+
+  /** @deprecated Set `record.usesSubmissionResults`. */
+  goOnFromAnswers(): void {
+    this.record.usesSubmissionResults = true;
+  }
+
+  /** @deprecated Use `failWithFault`. */
+  blame(fault: Fault, details?: Partial<Failure>, output?: readonly string[]): never {
+    failWithFault(fault, details, output);
+  }
+
+  /** @deprecated Use `runIndex`. */
+  get runs(): number {
+    return this.runIndex;
+  }
+
+  /** @deprecated Use `triage.shouldShrink`. */
+  get shouldShrink(): boolean {
+    return this.triage.shouldShrink(false);
+  }
+}

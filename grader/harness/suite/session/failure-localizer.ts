@@ -1,0 +1,86 @@
+import { isEndlessLoop } from '../../cluster/fault.ts';
+import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
+import { findCause } from '../../localize/cause/find-cause.ts';
+import type { Reproducer } from '../../localize/cause/trials.ts';
+import type { LoggedRow, LoggedRun } from '../../localize/lines/case-log.ts';
+import { nodeFactoryOf } from '../../protocol/registry.ts';
+import { HostTerminated } from '../test-failure.ts';
+import { withCaveat, withPendingCall, type FailedOutcome } from './failed-outcome.ts';
+import type { FailureTriage } from './failure-triage.ts';
+import type { SessionState } from './session-state.ts';
+import type { TestReporter } from './test-reporter.ts';
+
+/** Finds the function that made a test fail, and logs the cases that the later search for its faulty lines reruns. */
+export class FailureLocalizer {
+  readonly #state: SessionState;
+  readonly #reporter: TestReporter;
+  readonly #triage: FailureTriage;
+
+  constructor(state: SessionState, reporter: TestReporter, triage: FailureTriage) {
+    this.#state = state;
+    this.#reporter = reporter;
+    this.#triage = triage;
+  }
+
+  /**
+   * Registers how the search for the faulty function can reproduce the imminent failure. `otherRuns` may fail in the
+   * same way. Without this, the search reruns the whole test.
+   */
+  setReproducer(reproduce: Reproducer, otherRuns: readonly Reproducer[] = []): void {
+    this.#state.reproduce = reproduce;
+    this.#state.otherRuns = otherRuns;
+  }
+
+  logRow(row: Omit<LoggedRow, 'testIndex'>): void {
+    const { binding, isRerun, testNames, testName } = this.#state;
+    if (!isRerun) binding.cases?.rows.push({ testIndex: testNames.indexOf(testName), ...row });
+  }
+
+  logPassedRun(run: LoggedRun): void {
+    if (!this.#state.isRerun) this.#state.binding.cases?.passedRuns.push(run);
+  }
+
+  /** Logs the current test's failure and returns it, with its cause if one is found. */
+  async localize(thrown: FailedOutcome, rerunTest: Reproducer): Promise<FailedOutcome> {
+    const { binding, host, testName, standIns, otherRuns, reproduce = rerunTest } = this.#state;
+    const unshrunk = thrown.failure.shrunkFrom === undefined ? undefined : otherRuns[0];
+    const failed = withCaveat(withPendingCall(thrown, host), host.caveat);
+    // If the function is known to be wrongly async, a search would only mark correct lines.
+    if (host.caveat?.function !== undefined) return failed;
+    const failure = { ...failed.failure, ...(await this.#findCause(failed, reproduce)) };
+    const priority = binding.cases?.priorityOf(testName, failure);
+    if (isReproducible(failed) && standIns.length === 0)
+      binding.cases?.failedTests.push({ name: testName, failure, reproduce, unshrunk, ...priority });
+    return { verdict: failed.verdict, failure };
+  }
+
+  async #findCause({ verdict, failure }: FailedOutcome, reproduce: Reproducer): Promise<CauseSearchResult | undefined> {
+    const { binding, trialHost, otherRuns, standIns, record } = this.#state;
+    if (!trialHost || !this.#triage.shouldFindCause(failure)) return undefined;
+    this.#reporter.verdict(verdict, failure);
+    try {
+      if (await trialHost.load(0)) return undefined;
+      const functionGroups = nodeFactoryOf(binding.part).together;
+      const found = await findCause(trialHost, reproduce, { functionGroups, otherRuns });
+      if (!found || standIns.includes(found.cause.function)) return undefined;
+      // If the test is built from the submission's results, the function that produced them may be at fault instead.
+      const { isAlone, ...cause } = found.cause;
+      return { ...found, cause: { ...cause, ...(!record.usesSubmissionResults && isAlone && { isAlone }) } };
+    } catch (error) {
+      // Disable trials after a hang or crash, which could recur in every test.
+      if (error instanceof HostTerminated) this.#state.trialHost = undefined;
+      return undefined;
+    }
+  }
+}
+
+/** Whether rerunning the failure can show a faulty line. Hidden state would carry over from one rerun to the next. */
+function isReproducible({ verdict, failure }: FailedOutcome): boolean {
+  const { finding, atLoad } = failure;
+  return (
+    (verdict === 'fail' || verdict === 'learner-error' || isEndlessLoop(failure)) &&
+    !atLoad &&
+    finding !== 'NOT-WRITTEN' &&
+    finding !== 'G-HIDDEN-STATE'
+  );
+}

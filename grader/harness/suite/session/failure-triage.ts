@@ -1,0 +1,59 @@
+import { isEndlessLoop } from '../../cluster/fault.ts';
+import { mayBeSimplest, simplestFailure } from '../../localize/counterexamples.ts';
+import type { Failure } from '../outcome.ts';
+import { withCaveat } from './failed-outcome.ts';
+import type { SessionState } from './session-state.ts';
+
+/** Searching a longer run for the faulty function takes about a second. */
+const SHORT_RUN_EVENTS = 300;
+
+/** Decides how much work a failure of the current test deserves. A report describes only one failure in full. */
+export class FailureTriage {
+  readonly #state: SessionState;
+
+  constructor(state: SessionState) {
+    this.#state = state;
+  }
+
+  /**
+   * Whether a failing run of the current test is worth shrinking. It is if it may become the counterexample, or if it is
+   * the first failing run, which diagrams and `grade play` show. Other runs are shrunk when they are replayed.
+   */
+  shouldShrink(isStall: boolean): boolean {
+    const { untilFailure, shrinksAll, tell } = this.#state.binding.options;
+    if (untilFailure) return false;
+    return shrinksAll === true || tell !== undefined || this.#mayBeSimplest(isStall) || this.#isFirstFailingRun();
+  }
+
+  /** Whether a failing run of the current test may become the counterexample, which a report describes in full. */
+  mayReport(facts: Partial<Failure>): boolean {
+    const { task, cases, options } = this.#state.binding;
+    if (this.#state.isRerun || options.withoutReport) return false;
+    if (!cases || this.shouldShrink(facts.stalledState !== undefined)) return true;
+    // A run that is not shrunk gets no search for its cause, so its rank is final.
+    const { failure } = withCaveat({ verdict: 'fail', failure: { summary: '', ...facts } }, this.#state.host.caveat);
+    const candidate = { failure, ...cases.priorityOf(this.#state.testName, failure) };
+    const rivals = cases.failedTests.filter(({ mayBeDeferred }) => !mayBeDeferred);
+    return simplestFailure(task, [...rivals, candidate]) === candidate;
+  }
+
+  /** Whether to search for the faulty function. */
+  shouldFindCause(failure: Failure): boolean {
+    const { untilFailure, withoutCauses } = this.#state.binding.options;
+    if (untilFailure || withoutCauses || failure.finding === 'NOT-WRITTEN') return false;
+    // Without a counterexample, every trial would repeat the whole exploration.
+    const needsExploration = failure.states !== undefined && !this.#state.reproduce;
+    if (needsExploration || isEndlessLoop(failure)) return false;
+    if (failure.rows || this.#mayBeSimplest()) return true;
+    return this.#isFirstFailingRun() && (failure.events ?? Infinity) <= SHORT_RUN_EVENTS;
+  }
+
+  #mayBeSimplest(isStall = false): boolean {
+    const { task, cases } = this.#state.binding;
+    return !cases || mayBeSimplest(task, { isStall, ...cases.priorityOf(this.#state.testName) }, cases.failedTests);
+  }
+
+  #isFirstFailingRun(): boolean {
+    return this.#state.binding.cases?.failedTests.every(({ failure }) => failure.rows) ?? true;
+  }
+}

@@ -1,0 +1,75 @@
+import type { CodeHost } from '../../cluster/code-host.ts';
+import type { Reproducer } from '../../localize/cause/trials.ts';
+import { nodeFactoryOf } from '../../protocol/registry.ts';
+import type { SuiteBinding } from '../binding.ts';
+import { MonitoredCodeHost } from '../monitored-code-host.ts';
+import { TestRecord } from './test-record.ts';
+
+/**
+ * The hosts that execute the submission, the reference solution, and trials (`onTrial`): reruns that mix the
+ * two to find the faulty function.
+ */
+export interface SessionHosts {
+  readonly submissionHost: CodeHost;
+  readonly reference?: CodeHost | undefined;
+  readonly onTrial?: CodeHost | undefined;
+}
+
+export type StateOverrides = Partial<Pick<SessionState, 'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed'>>;
+
+/**
+ * The state that the parts of a session share. A test's body takes no arguments, so it is rerun with other code or
+ * options by overriding fields here. Don't keep a field's value beyond one run of the body.
+ */
+export class SessionState {
+  binding: SuiteBinding;
+  /** Executes the code under test: the submission, except in a rerun. */
+  host: MonitoredCodeHost;
+  readonly referenceHost: MonitoredCodeHost | undefined;
+  trialHost: CodeHost | undefined;
+  /** The functions for which the reference runs in place of the submission. */
+  standIns: readonly string[] = [];
+  /** The suite's tests, in order of declaration. */
+  readonly testNames: string[] = [];
+
+  testName = '';
+  record = new TestRecord();
+  /** Repeats the row or run that failed the current test. */
+  reproduce: Reproducer | undefined;
+  /** Runs that may fail in the same way. If the failing run was shrunk, the first is its original. */
+  otherRuns: readonly Reproducer[] = [];
+  /** True during a warm-up or a trial, when nothing is emitted. */
+  isRerun = false;
+  /** The seed of the generated case that is running. */
+  caseSeed: number | undefined;
+
+  constructor(binding: SuiteBinding, { submissionHost, reference, onTrial }: SessionHosts) {
+    this.binding = binding;
+    this.host = this.monitor(submissionHost);
+    this.referenceHost = reference && !binding.isReference ? this.monitor(reference) : undefined;
+    this.trialHost = onTrial && !nodeFactoryOf(binding.part).isWholeNode ? this.monitor(onTrial) : undefined;
+  }
+
+  monitor(host: CodeHost): MonitoredCodeHost {
+    return new MonitoredCodeHost(host, () => this.binding.onAnswer?.());
+  }
+
+  beginTest(name: string): void {
+    this.testName = name;
+    this.record = new TestRecord();
+    this.reproduce = undefined;
+    this.otherRuns = [];
+    this.host.begin(this.binding.options.tell === 'whole');
+  }
+
+  /** Overrides fields while `body` runs, and then restores them. */
+  async withOverrides<T>(overrides: StateOverrides, body: () => Promise<T>): Promise<T> {
+    const saved = Object.fromEntries(Object.keys(overrides).map((key) => [key, this[key as keyof StateOverrides]]));
+    Object.assign(this, overrides);
+    try {
+      return await body();
+    } finally {
+      Object.assign(this, saved);
+    }
+  }
+}
