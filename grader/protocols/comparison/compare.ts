@@ -1,15 +1,11 @@
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
-import {
-  findReportProblems,
-  relationBetween,
-  specKey,
-  stackNames,
-  type Aspect,
-  type CompletedRuns,
-  type Problem,
-} from './lab/judge-report.ts';
+import { relationBetween } from './lab/check-claims.ts';
+import { specKey, type CompletedRuns } from './lab/completed-runs.ts';
+import { findReportProblems } from './lab/judge-report.ts';
+import type { Aspect, Problem } from './lab/report-problem.ts';
+import { stackNames } from './lab/stacks.ts';
 import { parseLabTrace, type ParsedTrace } from './lab/parse-trace.ts';
 import { recount } from './lab/recount.ts';
 import { reportLines } from './lab/report-lines.ts';

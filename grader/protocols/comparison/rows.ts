@@ -1,5 +1,6 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { isClose, metricOf, formatMetric } from './lab/judge-report.ts';
+import { formatMetric, isClose } from './lab/numbers.ts';
+import { metricOf } from './lab/recount.ts';
 import { parseLabTrace } from './lab/parse-trace.ts';
 import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
 import type { Message } from '../../harness/node/node.ts';

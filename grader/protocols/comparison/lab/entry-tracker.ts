@@ -19,7 +19,7 @@ export class EntryTracker {
   }
 
   /** Creates the next request. Each uses a new client id, so requests are independent. */
-  next(): unknown {
+  nextRequest(): unknown {
     const number = this.#numbers.size + 1;
     const { batch } = this.#spec.tuning;
     const value = Array.from({ length: batch }, (_, i) => `command ${(number - 1) * batch + i + 1}`);
@@ -28,7 +28,7 @@ export class EntryTracker {
     return request;
   }
 
-  /** Returns a request's entry number, or undefined if `next` didn't create the request. */
+  /** Returns a request's entry number, or undefined if `nextRequest` didn't create the request. */
   numberOf(request: unknown): number | undefined {
     return this.#numbers.get(canonicalText(request));
   }
@@ -46,12 +46,12 @@ export class EntryTracker {
     return this.#committed.size + this.#rejected.size >= this.#numbers.size;
   }
 
-  get isSomeCommitted(): boolean {
+  get hasCommit(): boolean {
     return this.#committed.size > 0;
   }
 
   /** Whether an entry submitted after the crash has been committed. */
-  get isNewCommitted(): boolean {
+  get hasCommitAfterCrash(): boolean {
     return [...this.#committed].some((number) => number >= this.#firstAfterCrash);
   }
 }

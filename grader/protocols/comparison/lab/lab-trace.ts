@@ -31,9 +31,11 @@ function toLabEvents(event: TraceEvent, spec: RunSpec, entries: EntryTracker): L
   switch (event.kind) {
     case 'step':
       return stepEvents(event, spec, entries);
-    // Links are cut only to stop the leader from receiving messages. Each cut link is a [from, to] pair.
-    case 'links':
-      return event.cut.length === 0 ? [] : [{ kind: 'deafened', at: event.at, node: event.cut[0]?.[1] ?? '' }];
+    case 'links': {
+      // A run cuts only the links to the leader, which can then send but not receive. The task calls that `deafened`.
+      const [, leader] = event.cut[0] ?? [];
+      return leader === undefined ? [] : [{ kind: 'deafened', at: event.at, node: leader }];
+    }
     case 'crash':
       return [{ kind: 'crashed', at: event.at, node: event.node }];
     default:

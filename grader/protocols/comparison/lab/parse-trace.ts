@@ -54,14 +54,13 @@ export function parseLabTrace(trace: RunTrace): ParsedTrace {
         ]
       : [],
   );
+  const firstRequest = findIndexOrEnd(events, ({ kind }) => kind === 'asked');
+  const leaderStopsReceiving = findIndexOrEnd(events, ({ kind }) => kind === 'deafened');
   const crash = findIndexOrEnd(events, ({ kind }) => kind === 'crashed');
   return {
     trace,
     messages,
-    steady: {
-      from: findIndexOrEnd(events, ({ kind }) => kind === 'asked'),
-      to: findIndexOrEnd(events, ({ kind }) => kind === 'deafened'),
-    },
+    steady: { from: firstRequest, to: leaderStopsReceiving },
     change: { from: crash, to: endOfChange(events, crash) },
     crashedAt: events[crash]?.at ?? 0,
   };
@@ -69,9 +68,11 @@ export function parseLabTrace(trace: RunTrace): ParsedTrace {
 
 /** Returns the index just past the first successful reply for an entry submitted after the crash. */
 function endOfChange(events: readonly LabEvent[], crash: number): number {
-  const old = new Set<number>();
-  for (const event of events.slice(0, crash)) if (event.kind === 'asked') old.add(event.entry);
-  return findIndexOrEnd(events, (event) => event.kind === 'answered' && event.ok && !old.has(event.entry)) + 1;
+  const earlierEntries = new Set<number>();
+  for (const event of events.slice(0, crash)) if (event.kind === 'asked') earlierEntries.add(event.entry);
+  return (
+    findIndexOrEnd(events, (event) => event.kind === 'answered' && event.ok && !earlierEntries.has(event.entry)) + 1
+  );
 }
 
 function findIndexOrEnd(events: readonly LabEvent[], predicate: (event: LabEvent) => boolean): number {

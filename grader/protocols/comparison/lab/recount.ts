@@ -1,6 +1,7 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { RunTrace } from '../lab.ts';
-import type { Measures, ProxyMetric } from '../report.ts';
+import type { Measures, MetricName, ProxyMetric } from '../report.ts';
+import { meanOf } from './numbers.ts';
 import type { ParsedMessage, EventRange, ParsedTrace } from './parse-trace.ts';
 
 const cache = new WeakMap<ParsedTrace, Measures>();
@@ -13,6 +14,11 @@ export function recount(parsed: ParsedTrace): Measures {
   const measures = cache.get(parsed) ?? computeMetrics(parsed);
   cache.set(parsed, measures);
   return measures;
+}
+
+export function metricOf(parsed: ParsedTrace, name: MetricName): number {
+  const [phase, metric] = name.split('.') as ['steady' | 'change', string];
+  return (recount(parsed)[phase] as Readonly<Record<string, number>>)[metric] ?? NaN;
 }
 
 function computeMetrics(parsed: ParsedTrace): Measures {
@@ -70,10 +76,6 @@ function latencies({ trace: { events }, steady }: ParsedTrace): readonly number[
     if (event.kind === 'asked') askedAt.set(event.entry, event.at);
     return event.kind === 'answered' && event.ok ? [event.at - (askedAt.get(event.entry) ?? event.at)] : [];
   });
-}
-
-export function meanOf(numbers: readonly number[]): number {
-  return numbers.reduce((sum, number) => sum + number, 0) / numbers.length;
 }
 
 /** Counts the entries submitted but not acknowledged as committed before the given event index. */

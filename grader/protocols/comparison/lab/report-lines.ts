@@ -1,7 +1,9 @@
 import { stacks, type Stack } from '../lab.ts';
 import { metricNames, proxyMetrics, type Figure, type MetricName, type Report } from '../report.ts';
-import { specKey, metricOf, formatMetric, stackNames, type CompletedRuns } from './judge-report.ts';
-import { recountProxies } from './recount.ts';
+import { specKey, type CompletedRuns } from './completed-runs.ts';
+import { formatMetric, meanOf, medianOf, spreadOf } from './numbers.ts';
+import { metricOf, recountProxies } from './recount.ts';
+import { stackNames } from './stacks.ts';
 
 /**
  * Formats a submitted comparison of Raft and Multi-Paxos as a table, with the grader's own measurement (the "recount")
@@ -45,7 +47,7 @@ function figureText({
   by,
   value,
   samples,
-  spread = [Math.min(...samples), Math.max(...samples)],
+  spread = spreadOf(samples),
 }: Pick<Figure, 'by' | 'value' | 'samples' | 'spread'>): string {
   return `${by} ${formatMetric(value)} (${spread.map(formatMetric).join(' to ')})`;
 }
@@ -59,11 +61,7 @@ function recountText({ runs, metrics }: StackSection, name: MetricName, complete
     return parsed ? [metricOf(parsed, name)] : [];
   });
   const { by } = metrics[name];
-  const sorted = [...samples].sort((a, b) => a - b);
-  const value =
-    by === 'mean'
-      ? samples.reduce((sum, sample) => sum + sample, 0) / samples.length
-      : ((sorted[(sorted.length - 1) >> 1] ?? NaN) + (sorted[sorted.length >> 1] ?? NaN)) / 2;
+  const value = by === 'mean' ? meanOf(samples) : medianOf(samples);
   return figureText({ by, value, samples });
 }
 

@@ -86,13 +86,14 @@ describe.each(stacks)('%s in the lab', (stack) => {
 
   test('reports why a run made no progress', async () => {
     const spec = specOf({ stack });
-    const mute = await runStack(spec, () => ({
-      born: { role: 'follower' },
+    const initialState = { role: 'follower' };
+    const stalled = await runStack(spec, () => ({
+      born: initialState,
       durable: {},
-      step: () => ({ effects: [], after: { role: 'follower' }, output: [] }),
+      step: () => ({ effects: [], after: initialState, output: [] }),
       close: () => undefined,
     }));
-    expect([mute.trace, mute.noProgressReason]).toEqual([undefined, 'no leader was elected']);
+    expect([stalled.trace, stalled.noProgressReason]).toEqual([undefined, 'no leader was elected']);
   });
 });
 

@@ -11,7 +11,7 @@ import { EntryTracker } from './entry-tracker.ts';
 import { toLabTrace } from './lab-trace.ts';
 import { leaderFinders } from './stacks.ts';
 
-/** Virtual time to wait for a leader or a commit. Scaled by `tuning.patience`, the multiplier for all timeouts. */
+/** Virtual time to wait for a leader or a commit. */
 const PROGRESS_TIMEOUT_MS = 20_000;
 /** Time to wait for replies after the last request of the steady phase. */
 const REPLY_TIMEOUT_MS = 2000;
@@ -33,7 +33,7 @@ export interface StackRun {
 /** Simulates one stack (a Raft or Multi-Paxos cluster) as `spec` describes. `open` creates each node. */
 export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun> {
   const { n, faults, tuning, seed } = spec;
-  const { patience, delayMs, writeMs } = tuning;
+  const { patience: timeoutScale, delayMs, writeMs } = tuning;
   // With no invariants to check, this only records the trace.
   const recorder = new Judge([]);
   const entries = new EntryTracker(spec);
@@ -41,7 +41,8 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
   const cluster = await startCluster({
     seed,
     servers,
-    clockRates: Object.fromEntries(servers.map((id) => [id, 1 / patience])),
+    // A slower clock lengthens all of a server's timeouts.
+    clockRates: Object.fromEntries(servers.map((id) => [id, 1 / timeoutScale])),
     open,
     start: {},
     network: {
@@ -62,7 +63,6 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
     },
   });
   const noProgressReason = await new StackRunner(spec, cluster, entries).run();
-  // Shut down all nodes.
   cluster.fleet.close();
   const run = runOf(seed, recorder, cluster.fleet, cluster.ceiling);
   if (hasFailed(run)) return { run };
@@ -71,37 +71,47 @@ export async function runStack(spec: RunSpec, open: OpenNode): Promise<StackRun>
     : { run, noProgressReason };
 }
 
+/** Drives a cluster through the phases of a run. Each returns the reason if it gets stuck, and otherwise undefined. */
 class StackRunner {
   readonly #spec: RunSpec;
   readonly #cluster: Cluster;
   readonly #entries: EntryTracker;
+  /** The factor by which the servers' timeouts, and so the waits for them, are longer than usual. */
+  readonly #timeoutScale: number;
 
   constructor(spec: RunSpec, cluster: Cluster, entries: EntryTracker) {
     this.#spec = spec;
     this.#cluster = cluster;
     this.#entries = entries;
+    this.#timeoutScale = spec.tuning.patience;
   }
 
-  /**
-   * Drives the cluster through a steady phase and then a leader crash. Returns the reason if it gets stuck, otherwise
-   * undefined.
-   */
   async run(): Promise<string | undefined> {
-    const { faults, workload, tuning } = this.#spec;
-    const cluster = this.#cluster;
-    await cluster.run(0);
+    return (await this.#runSteadyPhase()) ?? (await this.#runLeaderChange());
+  }
+
+  /** Elects a leader and submits the workload. */
+  async #runSteadyPhase(): Promise<string | undefined> {
+    const { workload, tuning } = this.#spec;
+    await this.#cluster.run(0);
     if (!(await this.#runUntil(() => this.#leader() !== undefined))) return 'no leader was elected';
-    await this.#wait(SETTLING_MS * tuning.patience);
+    await this.#wait(SETTLING_MS * this.#timeoutScale);
     for (let i = 0; i < workload.entries; i++) {
       await this.#submitToLeader();
       await this.#wait(workload.everyMs);
     }
     await this.#runUntil(() => this.#entries.areAllAnswered, REPLY_TIMEOUT_MS);
     // A deposed leader may have lost every entry so far.
-    if (!(await this.#submitUntil(() => this.#entries.isSomeCommitted)))
-      return 'none of the first entries was committed';
+    if (!(await this.#submitUntil(() => this.#entries.hasCommit))) return 'none of the first entries was committed';
     // Let in-flight messages and their replies arrive.
     await this.#wait(4 * tuning.delayMs + 2 * tuning.writeMs);
+    return undefined;
+  }
+
+  /** Crashes the leader while it has uncommitted entries, and runs until its successor commits a new one. */
+  async #runLeaderChange(): Promise<string | undefined> {
+    const { faults, tuning } = this.#spec;
+    const cluster = this.#cluster;
     if (!(await this.#runUntil(() => this.#leader() !== undefined)))
       return 'there was no leader after all entries had been submitted';
     const leader = this.#leader();
@@ -109,9 +119,9 @@ class StackRunner {
     // Cut the links to the leader, so that it can replicate the next entries but never commit them.
     cluster.cut(cluster.fleet.servers.filter((id) => id !== leader).map((from) => [from, leader] as const));
     for (let i = 0; i < faults.uncommitted; i++) await this.#submit(leader);
-    await this.#wait(3 * tuning.delayMs + 2 * tuning.writeMs + CRASH_DELAY_MS * tuning.patience);
+    await this.#wait(3 * tuning.delayMs + 2 * tuning.writeMs + CRASH_DELAY_MS * this.#timeoutScale);
     cluster.strike({ do: 'crash', node: leader });
-    if (!(await this.#submitUntil(() => this.#entries.isNewCommitted)))
+    if (!(await this.#submitUntil(() => this.#entries.hasCommitAfterCrash)))
       return `no new entry was committed after ${leader} crashed`;
     await this.#wait(4 * tuning.delayMs);
     return undefined;
@@ -119,8 +129,8 @@ class StackRunner {
 
   /** Submits entries to the current leader until `isCommitted` holds or the cluster stops. Returns false on timeout. */
   async #submitUntil(isCommitted: () => boolean): Promise<boolean> {
-    const { workload, tuning } = this.#spec;
-    const endMs = this.#cluster.time + PROGRESS_TIMEOUT_MS * tuning.patience;
+    const { workload } = this.#spec;
+    const endMs = this.#cluster.time + PROGRESS_TIMEOUT_MS * this.#timeoutScale;
     while (!this.#cluster.hasStopped && !isCommitted() && this.#cluster.time < endMs) {
       await this.#submitToLeader();
       await this.#runUntil(isCommitted, workload.everyMs);
@@ -138,7 +148,7 @@ class StackRunner {
   }
 
   async #submit(node: NodeId): Promise<void> {
-    this.#cluster.fleet.ask(node, this.#entries.next());
+    this.#cluster.fleet.ask(node, this.#entries.nextRequest());
     await this.#cluster.fleet.settle();
   }
 
@@ -147,10 +157,7 @@ class StackRunner {
   }
 
   /** Runs until `isReached` holds or the cluster stops. Returns false on timeout. */
-  async #runUntil(
-    isReached: () => boolean,
-    withinMs = PROGRESS_TIMEOUT_MS * this.#spec.tuning.patience,
-  ): Promise<boolean> {
+  async #runUntil(isReached: () => boolean, withinMs = PROGRESS_TIMEOUT_MS * this.#timeoutScale): Promise<boolean> {
     await this.#cluster.run(this.#cluster.time + Math.round(withinMs), isReached);
     return this.#cluster.hasStopped || isReached();
   }

@@ -4,23 +4,23 @@ import { stacks, usualTuning, type RunSpec } from '../lab.ts';
 interface Range {
   readonly from: number;
   readonly to: number;
-  readonly whole?: true;
+  readonly isInteger?: true;
 }
 
-const whole = (from: number, to: number): Range => ({ from, to, whole: true });
+const integers = (from: number, to: number): Range => ({ from, to, isInteger: true });
 
 /** The allowed range of each request field, keyed by its path. */
 const ranges: Readonly<Record<string, Range>> = {
-  n: whole(3, 9),
-  'workload.entries': whole(1, 60),
-  'workload.everyMs': whole(10, 500),
+  n: integers(3, 9),
+  'workload.entries': integers(1, 60),
+  'workload.everyMs': integers(10, 500),
   'faults.loss': { from: 0, to: 0.3 },
-  'faults.uncommitted': whole(0, 20),
-  'tuning.batch': whole(1, 16),
+  'faults.uncommitted': integers(0, 20),
+  'tuning.batch': integers(1, 16),
   'tuning.patience': { from: 0.5, to: 4 },
-  'tuning.delayMs': whole(2, 30),
-  'tuning.writeMs': whole(0, 30),
-  seed: whole(0, Number.MAX_SAFE_INTEGER),
+  'tuning.delayMs': integers(2, 30),
+  'tuning.writeMs': integers(0, 30),
+  seed: integers(0, Number.MAX_SAFE_INTEGER),
 };
 
 /**
@@ -39,7 +39,7 @@ export function readSpec(request: unknown): RunSpec | string {
   for (const [path, range] of Object.entries(ranges)) {
     const value = getPath(withDefaults, path);
     if (!isInRange(range, value))
-      return `${path} must be a ${range.whole ? 'whole ' : ''}number from ${range.from} to ${range.to}; got ${formatValue(value)}`;
+      return `${path} must be a ${range.isInteger ? 'whole ' : ''}number from ${range.from} to ${range.to}; got ${formatValue(value)}`;
   }
   const number = (path: string): number => getPath(withDefaults, path) as number;
   return {
@@ -63,8 +63,8 @@ function getPath(value: unknown, path: string): unknown {
   return found;
 }
 
-function isInRange({ from, to, whole: isWhole }: Range, value: unknown): boolean {
-  return typeof value === 'number' && value >= from && value <= to && (isWhole !== true || Number.isInteger(value));
+function isInRange({ from, to, isInteger }: Range, value: unknown): boolean {
+  return typeof value === 'number' && value >= from && value <= to && (isInteger !== true || Number.isInteger(value));
 }
 
 function formatValue(value: unknown): string {

@@ -5,6 +5,8 @@ import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { Stack } from '../lab.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
 
+export const stackNames: Readonly<Record<Stack, string>> = { raft: 'Raft', 'multi-paxos': 'Multi-Paxos' };
+
 /** For each stack (a protocol being compared), the function that finds the current leader from the servers' states. */
 export const leaderFinders: Readonly<Record<Stack, ProtocolView['leader']>> = {
   raft: raftView.leader,

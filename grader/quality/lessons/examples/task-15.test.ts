@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { multiPaxos, raft, runComparison } from '../../../../solutions/task-15-raft-vs-multi-paxos/comparison.ts';
 import { stacks, type Lab, type Sent, type Stack } from '../../../protocols/comparison/lab.ts';
-import { stackNames } from '../../../protocols/comparison/lab/judge-report.ts';
+import { stackNames } from '../../../protocols/comparison/lab/stacks.ts';
 import type { MetricName } from '../../../protocols/comparison/report.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import { runAndObserve } from '../../../testing/harness/stacks.ts';

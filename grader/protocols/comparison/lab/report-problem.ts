@@ -1,0 +1,16 @@
+import type { Mismatch } from '../../../harness/suite/problem.ts';
+
+/** A category of report checks. Each test checks only some categories, so one mistake doesn't fail every test. */
+export type Aspect = 'runs' | 'steady' | 'change' | 'figures' | 'proxies' | 'claims';
+
+/** An error in a report. */
+export interface Problem {
+  readonly aspect: Aspect;
+  /** The location in the report, such as `change.messages of Raft`. */
+  readonly name: string;
+  readonly got: string;
+  readonly mismatch?: Mismatch;
+  readonly expected: string;
+  /** A one-sentence explanation. */
+  readonly because: string;
+}
