@@ -3,7 +3,7 @@ import type { MachineOptions } from '../../harness/cluster/fleet.ts';
 import type { IdleEnding, Outage, Scenario, ScriptStep, Workload } from '../../harness/cluster/scenario.ts';
 import type { DiskOptions } from '../../harness/disk/disk.ts';
 import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
-import type { FaultKind } from '../../harness/faults/faults.ts';
+import type { FaultKind } from '../../harness/fault-injection/fault-schedule.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { NetworkOptions } from '../../harness/network/network.ts';

@@ -1,4 +1,4 @@
-import { generateFaults, type TimedFault } from '../faults/faults.ts';
+import { generateFaults, type TimedFault } from '../fault-injection/fault-schedule.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
 import type { NetworkOptions } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';

@@ -1,5 +1,5 @@
 import { fastDisk } from '../disk/disk.ts';
-import type { FaultAction } from '../faults/faults.ts';
+import type { FaultAction } from '../fault-injection/fault-schedule.ts';
 import { EventQueue } from '../kernel/queue.ts';
 import { randomFor } from '../kernel/random.ts';
 import { calmNetwork, Network, type NetworkOptions } from '../network/network.ts';

@@ -1,5 +1,5 @@
 import { instantDisk } from '../disk/disk.ts';
-import { cutBetween } from '../faults/faults.ts';
+import { cutBetween } from '../fault-injection/fault-schedule.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { Link, TraceEvent } from '../trace/events.ts';

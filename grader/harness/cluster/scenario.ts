@@ -1,5 +1,5 @@
 import type { DiskOptions } from '../disk/disk.ts';
-import type { FaultAction, FaultProfile } from '../faults/faults.ts';
+import type { FaultAction, FaultProfile } from '../fault-injection/fault-schedule.ts';
 import type { NetworkOptions } from '../network/network.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';

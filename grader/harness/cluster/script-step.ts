@@ -1,4 +1,4 @@
-import type { FaultAction } from '../faults/faults.ts';
+import type { FaultAction } from '../fault-injection/fault-schedule.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Condition } from './condition.ts';

@@ -1,6 +1,6 @@
 import { validateAdversaries } from '../adversary/validate-adversaries.ts';
 import { fastDisk } from '../disk/disk.ts';
-import { cutBetween, type FaultAction } from '../faults/faults.ts';
+import { cutBetween, type FaultAction } from '../fault-injection/fault-schedule.ts';
 import { canonicalText } from '../kernel/plain.ts';
 import { randomFor } from '../kernel/random.ts';
 import { calmNetwork } from '../network/network.ts';

@@ -1,4 +1,9 @@
-import { generateFaults, type FaultAction, type FaultKind, type TimedFault } from '../../harness/faults/faults.ts';
+import {
+  generateFaults,
+  type FaultAction,
+  type FaultKind,
+  type TimedFault,
+} from '../../harness/fault-injection/fault-schedule.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { platform } from '../../support/platform.ts';
 

@@ -1,4 +1,4 @@
-import type { FaultAction, TimedFault } from '../../harness/faults/faults.ts';
+import type { FaultAction, TimedFault } from '../../harness/fault-injection/fault-schedule.ts';
 import { describeFault } from './fault-plan.ts';
 import type { ServerGroup } from './server-group.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { TimedFault } from '../../harness/faults/faults.ts';
+import type { TimedFault } from '../../harness/fault-injection/fault-schedule.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { compileTestNodes } from '../testing/compiled-node.ts';
 import { shortRun } from '../testing/short-run.ts';

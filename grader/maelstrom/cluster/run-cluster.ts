@@ -6,7 +6,7 @@ import {
   type Explanation,
   type Verdict,
 } from '../../harness/checkers/linearizability/index.ts';
-import type { TimedFault } from '../../harness/faults/faults.ts';
+import type { TimedFault } from '../../harness/fault-injection/fault-schedule.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { Client } from './client.ts';
 import { startGuardian } from './guardian.ts';

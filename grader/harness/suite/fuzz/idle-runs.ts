@@ -1,5 +1,5 @@
 import type { IdleEnding, Outage, Scenario } from '../../cluster/scenario.ts';
-import type { FaultKind, FaultTarget } from '../../faults/faults.ts';
+import type { FaultKind, FaultTarget } from '../../fault-injection/fault-schedule.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { Simulated } from '../simulate.ts';
 import { drawConfiguration, simulationOf, type Configuration, type ConfigurationSpace } from './space.ts';

@@ -1,5 +1,5 @@
 import type { IdleEnding, Outage, Scenario, Workload } from '../../cluster/scenario.ts';
-import type { FaultKind } from '../../faults/faults.ts';
+import type { FaultKind } from '../../fault-injection/fault-schedule.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import type { Simulated } from '../simulate.ts';

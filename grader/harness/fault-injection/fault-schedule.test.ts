@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { randomFor } from '../kernel/random.ts';
-import { cutBetween, generateFaults, type FaultKind, type TimedFault } from './faults.ts';
+import { cutBetween, generateFaults, type FaultKind, type TimedFault } from './fault-schedule.ts';
 
 const kinds: readonly FaultKind[] = [
   'crash',
