@@ -6,7 +6,7 @@ import type { Cause, TaskResult } from '../results/model.ts';
 import { presentationOfTrace } from '../harness/protocol/registry.ts';
 import type { ObservationInput, TestTrace, WrongRow } from '../harness/protocol/observations.ts';
 import { protocols, type DeclaredProtocol } from '../protocols/index.ts';
-import type { ThrownError } from '../harness/cluster/fault.ts';
+import type { ThrownError } from '../harness/cluster/code-error.ts';
 import { isEqual } from '../harness/kernel/plain.ts';
 import { matchesSummary, matchesText, parseRowText, type TextFilter } from './text-evidence.ts';
 

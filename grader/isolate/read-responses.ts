@@ -1,5 +1,10 @@
 import type { CallAction, RecordedCall } from '../harness/cluster/trial-data.ts';
-import { FAULT_NAME_LENGTH_MAX, type Fault, type SourceLocation, type ThrownError } from '../harness/cluster/fault.ts';
+import {
+  FAULT_NAME_LENGTH_MAX,
+  type Fault,
+  type SourceLocation,
+  type ThrownError,
+} from '../harness/cluster/code-error.ts';
 import type { Effect, StepOutput } from '../harness/cluster/hosted-node.ts';
 import { decode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';

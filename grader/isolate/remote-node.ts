@@ -1,4 +1,4 @@
-import type { Fault } from '../harness/cluster/fault.ts';
+import type { Fault } from '../harness/cluster/code-error.ts';
 import {
   reachableFrom,
   type NodeInit,

@@ -1,5 +1,5 @@
 import { SourceMap } from 'node:module';
-import type { SourceLocation } from '../harness/cluster/fault.ts';
+import type { SourceLocation } from '../harness/cluster/code-error.ts';
 import type { Script } from './protocol.ts';
 import type { LocationMapper } from './read-responses.ts';
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { Fault } from '../harness/cluster/fault.ts';
+import type { Fault } from '../harness/cluster/code-error.ts';
 import type { NodeError } from '../harness/cluster/fleet.ts';
 import type { NodeEvent } from '../harness/node/node.ts';
 import { escapeText } from '../support/escape.ts';

@@ -1,4 +1,4 @@
-import { isEndlessLoop } from '../../harness/cluster/fault.ts';
+import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';

@@ -1,7 +1,7 @@
 import { isEqual } from '../kernel/plain.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { short } from '../kernel/short.ts';
-import { locate } from './fault.ts';
+import { locate } from './code-error.ts';
 import { stackTraceOf } from './stack-trace.ts';
 import type { Effect } from './hosted-node.ts';
 import type { CallAction } from './trial-data.ts';

@@ -1,5 +1,5 @@
 import type { NodeId, NodeProgram } from '../node/node.ts';
-import { FAULT_NAME_LENGTH_MAX } from './fault.ts';
+import { FAULT_NAME_LENGTH_MAX } from './code-error.ts';
 import { isSleep, type Caveat } from './hosted-node.ts';
 import { describeAsyncCall, takeAsyncCalls, type AsyncCall } from './async-calls.ts';
 

@@ -1,4 +1,4 @@
-import type { Fault } from './fault.ts';
+import type { Fault } from './code-error.ts';
 import type { Caveat, NodeInit, HostedNode } from './hosted-node.ts';
 import type { RecordedCall, Trial } from './trial-data.ts';
 

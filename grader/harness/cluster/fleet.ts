@@ -10,7 +10,7 @@ import { changedFields } from '../trace/trace.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 import { currentBreakpoint, type Breakpoint } from './calls.ts';
 import { EffectDispatcher } from './effect-dispatcher.ts';
-import { shapeFault, type Fault } from './fault.ts';
+import { shapeFault, type Fault } from './code-error.ts';
 import type { NodeInit, HostedNode, OpenNode, Settlement, StepInput, StepOutput } from './hosted-node.ts';
 import { NodeHost, type Caller } from './node-host.ts';
 import type { Choice, ScheduleStep } from './schedule.ts';

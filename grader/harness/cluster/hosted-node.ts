@@ -8,7 +8,7 @@ import {
   type RequestId,
 } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
-import type { Fault } from './fault.ts';
+import type { Fault } from './code-error.ts';
 import type { CallAction, RecordedCall, Trial } from './trial-data.ts';
 
 /**

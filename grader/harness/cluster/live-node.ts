@@ -15,7 +15,7 @@ import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
 import { CaveatFinder, checkTimer, takeCaveat } from './caveats.ts';
 import { setOutputSource, takeOutput } from './console/output.ts';
-import { faultOf, isEndlessLoop, type Fault } from './fault.ts';
+import { faultOf, isEndlessLoop, type Fault } from './code-error.ts';
 import {
   canDrainMicrotasks,
   drainMicrotasks,

@@ -1,4 +1,4 @@
-import type { SourceLocation } from './fault.ts';
+import type { SourceLocation } from './code-error.ts';
 
 /**
  * A trial reruns a failure with some of the learner's functions or calls replaced by the reference solution's, to

@@ -1,4 +1,4 @@
-import type { Fault } from '../cluster/fault.ts';
+import type { Fault } from '../cluster/code-error.ts';
 import type { StepInput } from '../cluster/hosted-node.ts';
 import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';

@@ -1,4 +1,4 @@
-import type { Fault } from '../cluster/fault.ts';
+import type { Fault } from '../cluster/code-error.ts';
 import {
   isImmediateTimer,
   isSleep,

@@ -1,4 +1,4 @@
-import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
+import type { SourceLocation, ThrownError } from '../cluster/code-error.ts';
 import type { CallAction } from '../cluster/trial-data.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { CondensedEvent } from '../transcript/scenes.ts';

@@ -1,5 +1,5 @@
 import { valueAt } from '../cluster/condition.ts';
-import { faultOf } from '../cluster/fault.ts';
+import { faultOf } from '../cluster/code-error.ts';
 import { frozenCopy, isRecord, thawedCopy } from '../kernel/plain.ts';
 import type { Context, Message, NodeId, NodeProgram } from '../node/node.ts';
 import { sendRepliesAsMessages } from '../node/replies-as-messages.ts';

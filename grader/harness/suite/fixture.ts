@@ -1,4 +1,4 @@
-import type { Fault } from '../cluster/fault.ts';
+import type { Fault } from '../cluster/code-error.ts';
 import { isSleep, type Effect, type HostedNode, type StepInput, type StepOutput } from '../cluster/hosted-node.ts';
 import { isEqual, isRecord } from '../kernel/plain.ts';
 import type { Milliseconds, RequestId } from '../node/node.ts';

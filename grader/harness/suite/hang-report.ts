@@ -1,4 +1,4 @@
-import { locate, type SourceLocation } from '../cluster/fault.ts';
+import { locate, type SourceLocation } from '../cluster/code-error.ts';
 
 /** Where a submission was hanging when it was killed. */
 export interface HangReport {

@@ -1,6 +1,6 @@
 import type { Explanation } from '../checkers/linearizability/index.ts';
 import type { Breakpoint } from '../cluster/calls.ts';
-import type { SourceLocation, ThrownError } from '../cluster/fault.ts';
+import type { SourceLocation, ThrownError } from '../cluster/code-error.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { LineFindings } from '../localize/findings.ts';

@@ -4,7 +4,7 @@ import { trackAsyncCalls } from '../cluster/async-calls.ts';
 import { beginStep } from '../cluster/calls.ts';
 import { requireSynchronous, takeCaveat } from '../cluster/caveats.ts';
 import { setOutputSource, takeOutput } from '../cluster/console/output.ts';
-import { faultOf, loadFaultOf } from '../cluster/fault.ts';
+import { faultOf, loadFaultOf } from '../cluster/code-error.ts';
 import { inAsyncNodeCode, inNodeCode, installGuard, throwSearchLimit, takeGuardViolation } from '../cluster/guard.ts';
 import type { NodeInit, HostedNode } from '../cluster/hosted-node.ts';
 import { openLive } from '../cluster/live-node.ts';

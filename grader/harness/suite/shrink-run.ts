@@ -1,5 +1,5 @@
 import type { RunConditions } from '../cluster/circumstances.ts';
-import { extraCostOf, isEndlessLoop } from '../cluster/fault.ts';
+import { extraCostOf, isEndlessLoop } from '../cluster/code-error.ts';
 import type { Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { tryRemovingEach, shrinkList, type ShrinkOracle } from '../trace/shrink.ts';

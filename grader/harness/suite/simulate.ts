@@ -1,6 +1,6 @@
 import { generateRunConditions, clientsOf } from '../cluster/circumstances.ts';
 import { defaultRunLimits, type RunLimits } from '../cluster/cluster.ts';
-import { isEndlessLoop } from '../cluster/fault.ts';
+import { isEndlessLoop } from '../cluster/code-error.ts';
 import type { NodeInit, HostedNode, OpenNode } from '../cluster/hosted-node.ts';
 import { replay } from '../cluster/replay.ts';
 import type { Scenario } from '../cluster/scenario.ts';

@@ -1,4 +1,4 @@
-import { isEndlessLoop } from '../cluster/fault.ts';
+import { isEndlessLoop } from '../cluster/code-error.ts';
 import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { differingParts } from '../protocol/value-differences.ts';

@@ -1,5 +1,5 @@
 import { currentBreakpoint } from '../cluster/calls.ts';
-import type { Fault } from '../cluster/fault.ts';
+import type { Fault } from '../cluster/code-error.ts';
 import type { Failure, TestVerdict } from './outcome.ts';
 
 /** Thrown to end the current test with a verdict and a failure report. */

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { isEndlessLoop } from '../../harness/cluster/fault.ts';
+import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import type { SourceLocation } from '../../harness/cluster/fault.ts';
+import type { SourceLocation } from '../../harness/cluster/code-error.ts';
 import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
 import type { CodeFrame, ExampleLine, Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';

@@ -1,6 +1,6 @@
 import type { Advice } from '../../diagnosis/advice.ts';
 import type { Mistake } from '../../diagnosis/mistake.ts';
-import { isEndlessLoop } from '../../harness/cluster/fault.ts';
+import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';

@@ -1,4 +1,4 @@
-import { extraCostOf } from '../../cluster/fault.ts';
+import { extraCostOf } from '../../cluster/code-error.ts';
 import { isSleep, type NodeInit, type HostedNode, type StepInput, type StepOutput } from '../../cluster/hosted-node.ts';
 import type { CallAction, RecordedCall, Trial } from '../../cluster/trial-data.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';

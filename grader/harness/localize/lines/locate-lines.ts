@@ -1,5 +1,5 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
-import { isEndlessLoop } from '../../cluster/fault.ts';
+import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { RerunOutcome } from '../cause/trials.ts';
 import { findFaultyTurn, type FaultyTurn } from '../faulty-event.ts';
 import type { Cause, CodeFrame, LineFindings } from '../findings.ts';

@@ -1,4 +1,4 @@
-import { isEndlessLoop } from '../../cluster/fault.ts';
+import { isEndlessLoop } from '../../cluster/code-error.ts';
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Session } from '../session.ts';
 import type { TestFailure } from '../test-failure.ts';

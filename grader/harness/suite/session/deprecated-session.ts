@@ -1,5 +1,5 @@
 import type { CodeHost, Instance } from '../../cluster/code-host.ts';
-import type { Fault } from '../../cluster/fault.ts';
+import type { Fault } from '../../cluster/code-error.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
 import type { LoggedRow, LoggedRun } from '../../localize/lines/case-log.ts';

@@ -1,4 +1,4 @@
-import { isEndlessLoop } from '../../cluster/fault.ts';
+import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { Caveat } from '../../cluster/hosted-node.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import type { Failure, TestVerdict } from '../outcome.ts';

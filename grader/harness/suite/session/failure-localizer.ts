@@ -1,4 +1,4 @@
-import { isEndlessLoop } from '../../cluster/fault.ts';
+import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
 import { findCause } from '../../localize/cause/find-cause.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';

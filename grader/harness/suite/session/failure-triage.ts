@@ -1,4 +1,4 @@
-import { isEndlessLoop } from '../../cluster/fault.ts';
+import { isEndlessLoop } from '../../cluster/code-error.ts';
 import { mayBeSimplest, simplestFailure } from '../../localize/counterexamples.ts';
 import type { Failure } from '../outcome.ts';
 import { withCaveat } from './failed-outcome.ts';

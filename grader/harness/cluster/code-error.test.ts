@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ExitError, NondeterminismError } from './guard.ts';
 import { frozenCopy, NotPlain } from '../kernel/plain.ts';
 import { NotWrittenYet } from '../node/node.ts';
-import { faultOf } from './fault.ts';
+import { faultOf } from './code-error.ts';
 
 const file = '/home/learner/commitment.ts';
 
