@@ -1,8 +1,8 @@
-import { defineLoneAttack } from '../protocols/faults/lone-attack.ts';
+import { defineLoneAttack } from '../protocols/byzantine-faults/lone-attack.ts';
 import { defineAttacks } from '../protocols/pbft/threshold/attacks.ts';
 import { defineCompare } from '../protocols/comparison/compare.ts';
 import { defineExplore } from '../harness/suite/explore.ts';
-import { defineExpectViolation, defineExpectTolerance } from '../protocols/faults/wrapper-scenarios.ts';
+import { defineExpectViolation, defineExpectTolerance } from '../protocols/byzantine-faults/wrapper-scenarios.ts';
 import { defineFuzz, defineProperty, defineSample, defineSwarm } from '../harness/suite/fuzz/fuzz.ts';
 import { definePlayed } from '../harness/suite/played.ts';
 import { defineResults } from '../harness/suite/results.ts';

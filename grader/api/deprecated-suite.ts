@@ -1,4 +1,4 @@
-import type { ToleranceCase, ViolationCase } from '../protocols/faults/wrapper-scenarios.ts';
+import type { ToleranceCase, ViolationCase } from '../protocols/byzantine-faults/wrapper-scenarios.ts';
 
 /** @deprecated Use `ViolationCase`. */
 export type Assault = ViolationCase;

@@ -129,10 +129,10 @@ export type {
 } from '../protocols/paxos/safety.ts';
 export { keyOf, SearchQueue } from '../protocols/paxos/models/search-tools.ts';
 export type { Adversaries, Behaviour } from '../harness/node/behaviour.ts';
-export type { Goal, LoneAttack, LoneAttackStep, System } from '../protocols/faults/attack.ts';
-export type { Classified, FaultClass, Observation } from '../protocols/faults/observations.ts';
+export type { Goal, LoneAttack, LoneAttackStep, System } from '../protocols/byzantine-faults/attack.ts';
+export type { Classified, FaultClass, Observation } from '../protocols/byzantine-faults/observations.ts';
 export type { Addressed, Heard, LiesAtHand, ShellPart, View } from '../harness/adversary/shell-part.ts';
-export type { FaultsPart, Transport } from '../protocols/faults/parts.ts';
+export type { FaultsPart, Transport } from '../protocols/byzantine-faults/parts.ts';
 export type {
   Ballot as PbftBallot,
   Invoke,

@@ -24,13 +24,13 @@ export {
 export type {
   /** @deprecated Internal to task 16. */
   LoneAttacked,
-} from '../protocols/faults/lone-attack.ts';
+} from '../protocols/byzantine-faults/lone-attack.ts';
 export type {
   /** @deprecated Internal to task 16. */
   ViolationCase,
   /** @deprecated Internal to task 16. */
   ToleranceCase,
-} from '../protocols/faults/wrapper-scenarios.ts';
+} from '../protocols/byzantine-faults/wrapper-scenarios.ts';
 export type {
   /** @deprecated Internal to task 19. */
   Attacked,
@@ -156,13 +156,13 @@ export {
   sendsOver,
   /** @deprecated Internal to task 16. */
   wireRows,
-} from '../protocols/faults/checksum-rows.ts';
+} from '../protocols/byzantine-faults/checksum-rows.ts';
 export {
   /** @deprecated Internal to task 16. */
   drawMessage,
   /** @deprecated Internal to task 16. */
   drawWrapperRow,
-} from '../protocols/faults/generated-wrapper-row.ts';
+} from '../protocols/byzantine-faults/generated-wrapper-row.ts';
 export {
   /** @deprecated Internal to task 16. */
   classOf,
@@ -170,7 +170,7 @@ export {
   classRow,
   /** @deprecated Internal to task 16. */
   everyHistory,
-} from '../protocols/faults/class-rows.ts';
+} from '../protocols/byzantine-faults/class-rows.ts';
 export {
   /** @deprecated Internal to task 16. */
   hearsRow,
@@ -178,11 +178,11 @@ export {
   repliesRow,
   /** @deprecated Internal to task 16. */
   sendsRow,
-} from '../protocols/faults/wrapper-rows.ts';
+} from '../protocols/byzantine-faults/wrapper-rows.ts';
 export {
   /** @deprecated Internal to task 16. */
   faultsRules,
-} from '../protocols/faults/rules.ts';
+} from '../protocols/byzantine-faults/rules.ts';
 export {
   /** @deprecated Internal to task 19. */
   configured,

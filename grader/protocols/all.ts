@@ -1,6 +1,6 @@
 /** The list of protocols. Export a new protocol here to register it. */
 export { comparison } from './comparison/index.ts';
-export { faults } from './faults/index.ts';
+export { faults } from './byzantine-faults/index.ts';
 export { lockService } from './lock-service/index.ts';
 export { membership } from './membership/index.ts';
 export { multiPaxos } from './multi-paxos/index.ts';

@@ -1,7 +1,7 @@
 import { oneValueLearned } from '../harness/checkers/byzantine/one-value-learned.ts';
 import type { Rule } from '../harness/trace/checker.ts';
 import { comparisonRules } from '../protocols/comparison/rules.ts';
-import { faultsRules } from '../protocols/faults/rules.ts';
+import { faultsRules } from '../protocols/byzantine-faults/rules.ts';
 import { protocols } from '../protocols/index.ts';
 import { lockRules } from '../protocols/lock-service/rules.ts';
 import { membershipRules } from '../protocols/membership/rules.ts';

@@ -19,8 +19,8 @@ import type { Measured, Simulated } from '../../harness/suite/simulate.ts';
 import type { Table } from '../../harness/suite/table.ts';
 import type { Compared, MeasuredComparison } from '../../protocols/comparison/compare.ts';
 import { metricNames, type ComparisonOptions } from '../../protocols/comparison/report.ts';
-import { goals, type LoneAttacked } from '../../protocols/faults/lone-attack.ts';
-import type { ViolationCase, ToleranceCase } from '../../protocols/faults/wrapper-scenarios.ts';
+import { goals, type LoneAttacked } from '../../protocols/byzantine-faults/lone-attack.ts';
+import type { ViolationCase, ToleranceCase } from '../../protocols/byzantine-faults/wrapper-scenarios.ts';
 import type { Attacked, AttackedSizes } from '../../protocols/pbft/threshold/attacks.ts';
 import {
   anything,
