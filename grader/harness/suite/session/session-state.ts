@@ -1,6 +1,6 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
-import { nodeFactoryOf } from '../../protocol/registry.ts';
+import { isComparableWithReference } from '../../protocol/registry.ts';
 import type { SuiteBinding } from '../binding.ts';
 import { MonitoredCodeHost } from '../monitored-code-host.ts';
 import { TestRecord } from './test-record.ts';
@@ -47,7 +47,7 @@ export class SessionState {
     this.binding = binding;
     this.host = this.monitor(submissionHost);
     this.referenceHost = reference && !binding.isReference ? this.monitor(reference) : undefined;
-    this.trialHost = onTrial && !nodeFactoryOf(binding.part).isWholeNode ? this.monitor(onTrial) : undefined;
+    this.trialHost = onTrial && isComparableWithReference(binding.part) ? this.monitor(onTrial) : undefined;
   }
 
   monitor(host: CodeHost): MonitoredCodeHost {
