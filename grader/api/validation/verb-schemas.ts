@@ -87,6 +87,7 @@ const call: Schema = object<Call>({
   thenMs: optional(),
   isOtherServer: optional(),
   mayWait: optional(),
+  defersWrites: optional(),
   timers: optional(),
   refused: optional(),
   spoiled: optional(),

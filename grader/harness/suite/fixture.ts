@@ -40,6 +40,8 @@ export interface Call {
    * starts. Defaults to all.
    */
   readonly timers?: number;
+  /** Delays the call's writes until the next call has started. Use it with `mayWait`. */
+  readonly defersWrites?: true;
   /** Catches an error thrown by the function and turns it into the result `'refused'`. */
   readonly refused?: true;
   /**
@@ -101,7 +103,7 @@ export interface FixtureTiming {
   readonly onWait: () => void;
 }
 
-/** Drives a single node without a cluster. Handlers are called one at a time, and every write completes immediately. */
+/** Drives a single node without a cluster. Handlers are called one at a time, and writes complete at once by default. */
 export class NodeFixture {
   readonly #node: HostedNode;
   readonly #timing: FixtureTiming;
@@ -111,8 +113,8 @@ export class NodeFixture {
   #requests = 0;
   #previousCall: Call | undefined;
   readonly #pendingRpcs = new Map<RequestId, SendEffect>();
-  /** Timers postponed to the next call because of `STEPS_MAX` or `Call.timers`. */
-  readonly #deferredTimers: Effect[] = [];
+  /** Timers and writes postponed to the next call because of `STEPS_MAX`, `Call.timers` or `Call.defersWrites`. */
+  readonly #deferredEffects: Effect[] = [];
 
   constructor(node: HostedNode, timing: FixtureTiming) {
     this.#node = node;
@@ -155,7 +157,7 @@ export class NodeFixture {
     const { call, request } = progress;
     progress.stepsLeft = STEPS_MAX;
     progress.timersLeft = call.timers ?? Infinity;
-    progress.queue.push(...this.#deferredTimers.splice(0));
+    progress.queue.push(...this.#deferredEffects.splice(0));
     const before = this.#state;
     const { fault, effects, after } = await this.#step(progress, { event: { kind: 'client', message: call }, request });
     const rpcReply = this.#takeRpcReply(call);
@@ -212,6 +214,10 @@ export class NodeFixture {
 
   /** Records an effect, and returns the event that it triggers at once. */
   #handle(effect: Effect, progress: Progress): FollowUpEvent | undefined {
+    if (effect.kind === 'persist' && progress.call.defersWrites) {
+      this.#deferredEffects.push(effect);
+      return undefined;
+    }
     progress.effects.push(...toEmittedEffects(effect));
     switch (effect.kind) {
       case 'reply':
@@ -251,7 +257,7 @@ export class NodeFixture {
       progress.queue.some((other) => (other.kind === 'timer' || other.kind === 'cancel') && other.name === name);
     if (isSuperseded) return undefined;
     if (progress.stepsLeft-- > 0 && progress.timersLeft-- > 0) return due;
-    this.#deferredTimers.push(effect);
+    this.#deferredEffects.push(effect);
     return undefined;
   }
 

@@ -149,4 +149,34 @@ export const mutants = [
     about: 'makes applyEntry async',
     edits: [{ find: 'export function applyEntry', replace: 'export async function applyEntry' }],
   },
+  {
+    about: 'awaits between the token check and the write',
+    edits: [
+      { find: 'export function onWrite', replace: 'export async function onWrite' },
+      {
+        find: 'state.values[request.lock] = request.value;',
+        replace: 'await ctx.persist(); state.values[request.lock] = request.value;',
+      },
+    ],
+  },
+  {
+    about: 'sleeps between the token check and the write',
+    edits: [
+      { find: 'export function onWrite', replace: 'export async function onWrite' },
+      {
+        find: 'state.values[request.lock] = request.value;',
+        replace: 'await ctx.after(1); state.values[request.lock] = request.value;',
+      },
+    ],
+  },
+  {
+    about: 'awaits between storing the value and its token',
+    edits: [
+      { find: 'export function onWrite', replace: 'export async function onWrite' },
+      {
+        find: 'state.values[request.lock] = request.value;',
+        replace: 'state.values[request.lock] = request.value; await ctx.persist();',
+      },
+    ],
+  },
 ];

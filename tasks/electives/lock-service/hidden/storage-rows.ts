@@ -1,12 +1,21 @@
-import { canonicalText, inSteps, isEqual, type Call, type Problem, type Row, type RowStep } from '#harness/suite';
+import {
+  canonicalText,
+  inSteps,
+  isEqual,
+  type Call,
+  type CallOutcome,
+  type Problem,
+  type Row,
+  type RowStep,
+} from '#harness/suite';
 import type { Plain, StorageRead, StorageReply, StorageState, StorageWrite } from '#tasks/electives/lock-service';
 
 type StorageRequest = StorageRead | StorageWrite;
 export type StorageEvent = StorageRequest | 'restart';
 
-export const read = (token: number, lock = 'a'): StorageEvent => ({ type: 'StorageRead', lock, token });
+export const read = (token: number, lock = 'a'): StorageRequest => ({ type: 'StorageRead', lock, token });
 
-export const write = (token: number, value: Plain, lock = 'a'): StorageEvent => ({
+export const write = (token: number, value: Plain, lock = 'a'): StorageRequest => ({
   type: 'StorageWrite',
   lock,
   token,
@@ -43,6 +52,49 @@ export function storageRow(
     ...inSteps(steps),
     shown: events.map((event, i) => `${i + 1}. ${describe(event)}`),
   };
+}
+
+/** Sends `second` while the handler of `first` may still be waiting. Either request may take effect first. */
+export function overlapRow(name: string, first: StorageRequest, second: StorageRequest): Row<StorageState> {
+  const reads = [read(Math.min(first.token, second.token)), read(Math.max(first.token, second.token))];
+  const requests = [first, second, ...reads];
+  return {
+    name,
+    because: 'Other requests run at every await, so a token that passed the check before it may be stale after it.',
+    tags: ['storage', 'overlap'],
+    state: {},
+    calls: [
+      { ...callOf(first), mayWait: true, defersWrites: true, timers: 0 },
+      { ...callOf(second), thenMs: 1000 },
+      ...reads.map(callOf),
+    ],
+    shown: requests.map(
+      (request, i) => `${i + 1}. ${describe(request)}${request === second ? ', while request 1 is still waiting' : ''}`,
+    ),
+    check: (outcomes) => {
+      const replies = new Map(requests.map((request, i) => [request, replyTo(i + 1, outcomes)]));
+      if (fitsOrder(replies, requests) || fitsOrder(replies, [second, first, ...reads])) return undefined;
+      const listed = [...replies.values()].map((reply, i) => `${i + 1}. ${canonicalText(reply)}`).join(', ');
+      return { kind: 'not-atomic', message: `neither order of requests 1 and 2 gives these replies: ${listed}` };
+    },
+  };
+}
+
+/** Returns the reply to the call with this 1-based number, even if it was sent during a later call. */
+function replyTo(call: number, outcomes: readonly CallOutcome<StorageState>[]): unknown {
+  const answers = outcomes.flatMap(({ effects }) => effects).filter((effect) => effect.kind === 'answer');
+  return answers.find(({ id, reply }) => id === call && reply !== undefined)?.reply;
+}
+
+/** Whether a server that handles one request at a time, in this order, gives these replies. */
+function fitsOrder(replies: ReadonlyMap<StorageRequest, unknown>, order: readonly StorageRequest[]): boolean {
+  const accepted: StorageRequest[] = [];
+  for (const request of order) {
+    const expected = expectedReply(request, accepted);
+    if (checkReply(replies.get(request), expected)) return false;
+    if (expected.ok) accepted.push(request);
+  }
+  return true;
 }
 
 function expectedReply(request: StorageRequest, accepted: readonly StorageRequest[]): StorageReply {

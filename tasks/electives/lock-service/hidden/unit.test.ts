@@ -1,7 +1,7 @@
 import { lockRules, sample, table, test } from '#harness/suite';
 import { anyAccesses, anyLog } from './fuzz.ts';
 import { LogHistory } from './log-history.ts';
-import { read, storageRow, write } from './storage-rows.ts';
+import { overlapRow, read, storageRow, write } from './storage-rows.ts';
 
 /** Returns a history in which C1 has acquired the lock `a` in entry 1. */
 const heldByC1 = (): LogHistory => new LogHistory().acquire('C1');
@@ -224,10 +224,10 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
   await sample(anyLog, 60);
 });
 
-test('rejects stale tokens at the storage server', () => {
+test('rejects stale tokens at the storage server', async () => {
   const because =
     'The storage server rejects only tokens below the highest one seen for that lock. A rejected request changes nothing.';
-  return table({
+  await table({
     rule: lockRules.fencing,
     rows: [
       storageRow('same-token', 'one holder', [read(3), write(3, 1), write(3, 0), read(3)], because),
@@ -245,6 +245,16 @@ test('rejects stale tokens at the storage server', () => {
         'A read must also raise the highest token. Otherwise the late write succeeds, and the new holder then overwrites a value that it never read.',
       ),
       storageRow('two-locks', 'two locks', [write(7, 'x'), write(2, 'y', 'b'), read(7), read(2, 'b')], because),
+    ],
+  });
+  // These rows blame an await, so they run only on code that handles one request at a time correctly.
+  await table({
+    rule: lockRules.fencing,
+    rows: [
+      overlapRow('the new holder reads during a late write', write(1, 'x'), read(2)),
+      overlapRow('the new holder writes during a late write', write(1, 'x'), write(2, 'y')),
+      overlapRow('a late write arrives during the new holder’s read', read(2), write(1, 'x')),
+      overlapRow('a late write arrives during the new holder’s write', write(2, 'y'), write(1, 'x')),
     ],
   });
 });
