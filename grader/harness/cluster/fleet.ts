@@ -42,6 +42,8 @@ export interface FleetOptions {
   readonly exchangeStates: boolean;
   /** See `ProtocolView`. Defaults to false. */
   readonly cancelsOverdueTimers?: boolean;
+  /** Whether the protocol's supplied code handles a timer, rather than the learner's. By default it handles all. */
+  readonly isNodeTimer?: ((name: string, node: NodeId) => boolean) | undefined;
   /** Called for each trace event. Returning true stops the run. */
   readonly onEvent: (event: TraceEvent) => boolean;
 }
@@ -232,7 +234,7 @@ export class Fleet {
       case 'envelope':
         return this.#arrive(pending.envelope);
       case 'timer':
-        if (pending.node.isPaused && this.#options.cancelsOverdueTimers)
+        if (pending.node.isPaused && this.#isCancellableWhenOverdue(pending.name, pending.node.id))
           return void pending.node.backlog.push(() => this.handle(pending));
         return this.fire(pending.node.id, pending.name, pending.isInstant);
       case 'give-up':
@@ -244,6 +246,11 @@ export class Fleet {
       case 'written':
         return this.#completeWrite(pending);
     }
+  }
+
+  #isCancellableWhenOverdue(timer: string, node: NodeId): boolean {
+    const { cancelsOverdueTimers = false, isNodeTimer = () => true } = this.#options;
+    return cancelsOverdueTimers || !isNodeTimer(timer, node);
   }
 
   /**

@@ -130,9 +130,11 @@ test.each([10, 3000])('timed faults keep their times beside reactions that last 
 });
 
 test.each([
-  [true, 0],
-  [false, 1],
-])('with cancelsOverdueTimers %s, a timer that is cancelled after a pause fires %i times', async (cancels, count) => {
+  { cancels: true, owner: 'node', count: 0 },
+  { cancels: false, owner: 'node', count: 1 },
+  { cancels: false, owner: 'learner', count: 0 },
+])('with cancelsOverdueTimers $cancels, the $owner’s timer, cancelled in a pause, fires $count times', async (row) => {
+  const { cancels, owner, count } = row;
   const cancelling = nodeOf((state, event, ctx) => {
     if (event.kind === 'start') ctx.setTimer('tick', 100);
     if (event.kind === 'client') ctx.cancelTimer('tick');
@@ -151,6 +153,7 @@ test.each([
     seed: 1,
     open: openWith(cancelling),
     protocol: { ...protocol, cancelsOverdueTimers: cancels },
+    ...(owner === 'learner' && { isNodeTimer: () => false }),
     checkers: [],
   });
   expect(fired).toBe(count);

@@ -123,8 +123,9 @@ export interface ProtocolView {
   /** Set if a server may leave a request unanswered, so that `mustAnswer` applies only to client nodes. */
   readonly serversMayIgnoreRequests?: boolean;
   /**
-   * Whether a timer that expires during a pause can still be cancelled or restarted by the events queued before it.
-   * Otherwise it fires regardless, as the stored seeds of the other protocols require.
+   * Whether a timer of the supplied node that expires during a pause can still be cancelled or restarted by the events
+   * queued before it, as a learner's own timer always can. Otherwise it fires, as stored seeds require: the node must
+   * then ignore a timer that it has cancelled, and a restarted one is an early timeout.
    */
   readonly cancelsOverdueTimers?: boolean;
   /** Whether the network may duplicate client messages. */

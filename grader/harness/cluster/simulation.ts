@@ -13,7 +13,7 @@ import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, 
 import { conditionHolds, valueAt, type Condition } from './condition.ts';
 import { checkConvergence } from './convergence-check.ts';
 import { generateRunConditions, clientsOf, serversOf, type RunConditions, type TimedRequest } from './circumstances.ts';
-import { fastMachine, type Fleet, type NodeError } from './fleet.ts';
+import { fastMachine, type Fleet, type FleetOptions, type NodeError } from './fleet.ts';
 import type { OpenNode } from './hosted-node.ts';
 import { Judge, type RunViolation } from './judge.ts';
 import type { ObservedRun, Reaction, Reactions } from './reactions.ts';
@@ -65,7 +65,7 @@ export function runOf(
   };
 }
 
-export interface SimulationOptions {
+export interface SimulationOptions extends Pick<FleetOptions, 'isNodeTimer'> {
   readonly scenario: Scenario;
   readonly seed: number;
   /** Instantiates a node's code. */
@@ -99,6 +99,7 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
     cancelsOverdueTimers: options.protocol.cancelsOverdueTimers ?? false,
+    isNodeTimer: options.isNodeTimer,
     exchangeStates: options.exchangeStates ?? false,
     ceilings: options.ceilings ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),

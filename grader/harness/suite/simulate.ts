@@ -135,13 +135,16 @@ function stageOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }
 
-type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'checkers'> & { readonly ceilings: RunLimits };
+type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'isNodeTimer' | 'checkers'> & {
+  readonly ceilings: RunLimits;
+};
 
 function optionsOf({ scenario, checkers }: Simulated, { part, messagesMax }: SuiteBinding): ScenarioOptions {
   return {
     scenario,
     protocol: nodeFactoryOf(part).view,
     checkers: checkersNamed(checkers),
+    isNodeTimer: nodeFactoryOf(part).isNodeTimer,
     ceilings: { ...defaultRunLimits, messages: messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1) },
   };
 }
