@@ -93,6 +93,41 @@ test('if no single part is at fault, a failure counts only if it recurs with ref
   ]);
 });
 
+const thrownIn = (task: string): Partial<Failure> => ({ location: { file: `/${task}.ts`, line: 1, column: 1 } });
+const replacedTasks = (ledger: TestLedger): readonly string[] => ledger.replacedParts().map(({ task }) => task);
+
+test('blames no other part for a failure that a part replaced later explains', () => {
+  const ledger = ledgerOf('a', 'b');
+  begin(ledger);
+  finishTest(ledger, 'a', 'learner-error', thrownIn(first));
+  finishTest(ledger, 'b', 'fail', { culprits: [second] });
+  for (const name of ['b', 'a']) {
+    expect(begin(ledger)).toEqual([first]);
+    finishTest(ledger, name);
+  }
+  expect(replacedTasks(ledger)).toEqual([second]);
+});
+
+test.each([{}, { culprits: [first, second] }])('blames only the part that threw, if that is enough: %j', (facts) => {
+  const ledger = ledgerOf('a');
+  begin(ledger);
+  finishTest(ledger, 'a', 'learner-error', { ...thrownIn(second), ...facts });
+  expect(begin(ledger)).toEqual([first]);
+  finishTest(ledger, 'a');
+  expect(replacedTasks(ledger)).toEqual([second]);
+});
+
+test('falls back to references only if a test also fails without the part that threw', () => {
+  const ledger = ledgerOf('a');
+  begin(ledger);
+  finishTest(ledger, 'a', 'learner-error', thrownIn(second));
+  begin(ledger);
+  expect(finishTest(ledger, 'a', 'fail', {})).toBe(false);
+  expect(begin(ledger)).toEqual([]);
+  expect(finishTest(ledger, 'a', 'fail', {})).toBe(true);
+  expect(replacedTasks(ledger)).toEqual([]);
+});
+
 test('does not retry a failure caused by the graded file', () => {
   const ledger = ledgerOf('a', 'b');
   begin(ledger);

@@ -6,6 +6,15 @@ import type { JobUnit } from '../job.ts';
 type PartFiles = JobUnit['own'];
 type TestFailure = NonNullable<ReplacedPart['fails']>;
 
+/** A failure that no single part is known to explain. */
+interface DeferredFailure {
+  readonly fails: TestFailure;
+  /** How many of the learner's parts were in use. */
+  readonly partCount: number;
+  /** The part in which an error was thrown. Its caller may be the one at fault. */
+  readonly thrower: string | undefined;
+}
+
 /** Verdicts of tests that were cut short. Only the failure's location can identify the responsible part. */
 const abortedVerdicts: readonly Verdict[] = ['timeout', 'memory', 'output-limit', 'crashed', 'not-run'];
 
@@ -19,8 +28,8 @@ const abortedVerdicts: readonly Verdict[] = ['timeout', 'memory', 'output-limit'
 export class EarlierParts {
   /** The replaced parts by task id, each with the failure that it caused. */
   readonly #replaced = new Map<string, TestFailure>();
-  /** Failures that no single part explains, by test name. These tests are retried last, with references only. */
-  readonly #deferred = new Map<string, TestFailure>();
+  /** By test name. These tests are retried last, with fewer of the learner's parts each time. */
+  readonly #deferred = new Map<string, DeferredFailure>();
   #all: readonly string[] = [];
   #inUse: PartFiles = {};
   #retries = new Set<string>();
@@ -28,14 +37,22 @@ export class EarlierParts {
 
   /** Call before a process runs `tests`. Returns the learner's parts that it should use. */
   begin(parts: PartFiles, tests: readonly string[]): PartFiles {
-    const areAllDeferred = tests.length > 0 && tests.every((test) => this.#deferred.has(test));
     this.#all = Object.keys(parts);
-    this.#inUse = Object.fromEntries(
-      Object.entries(parts).filter(([task]) => !areAllDeferred && !this.#replaced.has(task)),
-    );
+    const chosen = this.#chooseParts(tests);
+    this.#inUse = Object.fromEntries(Object.entries(parts).filter(([task]) => chosen.includes(task)));
     this.#retries = new Set();
     this.#isOutdated = false;
     return this.#inUse;
+  }
+
+  /** Deferred tests run without the parts replaced since they failed, then without those that threw, then with none. */
+  #chooseParts(tests: readonly string[]): readonly string[] {
+    const remaining = this.#all.filter((task) => !this.#replaced.has(task));
+    const failures = tests.flatMap((test) => this.#deferred.get(test) ?? []);
+    if (failures.length === 0 || failures.length < tests.length) return remaining;
+    const withoutThrowers = remaining.filter((task) => failures.every(({ thrower }) => thrower !== task));
+    const lastCount = Math.max(...failures.map(({ partCount }) => partCount));
+    return [remaining, withoutThrowers].find(({ length }) => length < lastCount) ?? [];
   }
 
   /** Schedules a retry with references if earlier parts may have caused the failure. Returns whether it did. */
@@ -48,7 +65,8 @@ export class EarlierParts {
       if (suspects?.length === 0) return false;
       for (const task of suspects ?? []) this.#replaced.set(task, fails);
       this.#isOutdated = suspects !== undefined;
-      if (!suspects) this.#deferred.set(test, fails);
+      if (!suspects)
+        this.#deferred.set(test, { fails, partCount: inUse.length, thrower: this.#partAt(failure?.location) });
     }
     this.#retries.add(test);
     return true;
@@ -59,20 +77,26 @@ export class EarlierParts {
    * `culprits` lists the tasks for which substituting the reference solution makes the test pass.
    */
   #suspects(verdict: Verdict, { atLoad, location, culprits }: Partial<Failure> = {}): readonly string[] | undefined {
-    const inUse = Object.entries(this.#inUse);
-    const tasks = inUse.map(([task]) => task);
+    const tasks = Object.keys(this.#inUse);
+    const located = this.#partAt(location);
     const isBlamedByLocation = atLoad || abortedVerdicts.includes(verdict);
-    if (isBlamedByLocation && location)
-      return inUse.filter(([, { file }]) => file === location.file).map(([task]) => task);
+    if (isBlamedByLocation && location) return located === undefined ? [] : [located];
     if (isBlamedByLocation) return tasks;
+    // Replacing a correct part changes the run, which may then miss the error by chance.
+    if (located !== undefined && culprits?.includes(located)) return [located];
     return culprits && tasks.filter((task) => culprits.includes(task));
   }
 
-  /** If a deferred test passes with references, all earlier parts are blamed together. */
+  #partAt(location: Failure['location']): string | undefined {
+    return Object.entries(this.#inUse).find(([, { file }]) => file === location?.file)?.[0];
+  }
+
+  /** If a deferred test passes, the parts that were left out for it are blamed together. */
   recordPass(test: string): void {
-    const fails = this.#deferred.get(test);
+    const fails = this.#deferred.get(test)?.fails;
     if (!fails) return;
-    for (const task of this.#all) if (!this.#replaced.has(task)) this.#replaced.set(task, fails);
+    for (const task of this.#all)
+      if (!(task in this.#inUse) && !this.#replaced.has(task)) this.#replaced.set(task, fails);
   }
 
   /** Whether the test will be retried in another process. */
