@@ -19,6 +19,8 @@ export interface GradedVariant {
    */
   readonly alone: string | null;
   readonly withCode: string | null;
+  /** The result as a learner gets it, with only the mistakes that explain the counterexample. */
+  readonly reported?: Pick<TaskResult, 'counterexample' | 'diagnoses'> | undefined;
   /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
   readonly mistakeProblems?: readonly string[];
 }

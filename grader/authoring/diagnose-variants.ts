@@ -22,11 +22,13 @@ export async function diagnoseVariants(
   const problems = await checkMistakeReferences(root, mistakes, references);
   const withoutCode = await diagnose(run, { root, mistakes, withCode: false, fromAllFailures: true });
   const withCode = await diagnose(run, { root, mistakes, fromAllFailures: true });
+  const reported = await diagnose(run, { root, mistakes });
   return pairVariants(variants, withCode).map(({ variant, result }, i) => ({
     variant,
     result,
     alone: topDiagnosis(withoutCode.tasks[i]),
     withCode: topDiagnosis(result),
+    reported: reported.tasks[i],
     ...(variant.kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
   }));
 }

@@ -20,6 +20,8 @@ export interface CheckReport {
   readonly tasks: readonly TaskCheck[];
   /** Problems not listed under a task, such as malformed files. */
   readonly problems: readonly string[];
+  /** Findings that don't fail the check. */
+  readonly warnings?: readonly string[];
   readonly variants: number;
   readonly wallMs: number;
   /** Set after Ctrl-C. Partial runs are not evaluated, since unfinished tests would look like failures. */
@@ -49,6 +51,7 @@ export function checkLines(report: CheckReport, options: ReportOptions): readonl
       ...signalLines(`${shortId(task)}: ${mistake} in ${design}${second ? ' (second mutant)' : ''}`, diagnoses),
       '',
     ]),
+    ...(report.warnings ?? []).flatMap((text) => [...wrap(escapeText(`Warning: ${text}`), options.width), '']),
     ...problems.flatMap((text) => problemLines(text, options)),
     ...(problems.length > 0 ? [''] : []),
     ...(report.variants > 0 ? totalLines(report) : []),

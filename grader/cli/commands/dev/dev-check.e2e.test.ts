@@ -83,6 +83,42 @@ test('--brief starts with a mutant’s firstSuite, and goes on if that passes', 
   });
 });
 
+test.each([
+  ['warns of a mistake that no report would name', '', true],
+  [
+    'does not warn if a signal fits the counterexample',
+    "{ kind: 'test', weight: 0, says: 'x', seen: () => true }",
+    false,
+  ],
+])('%s', async (_name, furtherSignal, warns) => {
+  writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
+  writeTemporarily(
+    `${task}/hidden/extra.test.ts`,
+    `import { raftRules, table, test } from '#harness/suite';
+    const call = { call: 'majority', with: ['S1'] };
+    const row = { name: 'ours', tags: ['ours'], calls: [call, call], returns: 1, because: 'Why.' };
+    test('added', () => table({ rule: raftRules.commitment, rows: [row] }));`,
+  );
+  writeTemporarily(
+    `${task}/mistakes/l41-ours.ts`,
+    `const signal = { kind: 'test', weight: 4, says: 'x', seen: ({ rows }) => rows({ tag: 'ours' }).length > 0 };
+    export const mistake = {
+      id: 'L41-OURS', title: 't', symptom: 's', why: 'w', fix: 'f', hints: ['a?', 'Raft §5', 'c'], source: 'Raft §5',
+      signals: [signal, ${furtherSignal}],
+    };`,
+  );
+  const mutants = ['98', '99'].map((replace, i) => ({
+    mistake: 'L41-OURS',
+    ...(i > 0 && { second: true }),
+    edits: [{ find: 'Math.floor(servers.length / 2) + 1', replace }],
+  }));
+  writeTemporarily(OUR_MUTANTS, `export const mutants = ${JSON.stringify(mutants)};`);
+  const { code, out } = await grade('dev', 'check', '--mistake', 'L41-OURS');
+  expect(out).toContain('2 killed, 2 diagnosed correctly');
+  expect(unwrapped(out).includes("Warning: task-41-one: a learner's report names L41-OURS for none")).toBe(warns);
+  expect(code).toBe(0);
+});
+
 test('--mistake grades only the reference and that mistake’s mutants', async () => {
   writeTemporarily(OUR_MUTANTS, `export const mutants = [{ about: 'the same', ${SURVIVING} }];`);
   const { code, out } = await grade('dev', 'check', '--mistake', 'l41-half');

@@ -9,6 +9,7 @@ import {
   type TaskCheck,
 } from '../../../authoring/check.ts';
 import type { PreparedCheck, PreparedTask } from '../../../authoring/prepare-check.ts';
+import { unshownMistakeWarnings } from '../../../authoring/unshown-mistakes.ts';
 import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
@@ -186,7 +187,7 @@ async function checkVariants(
   context: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
-  const { prepared } = context;
+  const { prepared, options } = context;
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
@@ -201,6 +202,8 @@ async function checkVariants(
   return {
     tasks,
     problems,
+    // A learner's report depends on the faulty function, so it can't be predicted without that search.
+    warnings: options.withoutCauses ? [] : unshownMistakeWarnings(prepared.mistakes, first ?? []),
     variants: variants.length * hosts.size,
     interrupted: false,
     diagnosed: listDiagnoses(first ?? []),
