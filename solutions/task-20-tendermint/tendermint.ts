@@ -240,7 +240,7 @@ function startNextHeight(state: ValidatorState, ctx: TendermintContext): void {
 function startVoteTimeout(state: ValidatorState, step: VoteKind, ctx: TendermintContext): void {
   const { height, round } = state;
   // The 'prevote' timeout matters only between this validator's prevote and its precommit.
-  if (step === 'prevote' && state.step !== 'prevote') return;
+  if (step === 'prevote' && state.step !== step) return;
   // Start each timeout once per round. A crash erases both `state.own` and the timeouts, so they then start again.
   const key = `${step} ${round}`;
   if (key in state.own) return;

@@ -142,4 +142,19 @@ export const mutants = [
     about: 'lowers its commit number',
     edits: [{ find: 'Math.max(state.commitNumber, source.commitNumber)', replace: 'source.commitNumber' }],
   },
+  {
+    about: 'compares the number of responses as text',
+    edits: [{ find: 'responses.size <= ctx.f', replace: 'String(responses.size) <= String(ctx.f)' }],
+  },
+  {
+    about: 'awaits between checking the view and starting it',
+    design: 'per-peer',
+    edits: [
+      { find: 'export function onDoViewChange', replace: 'export async function onDoViewChange' },
+      {
+        find: 'updatePeer(state, replica, { vote: message });',
+        replace: 'await ctx.persist(); updatePeer(state, replica, { vote: message });',
+      },
+    ],
+  },
 ];

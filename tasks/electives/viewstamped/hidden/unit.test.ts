@@ -1,5 +1,5 @@
-import { sample, table, test, vrRules } from '#harness/suite';
-import type { NodeId } from '#tasks/electives/viewstamped';
+import { sample, table, test, vrRules, type Row } from '#harness/suite';
+import type { NodeId, VrState } from '#tasks/electives/viewstamped';
 import { anyBackup, anyPrimary, anyRecovery } from './fuzz.ts';
 import { ReplicaHistory, type LogShape } from './replica-history.ts';
 
@@ -52,6 +52,27 @@ test('joins a view change and sends its whole log in the DoViewChange', () => {
     ],
   });
 });
+
+const overtakenViewChange: Row<VrState> = {
+  name: 'a later view change begins while a DoViewChange is being handled',
+  because: 'A replica must join a later view change, and never return to an earlier view, even after an await.',
+  tags: ['overlap'],
+  self: 'S2',
+  servers: ['S1', 'S2', 'S3'],
+  state: { status: 'normal', view: 0 },
+  calls: [
+    { call: 'onStartViewChange', with: { type: 'StartViewChange', view: 1, replica: 'S3' } },
+    {
+      call: 'onDoViewChange',
+      with: { type: 'DoViewChange', view: 1, log: [], lastNormalView: 0, commitNumber: 0, replica: 'S3' },
+      mayWait: true,
+      defersWrites: true,
+      timers: 0,
+    },
+    { call: 'onStartViewChange', with: { type: 'StartViewChange', view: 2, replica: 'S1' } },
+  ],
+  leaves: { status: 'view-change', view: 2 },
+};
 
 test('starts the new view with the most recent log', async () => {
   const primaryWithLogs = (own: LogShape, other: LogShape): ReplicaHistory =>
@@ -107,6 +128,7 @@ test('starts the new view with the most recent log', async () => {
     ],
   });
   await sample(anyPrimary, 20);
+  await table({ rule: vrRules.viewChange, rows: [overtakenViewChange] });
 });
 
 test('replaces its log only when it enters a later view', async () => {
@@ -210,6 +232,10 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
     rule: vrRules.recovery,
     rows: [
       recovering('S3').response('S1', 0).response('S2', 0).row('quorum', 'the primary responds first', quorumReason),
+      recovering('S3', 10)
+        .response('S1', 0)
+        .response('S2', 0)
+        .row('quorum', 'two of 21 replicas respond', quorumReason),
       recovering('S3')
         .response('S2', 0)
         .timeout()
