@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { classifyMutations, findStaleExemptions } from './exemptions.ts';
+import { classifyMutations, findStaleExemptions, tallyMutations } from './exemptions.ts';
 
 const survivor = { design: 'reference', line: 3, in: 'last', at: 'return a > b;', change: 'a > b → a >= b' };
 
@@ -47,4 +47,14 @@ test('disputes a killed mutation only if an exemption names that exact edit', ()
     unexplained: [],
     disputed: [{ ...survivor, why: 'never equal' }],
   });
+});
+
+test('explains a known bug without exempting it', () => {
+  const root = scratchFolder();
+  mkdirSync(join(root, 'solutions/task-01-t'), { recursive: true });
+  const entry = { change: survivor.change, why: 'No test has equal values.', isBug: true };
+  writeFileSync(join(root, 'solutions/task-01-t/survivors.json'), JSON.stringify([entry]));
+  const { counts, findings } = tallyMutations(root, 'task-01-t', { killed: [], survivors: [survivor] });
+  expect(counts).toEqual({ killed: 0, exempt: 0, unexplained: 1 });
+  expect(findings.join()).toContain('is a bug that the tests miss. No test has equal values.');
 });

@@ -11,6 +11,8 @@ import { solutionFolder } from '../../workbook/task-folders.ts';
  */
 export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' | 'at' | 'change'>> {
   readonly why: string;
+  /** Marks a real bug that the suites miss. It is not exempt, and `why` says why it survives. */
+  readonly isBug?: true;
 }
 
 type ExemptMutation = DesignMutation & Pick<Exemption, 'why'>;
@@ -30,7 +32,7 @@ export function classifyMutations(
   task: string,
   { killed, survivors }: MutationResults,
 ): ClassifiedMutations {
-  const exemptions = readExemptions(root, task);
+  const exemptions = readExemptions(root, task).filter(({ isBug }) => !isBug);
   return {
     exempt: findExempt(survivors, exemptions),
     unexplained: survivors.filter((survivor) => !exemptions.some((exemption) => covers(exemption, survivor))),
@@ -50,10 +52,12 @@ export function tallyMutations(root: string, task: string, results: MutationResu
   return {
     counts: { killed: results.killed.length, exempt: exempt.length, unexplained: unexplained.length },
     findings: [
-      ...unexplained.map(
-        ({ design, line, at, change }) =>
-          `${design}, line ${line}: the change \`\` ${change} \`\` at \`\` ${at} \`\` survives without an exemption.`,
-      ),
+      ...unexplained.map((survivor) => {
+        const { design, line, at, change } = survivor;
+        const knownBug = readExemptions(root, task).find((entry) => covers(entry, survivor));
+        const verdict = knownBug ? `is a bug that the tests miss. ${knownBug.why}` : 'survives without an exemption.';
+        return `${design}, line ${line}: the change \`\` ${change} \`\` at \`\` ${at} \`\` ${verdict}`;
+      }),
       ...disputed.map(
         ({ design, line, change, why }) =>
           `${design}, line ${line}: \`\` ${change} \`\` is killed, but exempt because “${why}”`,
