@@ -86,7 +86,8 @@ test('the tutorial adds a test and a mistake to a shipped task', async () => {
   const { grade } = gradeIn(book);
   const { out, err } = await grade(...(command?.args ?? []), '--json');
   expect(err).toBe('');
-  const { problems, tasks } = JSON.parse(out) as {
+  const { problems, warnings, tasks } = JSON.parse(out) as {
+    warnings: string[];
     problems: string[];
     tasks: {
       designs: { points: number }[];
@@ -94,7 +95,7 @@ test('the tutorial adds a test and a mistake to a shipped task', async () => {
       problems: string[];
     }[];
   };
-  expect([...problems, ...tasks.flatMap((one) => one.problems)]).toEqual([]);
+  expect([...problems, ...warnings, ...tasks.flatMap((one) => one.problems)]).toEqual([]);
   expect(tasks[0]?.designs.length).toBeGreaterThan(1);
   expect(new Set(tasks[0]?.designs.map(({ points }) => points))).toEqual(new Set([22]));
   expect(tasks[0]?.mutants).toHaveLength(2);
