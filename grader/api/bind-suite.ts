@@ -43,10 +43,13 @@ export function bindSuite(binding: SuiteBinding) {
     played: definePlayed(session),
     /** Returns the outcomes of calls without checking them. A call that throws fails the test. */
     results: defineResults(session),
+    /** Checks a submitted comparison of Raft and Multi-Paxos against measurements. */
     compare: defineCompare(session),
+    /** Checks that a submitted attack violates its target property. */
     loneAttack: defineLoneAttack(session),
     expectViolation: defineExpectViolation(session),
     expectTolerance: defineExpectTolerance(session),
+    /** Replays submitted attacks on PBFT. */
     attacks: defineAttacks(session),
     /** The seed from which a suite must derive any random data of its own. */
     firstSeed: binding.options.firstSeed,
@@ -56,7 +59,7 @@ export function bindSuite(binding: SuiteBinding) {
     ...bound,
     /** Makes a fuzz target from a generator of rows. */
     property: defineProperty(bound.table),
-    /** Makes a fuzz target that simulates configurations of a space. `converges` adds a run that ends idle. */
+    /** Makes a fuzz target that simulates random cluster configurations. `converges` adds a run that ends idle. */
     swarm: defineSwarm(bound.simulate),
     /** Checks a fuzz target's first `count` cases, which don't vary with `--seed`. */
     sample: defineSample(session),

@@ -27,7 +27,10 @@ export async function loadKnownSolutions(root: string, { id, manifest }: Task): 
   });
 }
 
-/** Returns the solutions' names by `codeHash`, and by the `shapeHash` of the reference that learners get minified. */
+/**
+ * Maps hashes to solution names: each solution's `codeHash`, which ignores comments and layout, and the minified
+ * reference's `shapeHash`, which also ignores names.
+ */
 export async function solutionNamesByHash(solutions: readonly KnownSolution[]): Promise<ReadonlyMap<string, string>> {
   const names = new Map(solutions.toReversed().map(({ codeHash, name }) => [codeHash, name]));
   const once = await minifyModule(solutions.find(({ name }) => name === REFERENCE)?.source ?? '');

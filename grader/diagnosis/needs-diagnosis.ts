@@ -7,8 +7,8 @@ export type TestOutcome = Partial<Pick<TestResult, 'verdict' | 'failure' | 'earl
 
 /** Returns the counterexample, unless the file didn't even load. */
 export function failureToDiagnose(result: TaskResult): FailedTestResult | undefined {
-  const simplest = counterexampleOf(result);
-  return result.problem || simplest?.failure.atLoad ? undefined : simplest;
+  const counterexample = counterexampleOf(result);
+  return result.problem || counterexample?.failure.atLoad ? undefined : counterexample;
 }
 
 /** Whether a file with these outcomes is type-checked. A stub counts as a failure only if other code in the file has run. */

@@ -6,7 +6,8 @@ import { listFiles, takeSnapshot, type Snapshot } from '../../workbook/snapshot.
 import type { Environment } from '../session.ts';
 import { dependencies } from '../../../package.json';
 
-// What the cache adds to `workbook/result-inputs.ts`.
+// Inputs whose change invalidates a cached result: the installed grader, its options and the learner's files. The
+// others are in `workbook/result-inputs.ts`.
 
 /** The type check of a failing file reads these sources. The grader's code runs from its bundle. */
 const TYPE_FOLDERS = ['grader/api', 'grader/harness', 'grader/protocols'];

@@ -33,6 +33,7 @@ export function createChangeReporter(
   const status = createRunStatus(terminal, [task]);
   const reported = new Set<string>();
   const printChange = (line: TestLine): void => {
+    // 'ended' reports the verdict before the search for its cause, and 'end' after it.
     const hasVerdict = line.kind === 'end' || (line.kind === 'ended' && knownFailure(task, line) !== undefined);
     if (!hasKeys || !hasVerdict || reported.has(line.test)) return;
     const title = titleNamed(line.test, task.manifest.tests);

@@ -120,7 +120,10 @@ const sameResults = defineChecker<WholeRaftTypes, FirstReports>({
   },
 });
 
-/** Causes come before their consequences. Raft's own checkers have the plain names, and read its state. */
+/**
+ * Ordered so that a cause is reported before its consequences. The REPORTED- checkers use only what servers report,
+ * unlike Raft's checkers without that prefix, which read a server's state.
+ */
 export const wholeRaftCheckers = {
   ELECTED: elected,
   'REPORTED-ES': oneLeaderPerTerm,

@@ -94,7 +94,7 @@ export interface ProbeHit {
 export interface ProbeReport {
   readonly hits: number;
   readonly steps: number;
-  /** The probes that were reached, each with the classes of its values (see `classify`). */
+  /** The probes that were reached, each with its kinds of value, such as `true` or `array`. */
   readonly reached: ReadonlyMap<number, readonly string[]>;
   readonly log: readonly ProbeHit[];
   /** For the recorded probes: the paths of other values of the same type that were in scope. */

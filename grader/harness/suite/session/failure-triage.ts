@@ -22,7 +22,8 @@ export class FailureTriage {
   shouldShrink(isStall: boolean): boolean {
     const { untilFailure, shrinksAll, tell } = this.#state.binding.options;
     if (untilFailure) return false;
-    return shrinksAll === true || tell !== undefined || this.#mayBeSimplest(isStall) || this.#isFirstFailingRun();
+    const wantsTranscript = tell !== undefined;
+    return shrinksAll === true || wantsTranscript || this.#mayBeSimplest(isStall) || this.#isFirstFailingRun();
   }
 
   /** Whether a failing run of the current test may become the counterexample, which a report describes in full. */
@@ -41,7 +42,7 @@ export class FailureTriage {
   shouldFindCause(failure: Failure): boolean {
     const { untilFailure, withoutCauses } = this.#state.binding.options;
     if (untilFailure || withoutCauses || failure.finding === 'NOT-WRITTEN') return false;
-    // Without a counterexample, every trial would repeat the whole exploration.
+    // If the model checker left no run to replay, every trial would repeat the whole exploration.
     const needsExploration = failure.states !== undefined && !this.#state.reproduce;
     if (needsExploration || isEndlessLoop(failure)) return false;
     if (failure.rows || this.#mayBeSimplest()) return true;
