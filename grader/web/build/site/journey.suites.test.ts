@@ -11,7 +11,7 @@ import { serveSite } from './serve-site.ts';
 import { grade } from './testing/workbench.ts';
 
 const TASK = 'task-01-log-replication';
-const reference = readFileSync(new URL(`../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
+const reference = readFileSync(new URL(`../../../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
 
 test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a course grades the download', async () => {
   const server = await serveSite(await buildTestSite({ tasks: [TASK] }), 0, '/course/');

@@ -9,7 +9,7 @@ import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/sit
 import type { SiteServer } from './serve-site.ts';
 
 const task = 'task-05-election-restriction';
-const reference = readFileSync(new URL(`../../solutions/${task}/election.ts`, import.meta.url), 'utf8');
+const reference = readFileSync(new URL(`../../../../solutions/${task}/election.ts`, import.meta.url), 'utf8');
 
 const noticeOf = (page: Page) => page.locator('#app .notice').textContent();
 

@@ -9,7 +9,7 @@ import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/sit
 import type { SiteServer } from './serve-site.ts';
 
 const task = 'task-03-commitment';
-const reference = readFileSync(new URL(`../../solutions/${task}/commitment.ts`, import.meta.url), 'utf8');
+const reference = readFileSync(new URL(`../../../../solutions/${task}/commitment.ts`, import.meta.url), 'utf8');
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 
 const overflowOf = (page: Page) => page.evaluate('document.documentElement.scrollWidth - innerWidth');

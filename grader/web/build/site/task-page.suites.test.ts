@@ -15,7 +15,7 @@ const PATH = `tasks/${TASK}/`;
 const PAXOS = 'task-12-paxos-accept';
 const viewport = { width: 1280, height: 720 };
 const MARKUP = '<img src=x id=injected><b>bold</b>';
-const reference = readFileSync(new URL(`../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
+const reference = readFileSync(new URL(`../../../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
 
 function edited(text: string, replacement: string): string {
   expect(reference).toContain(text);
@@ -207,7 +207,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
       expect(await opened()).toEqual([]);
     }
 
-    const paxos = readFileSync(new URL(`../../solutions/${PAXOS}/paxos-accept.ts`, import.meta.url), 'utf8');
+    const paxos = readFileSync(new URL(`../../../../solutions/${PAXOS}/paxos-accept.ts`, import.meta.url), 'utf8');
     await grade(page, paxos.replace('void ctx.persist();', ''));
     await expectFactsInView(page);
     await click(page, 'Hint');
