@@ -48,7 +48,7 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
     return [
       ...shown.flatMap((test, i) => [
         ...(i > 0 ? [''] : []),
-        ...replayedLines(task, test, options),
+        ...replayedLines(test, options),
         ...markedLines(task, test, options),
       ]),
       ...(others.length > 0
@@ -71,7 +71,7 @@ function featuredTestName(task: TaskResult): string | undefined {
 }
 
 /** Formats a test's transcripts, followed by its failure. */
-function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOptions): readonly string[] {
+function replayedLines(test: TestResult, options: ReplayOptions): readonly string[] {
   const { failure, told = [] } = test;
   const { width, paint, isFull, root } = options;
   if (told.length === 0) return testLines(test, options);
@@ -87,7 +87,6 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
       paint,
       isFull,
       shortensLongRun: failure !== undefined,
-      file,
       ...(run === failed && { mark }),
     }),
   ]);
@@ -95,7 +94,7 @@ function replayedLines({ file }: TaskResult, test: TestResult, options: ReplayOp
   // Omit the fields that the transcript already shows.
   const { schedule: _schedule, during: _during, ...rest } = failure;
   const ending = failureLines(failureView(rest, root), width - INDENT.length);
-  const view = cause && causeView(cause, file);
+  const view = cause && causeView(cause);
   const fault = view ? causeLines(mark?.cause ? withoutTriggerEvent(view) : view, { width, paint }) : [];
   return [
     ...titleLines(test, options),

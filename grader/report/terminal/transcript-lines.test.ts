@@ -26,7 +26,6 @@ const linesOf = (run: RunTranscript, wrong?: CondensedEvent): readonly string[] 
     paint: plain,
     isFull: false,
     shortensLongRun: true,
-    file: 'a.ts',
     ...(wrong?.number !== undefined && {
       mark: { event: wrong.number, cause: { function: 'onVote', did: 'leads', should: 'waits' } },
     }),

@@ -23,13 +23,12 @@ export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'pa
   /** Shorten a long run to the events relevant to its failure. */
   readonly shortensLongRun: boolean;
   readonly mark?: FaultMark | undefined;
-  readonly file: string;
 }
 
 /** Formats a run event by event, marking the faulty step with ▶ and the violation with ✗. */
 export function runTranscriptLines(
   run: RunTranscript,
-  { width, paint, isFull, shortensLongRun, mark, file }: TranscriptLineOptions,
+  { width, paint, isFull, shortensLongRun, mark }: TranscriptLineOptions,
 ): readonly string[] {
   const { story, ending } = run;
   const rows = eventLinesOf(run, isFull);
@@ -39,7 +38,7 @@ export function runTranscriptLines(
   const timeWidth = widest(rows.map(timeText));
   const margin = ' '.repeat(2 + numberWidth + 2 + timeWidth + 2);
   const availableWidth = width - margin.length;
-  const fault = mark?.cause && withoutTriggerEvent(causeView(mark.cause, file));
+  const fault = mark?.cause && withoutTriggerEvent(causeView(mark.cause));
 
   const formatEvent = (row: EventLine): readonly string[] => {
     const isFaulty = mark !== undefined && row.number === mark.event;

@@ -7,11 +7,6 @@ import { withLine } from './with-line.ts';
 export interface CauseView {
   /** Such as `onAppendEntries (line 42), at S2`. */
   readonly place: string;
-  /**
-   * The location with the file name, such as `onAppendEntries, at S2, log-matching.ts:42`; empty if the line is
-   * unknown.
-   */
-  readonly fileAndLine: string;
   readonly facts: readonly Fact[];
 }
 
@@ -19,11 +14,10 @@ export interface CauseView {
  * Builds the view model of a faulty call: `did` and `should` are its actual and correct behaviour, and `order` lists
  * its actions. Also runs in the browser, so it must not use Node.js APIs.
  */
-export function causeView(cause: Cause, file = ''): CauseView {
+export function causeView(cause: Cause): CauseView {
   const { function: name, line, node, event, did, should, order } = cause;
   const at = node === undefined ? '' : `, at ${node}`;
   const place = `${withLine(name, line)}${at}`;
-  const fileAndLine = line === undefined ? '' : `${name}${at}, ${file.replace(/^.*[/\\]/, '')}:${line}`;
   const inOrder = order?.map((one) => withLine(one.did, one.line)).join('; ');
   const facts = [
     ['When', event],
@@ -34,7 +28,6 @@ export function causeView(cause: Cause, file = ''): CauseView {
   ] as const;
   return {
     place: escapeText(place),
-    fileAndLine: escapeText(fileAndLine),
     facts: facts.flatMap(([label, text]) =>
       text === undefined ? [] : [{ label, text: escapeText(text), isCode: true }],
     ),

@@ -188,7 +188,7 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
     steps: hasResults ? stepsView(task) : null,
     results: hasResults ? resultsOf(task, root) : [],
-    cause: hasResults && cause ? causeView(cause, task.file) : null,
+    cause: hasResults && cause ? causeView(cause) : null,
     counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
     featuredRun: hasResults ? featuredRunView(task) : null,
     diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],

@@ -10,20 +10,10 @@ export function html<Name extends keyof HTMLElementTagNameMap>(
   content: Content = [],
 ): HTMLElementTagNameMap[Name] {
   const translate = CODE_ELEMENTS.has(name) ? 'no' : undefined;
-  return populate(document.createElement(name), { translate, ...attributes }, content);
-}
-
-export function svg<Name extends keyof SVGElementTagNameMap>(
-  name: Name,
-  attributes: Attributes = {},
-  content: Content = [],
-): SVGElementTagNameMap[Name] {
-  return populate(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, content);
-}
-
-function populate<E extends Element>(element: E, attributes: Attributes, content: Content): E {
-  for (const [name, value] of Object.entries(attributes))
-    if (value !== undefined) element.setAttribute(name, String(value));
+  const element = document.createElement(name);
+  const allAttributes: Attributes = { translate, ...attributes };
+  for (const [key, value] of Object.entries(allAttributes))
+    if (value !== undefined) element.setAttribute(key, String(value));
   element.append(...(typeof content === 'string' || content instanceof Node ? [content] : content));
   return element;
 }
