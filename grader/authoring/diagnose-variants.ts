@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
+import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { RunResult, TaskResult } from '../results/model.ts';
 import type { GradedVariant } from './check.ts';
 import type { Variant } from './variants.ts';
@@ -17,18 +18,20 @@ export async function diagnoseVariants(
   variants: readonly Variant[],
   run: RunResult,
   mistakes: readonly LoadedMistake[],
+  { withoutCauses }: SuiteOptions,
 ): Promise<readonly GradedVariant[]> {
   const references = run.tasks.filter((_, i) => variants[i]?.kind === 'reference');
   const problems = await checkMistakeReferences(root, mistakes, references);
   const withoutCode = await diagnose(run, { root, mistakes, withCode: false, fromAllFailures: true });
   const withCode = await diagnose(run, { root, mistakes, fromAllFailures: true });
-  const reported = await diagnose(run, { root, mistakes });
+  // A learner's report depends on the faulty function, so it can't be predicted without that search.
+  const reported = withoutCauses ? undefined : await diagnose(run, { root, mistakes });
   return pairVariants(variants, withCode).map(({ variant, result }, i) => ({
     variant,
     result,
     alone: topDiagnosis(withoutCode.tasks[i]),
     withCode: topDiagnosis(result),
-    reported: reported.tasks[i],
+    reported: reported?.tasks[i],
     ...(variant.kind === 'reference' && { mistakeProblems: problems.get(result.task) ?? [] }),
   }));
 }

@@ -12,7 +12,7 @@ export function unshownMistakeWarnings(
   return mistakes.flatMap(({ id, task }) => {
     const mutants = graded.filter(({ variant }) => variant.planted?.mistake === id);
     const isUnshown = ({ withCode, reported }: GradedVariant): boolean =>
-      withCode === id && !reported?.diagnoses?.some(({ mistake }) => mistake === id);
+      withCode === id && reported !== undefined && !reported.diagnoses?.some(({ mistake }) => mistake === id);
     if (task === null || mutants.length === 0 || !mutants.every(isUnshown)) return [];
     const tests = new Set(mutants.map(({ reported }) => `“${reported?.counterexample ?? ''}”`));
     return `${task}: a learner's report names ${id} for none of its mutants. It shows the failure of ${[...tests].join(' or ')}, which matches none of the mistake's signals. Add a signal for that failure; weight 0 is enough.`;

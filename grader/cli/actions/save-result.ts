@@ -1,5 +1,6 @@
 import { saveLastRun } from '../../progress/last-run.ts';
 import { withDiagrams } from '../../report/diagram/with-diagrams.ts';
+import { isConclusive } from '../../results/is-conclusive.ts';
 import type { Results, RunResult } from '../../results/model.ts';
 import { saveDiagnosedMistakes } from '../../progress/practice-store.ts';
 import { saveProgress } from '../../progress/progress.ts';
@@ -30,5 +31,5 @@ export async function saveResult(
 
 /** Saves the last run, with diagrams in place of its traces. */
 export async function saveWithDiagrams(root: string, { tasks }: Results): Promise<SaveFailure | null> {
-  return saveLastRun(root, { tasks: await Promise.all(tasks.map(withDiagrams)) });
+  return saveLastRun(root, { tasks: await Promise.all(tasks.filter(isConclusive).map(withDiagrams)) });
 }

@@ -46,15 +46,16 @@ export function classifyMutations(
 
 export type MutationCount = 'killed' | 'exempt' | 'unexplained';
 
-/** Counts a task's mutations. A finding about a survivor quotes the `change` and `at` of its exemption. */
+/** Counts a task's mutations. A finding about a survivor quotes the `change` and `at` that an exemption needs. */
 export function tallyMutations(root: string, task: string, results: MutationResults): Tally<MutationCount> {
   const { exempt, unexplained, disputed } = classifyMutations(root, task, results);
+  const knownBugs = readExemptions(root, task).filter(({ isBug }) => isBug);
   return {
     counts: { killed: results.killed.length, exempt: exempt.length, unexplained: unexplained.length },
     findings: [
       ...unexplained.map((survivor) => {
         const { design, line, at, change } = survivor;
-        const knownBug = readExemptions(root, task).find((entry) => covers(entry, survivor));
+        const knownBug = knownBugs.find((entry) => covers(entry, survivor));
         const verdict = knownBug ? `is a bug that the tests miss. ${knownBug.why}` : 'survives without an exemption.';
         return `${design}, line ${line}: the change \`\` ${change} \`\` at \`\` ${at} \`\` ${verdict}`;
       }),

@@ -187,7 +187,7 @@ async function checkVariants(
   context: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
-  const { prepared, options } = context;
+  const { prepared } = context;
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
@@ -202,8 +202,7 @@ async function checkVariants(
   return {
     tasks,
     problems,
-    // A learner's report depends on the faulty function, so it can't be predicted without that search.
-    warnings: options.withoutCauses ? [] : unshownMistakeWarnings(prepared.mistakes, first ?? []),
+    warnings: unshownMistakeWarnings(prepared.mistakes, first ?? []),
     variants: variants.length * hosts.size,
     interrupted: false,
     diagnosed: listDiagnoses(first ?? []),
@@ -236,7 +235,9 @@ async function gradeVariants(
     if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
     const { diagnoseVariants, pairVariants } = await import('../../../authoring/diagnose-variants.ts');
     graded.push(
-      ...(isKillOnly ? pairVariants(group, run) : await diagnoseVariants(session.root, group, run, prepared.mistakes)),
+      ...(isKillOnly
+        ? pairVariants(group, run)
+        : await diagnoseVariants(session.root, group, run, prepared.mistakes, options)),
     );
   }
   return { interrupted: false, graded };
