@@ -7,9 +7,9 @@ import type { Version } from './order-versions.ts';
 import type { SubmittedTask } from './read-submission.ts';
 
 /*
- * Names say too little about which copy is the work, so `find-copies.ts` goes by exports, and every version is graded.
- * Only times order versions. A download's index has its time and a checksum of each file, so that a file that was
- * edited afterwards doesn't inherit the time.
+ * File names don't show which copy a student meant to submit, so `find-copies.ts` recognizes copies by their exports,
+ * and every version is graded. Versions are ordered only by their timestamps. A download's index has its time and a
+ * checksum of each file, so that a file that was edited afterwards doesn't inherit the time.
  */
 
 export interface GradedVersion extends Version {

@@ -20,8 +20,8 @@ export const protocols = Object.values(all)
 
 useProtocols(protocols);
 
-// Imported from here, a lookup always finds the registry filled. Only code that must also work with a single protocol,
-// like the harness and the home page's cluster, imports the registry itself.
+// Importing a lookup from here also registers the protocols. Code that must not load them all, like the harness and the
+// home page's cluster, imports it from the registry instead.
 export {
   checkersNamed,
   isComparableWithReference,

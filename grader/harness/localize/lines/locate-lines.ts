@@ -23,10 +23,10 @@ import { vetRepairs, type VettedRepair } from './vet-repairs.ts';
  * number off by one, a statement skipped, a write added. Doing nothing satisfies most invariants, so a repair must
  * break no passing row or run of a sample. Other failing cases only rank the repairs, since they may have bugs of their
  * own. The best are then tried on every passing row and on one seed of every passing scenario, and a hint suggests one
- * only if that check fits its budget. `choose-lines.ts` marks nothing if there is no repair or if more than two lines
- * tie. Coverage and the line that wrote the wrong value are not used, because they usually point to correct code when a
- * guard or a statement is missing. The budget counts steps, not time. Exhaustive tests may run in another process,
- * which has no passing cases, so their runs get no repairs.
+ * only if that check fits its budget. `best-repairs.ts` discards them all if more than two lines tie. Coverage and the
+ * line that wrote the wrong value are not used, because they usually point to correct code when a guard or a statement
+ * is missing. The budget counts steps, not time. Exhaustive tests may run in another process, which has no passing
+ * cases, so their runs get no repairs.
  */
 
 /** A submission with probes, loaded in a code host of its own. */

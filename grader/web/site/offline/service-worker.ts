@@ -3,8 +3,8 @@ import { isIntact } from './is-intact.ts';
 
 /*
  * Each open page holds a Web Lock with the name of its assets' folder, and an old cache is kept while its lock is held.
- * A file is cached only if its hash is right. Hosts rewrite HTML, so a page ends with its own hash, and must only
- * contain that.
+ * A file is cached only if its hash is right. Hosts rewrite HTML, so a page ends with its own hash, and counts as
+ * intact if it still contains that hash.
  */
 
 /** Defined by `web/build/site/build-site.ts`. Browsers install the worker again whenever it changes. */
