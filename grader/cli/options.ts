@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import { formats } from '../report/formats/formats.ts';
 import { UsageError } from '../support/usage-error.ts';
+import { decodeSeed, isEncodedSeed } from '../harness/suite/seed-version.ts';
 
 export const SEED_MAX = 2 ** 32 - 1;
 export const JOBS_MAX = 256;
@@ -64,8 +65,17 @@ export function suiteOptions({ seeds, seed, fresh }: RunArguments): SuiteOptions
     throw new UsageError('--fresh and --seed both set the first seed. Use only one of them.');
   return {
     seeds: seeds === undefined ? null : requireInteger('--seeds', seeds, 1, SEEDS_MAX),
-    firstSeed: fresh ? randomInt(1, 2 ** 31) : requireInteger('--seed', seed ?? 1, 0, SEED_MAX),
+    firstSeed: fresh ? randomInt(1, 2 ** 31) : plainSeedOf(seed ?? 1),
   };
+}
+
+/** The options that repeat the runs of a reported seed. Without one, they repeat the first runs of a grading. */
+export function replayOptions(seed: number | undefined): SuiteOptions {
+  return { ...suiteOptions({ seed, seeds: 1 }), ...(seed !== undefined && { seedVersion: decodeSeed(seed).version }) };
+}
+
+function plainSeedOf(value: unknown): number {
+  return isEncodedSeed(value) ? decodeSeed(value).seed : requireInteger('--seed', value, 0, SEED_MAX);
 }
 
 export function requireInteger(name: string, value: unknown, min: number, max: number): number {

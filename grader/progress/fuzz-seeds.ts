@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { openTaskStore, toSaveFailure, type SaveFailure, type TaskStore } from './task-store.ts';
+import { isEncodedSeed } from '../harness/suite/seed-version.ts';
 
 const FILE = '.grade/fuzz.json';
 const SEEDS_PER_TASK_MAX = 20;
@@ -7,7 +8,7 @@ const SEEDS_PER_TASK_MAX = 20;
 function openStore(root: string): TaskStore<readonly number[]> {
   return openTaskStore(
     join(root, FILE),
-    (value): value is readonly number[] => Array.isArray(value) && value.every((seed: number) => seed === seed >>> 0),
+    (value): value is readonly number[] => Array.isArray(value) && value.every(isEncodedSeed),
   );
 }
 

@@ -8,6 +8,7 @@ import type { Preparation } from './parent/prepare-job.ts';
 import { openPreviews, testsToPreview } from './parent/preview.ts';
 import { startRound, type RunListener, type Round, type RoundRequest } from './parent/round.ts';
 import { taskResult } from './parent/task-result.ts';
+import { encodeSeed } from '../harness/suite/seed-version.ts';
 
 /** A unit is one submission with a group of its tests, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;
@@ -230,7 +231,7 @@ function runResult(
     ...units.flatMap(({ ledger }) => ledger.suiteErrors()),
   ]);
   return {
-    firstSeed: options.firstSeed,
+    firstSeed: encodeSeed(options.firstSeed, options.seedVersion ?? 1),
     seeds: options.seeds,
     tasks: tasks.map((task, index) => {
       const ledgers = units.filter((unit) => unit.index === index).map(({ ledger }) => ledger);

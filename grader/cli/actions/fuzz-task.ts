@@ -10,6 +10,7 @@ import { searchForFailure, type FuzzOutcome, type FuzzRequest } from '../../runn
 import { readSource } from '../../runner/source/read-source.ts';
 import { plural } from '../../support/plural.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { replayOptions } from '../options.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -17,6 +18,7 @@ import { reportOptions } from '../terminal/terminal.ts';
 import { addDiagnoses } from './add-diagnoses.ts';
 import { reportLoadError } from './report-load-error.ts';
 import { runWithStatus } from './run-with-status.ts';
+import { encodeSeed } from '../../harness/suite/seed-version.ts';
 
 const STATUS_INTERVAL_MS = 200;
 
@@ -97,22 +99,27 @@ async function reportFailure(
     printMessage(session, `${id} is not fully written yet. To see what is missing: npx grade ${id}`);
     return exitCodes.failed;
   }
+  const seedOf = (result: TaskResult): number => (isKnown ? seed : reportedSeedOf(result, seed));
   // Saved first, because the rerun may be interrupted.
-  const seedNotSaved = await saveFailingSeed(root, task.id, seed);
-  const rerun = await runWithStatus(
-    session,
-    [task],
-    { firstSeed: seed, seeds: 1 },
-    { wanted: (name) => name === FUZZ_TEST.name },
-  );
+  const seedNotSaved = await saveFailingSeed(root, task.id, seedOf(found));
+  const rerun = await runWithStatus(session, [task], isKnown ? replayOptions(seed) : { firstSeed: seed, seeds: 1 }, {
+    wanted: (name) => name === FUZZ_TEST.name,
+  });
   if (rerun.interrupted) return exitCodes.interrupted;
   const alone = { ...rerun, tasks: [fuzzResultOf(rerun)] };
   const isRepeatable = exitCodeOf(alone) === exitCodes.failed;
   const result = isRepeatable ? fuzzResultOf(await addDiagnoses(session, alone)) : found;
-  terminal.print(fuzzFailureLines(result, { seed, isKnown, isRepeatable }, reportOptions(root, terminal)));
-  const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, await withDiagrams(result), seed));
+  terminal.print(
+    fuzzFailureLines(result, { seed: seedOf(result), isKnown, isRepeatable }, reportOptions(root, terminal)),
+  );
+  const notSaved = seedNotSaved ?? (await saveFuzzFailure(root, await withDiagrams(result), seedOf(result)));
   if (notSaved) terminal.note(notSaved.sentence);
   return exitCodes.failed;
+}
+
+/** A hang records no seed, so it is unknown whether its run depends on the seed's version. A row never does. */
+function reportedSeedOf({ tests: [test] }: TaskResult, seed: number): number {
+  return test?.failure?.seed ?? (test?.failure?.rows ? seed : encodeSeed(seed, 2));
 }
 
 /** Returns the task's result with only the fuzz test. Throws if the grader or a fuzz target is at fault. */

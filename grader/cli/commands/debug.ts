@@ -16,7 +16,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
-import { fuzzOption, runOptions, suiteOptions, requireInteger, taskArgument } from '../options.ts';
+import { fuzzOption, runOptions, replayOptions, requireInteger, taskArgument } from '../options.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -73,7 +73,7 @@ export const addDebug: AddCommand = (yargs, session, finish) =>
 /** The test to debug, and the seed of its run. */
 interface DebugTarget {
   readonly test: ManifestTest;
-  readonly seed: number;
+  readonly seed: number | undefined;
   /** If the test passes, pause at the last call of the learner's code. */
   readonly pausesIfPassing?: boolean;
 }
@@ -114,14 +114,14 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
 function targetNamed({ manifest }: Task, name: string, seed: number | undefined): DebugTarget {
   const test = manifest.tests.find((one) => one.name === name);
   if (!test) throw new UsageError(`No test of this task is named “${name}”.`);
-  return { test, seed: suiteOptions({ seed }).firstSeed };
+  return { test, seed };
 }
 
 /** Finds the first simulated test that fails with this seed. */
 async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
   // Skip exhaustive tests, which use no seed.
   const tests = simulatedTestNames(task.manifest);
-  const results = await rerunTests(session, task, tests, suiteOptions({ seed, seeds: 1 }));
+  const results = await rerunTests(session, task, tests, replayOptions(seed));
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');
   if (failing) return targetNamed(task, failing.name, seed);
@@ -162,6 +162,7 @@ export async function debugTest(
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
+  const options = replayOptions(seed);
   // A watchdog that kills the test processes if this process dies.
   const guardian = startGuardian();
   const common: Omit<DebugRequest, 'signal'> = {
@@ -169,7 +170,7 @@ export async function debugTest(
     toolkit,
     task,
     test,
-    options: { firstSeed: seed, seeds: 1 },
+    options,
     limits,
     onStart: guardian.guard,
   };
@@ -226,7 +227,7 @@ function callToStopBefore(
   session: Session,
   { id, submission }: Task,
   result: TestResult,
-  { seed, lastCall, pausesIfPassing }: Omit<DebugTarget, 'test'> & { readonly lastCall: number | undefined },
+  { seed = 1, lastCall, pausesIfPassing }: Omit<DebugTarget, 'test'> & { readonly lastCall: number | undefined },
 ): number | null {
   const { root, terminal } = session;
   const { verdict, failure } = result;

@@ -25,7 +25,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { fuzzOption, runOptions, suiteOptions, type RunArguments, taskArgument } from '../options.ts';
+import { fuzzOption, replayOptions, runOptions, type RunArguments, taskArgument } from '../options.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
@@ -190,16 +190,12 @@ async function replay(
   const run = args.reference ? withReference(session.root, task) : task;
   const tests = resolveTestNames(task, args.test);
   const last = (await readLastRunOf(session.root, task))?.result;
-  // Undefined if the task was never graded or no failure had a seed.
-  const seed =
-    args.seed ??
-    (last && counterexampleOf(last))?.failure.seed ??
-    last?.tests.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
+  const seed = args.seed ?? (last && lastFailingSeed(last, tests));
   const [page] = resolveDocuments(session, { html: args.html === '' ? join(session.root, DEFAULT_PAGE) : args.html });
   // Runs that were shrunk independently can't be compared.
   const isWhole = args.whole || args.against !== undefined;
   const options = {
-    ...suiteOptions({ ...args, seed, seeds: 1 }),
+    ...replayOptions(seed),
     // Selects the runs to transcribe: all of them unshrunk (`whole`), or only shrunk failures (`shown`).
     tell: isWhole ? 'whole' : 'shown',
     traces: page !== undefined,
@@ -237,6 +233,12 @@ async function replay(
         `Diagrams: ${escapeText(shownPath(session, page.file ?? ''))}`,
     );
   return result;
+}
+
+/** Prefers the seed of a selected test, and among those the counterexample's. */
+function lastFailingSeed(last: TaskResult, selected: readonly string[]): number | undefined {
+  const seeded = [counterexampleOf(last) ?? [], last.tests].flat().filter(({ failure }) => failure?.seed !== undefined);
+  return (seeded.find(({ name }) => selected.includes(name)) ?? seeded[0])?.failure?.seed;
 }
 
 function formatReplay(replayed: RunResult, reference: RunResult | null, options: ReplayOptions): readonly string[] {

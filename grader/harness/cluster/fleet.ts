@@ -40,10 +40,8 @@ export interface FleetOptions {
   readonly machine: MachineOptions;
   /** Replace a node's state with a copy before each event, to expose references held outside the state. */
   readonly exchangeStates: boolean;
-  /** See `ProtocolView`. Defaults to false. */
-  readonly cancelsOverdueTimers?: boolean;
-  /** Whether the protocol's supplied code handles a timer, rather than the learner's. By default it handles all. */
-  readonly isNodeTimer?: ((name: string, node: NodeId) => boolean) | undefined;
+  /** Fire a timer that expired during a pause even if it has since been cancelled, as seeds of version 1 require. */
+  readonly firesCancelledTimers?: boolean;
   /** Called for each trace event. Returning true stops the run. */
   readonly onEvent: (event: TraceEvent) => boolean;
 }
@@ -94,6 +92,8 @@ export class Fleet {
   /** Number of events handled so far. */
   handled = 0;
   error: NodeError | null = null;
+  /** Whether a timer has expired while its node was paused. */
+  hadOverdueTimer = false;
   /** The steps taken so far, for replay. */
   readonly schedule: ScheduleStep[] = [];
   /** The next step's id. A replay sets it to match the original run. */
@@ -234,9 +234,7 @@ export class Fleet {
       case 'envelope':
         return this.#arrive(pending.envelope);
       case 'timer':
-        if (pending.node.isPaused && this.#isCancellableWhenOverdue(pending.name, pending.node.id))
-          return void pending.node.backlog.push(() => this.handle(pending));
-        return this.fire(pending.node.id, pending.name, pending.isInstant);
+        return this.#expire(pending);
       case 'give-up':
         return this.#deliver(
           pending.node,
@@ -248,9 +246,12 @@ export class Fleet {
     }
   }
 
-  #isCancellableWhenOverdue(timer: string, node: NodeId): boolean {
-    const { cancelsOverdueTimers = false, isNodeTimer = () => true } = this.#options;
-    return cancelsOverdueTimers || !isNodeTimer(timer, node);
+  /** A paused node first handles the events queued before the timer, which may cancel or restart it. */
+  #expire(timer: Extract<PendingEvent, { kind: 'timer' }>): void {
+    const { node: host, name, isInstant } = timer;
+    this.hadOverdueTimer ||= host.isPaused;
+    if (host.isPaused && !this.#options.firesCancelledTimers) host.backlog.push(() => this.handle(timer));
+    else this.fire(host.id, name, isInstant);
   }
 
   /**

@@ -123,9 +123,8 @@ export interface ProtocolView {
   /** Set if a server may leave a request unanswered, so that `mustAnswer` applies only to client nodes. */
   readonly serversMayIgnoreRequests?: boolean;
   /**
-   * Whether a timer of the supplied node that expires during a pause can still be cancelled or restarted by the events
-   * queued before it, as a learner's own timer always can. Otherwise it fires, as stored seeds require: the node must
-   * then ignore a timer that it has cancelled, and a restarted one is an early timeout.
+   * A timer that is cancelled after expiring in a pause doesn't fire, even with a seed of version 1 (see
+   * `suite/seed-version.ts`). Changing this changes what the protocol's stored seeds replay.
    */
   readonly cancelsOverdueTimers?: boolean;
   /** Whether the network may duplicate client messages. */

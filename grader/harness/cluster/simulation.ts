@@ -38,6 +38,8 @@ export interface Run {
   readonly schedule: Schedule;
   /** The network options, faults and requests used. Absent for a replay. */
   readonly circumstances?: RunConditions;
+  /** Whether `firesCancelledTimers` could change this run. */
+  readonly dependsOnSeedVersion?: boolean;
 }
 
 export function hasFailed({ broken, error, ceiling }: Run): boolean {
@@ -65,7 +67,7 @@ export function runOf(
   };
 }
 
-export interface SimulationOptions extends Pick<FleetOptions, 'isNodeTimer'> {
+export interface SimulationOptions extends Pick<FleetOptions, 'firesCancelledTimers'> {
   readonly scenario: Scenario;
   readonly seed: number;
   /** Instantiates a node's code. */
@@ -85,6 +87,7 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
   validateAdversaries(scenario.adversaries ?? {}, serversOf(scenario), scenario.f);
   const circumstances = options.circumstances ?? generateRunConditions(scenario, seed);
   const judge = new Judge(checkers);
+  const hasSeedVersions = !options.protocol.cancelsOverdueTimers;
   const cluster = await startCluster({
     seed,
     servers: serversOf(scenario),
@@ -98,15 +101,14 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
-    cancelsOverdueTimers: options.protocol.cancelsOverdueTimers ?? false,
-    isNodeTimer: options.isNodeTimer,
+    firesCancelledTimers: hasSeedVersions && options.firesCancelledTimers === true,
     exchangeStates: options.exchangeStates ?? false,
     ceilings: options.ceilings ?? defaultRunLimits,
     onEvent: (event) => judge.onEvent(event),
   });
   const run = await new Simulation({ ...options, circumstances }, cluster, judge).run();
   cluster.fleet.close();
-  return { ...run, circumstances };
+  return { ...run, circumstances, dependsOnSeedVersion: hasSeedVersions && cluster.fleet.hadOverdueTimer };
 }
 
 class Simulation {

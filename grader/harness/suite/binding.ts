@@ -2,6 +2,7 @@ import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { CaseLog } from '../localize/lines/case-log.ts';
 import type { TestLine } from './outcome.ts';
+import type { SeedVersion } from './seed-version.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
 export interface SuiteBinding {
@@ -87,6 +88,8 @@ export interface SuiteOptions {
   readonly seeds: number | null;
   /** The first seed; the following runs count up from it. 1 unless fresh seeds were asked for. */
   readonly firstSeed: number;
+  /** Set when a reported seed is replayed. New runs use the latest version. */
+  readonly seedVersion?: SeedVersion;
   /** Emits transcripts: `shown` for the failing run after shrinking, `whole` for every run as executed. */
   readonly tell?: 'shown' | 'whole';
   /** Includes the trace with each transcript, for diagrams. */
@@ -112,6 +115,6 @@ export interface SuiteOptions {
 export interface FuzzSearch {
   /** The number of processes that share the seeds. */
   readonly workers: number;
-  /** The seeds of earlier failures, which are checked first. */
+  /** The encoded seeds of earlier failures, which are checked first. */
   readonly savedSeeds: readonly number[];
 }

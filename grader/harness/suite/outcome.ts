@@ -168,6 +168,8 @@ export interface RunTranscript {
   /** The scenario's or model's name. */
   readonly during: string;
   readonly seed?: number;
+  /** Set if grading may run this seed differently, because of its version: the seed that replays the graded run. */
+  readonly correctedSeed?: number;
   /** The number of trace events. `hash` is their SHA-256, which is the same on every machine. */
   readonly events: number;
   readonly hash: string;

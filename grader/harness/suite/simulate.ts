@@ -103,11 +103,13 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       ),
     );
     for (const { run, again } of results) {
+      if (run.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
       session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
       if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
         const shrunk = session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
+        if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
         const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
         session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
         const shown = await simulation.withOutput(shrunk ?? run);
@@ -135,16 +137,16 @@ function stageOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
 }
 
-type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'isNodeTimer' | 'checkers'> & {
+type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'firesCancelledTimers' | 'checkers'> & {
   readonly ceilings: RunLimits;
 };
 
-function optionsOf({ scenario, checkers }: Simulated, { part, messagesMax }: SuiteBinding): ScenarioOptions {
+function optionsOf({ scenario, checkers }: Simulated, { part, messagesMax, options }: SuiteBinding): ScenarioOptions {
   return {
     scenario,
     protocol: nodeFactoryOf(part).view,
     checkers: checkersNamed(checkers),
-    isNodeTimer: nodeFactoryOf(part).isNodeTimer,
+    firesCancelledTimers: options.seedVersion === 1,
     ceilings: { ...defaultRunLimits, messages: messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1) },
   };
 }

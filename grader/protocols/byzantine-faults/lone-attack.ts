@@ -49,6 +49,8 @@ export async function runAttack(
     open: (init) => open({ ...init, stack }),
     protocol: victimFactory(victim).view,
     checkers: [checker],
+    // Only the faulty server can be paused. It may act on any timer, and a submitted attack may rely on that.
+    firesCancelledTimers: true,
   });
 }
 

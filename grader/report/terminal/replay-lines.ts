@@ -89,6 +89,7 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
       shortensLongRun: failure !== undefined,
       ...(run === failed && { mark }),
     }),
+    ...correctedSeedLines(run, options),
   ]);
   if (!failure) return [...titleLines(test, options), ...runs];
   // Omit the fields that the transcript already shows.
@@ -108,6 +109,12 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
         )
       : []),
   ];
+}
+
+function correctedSeedLines({ correctedSeed }: RunTranscript, options: ReportOptions): readonly string[] {
+  if (correctedSeed === undefined) return [];
+  const note = `As in earlier releases, this seed may fire a cancelled timer after a pause. Grading never does. For the graded run, use --seed ${correctedSeed}.`;
+  return ['', ...indented(note, options)];
 }
 
 function markedLines({ file }: TaskResult, { failure }: TestResult, options: ReportOptions): readonly string[] {

@@ -7,6 +7,7 @@ import type { Table } from '../table.ts';
 import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
 import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
+import { decodeSeed } from '../seed-version.ts';
 
 /*
  * A generated case depends only on its seed. Fuzzing processes report the seed that fails, and a new process shrinks
@@ -61,13 +62,18 @@ export function defineFuzz(session: Session) {
   return async (targets: readonly FuzzTarget[]): Promise<void> => {
     const { fuzzSeeds, options } = session.binding;
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
-    for (const seed of fuzzSeeds?.() ?? [options.firstSeed]) {
+    const check = async (seed: number): Promise<void> => {
       const target = randomFor(seed, 'fuzz target').pick(weighted);
       for (const one of target.followUp ? [target, { ...target, check: target.followUp }] : [target]) {
         const generated = new GeneratedCase(session, one, seed);
         await generated.check();
         if (options.tell === 'whole') await generated.rerun();
       }
+    };
+    for (const encoded of fuzzSeeds?.() ?? [options.firstSeed]) {
+      const { seed, version } = decodeSeed(encoded);
+      const isSaved = options.search?.savedSeeds.includes(encoded);
+      await (isSaved ? session.caseRunner.withSeedVersion(version, () => check(seed)) : check(seed));
     }
   };
 }

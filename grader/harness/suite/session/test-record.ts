@@ -11,6 +11,8 @@ export class TestRecord {
   /** Coverage counters. */
   readonly reach: Record<string, number> = {};
   hash = '';
+  /** The seeds that replay their runs only together with their version. */
+  readonly versionedSeeds = new Set<number>();
   /** Runs that don't count, because the reference fails them too. */
   readonly discardedRuns: SuiteFault[] = [];
   /** Mistakes in how the test is written. They don't affect the verdict. */
@@ -37,6 +39,7 @@ export class TestRecord {
   copy(): TestRecord {
     return Object.assign(new TestRecord(), this, {
       reach: { ...this.reach },
+      versionedSeeds: new Set(this.versionedSeeds),
       discardedRuns: [...this.discardedRuns],
       suiteProblems: [...this.suiteProblems],
       cases: [...this.cases],

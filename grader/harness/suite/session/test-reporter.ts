@@ -5,6 +5,7 @@ import { formatTranscript } from '../../transcript/transcript.ts';
 import type { EarlyCheck, Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
 import { endingOf } from '../run-ending.ts';
 import type { SessionState } from './session-state.ts';
+import { encodeSeed } from '../seed-version.ts';
 
 interface TestOutcome {
   readonly verdict: TestVerdict;
@@ -35,13 +36,16 @@ export class TestReporter {
    * run.
    */
   transcript(run: Run, { during, seed }: Pick<RunTranscript, 'during' | 'seed'>, kind: 'shown' | 'whole'): void {
-    const { tell, traces } = this.#state.binding.options;
+    const { binding, record } = this.#state;
+    const { tell, traces, seedVersion } = binding.options;
     if (tell !== kind || this.#state.isRerun) return;
     const { trace } = run;
     const ending = endingOf(run);
+    const isOutdated = seed !== undefined && seedVersion === 1 && record.versionedSeeds.has(seed);
     this.#emitTranscript({
       during,
       ...(seed !== undefined && { seed }),
+      ...(isOutdated && { correctedSeed: encodeSeed(seed, 2) }),
       events: trace.events.length,
       hash: trace.hash(),
       lines: formatTranscript(trace.events),
@@ -57,12 +61,25 @@ export class TestReporter {
   }
 
   #emitTranscript(run: RunTranscript): void {
-    this.#state.binding.emit({ kind: 'told', test: this.#state.testName, run });
+    this.#state.binding.emit({ kind: 'told', test: this.#state.testName, run: this.#withEncodedSeed(run) });
+  }
+
+  #withEncodedSeed<T extends { readonly seed?: number }>(reported: T): T {
+    const { seed } = reported;
+    if (seed === undefined) return reported;
+    const { binding, record } = this.#state;
+    const version = binding.options.seedVersion ?? (record.versionedSeeds.has(seed) ? 2 : 1);
+    return { ...reported, seed: encodeSeed(seed, version) };
   }
 
   /** Emits the verdict ahead of `end`. Call it before running the submission again, because that may hang or crash. */
   verdict(verdict: TestVerdict, failure?: Failure): void {
-    this.#state.binding.emit({ kind: 'ended', test: this.#state.testName, verdict, ...(failure && { failure }) });
+    this.#state.binding.emit({
+      kind: 'ended',
+      test: this.#state.testName,
+      verdict,
+      ...(failure && { failure: this.#withEncodedSeed(failure) }),
+    });
   }
 
   earlyCheck(check: EarlyCheck): void {
@@ -78,13 +95,13 @@ export class TestReporter {
       kind: 'end',
       test: testName,
       verdict,
-      ...(failure && { failure }),
+      ...(failure && { failure: this.#withEncodedSeed(failure) }),
       ...(output && { output }),
       reach,
       runs,
       events,
       ...(hash !== '' && { hash }),
-      ...(discardedRuns.length > 0 && { suiteFaults: discardedRuns }),
+      ...(discardedRuns.length > 0 && { suiteFaults: discardedRuns.map((run) => this.#withEncodedSeed(run)) }),
       ...(suiteProblems.length > 0 && { suiteProblems }),
       ...(cases.length > 0 && { cases }),
       ...(measurements.length > 0 && { measurements }),
