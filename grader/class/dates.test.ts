@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseTime, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
+import { compareTimes, parseTime, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
 
 const read = (text: string) => toIso(toUniqueInstant(parseTime(text), 'Europe/Berlin'));
 
@@ -83,4 +83,15 @@ test.each([
   ['2026-12-25 12:00 AEST', 'Australia/Sydney'],
 ])('refuses %s in %s', (text, localZone) => {
   expect(() => parseTime(text, localZone)).toThrow('not a unique time zone');
+});
+
+test.each([
+  ['2026-12-20 23:00 UTC', '2026-12-20 19:00 -06:00', undefined],
+  ['2026-12-20 23:00 UTC', '2026-12-20 19:00', 'America/Chicago'],
+  ['2026-12-20 18:00 -06:00', '2026-12-20 19:00', undefined],
+  ['soon', '2026-12-20 19:00', undefined],
+  [null, '2026-12-20 19:00', undefined],
+])('%s comes before %s, with the default zone %s', (earlier, later, zone) => {
+  expect(compareTimes(earlier, later, zone)).toBeLessThan(0);
+  expect(compareTimes(later, earlier, zone)).toBeGreaterThan(0);
 });

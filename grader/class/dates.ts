@@ -231,3 +231,16 @@ export function describeTime(iso: string, zone: string): string {
   const time = DateTime.fromISO(iso, { zone, locale: 'en-US' });
   return time.toFormat(`cccc yyyy-MM-dd HH:mm:ss ${time.isOffsetFixed ? "'UTC'ZZ" : "z ('UTC'ZZ)"}`);
 }
+
+/**
+ * Orders written times by their instants, after those that are missing or can't be read. A time without a zone is in
+ * `zone`, or else in the other time's.
+ */
+export function compareTimes(a: string | null, b: string | null, zone?: string): number {
+  // Parsing is slow, and most students have one attempt or one time.
+  if (a === b) return 0;
+  const [first, second] = [tryParseTime(a ?? '', zone), tryParseTime(b ?? '', zone)];
+  if (!first || !second) return Number(first !== null) - Number(second !== null);
+  const defaultZone = zone ?? first.zone ?? second.zone ?? 'UTC';
+  return toInstant(first, defaultZone).toMillis() - toInstant(second, defaultZone).toMillis();
+}

@@ -114,6 +114,12 @@ test.each([
     /extension of Ada \(1\) can’t be read/,
   ],
   ['two times', 'Status\nAda,1,2026-12-19 12:00,\nAda,1,2026-12-21 12:00,', 9, /latest submission time/],
+  [
+    'two times in different zones',
+    'Status\nAda,1,2026-12-20 17:00 UTC,\nAda,1,2026-12-20 12:00 -06:00,',
+    9,
+    /latest submission time/,
+  ],
 ])('a roster with %s', async (_, rest, points, warning) => {
   const people = `Name,ID,Submission Time,${rest}`;
   const { marks, warnings } = await runClass({ 'ada/one.ts': 10 }, { people, due, latePenalty: '10' });

@@ -1,7 +1,7 @@
 import { lstat, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { compareTexts } from './compare-texts.ts';
-import { tryParseTime } from './dates.ts';
+import { compareTimes } from './dates.ts';
 import { fileNameKey } from './file-name-key.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
@@ -240,16 +240,10 @@ function groupAttempts(entries: readonly Entry[], refused: readonly RefusedEntry
 
 function compareEntries(a: Entry, b: Entry): number {
   return (
-    compareTimes(a.attempt, b.attempt) ||
+    compareTimes(a.attempt.time, b.attempt.time) ||
     (a.systemName?.order ?? 0) - (b.systemName?.order ?? 0) ||
     compareTexts(a.attempt.name, b.attempt.name)
   );
-}
-
-function compareTimes(a: Attempt, b: Attempt): number {
-  // Parsing is slow, and most students have one attempt or one time.
-  if (a.time === b.time) return 0;
-  return compareTexts(tryParseTime(a.time ?? '')?.local ?? '', tryParseTime(b.time ?? '')?.local ?? '');
 }
 
 /** Splits a folder in nbgrader's layout into its assignments, which have separate times. */
@@ -263,7 +257,7 @@ function attemptsOf({ attempt, assignments }: Entry): readonly Attempt[] {
     time,
     isAssignmentFolder: true,
   }));
-  return folders?.sort((a, b) => compareTimes(a, b) || compareTexts(a.name, b.name)) ?? [attempt];
+  return folders?.sort((a, b) => compareTimes(a.time, b.time) || compareTexts(a.name, b.name)) ?? [attempt];
 }
 
 function toEntrant(entries: readonly Entry[]): Entrant {

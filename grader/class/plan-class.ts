@@ -1,6 +1,6 @@
 import { UsageError } from '../support/usage-error.ts';
 import { assignSubmissions, type Warning } from './assign.ts';
-import { tryParseTime } from './dates.ts';
+import { compareTimes, tryParseTime } from './dates.ts';
 import { applyDeadline, type Deadline } from './deadline.ts';
 import { mayContainWork, type Download, type Entrant, type RefusedEntry } from './download.ts';
 import { extendsName } from './file-name-key.ts';
@@ -157,10 +157,8 @@ function chooseTime(inDownload: string | null, inRoster: string | null, zone: st
 /** Returns the latest of some times, or one that can't be read, since that may be the latest. */
 function latestTime(texts: readonly string[], zone: string | undefined): string | null {
   if (texts.length < 2) return texts[0] ?? null;
-  const localOf = (text: string): string | undefined => tryParseTime(text, zone)?.local;
   return (
-    texts.find((text) => localOf(text) === undefined) ??
-    texts.reduce((a, b) => ((localOf(b) ?? '') > (localOf(a) ?? '') ? b : a))
+    texts.find((text) => !tryParseTime(text, zone)) ?? texts.reduce((a, b) => (compareTimes(b, a, zone) > 0 ? b : a))
   );
 }
 
