@@ -2,7 +2,6 @@ import { canonicalText, isRecord } from '../harness/kernel/plain.ts';
 import type { KvRequest } from '../harness/node/kv.ts';
 import type { Message } from '../harness/node/node.ts';
 import type { Plain } from '../harness/node/plain.ts';
-import type { ClientBinding } from './client-binding.ts';
 import type { Body } from './wire.ts';
 
 /** The required fields and the success reply type of each request. */
@@ -21,14 +20,14 @@ export const replyFields: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * The binding for Maelstrom's lin-kv workload. The program receives each key as canonical JSON text with sorted object
+ * Translates Maelstrom's lin-kv messages. The program receives each key as canonical JSON text with sorted object
  * keys: `0` for 0 and `"0"` for "0". The client's name and message id serve as its session and sequence number (Raft
  * §8): a client has one request outstanding, and its ids increase.
  */
-export const linKv: ClientBinding = {
-  workload: 'lin-kv',
+export const linKv = {
   types: Object.keys(operations),
-  toMessage: (from, body) => {
+  /** Converts a request body to the program's message, or explains why it is malformed. */
+  toMessage: (from: string, body: Body & { readonly msg_id: number }): Message | { readonly problem: string } => {
     const type = body.type as keyof typeof operations;
     const missing = operations[type].requiredFields.find((field) => body[field] === undefined);
     if (missing !== undefined) return { problem: `a ${type} needs \`${missing}\`` };
@@ -42,7 +41,8 @@ export const linKv: ClientBinding = {
         return { type, ...common, from: body['from'] as Plain, to: body['to'] as Plain } satisfies KvRequest as Message;
     }
   },
-  toBody: (request, reply) => {
+  /** Converts the program's reply to a body, or explains why it is invalid. The caller adds the message ids. */
+  toBody: (request: Message, reply: unknown): Body | { readonly problem: string } => {
     if (!isRecord(reply) || typeof reply['type'] !== 'string') return { problem: 'it is not an object with a `type`' };
     const { type } = reply;
     const { ok } = operations[request.type as keyof typeof operations];

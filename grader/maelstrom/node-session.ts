@@ -3,7 +3,7 @@ import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message } from '../harness/node/node.ts';
 import { escapeText } from '../support/escape.ts';
-import type { ClientBinding } from './client-binding.ts';
+import { linKv } from './lin-kv.ts';
 import { formatNodeError } from './format-fault.ts';
 import { LiveServer } from './live-server.ts';
 import { DiskProblem, type NodeDisk } from './node-disk.ts';
@@ -21,7 +21,6 @@ export interface SessionOptions {
   /** Creates the node that runs the task's code. */
   readonly open: OpenNode;
   /** Translates between Maelstrom's client messages and the node's own. */
-  readonly binding: ClientBinding;
   readonly openDisk: (node: string) => Promise<NodeDisk>;
   readonly seed: number;
   readonly time: RealTime;
@@ -176,20 +175,19 @@ export class NodeSession {
   }
 
   #fromClient(src: string, body: Body): void {
-    const { binding } = this.#options;
     const { msg_id: msgId, type } = body;
     // Nodes send no requests to clients, so this reply is unexpected.
     if (body.in_reply_to !== undefined) return this.#warn(`${excerpt(src)} sent a reply that matches no request.`);
     if (msgId === undefined)
       return this.#warn(`${excerpt(src)} sent a request without \`msg_id\`: it can't be answered.`);
-    if (!binding.types.includes(type))
+    if (!linKv.types.includes(type))
       return this.#sendError(
         src,
         body,
         'not-supported',
-        `unsupported request \`${type}\`; supported types: ${binding.types.join(', ')}`,
+        `unsupported request \`${type}\`; supported types: ${linKv.types.join(', ')}`,
       );
-    const message = binding.toMessage(src, { ...body, msg_id: msgId });
+    const message = linKv.toMessage(src, { ...body, msg_id: msgId });
     if ('problem' in message) return this.#sendError(src, body, 'malformed-request', message.problem);
     this.#server?.request(src, frozenCopy(message), msgId);
   }
@@ -204,7 +202,7 @@ export class NodeSession {
 
   #sendReply(to: string, request: Message, reply: unknown, inReplyTo: number): void {
     if (this.#peers.includes(to)) return this.#respond(to, inReplyTo, replyBody(request, reply));
-    const body = this.#options.binding.toBody(request, reply);
+    const body = linKv.toBody(request, reply);
     if (!('problem' in body)) return this.#respond(to, inReplyTo, body);
     const text = `the answer to a ${request.type} can't be sent: ${String(body.problem)}`;
     this.#warn(`${text}. Got: ${excerpt(printable(reply))}`);

@@ -2,17 +2,12 @@ import { join } from 'node:path';
 import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { hostInRealm, type CompiledNodeCode } from './host-in-realm.ts';
 import { exitCodes, type ExitCode } from '../results/exit-code.ts';
-import type { ClientBinding } from './client-binding.ts';
 import { formatLoadFault } from './format-fault.ts';
 import { LINE_CHARACTERS_MAX, readLines } from '../isolate/read-lines.ts';
-import { linKv } from './lin-kv.ts';
 import { openNodeDisk } from './node-disk.ts';
 import { NodeSession } from './node-session.ts';
 import { realTime } from './real-time.ts';
 import { takeOverStdio, type Stdio } from './take-over-stdio.ts';
-
-/** The translator of Maelstrom's client messages for each task module (part) that can serve clients. */
-export const clientBindings: Readonly<Record<string, ClientBinding>> = { store: linKv, wholeRaft: linKv };
 
 export interface NodeSettings {
   /** The folder for the disk file, which is named after the server. */
@@ -31,8 +26,6 @@ export async function runTaskNode(
   settings: NodeSettings,
   onLoaded: () => void = () => undefined,
 ): Promise<ExitCode> {
-  const binding = clientBindings[code.part];
-  if (!binding) throw new Error(`The part ${code.part} has no Maelstrom workload.`);
   const outputClosed = new AbortController();
   const stdio = takeOverStdio(() => outputClosed.abort());
   process.setSourceMapsEnabled(true);
@@ -44,24 +37,22 @@ export async function runTaskNode(
     stdio.log(formatLoadFault(fault));
     return exitCodes.notLoaded;
   }
-  return serve({ open: (init) => host.openNode(0, init), binding, stdio, settings, outputClosed: outputClosed.signal });
+  return serve({ open: (init) => host.openNode(0, init), stdio, settings, outputClosed: outputClosed.signal });
 }
 
 export interface ServeOptions {
   /** Creates the node that runs the task's code. */
   readonly open: OpenNode;
-  readonly binding: ClientBinding;
   readonly stdio: Stdio;
   readonly settings: NodeSettings;
   readonly outputClosed?: AbortSignal;
 }
 
 /** Runs a node session on standard input until it ends, and returns the exit code. */
-export async function serve({ open, binding, stdio, settings, outputClosed }: ServeOptions): Promise<ExitCode> {
+export async function serve({ open, stdio, settings, outputClosed }: ServeOptions): Promise<ExitCode> {
   const { dir, keepsDisk, seed } = settings;
   const session = new NodeSession({
     open,
-    binding,
     openDisk: (node) => openNodeDisk(dir, node, keepsDisk),
     seed,
     time: realTime,

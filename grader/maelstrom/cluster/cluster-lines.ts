@@ -1,4 +1,5 @@
 import { escapeText } from '../../support/escape.ts';
+import { plural } from '../../support/plural.ts';
 import { historyLines, type HistoryOptions } from '../../report/terminal/history-lines.ts';
 import { historyView } from '../../report/views/history-view.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -75,8 +76,4 @@ function countsText({ ok, fail, info }: Counts): string {
 
 function formatSeconds(ms: number): string {
   return `${(ms / 1000).toFixed(ms < 100_000 ? 2 : 0)} s`;
-}
-
-function plural(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

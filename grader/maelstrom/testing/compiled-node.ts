@@ -7,14 +7,13 @@ import type { NodeCommand } from '../cluster/node-process.ts';
 /** An entry point that serves the test program named by its argument, with its disk in the working directory. */
 const ENTRY = `
 import { openLive } from '../../harness/cluster/live-node.ts';
-import { linKv } from '../lin-kv.ts';
 import { serve } from '../run-node.ts';
 import { takeOverStdio } from '../take-over-stdio.ts';
 import * as programs from './programs.ts';
 
 const stdio = takeOverStdio(() => process.exit(0));
 const open = (birth) => openLive(programs[process.argv[2]], birth, []);
-process.exit(await serve({ open, binding: linKv, stdio, settings: { dir: process.cwd(), keepsDisk: true, seed: 1 } }));
+process.exit(await serve({ open, stdio, settings: { dir: process.cwd(), keepsDisk: true, seed: 1 } }));
 `;
 
 /** Compiles the test programs. Returns a function that gives the command for running one as a node. */

@@ -1,7 +1,6 @@
 import { openLive } from '../../harness/cluster/live-node.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { NodeProgram } from '../../harness/node/node.ts';
-import { linKv } from '../lin-kv.ts';
 import type { NodeDisk } from '../node-disk.ts';
 import { NodeSession, type SessionEnd } from '../node-session.ts';
 import type { RealTime } from '../real-time.ts';
@@ -62,7 +61,6 @@ export function createSessionFixture(
   const openDisk = (): Promise<NodeDisk> => Promise.resolve({ incarnation, contents, write });
   const session = new NodeSession({
     open: (init) => openLive(program as unknown as NodeProgram<object>, init, ['/learner.ts']),
-    binding: linKv,
     openDisk,
     seed: 1,
     time,
