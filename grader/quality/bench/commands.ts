@@ -11,9 +11,9 @@ import {
 
 /*
  * Measures the cold-start time and peak total memory of commands in a solved workbook, relative to `vitest run` with
- * one empty test. Run from the workbook root:
- *   npx esbuild grader/quality/bench/commands.ts --bundle --platform=node --format=esm --packages=external --outfile=node_modules/.cache/commands.mjs
- *   node node_modules/.cache/commands.mjs
+ * one empty test.
+ *
+ *   npm run proof -- speed commands
  */
 
 const ROUNDS = 3;

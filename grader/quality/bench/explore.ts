@@ -13,9 +13,7 @@ import { openWith } from '../../testing/harness/small-cluster.ts';
  * stores whole states under string keys. Both run in one process; only the ratio carries over to other machines. With
  * state merging off, both must find the same number of states.
  *
- * Node.js 20 can't run TypeScript, so bundle it first:
- *   npx esbuild grader/quality/bench/explore.ts --bundle --platform=node --format=esm --alias:#harness/suite=./grader/testing/harness/collected-suite.ts --outfile=node_modules/.cache/explore.mjs
- *   node node_modules/.cache/explore.mjs
+ *   npm run proof -- speed explore
  */
 
 /** The naive search is too slow to go further. */

@@ -13,9 +13,7 @@ import { openWith, smallCluster } from '../../testing/harness/small-cluster.ts';
  * Measures the simulator's message throughput relative to a bare heap that moves the same messages. Both run in one
  * process; only the ratio carries over to other machines.
  *
- * Node.js 20 can't run TypeScript, so bundle it first:
- *   npx esbuild grader/quality/bench/kernel.ts --bundle --platform=node --format=esm --outfile=node_modules/.cache/kernel.mjs
- *   node node_modules/.cache/kernel.mjs
+ *   npm run proof -- speed kernel
  */
 
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -183,11 +181,9 @@ const loops: readonly Loop[] = [
 
 /** Runs the loops in several interleaved rounds and reports each one's best CPU time, since noise only slows a run. */
 async function main(): Promise<void> {
-  const filter = process.argv[2];
-  const selected = loops.filter(({ name }) => filter === undefined || name.includes(filter) || name.startsWith('bare'));
   const best = new Map<string, number>();
   for (let round = 0; round < ROUNDS; round++) {
-    for (const { name, run } of selected) {
+    for (const { name, run } of loops) {
       const before = process.cpuUsage();
       const events = await run();
       const { user, system } = process.cpuUsage(before);

@@ -16,9 +16,7 @@ import { isLinearizableByBruteForce } from '../../testing/harness/wing-gong.ts';
  * ("fold"), relative to applying the operation to the specification once. For small histories it also counts the
  * operations that Wing and Gong's search tries without memoization. Only the ratios carry over to other machines.
  *
- * Node.js 20 can't run TypeScript, so bundle it first:
- *   npx esbuild grader/quality/bench/linearizability.ts --bundle --platform=node --format=esm --outfile=node_modules/.cache/linearizability.mjs
- *   node node_modules/.cache/linearizability.mjs
+ *   npm run proof -- speed linearizability
  */
 
 const ROUNDS = 3;
