@@ -10,9 +10,9 @@ const VALUE_LENGTH_MAX = 48;
 const ELEMENTS_MAX = 12;
 
 /** Formats a value for a note in a code frame. Returns undefined if it has no short form. */
-export function describeValue(value: unknown, lengthMax = VALUE_LENGTH_MAX): string | undefined {
+export function describeValue(value: unknown): string | undefined {
   const text = isSmall(value, 3) ? valueText(value) : undefined;
-  if (text !== undefined && text.length <= lengthMax) return text;
+  if (text !== undefined && text.length <= VALUE_LENGTH_MAX) return text;
   const size = Array.isArray(value) ? value.length : value instanceof Map || value instanceof Set ? value.size : null;
   return size === null ? undefined : `(${size} ${size === 1 ? 'item' : 'items'})`;
 }

@@ -1,4 +1,4 @@
-import { entryOf, lastDiscardedIndexOf, termOf, type RaftStateCopy } from '../accessors.ts';
+import { lastDiscardedIndexOf, termOf } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
@@ -57,7 +57,7 @@ function recordCommits(memory: CheckerState, { node, before, after }: StepEvent<
   // This includes entries committed in the step that elects the leader.
   const committed: CommittedEntry[] = [];
   for (let index = before.commitIndex + 1; index <= after.commitIndex; index++) {
-    const term = termAt(after, index);
+    const term = termOf(after, index);
     if (term === undefined) continue;
     const entry = { index, term, inTerm: after.currentTerm, by: node };
     const incomplete = memory.elected.find((leader) => lacks(leader, entry));
@@ -65,10 +65,6 @@ function recordCommits(memory: CheckerState, { node, before, after }: StepEvent<
     committed.push(entry);
   }
   return committed.length === 0 ? memory : { ...memory, committed: [...memory.committed, ...committed] };
-}
-
-function termAt(state: RaftStateCopy, index: Index): Term | undefined {
-  return entryOf(state, index)?.term ?? termOf(state, index);
 }
 
 function lacks(leader: ElectedLeader, entry: CommittedEntry): boolean {
