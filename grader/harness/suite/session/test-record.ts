@@ -11,7 +11,7 @@ export class TestRecord {
   /** Coverage counters. */
   readonly reach: Record<string, number> = {};
   hash = '';
-  /** The seeds that replay their runs only together with their version. */
+  /** Seeds whose runs depend on the seed version. Copies share this set, which grows throughout a fuzz search. */
   readonly versionedSeeds = new Set<number>();
   /** Runs that don't count, because the reference fails them too. */
   readonly discardedRuns: SuiteFault[] = [];
@@ -39,7 +39,6 @@ export class TestRecord {
   copy(): TestRecord {
     return Object.assign(new TestRecord(), this, {
       reach: { ...this.reach },
-      versionedSeeds: new Set(this.versionedSeeds),
       discardedRuns: [...this.discardedRuns],
       suiteProblems: [...this.suiteProblems],
       cases: [...this.cases],
