@@ -70,7 +70,7 @@ export function suiteOptions({ seeds, seed, fresh }: RunArguments): SuiteOptions
 }
 
 /** The options that repeat the runs of a reported seed. Without one, they repeat the first runs of a grading. */
-export function replayOptions(seed: number | undefined): SuiteOptions {
+export function suiteOptionsForReplay(seed: number | undefined): SuiteOptions {
   return { ...suiteOptions({ seed, seeds: 1 }), ...(seed !== undefined && { seedVersion: decodeSeed(seed).version }) };
 }
 

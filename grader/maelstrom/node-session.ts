@@ -20,7 +20,6 @@ const EXCERPT_LENGTH = 120;
 export interface SessionOptions {
   /** Creates the node that runs the task's code. */
   readonly open: OpenNode;
-  /** Translates between Maelstrom's client messages and the node's own. */
   readonly openDisk: (node: string) => Promise<NodeDisk>;
   readonly seed: number;
   readonly time: RealTime;

@@ -6,7 +6,7 @@ import type { Task, TestResult } from '../../results/model.ts';
 import type { PlayOptions } from '../../play/play-setup.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { replayOptions } from '../options.ts';
+import { suiteOptionsForReplay } from '../options.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { Session } from '../session.ts';
 import { rerunTests } from './rerun-tests.ts';
@@ -33,7 +33,7 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
     );
     return exitCodes.failed;
   }
-  const results = await rerunTests(session, task, [failed.name], replayOptions(failed.failure?.seed));
+  const results = await rerunTests(session, task, [failed.name], suiteOptionsForReplay(failed.failure?.seed));
   if (typeof results === 'number') return results;
   const [rerun] = results;
   // `playable` holds the data needed to step through the run in the browser.

@@ -10,7 +10,7 @@ import { searchForFailure, type FuzzOutcome, type FuzzRequest } from '../../runn
 import { readSource } from '../../runner/source/read-source.ts';
 import { plural } from '../../support/plural.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { replayOptions } from '../options.ts';
+import { suiteOptionsForReplay } from '../options.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -102,9 +102,14 @@ async function reportFailure(
   const seedOf = (result: TaskResult): number => (isKnown ? seed : reportedSeedOf(result, seed));
   // Saved first, because the rerun may be interrupted.
   const seedNotSaved = await saveFailingSeed(root, task.id, seedOf(found));
-  const rerun = await runWithStatus(session, [task], isKnown ? replayOptions(seed) : { firstSeed: seed, seeds: 1 }, {
-    wanted: (name) => name === FUZZ_TEST.name,
-  });
+  const rerun = await runWithStatus(
+    session,
+    [task],
+    isKnown ? suiteOptionsForReplay(seed) : { firstSeed: seed, seeds: 1 },
+    {
+      wanted: (name) => name === FUZZ_TEST.name,
+    },
+  );
   if (rerun.interrupted) return exitCodes.interrupted;
   const alone = { ...rerun, tasks: [fuzzResultOf(rerun)] };
   const isRepeatable = exitCodeOf(alone) === exitCodes.failed;
@@ -117,7 +122,10 @@ async function reportFailure(
   return exitCodes.failed;
 }
 
-/** A hang records no seed, so it is unknown whether its run depends on the seed's version. A row never does. */
+/**
+ * Returns the encoded seed that replays a new failure. Table rows are the same in both seed versions. Any other failure
+ * without a seed, such as a hang, gets version 2, in which it was found.
+ */
 function reportedSeedOf({ tests: [test] }: TaskResult, seed: number): number {
   return test?.failure?.seed ?? (test?.failure?.rows ? seed : encodeSeed(seed, 2));
 }

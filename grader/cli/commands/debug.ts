@@ -16,7 +16,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
-import { fuzzOption, runOptions, replayOptions, requireInteger, taskArgument } from '../options.ts';
+import { fuzzOption, runOptions, suiteOptionsForReplay, requireInteger, taskArgument } from '../options.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -121,7 +121,7 @@ function targetNamed({ manifest }: Task, name: string, seed: number | undefined)
 async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
   // Skip exhaustive tests, which use no seed.
   const tests = simulatedTestNames(task.manifest);
-  const results = await rerunTests(session, task, tests, replayOptions(seed));
+  const results = await rerunTests(session, task, tests, suiteOptionsForReplay(seed));
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');
   if (failing) return targetNamed(task, failing.name, seed);
@@ -162,7 +162,7 @@ export async function debugTest(
   limits: Partial<Limits> = {},
 ): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
-  const options = replayOptions(seed);
+  const options = suiteOptionsForReplay(seed);
   // A watchdog that kills the test processes if this process dies.
   const guardian = startGuardian();
   const common: Omit<DebugRequest, 'signal'> = {

@@ -25,7 +25,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { fuzzOption, replayOptions, runOptions, type RunArguments, taskArgument } from '../options.ts';
+import { fuzzOption, suiteOptionsForReplay, runOptions, type RunArguments, taskArgument } from '../options.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
@@ -195,7 +195,7 @@ async function replay(
   // Runs that were shrunk independently can't be compared.
   const isWhole = args.whole || args.against !== undefined;
   const options = {
-    ...replayOptions(seed),
+    ...suiteOptionsForReplay(seed),
     // Selects the runs to transcribe: all of them unshrunk (`whole`), or only shrunk failures (`shown`).
     tell: isWhole ? 'whole' : 'shown',
     traces: page !== undefined,
@@ -235,7 +235,7 @@ async function replay(
   return result;
 }
 
-/** Prefers the seed of a selected test, and among those the counterexample's. */
+/** Returns a failing seed of the last grading, if any. Prefers the selected tests, and then the counterexample. */
 function lastFailingSeed(last: TaskResult, selected: readonly string[]): number | undefined {
   const seeded = [counterexampleOf(last) ?? [], last.tests].flat().filter(({ failure }) => failure?.seed !== undefined);
   return (seeded.find(({ name }) => selected.includes(name)) ?? seeded[0])?.failure?.seed;

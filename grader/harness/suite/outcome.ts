@@ -168,7 +168,7 @@ export interface RunTranscript {
   /** The scenario's or model's name. */
   readonly during: string;
   readonly seed?: number;
-  /** Set if grading may run this seed differently, because of its version: the seed that replays the graded run. */
+  /** The version 2 form of `seed`. Set if this run used version 1 and may differ from the graded run. */
   readonly correctedSeed?: number;
   /** The number of trace events. `hash` is their SHA-256, which is the same on every machine. */
   readonly events: number;
