@@ -2,47 +2,72 @@
 export const RELEASED_STARTER_DIGESTS: readonly string[] = [
   '7dac51112df12681', // task-01-log-replication
   'e065fb48dc2d86a1', // task-01-log-replication
+  '1e11eea86524c13a', // task-01-log-replication
   'a48e96d5560e3197', // task-02-log-matching
   '00e151e3f0c8c002', // task-02-log-matching
+  'a12cf14f2e8958e3', // task-02-log-matching
   '117fa7f43ac4fffc', // task-03-commitment
   '5bd45c69f9e0e255', // task-03-commitment
+  'f04808751e92bf97', // task-03-commitment
   'aa43510abf9d96b4', // task-04-state-machine
   '0eec9c251a269938', // task-04-state-machine
+  '847859ceb6948990', // task-04-state-machine
   '5203512c084bf10a', // task-05-election-restriction
   '99926b9ea4720394', // task-05-election-restriction
+  '2a74a54fba711773', // task-05-election-restriction
   'f6efe0be65375d3b', // task-06-live-commitment
   '3c9f145c7f509563', // task-06-live-commitment
+  '13dd2f33e4c97e01', // task-06-live-commitment
   '61206028460dea5f', // task-07-apply-channel
   'f4c61de75cf1c27d', // task-07-apply-channel
+  '1443c5f6f02c09b0', // task-07-apply-channel
   '194308c594a1a2ec', // task-08-no-op
   '02bf941790a90ec4', // task-08-no-op
+  '8aa3545129642746', // task-08-no-op
   'd480aba38fe740ea', // task-09-snapshots
   'ca92de0781306115', // task-09-snapshots
+  '47d8236482203515', // task-09-snapshots
   '64f8e0b792ba1882', // task-10-linearizable-kv
   '0e2d9816346f8797', // task-10-linearizable-kv
+  '3d4d3cc265252ffa', // task-10-linearizable-kv
   '9759db01a8c0367a', // task-11-paxos-prepare
   '0eda906c435c46dd', // task-11-paxos-prepare
+  '0cd38b20026b9c13', // task-11-paxos-prepare
   '6cdb20b26bcb4479', // task-12-paxos-accept
   '74d5cad9ecf4c89a', // task-12-paxos-accept
+  '84f4f0efc77e4d3e', // task-12-paxos-accept
   '77061a30c7678726', // task-13-paxos-safety
   '4c907379e22d1b37', // task-13-paxos-safety
+  '3cc00f775c57b546', // task-13-paxos-safety
   '43d6d1ff69e65e6d', // task-14-multi-paxos
   'ca7033a7873874e9', // task-14-multi-paxos
+  '6083f4c499b6cb11', // task-14-multi-paxos
   '17632030e174dac0', // task-15-raft-vs-multi-paxos
   '634dd541df30791e', // task-15-raft-vs-multi-paxos
+  '27510247d663f68b', // task-15-raft-vs-multi-paxos
   'c466ca56c8760556', // task-16-byzantine-faults
   '99922526a33dbd78', // task-16-byzantine-faults
+  'bc203a1d1160c520', // task-16-byzantine-faults
   'f678c24bcc6c2573', // task-17-pbft
   '83bbfcc632fd720e', // task-17-pbft
+  'a016ab2c8e0895bf', // task-17-pbft
   'f4a1fb29ee4a599f', // task-18-equivocation
   '0364645c29d01efe', // task-18-equivocation
+  '0f5a171fefc9208a', // task-18-equivocation
   '77ef4f14c85ba0ba', // task-19-fault-threshold
   '0f48869d29a5f064', // task-19-fault-threshold
+  'ccb10aa7e13ca3d0', // task-19-fault-threshold
   '616061ad012821df', // task-20-tendermint
   'cdeb191c23501024', // task-20-tendermint
+  'f5188436215722d7', // task-20-tendermint
   '55f94bfae60c0527', // lock-service
+  '9c4ea215fa18556e', // lock-service
   '050491d3f8d3b1dd', // membership
+  'a4454f7a6d57e724', // membership
   'edd31ebfc63c6396', // view-change
+  '0c7c792f694f5ce5', // view-change
   'f474cef4a82f62ff', // viewstamped
+  '710ca4ca81d9874c', // viewstamped
   '273fb1141f172e9f', // whole-raft
+  'c48d4e7709f3ceb2', // whole-raft
 ];
