@@ -15,7 +15,9 @@ const { tasks } = await discover(join(import.meta.dirname, '..'));
 const book = emptyWorkbook();
 
 // The reference can't stand in for the stubs of a whole node, so such a file gets no early check.
-const divisible = sample(tasks.filter(({ id, manifest }) => manifest.exports.length > 1 && id !== 'whole-raft'));
+const divisible = sample(
+  tasks.filter(({ id, manifest }) => !manifest.checkpoints && manifest.exports.length > 1 && id !== 'whole-raft'),
+);
 const ids = divisible.map(({ id }) => id);
 const written = new Map<string, readonly string[]>();
 let results: RunResult['tasks'];

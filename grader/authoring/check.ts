@@ -2,6 +2,7 @@ import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Variant } from './variants.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
+import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
 
 /** Names of the workbook's built-in test suites. */
 export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
@@ -20,7 +21,7 @@ export interface GradedVariant {
   readonly alone: string | null;
   readonly withCode: string | null;
   /** The result as a learner gets it, with only the mistakes that explain the counterexample. */
-  readonly reported?: Pick<TaskResult, 'counterexample' | 'diagnoses'> | undefined;
+  readonly reported?: TaskResult | undefined;
   /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
   readonly mistakeProblems?: readonly string[];
 }
@@ -39,6 +40,9 @@ export interface TaskCheck {
   readonly title: string;
   readonly holder: CodeHostKind;
   readonly designs: readonly DesignCheck[];
+  /** The points after each step but the last, and those of the files that do nothing. Empty without checkpoints. */
+  readonly checkpoints: readonly DesignCheck[];
+  readonly doNothing: readonly DesignCheck[];
   readonly mutants: readonly MutantCheck[];
   /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
   readonly undiagnosed: readonly MutantOutcome[];
@@ -92,6 +96,8 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
     title,
     holder: host,
     designs: graded.filter(isDesign).map(designCheck),
+    checkpoints: graded.filter(({ variant }) => variant.kind === 'checkpoint').map(designCheck),
+    doNothing: graded.filter(({ variant }) => variant.kind === 'do-nothing').map(designCheck),
     mutants: graded.filter(({ variant }) => !variant.isKillOnly).flatMap(mutantCheck),
     undiagnosed: graded.flatMap(({ variant: { design, planted, isKillOnly }, result }) =>
       planted && isKillOnly ? [{ ...planted, design, killedBy: failingSuites(result) }] : [],
@@ -105,6 +111,7 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
       // A malformed test can fail every variant, which would bury the cause.
       ...(suiteProblems.length > 0 ? suiteProblems : graded.flatMap(variantProblems)),
       ...graded.flatMap(({ mistakeProblems = [] }) => mistakeProblems),
+      ...pointProblems(graded),
       ...suiteFaultsIn(graded),
       ...unreached.map(
         (name) =>
@@ -115,21 +122,29 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
 }
 
 /** Lists the ways in which a variant's result differs from what its kind requires. */
-function variantProblems({ variant, result, alone, withCode }: GradedVariant): readonly string[] {
+function variantProblems(graded: GradedVariant): readonly string[] {
+  const { variant, result } = graded;
   const name = describeVariant(variant);
   if (result.problem) return [`${name} can't be loaded: ${result.problem.message}`];
   const errored = result.tests.find(isGraderError);
   if (errored) return [describeGraderError(name, errored)];
-  if (variant.isKillOnly) return survivalProblems(name, result);
+  if (variant.isKillOnly) return survivalProblems(name, graded);
   switch (variant.kind) {
     case 'starter':
       return result.tests
         .filter((test) => !isNotWritten(test))
         .map((test) => `The starter should fail “${test.name}” as not written; it ${describeVerdict(test)}.`);
     case 'mutant':
-      return mutantProblems(name, result, variant.planted?.mistake ?? '', { alone, withCode });
     case 'slip':
-      return survivalProblems(name, result);
+      return (
+        [survivalProblems, ownStepProblems, diagnosisProblems]
+          .map((check) => check(name, graded))
+          .find(({ length }) => length > 0) ?? []
+      );
+    case 'checkpoint':
+      return checkpointProblems(name, graded);
+    case 'do-nothing':
+      return doNothingProblems(name, result);
     case 'mix':
       return [...replacedPartProblems(name, result), ...failedTestProblems(name, result)];
     default:
@@ -209,23 +224,20 @@ function replacedPartProblems(name: string, { standIns = [] }: TaskResult): read
   );
 }
 
-function survivalProblems(name: string, result: TaskResult): readonly string[] {
-  return failingSuites(result).length > 0
+function survivalProblems(name: string, { variant: { step }, result }: GradedVariant): readonly string[] {
+  return result.tests.some((test) => isFailed(test) && (step === undefined || test.step === step))
     ? []
-    : [`${name} survives: no test fails. Add a row or scenario that detects it.`];
+    : [
+        `${name} survives: no test${step === undefined ? '' : ` of step ${step}`} fails. Add a row or scenario that detects it.`,
+      ];
 }
 
-function mutantProblems(
-  name: string,
-  result: TaskResult,
-  mistake: string,
-  topDiagnoses: Pick<GradedVariant, 'alone' | 'withCode'>,
-): readonly string[] {
-  const survives = survivalProblems(name, result);
-  if (survives.length > 0) return survives;
+function diagnosisProblems(name: string, { variant, alone, withCode }: GradedVariant): readonly string[] {
+  const mistake = variant.planted?.mistake;
+  if (mistake === undefined) return [];
   const modes = [
-    ['', topDiagnoses.withCode],
-    [' without the syntax tree', topDiagnoses.alone],
+    ['', withCode],
+    [' without the syntax tree', alone],
   ] as const;
   return modes
     .filter(([, diagnosed]) => diagnosed !== mistake)

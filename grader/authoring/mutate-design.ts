@@ -29,7 +29,7 @@ export async function mutateDesign(root: string, file: string, mutant: Mutant | 
  * Whether the edits applied, and the result compiles and declares every name that it uses. A snippet can still match
  * although its replacement uses a renamed variable, or declares a name that is now taken.
  */
-async function fits(mutated: Mutated): Promise<boolean> {
+export async function fits(mutated: Mutated): Promise<boolean> {
   if ('problem' in mutated) return false;
   const { transform } = await import('esbuild');
   const compiled = await transform(mutated.code, { loader: 'ts' }).catch(() => undefined);

@@ -19,6 +19,7 @@ import { buildMixes } from './mixes.ts';
 import { readMutantFiles, type MutantFile } from './mutant-files.ts';
 import { buildVariants, type Variant } from './variants.ts';
 import { SOLUTION_FOLDERS } from '../workbook/task-folders.ts';
+import { mistakeStepProblems } from './checkpoints/step-problems.ts';
 
 /** The inputs of `grade dev check`, collected before any test runs. */
 export interface PreparedCheck {
@@ -73,7 +74,7 @@ export async function prepareMistakeCheck(
   const built = await Promise.all(
     candidates.map(async (task) => {
       const files = await readMutantFiles(root, task.id);
-      return { task, files, ...(await buildVariants(root, task, files, folder, mistake.id)) };
+      return { task, files, ...(await buildVariants(root, task, files, folder, { mistake: mistake.id, mistakes })) };
     }),
   );
   const labels =
@@ -112,13 +113,14 @@ async function prepareTask(
 ): Promise<PreparedTask & { readonly problems: readonly string[] }> {
   const files = await readMutantFiles(root, task.id);
   const [built, contents, starterDrift] = await Promise.all([
-    buildVariants(root, task, files, folder),
+    buildVariants(root, task, files, folder, { mistakes }),
     contentProblems(root, task),
     starterProblems(root, task),
   ]);
   const taskMistakes = mistakes.filter((mistake) => mistake.task === task.id);
   const mutantProblems = [
     ...missingMutantProblems(taskMistakes, files.flatMap(labelsOf)),
+    ...(built.problems.length === 0 ? mistakeStepProblems(task, mistakes, built.variants) : []),
     ...affectsProblems(taskMistakes, task.manifest.exports),
     ...files.flatMap((one) => unknownMistakeProblems(mistakes, one.file, labelsOf(one))),
   ];

@@ -1,13 +1,17 @@
 import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { pathIn } from '../support/path-in.ts';
-import { mutantName } from './mutant.ts';
+import { mutantName, type Mutant, type UnnamedMutant } from './mutant.ts';
 import type { MutantFile } from './mutant-files.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { loadStarter } from './starter-of.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
+import type { Mistake } from '../diagnosis/mistake.ts';
+import { messageOf } from '../support/message-of.ts';
+import { loadCheckpoints } from './checkpoints/load-checkpoints.ts';
+import { mutateCheckpoint, stepVariants, type DraftVariant } from './checkpoints/step-variants.ts';
 
 /**
  * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result:
@@ -16,9 +20,11 @@ import { solutionFolder } from '../workbook/task-folders.ts';
  * - `mutant`: a design with a catalogued mistake injected; must fail with that diagnosis.
  * - `slip`: an unnamed mutant, whose bug is not catalogued; must fail.
  * - `mix`: the reference combined with designs of the earlier tasks that it builds on; must pass.
+ * - `checkpoint`: the reference as it is after a step; must pass exactly the steps so far.
+ * - `do-nothing`: empty bodies, constants or returned arguments; must earn no points.
  */
 export interface Variant {
-  readonly kind: 'starter' | 'reference' | 'accepted' | 'mutant' | 'slip' | 'mix';
+  readonly kind: 'starter' | 'reference' | 'accepted' | 'mutant' | 'slip' | 'mix' | 'checkpoint' | 'do-nothing';
   /**
    * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
    */
@@ -31,6 +37,14 @@ export interface Variant {
   readonly isKillOnly?: true;
   /** See `Mutant.firstSuite`. */
   readonly firstSuite?: string | undefined;
+  /** A checkpoint's step, or the step by which a mutant must fail. A mutant runs no later tests. */
+  readonly step?: number | undefined;
+  /** Marks a mutant of that step's checkpoint. The last step's is the reference. */
+  readonly isInCheckpoint?: boolean;
+  /** See `CheckpointEntry.shows`. */
+  readonly shows?: readonly RegExp[] | undefined;
+  /** Marks a variant that `--brief` leaves out. */
+  readonly isForFullCheck?: true;
   /** The task, with the variant as its submission. */
   readonly task: Task;
 }
@@ -41,17 +55,23 @@ export interface Variants {
   readonly problems: readonly string[];
 }
 
+export interface VariantOptions {
+  /** Builds only the reference and this mistake's mutants. */
+  readonly mistake?: string;
+  /** The catalogue, which has the mistakes' steps. Without it, only finished files are built, and run every test. */
+  readonly mistakes?: readonly Mistake[];
+}
+
 /**
- * Builds a task's starter, design and mutant variants, writing generated files into `folder`. With `mistake`, builds
- * only the reference and that mistake's mutants. Drops `own`, the learner's solutions to earlier tasks, so that the
- * reference solutions are used instead.
+ * Builds a task's variants, writing generated files into `folder`. Drops `own`, the learner's solutions to earlier
+ * tasks, so that the reference solutions are used instead.
  */
 export async function buildVariants(
   root: string,
   { own: _own, ...task }: Task,
   files: readonly MutantFile[],
   folder: string,
-  mistake?: string,
+  { mistake, mistakes }: VariantOptions = {},
 ): Promise<Variants> {
   const designs = designsIn(root, task.id);
   if (designs === null) {
@@ -60,55 +80,91 @@ export async function buildVariants(
       problems: [`${solutionFolder(task.id)} needs exactly one TypeScript file besides mutants.ts: the reference.`],
     };
   }
-  const mutants = await buildMutantVariants(root, task, designs, files, folder, mistake);
+  const checkpoints = mistakes ? await loadCheckpoints(root, task).catch(messageOf) : null;
+  if (typeof checkpoints === 'string') return { variants: [], problems: [checkpoints] };
+  const context = { root, designs, checkpoints: checkpoints?.sources ?? [], mistakes: mistakes ?? [] };
+  const mutants = await Promise.all(
+    files.flatMap(({ file, mutants }) =>
+      mutants
+        .filter((mutant) => mistake === undefined || ('mistake' in mutant && mutant.mistake === mistake))
+        .map((mutant) => mutantVariants(context, file, mutant)),
+    ),
+  ).then((lists) => lists.flat());
+  const write = (drafts: readonly DraftVariant[]): Promise<readonly Variant[]> =>
+    Promise.all(
+      drafts.map((draft, i) => writeVariant(task, draft, join(folder, `${task.id}-${draft.kind}-${i + 1}.ts`))),
+    );
   const correct = [...designs].map(([design, submission]): Variant => {
     return { kind: design === REFERENCE ? 'reference' : 'accepted', design, task: { ...task, submission } };
   });
   const others =
     mistake === undefined
-      ? [await buildStarterVariant(root, task, folder), ...correct]
+      ? [
+          ...(await write([{ kind: 'starter', design: 'starter', code: (await loadStarter(root, task)) ?? '' }])),
+          ...correct,
+          ...(await write(checkpoints ? stepVariants(checkpoints, task.manifest.exports) : [])),
+        ]
       : correct.filter(({ kind }) => kind === 'reference');
-  return { variants: [...others, ...mutants.variants], problems: mutants.problems };
-}
-
-async function buildStarterVariant(root: string, task: Task, folder: string): Promise<Variant> {
-  const submission = join(folder, `${task.id}-starter.ts`);
-  await writeFile(submission, (await loadStarter(root, task)) ?? '');
-  return { kind: 'starter', design: 'starter', task: { ...task, submission } };
-}
-
-async function buildMutantVariants(
-  root: string,
-  task: Task,
-  designs: ReadonlyMap<string, string>,
-  files: readonly MutantFile[],
-  folder: string,
-  mistake: string | undefined,
-): Promise<Variants> {
-  if (files.length === 0)
-    return {
-      variants: [],
-      problems: [`${solutionFolder(task.id)}/mutants.ts is missing. Create it, with mutants for each common mistake.`],
-    };
-  const selected = files
-    .flatMap(({ file, mutants }) => mutants.map((mutant) => ({ file, mutant })))
-    .filter(({ mutant }) => mistake === undefined || ('mistake' in mutant && mutant.mistake === mistake));
-  const built = await Promise.all(
-    selected.map(async ({ file, mutant }, i): Promise<Variant | string> => {
-      const { design = REFERENCE, firstSuite } = mutant;
-      const source = designs.get(design);
-      if (source === undefined) return `${file}: ${mutantName(mutant)}: there is no design ${design}.`;
-      const mutated = await mutateDesign(root, source, mutant);
-      if ('problem' in mutated) return `${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`;
-      const submission = join(folder, `${task.id}-mutant-${i + 1}.ts`);
-      await writeFile(submission, mutated.code);
-      const variant = { design, firstSuite, task: { ...task, submission } };
-      if ('about' in mutant) return { ...variant, kind: 'slip', about: mutant.about };
-      return { ...variant, kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
-    }),
-  );
+  const missing = `${solutionFolder(task.id)}/mutants.ts is missing. Create it, with mutants for each common mistake.`;
   return {
-    variants: built.filter((one) => typeof one !== 'string'),
-    problems: [...files.flatMap(({ problem }) => problem ?? []), ...built.filter((one) => typeof one === 'string')],
+    variants: [...others, ...(await write(mutants.filter((one) => typeof one !== 'string')))],
+    problems: [
+      ...(files.length === 0 ? [missing] : files.flatMap(({ problem }) => problem ?? [])),
+      ...mutants.filter((one) => typeof one === 'string'),
+    ],
   };
+}
+
+async function writeVariant(task: Task, { code, ...variant }: DraftVariant, submission: string): Promise<Variant> {
+  await writeFile(submission, code);
+  const { kind, step, isInCheckpoint } = variant;
+  const lastStep = kind === 'checkpoint' ? Infinity : (step ?? Infinity);
+  // The tests that a course adds were not written for the checkpoints.
+  const skipsAdded = kind === 'checkpoint' || kind === 'do-nothing' || isInCheckpoint;
+  const tests = task.manifest.tests.filter(
+    (test) => (test.step ?? Infinity) <= lastStep && !(test.added && skipsAdded),
+  );
+  return { ...variant, task: { ...task, submission, selectedTests: tests.map(({ name }) => name) } };
+}
+
+interface MutantContext {
+  readonly root: string;
+  readonly designs: ReadonlyMap<string, string>;
+  /** Empty if the task has none. */
+  readonly checkpoints: readonly string[];
+  readonly mistakes: readonly Mistake[];
+}
+
+/** Returns a mutant in its design and, if it fits, in its step's checkpoint. A string is a problem. */
+async function mutantVariants(
+  { root, designs, checkpoints, mistakes }: MutantContext,
+  file: string,
+  mutant: Mutant | UnnamedMutant,
+): Promise<readonly (DraftVariant | string)[]> {
+  const { design = REFERENCE, firstSuite } = mutant;
+  const source = designs.get(design);
+  if (source === undefined) return [`${file}: ${mutantName(mutant)}: there is no design ${design}.`];
+  const mutated = await mutateDesign(root, source, mutant);
+  if ('problem' in mutated) return [`${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`];
+  const label: Pick<Variant, 'kind' | 'about' | 'planted'> =
+    'about' in mutant
+      ? { kind: 'slip', about: mutant.about }
+      : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
+  const finished = { ...label, design, firstSuite, code: mutated.code };
+  // A course's own file may have mutants of a shipped mistake that only a later step or the course's tests detect.
+  const inherited =
+    basename(file) === 'mutants.ts' ? mistakes.find(({ id }) => id === label.planted?.mistake) : undefined;
+  const step = mutant.step ?? inherited?.step;
+  if (step === undefined || checkpoints.length === 0) return [finished];
+  const checkpoint = checkpoints[step];
+  if (checkpoint === undefined) return [`${file}: ${mutantName(mutant)}: there is no step ${step}.`];
+  if (design !== REFERENCE) return [{ ...finished, step }];
+  if (step === checkpoints.length - 1) return [{ ...finished, step, isInCheckpoint: true }];
+  const unfinished = await mutateCheckpoint(checkpoint, mutant);
+  if (!unfinished) return [{ ...finished, step }];
+  if ('problem' in unfinished) return [`${file}, in its edit of checkpoint ${step}: ${unfinished.problem}.`];
+  return [
+    { ...finished, step },
+    { ...finished, ...unfinished, step, design: `checkpoint ${step}`, isInCheckpoint: true },
+  ];
 }

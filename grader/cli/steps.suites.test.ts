@@ -19,7 +19,8 @@ for (const { id } of tasks) copyTask(book, id);
 test.each([2, 3, 4, 5, 6])(
   'a reference that is written up to step %i is sent to that step',
   async (number) => {
-    const staged = tasks.flatMap(({ id, manifest: { steps = [], exports, file } }) => {
+    const staged = tasks.flatMap(({ id, manifest: { steps = [], exports, file, checkpoints } }) => {
+      if (checkpoints) return [];
       const written = steps.slice(0, number - 1).flatMap(({ functions }) => functions);
       // A step that only extends a function can't be taken out of the reference.
       if (!steps[number - 1]?.functions.some((name) => !written.includes(name))) return [];

@@ -8,6 +8,7 @@ import { nameMistakes, type NamingOptions } from './name-mistakes.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
 import { withTypeErrors } from './rank-type-errors.ts';
 import { reattributeRules } from './reattribute-rules.ts';
+import { testsSoFar } from '../results/current-step.ts';
 
 /** Ten times the longest reference solution. Analysing much more would keep the learner waiting too long. */
 const SOURCE_LENGTH_MAX = 32 * 1024;
@@ -65,7 +66,7 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
  * failures, which are then meaningless.
  */
 function focusOnHiddenState(result: TaskResult, code: Code | undefined): TaskResult | undefined {
-  const cause = code && result.tests.some(isHiddenState) ? findHiddenStateCause(code) : undefined;
+  const cause = code && testsSoFar(result).some(isHiddenState) ? findHiddenStateCause(code) : undefined;
   if (!cause) return undefined;
   const tests = result.tests
     .filter((test) => !test.failure || isHiddenState(test))

@@ -62,13 +62,14 @@ const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const s
 function validateMistake(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return ['export the mistake as `mistake`.'];
   const mistake = value as Partial<Record<keyof Mistake, unknown>>;
-  const { hints, affects, signals } = mistake;
+  const { hints, affects, signals, step = 1 } = mistake;
   const problems = textFields
     .filter((field) => !isText(mistake[field]))
     .map((field) => `\`${field}\` must be a non-empty string.`);
   if (!Array.isArray(hints) || hints.length !== 3 || !hints.every(isText)) {
     problems.push('`hints` must be three strings: a guiding question, the rule and the fix.');
   }
+  if (!Number.isInteger(step) || (step as number) < 1) problems.push('`step` must be the number of a step, from 1.');
   if (affects !== undefined && (!Array.isArray(affects) || affects.length === 0 || !affects.every(isText))) {
     problems.push('`affects` must name functions of the contract; omit it if any function can be affected.');
   }

@@ -21,6 +21,11 @@ export interface Mistake extends DeprecatedFields {
   /** The paper and section of the violated rule. */
   readonly source: string;
   /**
+   * In a task with checkpoints: the first step whose text forbids the mistake. If it is set, the signals see only the
+   * tests up to the learner's current step.
+   */
+  readonly step?: number;
+  /**
    * The task's functions that this mistake can affect; defaults to all. The mistake is ruled out if another function is
    * found at fault.
    */

@@ -3,7 +3,8 @@ import type { Diagnosis, TaskResult } from '../results/model.ts';
 import type { Code } from './code.ts';
 import { readEvidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
-import { rankMistakes } from './rank-mistakes.ts';
+import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';
+import { testsSoFar } from '../results/current-step.ts';
 
 const DIAGNOSES_MAX = 3;
 
@@ -27,22 +28,31 @@ export function nameMistakes(
   const { cause } = counterexample.failure;
   // Locating the faulty function is more reliable than matching symptoms. Functions that share private data can't be
   // tried alone, so any of those may be at fault.
-  const suspects = cause?.isAlone ? [cause] : result.tests.flatMap(({ failure }) => failure?.cause ?? []);
+  const suspects = cause?.isAlone ? [cause] : testsSoFar(result).flatMap(({ failure }) => failure?.cause ?? []);
   const candidates = mistakes.filter(
     ({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)),
   );
-  const all = readEvidence({ ...result, ...(cause && { cause }) });
-  const ranked = all ? rankMistakes(candidates, all, code) : [];
+  const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }), code);
   if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
-  const shown = readEvidence({ ...withOnlyFailure(result, counterexample), ...(cause && { cause }) });
-  if (!shown) return [];
-  const fits = ({ signals = [] }: Mistake): boolean =>
-    signals.some((signal) => signal.kind !== 'code' && signal.weight >= 0 && signal.seen(shown));
+  const shown = evidenceOf({ ...withOnlyFailure(result, counterexample), ...(cause && { cause }) });
+  const fits = (mistake: Mistake): boolean => {
+    const evidence = shown(mistake);
+    const { signals = [] } = mistake;
+    return signals.some((signal) => evidence && signal.kind !== 'code' && signal.weight >= 0 && signal.seen(evidence));
+  };
   const fitting = candidates.filter(fits).map(({ id }) => id);
   const namedByShownAlone = rankMistakes(candidates, shown, code).map(({ mistake }) => mistake);
   return ranked
     .filter(({ mistake }, i) => (i === 0 ? fitting : namedByShownAlone).includes(mistake))
     .slice(0, DIAGNOSES_MAX);
+}
+
+/** The signals of a mistake without a step were written for the results of all tests. */
+function evidenceOf(result: TaskResult): EvidenceFor {
+  const all = readEvidence(result);
+  const tests = testsSoFar(result);
+  const soFar = tests.length === result.tests.length ? all : readEvidence({ ...result, tests });
+  return ({ step }) => (step === undefined ? all : soFar);
 }
 
 /** Keeps the passing tests, and of the failures only this test's run, or its rows that fail just as the first does. */

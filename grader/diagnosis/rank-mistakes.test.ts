@@ -24,7 +24,7 @@ function mistake(id: string, ...signals: Signals): Mistake {
 }
 
 const rankedIds = (...mistakes: Mistake[]): string[] =>
-  rankMistakes(mistakes, evidence, code).map((one) => one.mistake);
+  rankMistakes(mistakes, () => evidence, code).map((one) => one.mistake);
 
 test('reports a mistake whose weights sum to at least three', () => {
   expect(
@@ -61,7 +61,7 @@ test('skips code signals without the syntax tree', () => {
     } as Signals[number],
     matching(3),
   );
-  expect(rankMistakes([untouched], evidence).map((one) => one.mistake)).toEqual(['A']);
+  expect(rankMistakes([untouched], () => evidence).map((one) => one.mistake)).toEqual(['A']);
 });
 
 test('ranks by score, then strongest signal, then catalogue order', () => {
@@ -77,7 +77,11 @@ test('ranks by score, then strongest signal, then catalogue order', () => {
 
 test('lists only the positive signals, strongest first', () => {
   expect(
-    rankMistakes([mistake('A', codeSignal(1, 24), matching(4, 'a row'), matching(-1, 'another'))], evidence, code),
+    rankMistakes(
+      [mistake('A', codeSignal(1, 24), matching(4, 'a row'), matching(-1, 'another'))],
+      () => evidence,
+      code,
+    ),
   ).toEqual([
     {
       mistake: 'A',

@@ -6,6 +6,9 @@ import type { Mistake } from './mistake.ts';
 /** A mistake is reported if the weights of its matching signals (diagnostic predicates) sum to at least this. */
 const SCORE_MIN = 3;
 
+/** Returns the evidence that a mistake's signals may see, if there is any. */
+export type EvidenceFor = (mistake: Mistake) => Evidence | undefined;
+
 interface WeightedSignal extends MatchedSignal {
   readonly weight: number;
 }
@@ -14,10 +17,14 @@ interface WeightedSignal extends MatchedSignal {
  * Returns the mistakes that match the evidence, most likely first, each with its supporting signals (`signs`). Patterns
  * in the source code alone are never enough, because the code may be correct in an unforeseen way.
  */
-export function rankMistakes(mistakes: readonly Mistake[], evidence: Evidence, code?: Code): readonly Diagnosis[] {
+export function rankMistakes(
+  mistakes: readonly Mistake[],
+  evidenceFor: EvidenceFor,
+  code?: Code,
+): readonly Diagnosis[] {
   return (
     mistakes
-      .map((mistake) => ({ mistake, matched: matchSignals(mistake, evidence, code) }))
+      .map((mistake) => ({ mistake, matched: matchSignals(mistake, evidenceFor(mistake), code) }))
       .map(({ mistake, matched }) => ({
         mistake,
         supporting: matched.filter(({ weight }) => weight > 0).sort((a, b) => b.weight - a.weight),
@@ -32,9 +39,10 @@ export function rankMistakes(mistakes: readonly Mistake[], evidence: Evidence, c
 
 function matchSignals(
   { signals = [] }: Mistake,
-  evidence: Evidence,
+  evidence: Evidence | undefined,
   code: Code | undefined,
 ): readonly WeightedSignal[] {
+  if (!evidence) return [];
   return signals.flatMap((signal): WeightedSignal[] => {
     const { kind, weight, says } = signal;
     if (signal.kind !== 'code') return signal.seen(evidence) ? [{ kind, weight, says }] : [];

@@ -3,6 +3,7 @@ import type { Failure } from '../harness/suite/outcome.ts';
 import { isNotWritten } from './is-not-written.ts';
 import type { TaskResult, TestResult } from './model.ts';
 import { priorityOf } from './step-of-failure.ts';
+import { testsSoFar } from './current-step.ts';
 
 export type FailedTestResult = TestResult & { readonly failure: Failure };
 
@@ -24,7 +25,7 @@ export function failedTestsOf({ tests }: Pick<TaskResult, 'tests'>): readonly Fa
 export function counterexampleOf(
   result: Pick<TaskResult, 'task' | 'steps' | 'tests' | 'counterexample'>,
 ): FailedTestResult | undefined {
-  const failed = failedTestsOf(result);
+  const failed = failedTestsOf({ tests: testsSoFar(result) });
   const candidates = failed.map((test) => ({ test, failure: test.failure, ...priorityOf(test, result.steps) }));
   return failed.find(({ name }) => name === result.counterexample) ?? simplestFailure(result.task, candidates)?.test;
 }

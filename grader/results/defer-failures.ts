@@ -2,6 +2,7 @@ import { isNotWritten } from './is-not-written.ts';
 import type { TaskStep, TestResult } from './model.ts';
 import { isRevisionStep, stepOfFailure } from './step-of-failure.ts';
 import { currentStep, stepProgress } from './step-progress.ts';
+import { hasCheckpoints } from './current-step.ts';
 
 /**
  * A lesson may ask for a simple version of a function first, and break it in a later step. While the learner still has
@@ -9,6 +10,7 @@ import { currentStep, stepProgress } from './step-progress.ts';
  * The result itself is changed, so that every output agrees.
  */
 export function deferFailures(tests: readonly TestResult[], steps: readonly TaskStep[] = []): readonly TestResult[] {
+  if (hasCheckpoints(steps)) return tests;
   const current = currentStep(stepProgress({ steps, tests }));
   const [unwritten] = current?.status === 'unwritten' ? current.stubs : [];
   if (!current || unwritten === undefined) return tests;

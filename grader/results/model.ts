@@ -47,6 +47,8 @@ export interface TaskManifest {
   readonly withheldPoints?: number;
   /** The order in which the lesson has the learner write the file. */
   readonly steps?: readonly TaskStep[];
+  /** Set if no step's tests need a later step, which `grade dev check` then proves with a checkpoint for each. */
+  readonly checkpoints?: boolean;
   /** Every hidden test, in the order in which it is shown. The suites must report exactly these. */
   readonly tests: readonly ManifestTest[];
 }
@@ -58,6 +60,12 @@ export interface TaskStep {
   readonly functions: readonly string[];
   /** The name of the test whose failure the lesson discusses. It is reported before the step's other failures. */
   readonly example?: string;
+  /** Makes the step a trap: the lesson plans the failure of `example`, and asks this about it. */
+  readonly question?: string;
+  /** Ids of the mistakes that a file may have only because this step is not begun. */
+  readonly plannedMistakes?: readonly string[];
+  /** Copied from the manifest's `checkpoints`, so that a stored result says how its steps were tested. */
+  readonly hasCheckpoint?: true;
 }
 
 export interface ManifestTest {
@@ -95,6 +103,8 @@ export interface Task {
   readonly copies?: readonly string[];
   /** The submitted file, if it has already been read. `submission` is then only a display name. */
   readonly handedIn?: SubmittedSource;
+  /** The names of the tests to run, if not all. */
+  readonly selectedTests?: readonly string[];
 }
 
 export interface SubmittedSource {
@@ -121,7 +131,7 @@ export interface Discovery {
 /** A test's outcome. `grader-error` is never presented as the learner's fault. */
 export type Verdict = TestVerdict;
 
-export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step'> {
+export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step' | 'added'> {
   readonly suite: string;
   readonly source: string;
   readonly points: number;
@@ -191,6 +201,8 @@ export interface TaskResult {
   readonly cause?: Cause;
   /** The name of the failed test that `cause`, the report and the hints describe. */
   readonly counterexample?: string;
+  /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
+  readonly isPlannedFailure?: true;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
   /** Figures without points, in pairs. Only a solved task whose suites measure something has them. */

@@ -1,12 +1,14 @@
 import type { Priority } from '../harness/localize/counterexamples.ts';
 import type { FailureFacts } from '../harness/localize/findings.ts';
 import type { TaskStep } from './model.ts';
+import { hasCheckpoints } from './current-step.ts';
 
-/** Returns the step that a failure belongs to: the test's step, or the later step that introduces the faulty function. */
+/** Returns the step that a failure belongs to: the test's, or without checkpoints a later one that introduces the faulty function. */
 export function stepOfFailure(
   { step, failure }: { readonly step?: number | undefined; readonly failure?: FailureFacts | undefined },
   steps: readonly TaskStep[] = [],
 ): number | undefined {
+  if (hasCheckpoints(steps)) return step;
   const cause = failure?.cause?.isAlone ? failure.cause.function : '';
   return step && Math.max(step, firstStepOf(cause, steps));
 }

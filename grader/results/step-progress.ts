@@ -1,6 +1,7 @@
 import { failedTestsOf } from './counterexample.ts';
 import type { TaskResult, TaskStep, TestResult } from './model.ts';
 import { firstStepOf, stepOfFailure } from './step-of-failure.ts';
+import { firstOpenStep, hasCheckpoints } from './current-step.ts';
 
 /**
  * `written` and `untested` steps have no stub and no failure, but have not passed. A step is `written` if it introduces
@@ -20,6 +21,27 @@ type SteppedResult = Pick<TaskResult, 'steps' | 'tests'>;
 
 /** Returns the status of each step. Empty for a task without steps. */
 export function stepProgress(result: SteppedResult): readonly StepProgress[] {
+  return hasCheckpoints(result.steps) ? testedProgress(result) : estimatedProgress(result);
+}
+
+function testedProgress(result: SteppedResult): readonly StepProgress[] {
+  const current = firstOpenStep(result);
+  return (result.steps ?? []).map((step, i) => {
+    const number = i + 1;
+    const tests = result.tests.filter((test) => test.step === number);
+    const reached = tests.flatMap(({ failure }) => failure?.unwritten ?? []);
+    // The step's own code may call a later step's stub.
+    const stubs = [...new Set([...step.functions.filter((name) => reached.includes(name)), ...reached])];
+    const statusOf = (): StepStatus => {
+      if (number === current) return failedTestsOf({ tests }).length > 0 ? 'failing' : 'unwritten';
+      return tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass') ? 'passed' : 'untested';
+    };
+    return { ...step, number, stubs, status: statusOf() };
+  });
+}
+
+/** Without checkpoints, a step's tests may stop at a later step's stub, or fail because of its code. */
+function estimatedProgress(result: SteppedResult): readonly StepProgress[] {
   const { steps = [], tests } = result;
   const failingSteps = failedTestsOf(result).map((test) => stepOfFailure(test, steps));
   return steps.map((step, i) => {

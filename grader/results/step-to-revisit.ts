@@ -14,7 +14,7 @@ export function stepToRevisit(result: StepEvidence): number | undefined {
   const number = test && stepOfFailure(test, steps);
   if (!test || number === undefined) return undefined;
   const step = steps[number - 1];
-  if (!step || step.example === test.name) return number;
+  if (!step || step.hasCheckpoint || step.example === test.name) return number;
   const isPastStep = steps.slice(number).some((later) => isWritten(later, steps, tests));
   const blamedSteps = steps.filter(({ functions }) => cause && functions.includes(cause.function));
   if (cause && !blamedSteps.includes(step)) return isPastStep || passesExample(step, tests) ? undefined : number;

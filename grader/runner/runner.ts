@@ -185,10 +185,11 @@ function withTaskEvents(
 
 /** Splits a task's selected tests into one or two groups, and returns a filter for each. */
 function splitTests(
-  { manifest }: Task,
+  { manifest, selectedTests }: Task,
   runsSeparately: RunnerSettings['runsSeparately'],
-  wanted: NonNullable<RunnerSettings['wanted']> = () => true,
+  isRequested: NonNullable<RunnerSettings['wanted']> = () => true,
 ): readonly ((test: string) => boolean)[] {
+  const wanted = (test: string): boolean => isRequested(test) && (selectedTests?.includes(test) ?? true);
   const tests = manifest.tests.filter(({ name }) => wanted(name));
   const separate = new Set(runsSeparately ? tests.filter(runsSeparately).map(({ name }) => name) : []);
   if (separate.size === 0 || separate.size === tests.length) return [wanted];

@@ -13,7 +13,10 @@ export function parseManifest(text: string): TaskManifest | readonly string[] {
   const value = parseJson(text);
   if ('problem' in value) return [value.problem];
   const errors = [...validateManifest(value.json)];
-  return errors.length > 0 ? errors : (value.json as TaskManifest);
+  if (errors.length > 0) return errors;
+  const manifest = value.json as TaskManifest;
+  const { checkpoints, steps = [] } = manifest;
+  return checkpoints ? { ...manifest, steps: steps.map((step) => ({ ...step, hasCheckpoint: true })) } : manifest;
 }
 
 /** Parses `hidden/<suite>.json`, which lists the tests of a suite that an instructor has added. */
@@ -72,18 +75,24 @@ function* validateManifest(value: unknown): Generator<string> {
 }
 
 function* validateSteps(
-  { steps = [], tests }: Record<string, unknown>,
+  { steps = [], tests, checkpoints = false }: Record<string, unknown>,
   isListOfExports: (names: unknown) => boolean,
 ): Generator<string> {
   if (!Array.isArray(steps)) {
     yield '`steps` must be a list';
     return;
   }
+  if (typeof checkpoints !== 'boolean' || (checkpoints && steps.length === 0))
+    yield '`checkpoints` must be true or false, and true needs `steps`';
   for (const [index, step] of (steps as unknown[]).entries()) {
     if (!isRecord(step) || !isNonEmptyString(step['title']) || !isListOfExports(step['functions']))
       yield `\`steps[${index}]\` must have a title, and \`functions\` with names from \`exports\``;
     else if (step['example'] !== undefined && !isNonEmptyString(step['example']))
       yield `\`steps[${index}].example\` must be the name of a test`;
+    else if (step['question'] !== undefined && !(isNonEmptyString(step['question']) && step['example']))
+      yield `\`steps[${index}].question\` must be a non-empty string, and needs an \`example\``;
+    else if (!isStringList(step['plannedMistakes'] ?? []))
+      yield `\`steps[${index}].plannedMistakes\` must be a list of mistakes' ids`;
   }
   for (const [index, test] of (Array.isArray(tests) ? (tests as unknown[]) : []).entries()) {
     const step = isRecord(test) ? test['step'] : undefined;

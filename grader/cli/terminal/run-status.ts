@@ -29,7 +29,9 @@ export function createRunStatus(
   tasks: readonly Task[],
   { wanted = () => true, showsFailure = true, untilFailure }: StatusOptions = {},
 ): StatusListener & { readonly redraw: () => void } {
-  const tests = tasks.flatMap(({ manifest }) => manifest.tests).filter(({ name }) => wanted(name)).length;
+  const namesOf = ({ selectedTests, manifest }: Task): readonly string[] =>
+    selectedTests ?? manifest.tests.map(({ name }) => name);
+  const tests = tasks.flatMap(namesOf).filter((name) => wanted(name)).length;
   let firstFailure: readonly string[] = [];
   let activity = '';
   let writtenAt = 0;
@@ -54,7 +56,7 @@ export function createRunStatus(
       if (line.kind === 'end') {
         const before = endedByTask.get(task) ?? 0;
         endedByTask.set(task, before + 1);
-        done += untilFailure && line.verdict !== 'pass' ? task.manifest.tests.length - before : 1;
+        done += untilFailure && line.verdict !== 'pass' ? namesOf(task).length - before : 1;
         if (line.verdict !== 'pass' && !isNotWritten(line)) failed += 1;
         return;
       }

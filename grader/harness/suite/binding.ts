@@ -102,6 +102,8 @@ export interface SuiteOptions {
   readonly withoutLines?: true;
   /** Skips the key events and shortens long traces, because no report will show a failing run. */
   readonly withoutReport?: true;
+  /** Shrinks no failing run, because only the verdicts matter. */
+  readonly withoutShrinking?: true;
   /** Shrinks every failing run, and not only those that a report shows. */
   readonly shrinksAll?: true;
   /** Skips unscripted scenarios and determinism reruns, to check scripts against many seeds quickly. */

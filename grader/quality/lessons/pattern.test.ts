@@ -36,7 +36,7 @@ describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
   });
 
   test('lets the grader break a simple version before it explains why', () => {
-    const own = traps.get(shortId(id)) ?? [];
+    const own = traps.get(shortId(id)) ?? steps.flatMap(({ question }, i) => (question ? { brokenInStep: i + 1 } : []));
     expect(own.length > 0).toBe(!WITHOUT_TRAP.includes(shortId(id)));
     const explained = folds.filter(({ summary }) => summary === 'Why this fails').map(({ step }) => step);
     expect(new Set(explained)).toEqual(new Set(own.map(({ brokenInStep }) => brokenInStep)));

@@ -8,6 +8,7 @@ import { earlyCheckView } from './early-check-view.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
+import { testsSoFar } from '../../results/current-step.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
@@ -19,8 +20,8 @@ export interface NextView {
 
 /** Returns null if no test has a failure that the learner can act on. */
 export function nextView(result: TaskResult, root: string): NextView | null {
-  const { task, file, tests, cause } = result;
-  const unresolved = tests.filter(({ verdict, failure }) => failure && verdict !== 'grader-error');
+  const { task, file, cause } = result;
+  const unresolved = testsSoFar(result).filter(({ verdict, failure }) => failure && verdict !== 'grader-error');
   if (unresolved.length === 0) return null;
   if (unresolved.every(isNotWritten)) return unwrittenView(result);
   const failed = unresolved.filter((test) => !isNotWritten(test));

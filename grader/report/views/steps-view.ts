@@ -38,7 +38,7 @@ export function stepsView(result: StepEvidence): StepsView | null {
   const blamed = result.cause?.function ?? '';
   // If the current step doesn't change the faulty function, the bug is in another step, whose tests may have missed it.
   const isSuspect = ({ status, functions }: StepProgress): boolean =>
-    status === 'passed' && functions.includes(blamed) && !current.functions.includes(blamed);
+    !current.hasCheckpoint && status === 'passed' && functions.includes(blamed) && !current.functions.includes(blamed);
   const steps = progress.map((step): StepProgress => (isSuspect(step) ? { ...step, status: 'written' } : step));
   return {
     heading: escapeText(`Step ${current.number} of ${steps.length}: ${current.title}`),

@@ -77,12 +77,21 @@ function taskTable(task: TaskCheck, { paint, width }: ReportOptions): readonly s
     ...(reached.length > 0
       ? wrap(`Situations covered by the reference: ${reached.join(', ')}`, width - 2).map((line) => `  ${line}`)
       : []),
+    ...stepLines(task),
     ...killedLines(task.slips, 'unnamed mutant'),
     ...killedLines(task.undiagnosed, 'further named mutant'),
     ...(task.mixes > 0
       ? [`  The reference was tested with ${plural(task.mixes, 'combination')} of earlier tasks’ designs`]
       : []),
     ...mutantTable(task.mutants, paint),
+  ];
+}
+
+function stepLines({ checkpoints, designs, doNothing }: TaskCheck): readonly string[] {
+  if (doNothing.length === 0) return [];
+  return [
+    `  Points after each step: ${[...checkpoints, ...designs.slice(0, 1)].map(({ points }) => points).join(', ')}`,
+    `  Most points for doing nothing: ${Math.max(...doNothing.map(({ points }) => points))} (${plural(doNothing.length, 'file')})`,
   ];
 }
 

@@ -17,7 +17,11 @@ export function createCheckProgress({ note }: Terminal, total: number): CheckPro
       const entry = pending.get(task);
       if (!entry || line.kind !== 'end') return;
       entry.ended.add(line.test);
-      if (entry.ended.size < task.manifest.tests.length && !(untilFailure && line.verdict !== 'pass')) return;
+      if (
+        entry.ended.size < (task.selectedTests ?? task.manifest.tests).length &&
+        !(untilFailure && line.verdict !== 'pass')
+      )
+        return;
       pending.delete(task);
       note(`[${++done}/${total}] ${escapeText(describeVariant(entry.variant))}`);
     };

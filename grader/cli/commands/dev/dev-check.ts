@@ -8,7 +8,7 @@ import {
   type GradedVariant,
   type TaskCheck,
 } from '../../../authoring/check.ts';
-import type { PreparedCheck, PreparedTask } from '../../../authoring/prepare-check.ts';
+import type { PreparedCheck } from '../../../authoring/prepare-check.ts';
 import { unshownMistakeWarnings } from '../../../authoring/unshown-mistakes.ts';
 import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
@@ -24,6 +24,8 @@ import { JOBS_MAX, requireInteger, runOptions, suiteOptions, type RunArguments }
 import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
+import { briefVariants } from '../../../authoring/brief-variants.ts';
+import { modeOf, optionsByMode } from '../../../authoring/grading-modes.ts';
 
 const { isolated: _isolated, ...checkOptions } = runOptions;
 
@@ -88,36 +90,8 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     },
   );
 
-/** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
-const BRIEF_MIXES = 2;
 /** Most mutants fail their first tests, so a smaller batch would spend most of its time warming up the JIT. */
 const KILL_ONLY_BATCH_SIZE = 64;
-
-/** Keeps the first few mixes. Only the first mutant of each injected (`planted`) mistake is graded in full. */
-function selectBriefVariants({ task, variants }: PreparedTask): PreparedTask {
-  const isFirst = (mistake: string, index: number): boolean =>
-    variants.findIndex(({ planted }) => planted?.mistake === mistake) === index;
-  const mixes = variants.filter(({ kind }) => kind === 'mix').slice(0, BRIEF_MIXES);
-  return {
-    task,
-    variants: [
-      ...variants.flatMap((variant, i) => {
-        const { kind, planted } = variant;
-        if (kind === 'mix') return [];
-        const isKillOnly = kind === 'slip' || (planted && !isFirst(planted.mistake, i));
-        return isKillOnly ? asKillOnly(variant) : variant;
-      }),
-      ...mixes,
-    ],
-  };
-}
-
-/** The other suites still follow `firstSuite`, so an outdated one only costs time. */
-function asKillOnly(variant: Variant): Variant {
-  const { task, firstSuite } = variant;
-  const tests = task.manifest.tests.toSorted((a, b) => Number(b.suite === firstSuite) - Number(a.suite === firstSuite));
-  return { ...variant, isKillOnly: true, task: { ...task, manifest: { ...task.manifest, tests } } };
-}
 
 type CheckFindings = Omit<CheckReport, 'wallMs'>;
 
@@ -140,14 +114,7 @@ async function check(
   if (mistake !== undefined && typeof mistake !== 'string') throw new UsageError('--mistake can be given only once.');
   const jobs = args.jobs === undefined ? undefined : requireInteger('--jobs', args.jobs, 1, JOBS_MAX);
   const startedAt = performance.now();
-  // Locating the faulty function improves the diagnosis but is slow, so `--brief` skips it.
-  const options: SuiteOptions = {
-    ...suiteOptions(args),
-    withoutLines: true,
-    withoutReport: true,
-    shrinksAll: true,
-    ...(brief && { withoutCauses: true }),
-  };
+  const options: SuiteOptions = { ...suiteOptions(args), withoutLines: true };
   const tasks = await resolveTasksOrEverything(session, selectors);
   if (args.fresh) terminal.note(`Fresh seeds: the first is ${options.firstSeed}.`);
   // Imported on demand because it loads the compiler and parsers.
@@ -155,7 +122,9 @@ async function check(
   const all = await (mistake === undefined
     ? prepareCheck(root, tasks, folder, options.firstSeed)
     : prepareMistakeCheck(root, tasks, folder, mistake));
-  const prepared = brief ? { ...all, tasks: all.tasks.map(selectBriefVariants) } : all;
+  const prepared = brief
+    ? { ...all, tasks: all.tasks.map(({ task, variants }) => ({ task, variants: briefVariants(variants) })) }
+    : all;
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.
   if (variantCount > 0 && !args.json)
@@ -166,7 +135,10 @@ async function check(
   if (host !== 'realm') hosts.set('isolated', await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }));
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
-  const { diagnosed = [], ...findings } = await checkVariants({ session, prepared, options, progress, jobs }, hosts);
+  const { diagnosed = [], ...findings } = await checkVariants(
+    { session, prepared, options, brief, progress, jobs },
+    hosts,
+  );
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
   const code = exitCodeOf(report);
   if (args.json) terminal.printRaw(checkJson(report, code));
@@ -178,6 +150,7 @@ interface CheckContext {
   readonly session: Session;
   readonly prepared: PreparedCheck;
   readonly options: SuiteOptions;
+  readonly brief: boolean;
   readonly progress: CheckProgress | undefined;
   readonly jobs: number | undefined;
 }
@@ -224,18 +197,18 @@ async function gradeVariants(
   variants: readonly Variant[],
   host: HostCommand | undefined,
 ): Promise<GradingOutcome> {
-  const { session, prepared, options } = context;
+  const { session, prepared } = context;
   const graded: GradedVariant[] = [];
-  // `untilFailure` applies to a whole run, so the mutants that only have to fail get a run of their own.
-  for (const isKillOnly of [false, true]) {
-    const group = variants.filter((variant) => Boolean(variant.isKillOnly) === isKillOnly);
+  // Options apply to a whole run, so each mode gets a run of its own.
+  for (const [mode, options] of Object.entries(optionsByMode(context.options, context.brief))) {
+    const group = variants.filter((variant) => modeOf(variant) === mode);
     if (group.length === 0) continue;
-    const run = await runVariants(context, group, isKillOnly ? { ...options, untilFailure: true } : options, host);
+    const run = await runVariants(context, group, options, host);
     if (run.interrupted) return { interrupted: true };
     if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
     const { diagnoseVariants, pairVariants } = await import('../../../authoring/diagnose-variants.ts');
     graded.push(
-      ...(isKillOnly
+      ...(options.untilFailure
         ? pairVariants(group, run)
         : await diagnoseVariants(session.root, group, run, prepared.mistakes, options)),
     );

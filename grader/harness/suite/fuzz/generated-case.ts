@@ -54,8 +54,8 @@ export class GeneratedCase {
   async check(): Promise<void> {
     const failed = await this.#findFailure();
     if (!failed) return;
-    const { untilFailure, tell } = this.#session.binding.options;
-    if (untilFailure) throw failed;
+    const { untilFailure, withoutShrinking, tell } = this.#session.binding.options;
+    if (untilFailure || withoutShrinking) throw failed;
     if (tell !== 'whole' && isShrinkable(failed)) await this.#shrink(failed);
     await this.rerun();
     // Code that keeps data outside its state may pass the second time.

@@ -20,8 +20,8 @@ export class FailureTriage {
    * the first failing run, which diagrams and `grade play` show. Other runs are shrunk when they are replayed.
    */
   shouldShrink(isStall: boolean): boolean {
-    const { untilFailure, shrinksAll, tell } = this.#state.binding.options;
-    if (untilFailure) return false;
+    const { untilFailure, withoutShrinking, shrinksAll, tell } = this.#state.binding.options;
+    if (untilFailure || withoutShrinking) return false;
     const wantsTranscript = tell !== undefined;
     return shrinksAll === true || wantsTranscript || this.#mayBeSimplest(isStall) || this.#isFirstFailingRun();
   }

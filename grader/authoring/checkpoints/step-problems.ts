@@ -1,0 +1,102 @@
+import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
+import { plain } from '../../report/terminal/paint.ts';
+import { screenLines } from '../../report/terminal/screen-lines.ts';
+import { taskView } from '../../report/views/view.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import { firstOpenStep } from '../../results/current-step.ts';
+import type { Task, TaskResult } from '../../results/model.ts';
+import { mayBePlannedFailure } from '../../results/planned-failure.ts';
+import type { GradedVariant } from '../check.ts';
+import type { Variant } from '../variants.ts';
+
+/** A checkpoint passes the steps so far and not the next one, and its report is good news or a trap's question. */
+export function checkpointProblems(
+  name: string,
+  { variant, result, reported = result }: GradedVariant,
+): readonly string[] {
+  const { step = 0, shows = [] } = variant;
+  const failed = result.tests.filter(
+    (test) => !test.added && (test.step ?? Infinity) <= step && test.verdict !== 'pass',
+  );
+  if (failed.length > 0)
+    return failed.map(
+      ({ name: test, failure }) =>
+        `${name} must pass “${test}” without the later steps, but fails in “${failure?.during ?? test}”: ${failure?.got ?? failure?.summary ?? ''}`,
+    );
+  if (firstOpenStep(result) !== step + 1)
+    return [`${name} already passes step ${step + 1}. Add a test that needs that step, or merge it with another.`];
+  const shown = counterexampleOf(reported);
+  const isTrap = result.steps?.[step]?.question !== undefined;
+  if ((shown || isTrap) && !mayBePlannedFailure(reported))
+    return [
+      `${name} is correct so far, but its report doesn't introduce step ${step + 1}. It shows ${shown ? `“${shown.name}” (${shown.verdict})` : 'a stub'} and names ${reported.diagnoses?.[0]?.mistake ?? 'no mistake'}. Check that step's functions, example and plannedMistakes in task.json.`,
+    ];
+  const screen = screenOf({ ...reported, ...(shown && { isPlannedFailure: true }) });
+  return [new RegExp(`Step ${step + 1} of `), ...shows]
+    .filter((pattern) => !pattern.test(screen))
+    .map((pattern) => `${name} must show ${String(pattern)}, but its report is: ${screen}`);
+}
+
+/** Each step must earn points. Takes a task's graded variants. */
+export function pointProblems(graded: readonly GradedVariant[]): readonly string[] {
+  const checkpoints = graded.filter(({ variant }) => variant.kind === 'checkpoint');
+  return checkpoints
+    .filter(({ result }, i) => result.points <= (checkpoints[i - 1]?.result.points ?? 0))
+    .map(({ variant }) => `${variant.task.id}: ${variant.design} earns no more points than the one before it.`);
+}
+
+export function doNothingProblems(name: string, { tests }: TaskResult): readonly string[] {
+  return tests
+    .filter(({ verdict }) => verdict === 'pass')
+    .map(
+      (test) => `${name} does nothing, but passes “${test.name}”. Make that test also require the matching good case.`,
+    );
+}
+
+/** In its checkpoint, a mutant fails no earlier step. There and in the reference, the report names its mistake. */
+export function ownStepProblems(name: string, { variant, result, reported }: GradedVariant): readonly string[] {
+  const { step, isInCheckpoint, design, planted } = variant;
+  const shown = counterexampleOf(reported ?? result);
+  if (step === undefined) return [];
+  if (isInCheckpoint && shown?.step !== step)
+    return [
+      `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}.`,
+    ];
+  if (!planted || !reported || !(isInCheckpoint || design === 'reference')) return [];
+  const [first] = reported.diagnoses ?? [];
+  return first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')
+    ? []
+    : [
+        `${name} is named ${first?.mistake ?? 'nothing'} in a learner's report, which shows “${shown?.failure.during ?? ''}” of “${shown?.name ?? ''}”. Add a signal for that failure.`,
+      ];
+}
+
+/** Checks how a task's mistakes and steps refer to each other. */
+export function mistakeStepProblems(
+  { id, manifest }: Task,
+  mistakes: readonly LoadedMistake[],
+  variants: readonly Variant[],
+): readonly string[] {
+  if (!manifest.checkpoints) return [];
+  const isTested = (mistake: LoadedMistake): boolean =>
+    variants.some(
+      ({ planted, step, isInCheckpoint }) => isInCheckpoint && planted?.mistake === mistake.id && step === mistake.step,
+    );
+  return [
+    ...mistakes
+      .filter((mistake) => mistake.task === id && mistake.step !== undefined && !isTested(mistake))
+      .map(
+        ({ file, step }) =>
+          `${file}: none of its mutants fits checkpoint ${step}. Give one of the reference's \`checkpointEdits\`.`,
+      ),
+    ...(manifest.steps ?? [])
+      .flatMap(({ plannedMistakes = [] }) => plannedMistakes)
+      .filter((planned) => !mistakes.some((mistake) => mistake.id === planned))
+      .map((planned) => `${id}: task.json lists ${planned} under plannedMistakes, but there is no such mistake.`),
+  ];
+}
+
+function screenOf(result: TaskResult): string {
+  const options = { root: '', width: 80, paint: plain };
+  return screenLines(taskView(result, options.root), options).join(' ').replaceAll(/\s+/g, ' ');
+}

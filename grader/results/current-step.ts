@@ -1,0 +1,28 @@
+import { isNotWritten } from './is-not-written.ts';
+import type { TaskResult, TaskStep, TestResult } from './model.ts';
+
+type SteppedResult = Pick<TaskResult, 'steps' | 'tests'>;
+
+/** Whether each step's tests are proved to need no later step. */
+export function hasCheckpoints(steps: readonly TaskStep[] = []): boolean {
+  return steps.some(({ hasCheckpoint }) => hasCheckpoint);
+}
+
+/** In a task with checkpoints, returns the first step with a test that fails or stops at a stub. */
+export function firstOpenStep({ steps, tests }: SteppedResult): number | undefined {
+  const open = tests.flatMap((test) => (isOpen(test) ? (test.step ?? []) : []));
+  return hasCheckpoints(steps) && open.length > 0 ? Math.min(...open) : undefined;
+}
+
+/** Leaves out the tests that the learner isn't expected to pass yet. A test without a step follows the last step. */
+export function testsSoFar(result: SteppedResult): readonly TestResult[] {
+  const current = firstOpenStep(result) ?? Infinity;
+  return result.tests.filter(({ step = Infinity }) => step <= current);
+}
+
+function isOpen(test: TestResult): boolean {
+  const { verdict, added } = test;
+  // A course's own test may need a later step's function.
+  if (added && isNotWritten(test)) return false;
+  return verdict !== 'pass' && verdict !== 'not-run' && verdict !== 'grader-error';
+}

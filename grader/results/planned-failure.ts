@@ -1,0 +1,27 @@
+import { counterexampleOf } from './counterexample.ts';
+import { firstOpenStep } from './current-step.ts';
+import type { TaskResult } from './model.ts';
+import { firstStepOf } from './step-of-failure.ts';
+
+/**
+ * Whether the counterexample could come from a correct file in which the current step is not begun. That happens only
+ * if the step extends an existing function, because a new function is a stub.
+ */
+export function mayBePlannedFailure(result: TaskResult): boolean {
+  const { steps = [], tests, diagnoses = [], typeSlips = [] } = result;
+  const number = firstOpenStep(result) ?? 0;
+  const step = steps[number - 1];
+  const shown = counterexampleOf(result);
+  if (!step || !shown || typeSlips.some(({ isCause }) => isCause)) return false;
+  if (diagnoses.length > 0 && !hasPlannedMistake(result)) return false;
+  const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
+  const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));
+  if (introduced.length === step.functions.length || (introduced.length > 0 && !hasStub)) return false;
+  return shown.verdict === 'fail' && (step.question === undefined || shown.name === step.example);
+}
+
+/** Whether the most likely mistake is one that the lesson leaves in the code until the current step. */
+export function hasPlannedMistake(result: Pick<TaskResult, 'steps' | 'tests' | 'diagnoses'>): boolean {
+  const planned = result.steps?.[(firstOpenStep(result) ?? 0) - 1]?.plannedMistakes ?? [];
+  return planned.includes(result.diagnoses?.[0]?.mistake ?? '');
+}
