@@ -185,6 +185,8 @@ function apply(`,
         replace: "  state.own['isDraining'] = false;\n  if (state.role === 'leader') ctx.setTimer('heartbeat', 50);\n",
       },
     ],
+    // The bug deposes the leader, which then reaches step 2's stub.
+    checkpointEdits: [],
   },
 
   // Sessions exist only on some servers, or get lost.
@@ -334,6 +336,11 @@ export function onSteppedDown`,
 `,
       },
     ],
+    checkpointEdits: [
+      { find: 'state.lastApplied = index;', replace: '' },
+      { find: 'const result =', replace: 'state.lastApplied = index;\n    const result =' },
+      { find: 'state.lastApplied + 1 !== index', replace: 'state.lastApplied !== index' },
+    ],
   },
   {
     mistake: 'L7-ADVANCE-EARLY',
@@ -465,6 +472,7 @@ export function onSteppedDown`,
   // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       { find: "from '#harness';", replace: "from '#harness';\n\nlet isDraining = false;" },
       {
@@ -478,6 +486,7 @@ export function onSteppedDown`,
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 3,
     design: 'at-once',
     second: true,
     edits: [
@@ -535,6 +544,7 @@ export function onSteppedDown`,
   },
   {
     about: 'looks up the waiters before executing, so a step-down during the wait makes it reply twice',
+    step: 2,
     edits: [
       { find: '  const waiters = state.waiting.filter((waiter) => waiter.index === index);\n', replace: '' },
       {
@@ -555,6 +565,7 @@ export function onSteppedDown`,
   },
   {
     about: 'copies the waiters before executing, and replies to the stale copy afterwards',
+    step: 2,
     design: 'async-iterator',
     edits: [
       {
@@ -573,6 +584,7 @@ export function onSteppedDown`,
   },
   {
     about: 'exits the loop without clearing its flag when a snapshot covers the current entry',
+    step: 1,
     edits: [
       {
         find: 'if (state.lastApplied + 1 !== index) continue;',
@@ -582,6 +594,7 @@ export function onSteppedDown`,
   },
   {
     about: 'reads state.sessions once before the loop, so it misses the sessions of an installed snapshot',
+    step: 3,
     edits: [
       {
         find: '  while (state.lastApplied < state.commitIndex) {',
@@ -592,6 +605,7 @@ export function onSteppedDown`,
   },
   {
     about: 'updates the session for an entry that a snapshot covered during the wait',
+    step: 3,
     edits: [
       {
         find: '    if (state.lastApplied + 1 !== index)',
@@ -607,6 +621,7 @@ export function onSteppedDown`,
   },
   {
     about: 'executes a stale request if its seq falls in a gap between executed requests',
+    step: 3,
     edits: [
       {
         find: 'seq > session.seq) return ctx.execute',
@@ -621,6 +636,7 @@ export function onSteppedDown`,
   },
   {
     about: 'sorts the saved results by seq as strings',
+    step: 3,
     design: 'async-iterator',
     edits: [
       {
@@ -631,6 +647,7 @@ export function onSteppedDown`,
   },
   {
     about: 'saves no session for a client’s no-op',
+    step: 3,
     edits: [
       {
         find: '  if (clientId === undefined || seq === undefined) return;',
@@ -640,6 +657,7 @@ export function onSteppedDown`,
   },
   {
     about: 'doesn’t reply to the waiters of committed entries when it steps down',
+    step: 2,
     edits: [
       {
         find: "  for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
@@ -650,6 +668,7 @@ export function onSteppedDown`,
   },
   {
     about: 'keeps only the sessions of the last 32 clients',
+    step: 3,
     edits: [
       {
         find: '  const session = sessionOf(state, command);\n  if (session === undefined || seq > session.seq) state',
@@ -660,6 +679,7 @@ export function onSteppedDown`,
   },
   {
     about: 'restarts its timer on every commit',
+    step: 3,
     design: 'polled-queue',
     edits: [
       {
@@ -670,6 +690,7 @@ export function onSteppedDown`,
   },
   {
     about: 'stops after 32 entries until it is called again',
+    step: 1,
     edits: [
       {
         find: 'while (state.lastApplied < state.commitIndex) {',
@@ -679,6 +700,7 @@ export function onSteppedDown`,
   },
   {
     about: 'executes a retried delete again',
+    step: 3,
     edits: [
       {
         find: '|| seq > session.seq)\n    return',
@@ -688,6 +710,7 @@ export function onSteppedDown`,
   },
   {
     about: 'keeps at most 100 sessions',
+    step: 3,
     edits: [
       {
         find: '  if (clientId === undefined || seq === undefined) return;',
@@ -698,6 +721,7 @@ export function onSteppedDown`,
   },
   {
     about: 'stops at the commitIndex that started the loop, and restarts only when commitIndex changes',
+    step: 1,
     edits: [
       {
         find: "  if (state.own['isDraining'] === true) return;",

@@ -32,6 +32,8 @@ const threeServers = ['S1', 'S2', 'S3'];
 
 /** The most specific checkers for this task come first. */
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'COMMIT-MONO'] as const;
+/** Step 1 has neither replies nor sessions, so a bug in those must not fail its tests. */
+const applyCheckers = ['APPLY-ORDER', 'SMS', 'COMMIT-MONO'] as const;
 
 function expect(all: Until['all'], otherwise: string, rule: Until['rule']): ScriptStep {
   return { do: 'expect', all, otherwise, rule };
@@ -121,11 +123,6 @@ const commitWhileBusy: Scenario = {
   settleWithinMs: 6000,
 };
 
-test('acknowledges new entries without waiting for the state machine', async () => {
-  await simulate({ scenario: confirmWhileBusy, checkers, seeds: 4 });
-  await simulate({ scenario: commitWhileBusy, checkers, seeds: 2 });
-});
-
 const expectS1StillLeads: readonly ScriptStep[] = [
   expect(
     threeServers.map((node) => ({ node, field: 'currentTerm', is: 2 })),
@@ -154,22 +151,41 @@ const largeCommit: Omit<Scenario, 'name'> = {
     ...expectS1StillLeads,
   ],
   settleWithinMs: 8000,
-  mustAnswer: true,
 };
 
-test('causes no election when the state machine is slow', async () => {
-  const machine = { workMsMin: 50, workMsMax: 50 };
-  await simulate({
-    scenario: { ...largeCommit, name: 'forty entries are committed at once, and each takes 50 ms to apply', machine },
-    checkers,
-    seeds: 2,
-  });
-  const disk = { writeMsMin: 20, writeMsMax: 20 };
-  await simulate({
-    scenario: { ...largeCommit, name: 'forty entries are committed at once, and a write takes 20 ms', disk },
-    checkers,
-    seeds: 2,
-  });
+/** Commands that run at the same time would finish out of order. */
+const unevenCommands: Scenario = {
+  name: 'seven entries are committed at once, and each takes a different time to apply',
+  servers: 3,
+  manualTimers: ['election'],
+  start: backlog(6),
+  machine: { workMsMin: 5, workMsMax: 70 },
+  script: [...elect('S1', 2), wait(60), ask('S1', set('x', 1)), haveApplied(threeServers, 7)],
+};
+
+const largeCommits: readonly Scenario[] = [
+  {
+    ...largeCommit,
+    name: 'forty entries are committed at once, and each takes 50 ms to apply',
+    machine: { workMsMin: 50, workMsMax: 50 },
+  },
+  {
+    ...largeCommit,
+    name: 'forty entries are committed at once, and a write takes 20 ms',
+    disk: { writeMsMin: 20, writeMsMax: 20 },
+  },
+];
+
+test('applies slow commands without making Raft wait', async () => {
+  await simulate({ scenario: confirmWhileBusy, checkers: applyCheckers, seeds: 4 });
+  await simulate({ scenario: commitWhileBusy, checkers: applyCheckers, seeds: 2 });
+  for (const scenario of [unevenCommands, ...largeCommits])
+    await simulate({ scenario, checkers: applyCheckers, seeds: 1 });
+});
+
+test('replies to clients that wait behind a long backlog', async () => {
+  for (const scenario of largeCommits)
+    await simulate({ scenario: { ...scenario, mustAnswer: true }, checkers: [...applyCheckers, 'ANSWER'], seeds: 2 });
 });
 
 /** Requests from three clients, with retries. Some retries arrive after the client's next request. */
@@ -251,7 +267,7 @@ const constantLoad: Scenario = {
   ],
 };
 
-test('applies each entry once and in order when the state machine is slow', async () => {
+test('executes each request once when the state machine is slow', async () => {
   await simulate({ scenario: commitsDuringApply, checkers, seeds: 6 });
   await simulate({ scenario: isolatedWhileApplying, checkers, seeds: 3 });
   await simulate({ scenario: constantLoad, checkers, seeds: 1 });

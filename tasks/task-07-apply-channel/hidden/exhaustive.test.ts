@@ -30,7 +30,7 @@ const heartbeatWithCommit = (leaderCommit: Index): AppendEntries => ({
   leaderCommit,
 });
 
-test('applies three entries in log order under every event order', () =>
+test('applies a log with a retry under every event order', () =>
   explore({
     name: 'S2 learns of commitIndex 1 and commitIndex 3; its state machine is slow, and it may crash once',
     servers: 3,

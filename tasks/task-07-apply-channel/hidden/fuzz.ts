@@ -59,7 +59,7 @@ export const timelyCommits: FuzzTarget = {
 
 /** Waiting requests get ids above this value, so that they don't collide with the ids of a row's own calls. */
 const REQUEST_ID_BASE = 1000;
-const TIMERS_PER_CALL = 40;
+export const TIMERS_PER_CALL = 40;
 /** Allows a solution to pause several times for each entry. */
 const TIMERS_PER_ENTRY = 6;
 
@@ -67,7 +67,7 @@ const TIMERS_PER_ENTRY = 6;
  * Returns dummy calls that fire enough timers for the solution to apply `count` entries. They don't call the apply
  * channel, because another call would hide a missed wake-up.
  */
-function timeToApply(count: number, atMs: number): Call[] {
+export function timeToApply(count: number, atMs: number): Call[] {
   const length = 1 + Math.floor((count * TIMERS_PER_ENTRY) / TIMERS_PER_CALL);
   return Array<Call>(length).fill({
     call: 'parts.machine.newMachine',

@@ -12,7 +12,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, Plain, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
-import { randomBacklog, randomCommits, randomSnapshot } from './fuzz.ts';
+import { randomBacklog, randomCommits, randomSnapshot, timeToApply, TIMERS_PER_CALL } from './fuzz.ts';
 import {
   anyResult,
   appliedIn,
@@ -138,38 +138,87 @@ const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, time
     'From task 9 on, a snapshot may advance lastApplied to or past the entry being applied. In that case, skip the entry and continue after lastApplied.',
 });
 
-test('applies committed entries and replies to their waiting clients', async () => {
+const basicExamples: readonly Example[] = [
+  {
+    name: 'put, put, get',
+    log: [set('x', '1'), set('y', '2'), get('x')],
+    results: [okNull, okNull, found('1')],
+    because: 'All three entries are committed, so apply them in log order and report each entry’s own result.',
+  },
+  {
+    name: 'entries are committed one at a time',
+    tags: ['one-by-one'],
+    log: [set('x', 1), cas('x', 1, 2), get('x')],
+    commits: [1, 2, 3],
+    results: [okNull, okNull, found(2)],
+    because: 'Each commit adds one entry. Earlier entries must not be applied again.',
+  },
+  {
+    name: 'one entry is committed, and then two at once',
+    log: [set('x', 1), get('x'), set('x', 2)],
+    commits: [1, 3],
+    results: [okNull, found(1), okNull],
+    because: 'The same three entries are applied whether commitIndex reaches 3 in one step or several.',
+  },
+  {
+    name: 'a command that fails in the state machine',
+    log: [set('x', 1), cas('x', 5, 2), get('x')],
+    results: [okNull, anyFailure, found(1)],
+    because: 'A failure from the state machine is a normal result: report it, and apply the next entry.',
+  },
+];
+
+/** Builds a row that runs the example on a leader for which no client waits. */
+const idleLeaderRow = (example: Example): Row => ({
+  ...followerRow(example),
+  name: `${example.name} (on a leader)`,
+  tags: [...(example.tags ?? []), 'at-leader'],
+  state: { currentTerm: 2, role: 'leader', leaderId: 'S1', log: logOf(example.log) },
+});
+
+const busyMachineRow = (timers: number): Row => ({
+  name: `another handler reads lastApplied ${timers === 0 ? 'right' : 'one timer event'} after two entries are committed`,
+  state: { currentTerm: 2, log: logOf([set('x', 1), set('x', 2)]) },
+  calls: [{ ...commitTo(2), mayWait: true, timers }],
+  check: (outcomes) => {
+    const { lastApplied } = (outcomes.at(-1) as CallOutcome).state;
+    return lastApplied > (appliedIn(outcomes).at(-1)?.index ?? 0)
+      ? { kind: 'ahead', message: `lastApplied is ${lastApplied}, but ctx.apply has not reported that entry yet` }
+      : undefined;
+  },
+  because: 'Other handlers run while a command does, so lastApplied may cover only finished entries.',
+});
+
+const commitDuringApplyRow = (timers: number): Row => ({
+  ...followerRow({
+    name: `entries 3 and 4 are committed ${timers === 0 ? 'right' : 'one timer event'} after entries 1 and 2`,
+    tags: ['overlapping-calls'],
+    log: [set('x', 1), cas('x', 1, 2), cas('x', 2, 3), get('x')],
+    results: [okNull, okNull, okNull, found(3)],
+    because: 'commitIndex may rise while the state machine is busy. Each entry must still be applied once, in order.',
+  }),
+  calls: [{ ...commitTo(2), mayWait: true, timers }, commitTo(4)],
+});
+
+const manyPuts = Array.from({ length: 110 }, (_, i) => set('x', i));
+
+const longBacklogRow: Row = {
+  name: `${manyPuts.length} entries are committed at once`,
+  shown: [`onCommitAdvanced with commitIndex ${manyPuts.length}, and no further call`],
+  state: { currentTerm: 2, log: logOf(manyPuts) },
+  calls: [{ ...commitTo(manyPuts.length), mayWait: true, timers: TIMERS_PER_CALL }, ...timeToApply(manyPuts.length, 0)],
+  check: applies(
+    logOf(manyPuts),
+    manyPuts.map(() => okNull),
+  ),
+  because: 'Every committed entry must be applied, even if no further call comes.',
+};
+
+test('applies each committed entry once and in order', async () => {
   await table({
     rule: raftRules.applying,
     rows: [
-      ...followerAndLeaderRows({
-        name: 'put, put, get',
-        log: [set('x', '1'), set('y', '2'), get('x')],
-        results: [okNull, okNull, found('1')],
-        because: 'All three entries are committed, so apply them in log order and report each entry’s own result.',
-      }),
-      ...followerAndLeaderRows({
-        name: 'entries are committed one at a time',
-        tags: ['one-by-one'],
-        log: [set('x', 1), cas('x', 1, 2), get('x')],
-        commits: [1, 2, 3],
-        results: [okNull, okNull, found(2)],
-        because: 'Each commit adds one entry. Earlier entries must not be applied again.',
-      }),
-      ...followerAndLeaderRows({
-        name: 'one entry is committed, and then two at once',
-        log: [set('x', 1), get('x'), set('x', 2)],
-        commits: [1, 3],
-        results: [okNull, found(1), okNull],
-        because: 'The same three entries are applied whether commitIndex reaches 3 in one step or several.',
-      }),
-      leaderRow({
-        name: 'a command that fails in the state machine',
-        log: [set('x', 1), cas('x', 5, 2), get('x')],
-        results: [okNull, anyFailure, found(1)],
-        because:
-          'A failure from the state machine is a normal result: the client gets it, and the next entry is applied.',
-      }),
+      ...basicExamples.flatMap((example) => [followerRow(example), idleLeaderRow(example)]),
       followerRow({
         name: 'the log has an entry beyond commitIndex',
         log: [set('x', 1), set('x', 2), set('x', 3)],
@@ -192,24 +241,9 @@ test('applies committed entries and replies to their waiting clients', async () 
         results: [],
         because: 'Nothing is committed, so nothing is applied.',
       }),
-      {
-        name: 'one client’s entry is committed, and another client’s entry is not',
-        state: {
-          currentTerm: 2,
-          role: 'leader',
-          log: logOf([get('x'), get('x'), get('x')]),
-          waiting: [waiter(3, 2, 103), waiter(1, 2, 101)],
-        },
-        calls: [commitTo(2)],
-        check: allOf(
-          applies(logOf([get('x'), get('x')]), [okNull, okNull]),
-          expectReplies([[101, okNull]]),
-          dropsNoRequest([103]),
-          removesAnswered,
-        ),
-        because:
-          'Entries 1 and 2 must be applied, and the client of entry 1 must get its result. The client of entry 3 must keep waiting.',
-      },
+      ...[0, 1].map(busyMachineRow),
+      ...[0, 1].map(commitDuringApplyRow),
+      longBacklogRow,
     ],
   });
   const snapshot = await buildSnapshotState();
@@ -556,10 +590,36 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
   await sample(randomSnapshot, 2);
 });
 
-test('never sends a client the result of a different entry', () =>
+test('sends each waiting client the result of its own entry', () =>
   table({
     rule: raftRules.answers,
     rows: [
+      ...basicExamples.map((example) =>
+        leaderRow({
+          ...example,
+          tags: ['own-entries'],
+          because: 'When an entry is applied, its client must get the result once, and leave state.waiting.',
+        }),
+      ),
+      {
+        name: 'one client’s entry is committed, and another client’s entry is not',
+        tags: ['own-entries'],
+        state: {
+          currentTerm: 2,
+          role: 'leader',
+          log: logOf([get('x'), get('x'), get('x')]),
+          waiting: [waiter(3, 2, 103), waiter(1, 2, 101)],
+        },
+        calls: [commitTo(2)],
+        check: allOf(
+          applies(logOf([get('x'), get('x')]), [okNull, okNull]),
+          expectReplies([[101, okNull]]),
+          dropsNoRequest([103]),
+          removesAnswered,
+        ),
+        because:
+          'Entries 1 and 2 must be applied, and the client of entry 1 must get its result. The client of entry 3 must keep waiting.',
+      },
       {
         name: 'entry 2 of term 2 was overwritten by entry 2 of term 3',
         state: {

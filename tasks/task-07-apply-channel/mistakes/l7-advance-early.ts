@@ -13,13 +13,14 @@ export const mistake: Mistake = {
     'Move the line that sets lastApplied to after the await, next to the session update and ctx.apply. To track which entry to queue next, use the end of your queue or a field in state.own.',
   ],
   source: 'Raft Fig. 2 (volatile state), §7',
+  step: 1,
   affects: ['onCommitAdvanced'],
   signals: [
     {
       kind: 'trace',
       weight: 4,
       says: 'lastApplied pointed to an entry that ctx.apply had not reported yet',
-      seen: ({ channel }) => channel.ahead.length > 0,
+      seen: ({ channel, rows }) => channel.ahead.length > 0 || rows({ kind: 'ahead' }).length > 0,
     },
     {
       kind: 'test',

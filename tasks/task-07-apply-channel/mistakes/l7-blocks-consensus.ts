@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'If onCommitAdvanced returns a promise, the reply to the leader waits for it. Start the apply loop with `void`, return nothing, and don’t wait for space in a queue. Don’t call ctx.persist() in the loop: no persistent state has changed, and later messages would wait for that write. Don’t change Raft’s own timers.',
   ],
   source: 'Raft §2, §5.2, §5.3',
+  step: 1,
   affects: ['onCommitAdvanced'],
   signals: [
     {

@@ -1,8 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
 /**
- * Whether a retry of an already applied request is executed again in both test cases, at the leader and at a follower,
- * while ordinary entries are applied correctly.
+ * Whether a retry of an already applied request is executed again in both test cases, at the leader and at a follower.
  */
 function reexecutesRetry({ rows, found }: Evidence): boolean {
   const reexecutions = rows({
@@ -10,11 +9,7 @@ function reexecutesRetry({ rows, found }: Evidence): boolean {
     kind: 'wrong-result',
     details: { op: 'get', result: { ok: true, value: 1 } },
   });
-  return (
-    reexecutions.length === 2 &&
-    rows({ test: 'applies what is committed, and answers who waits for it' }).length === 0 &&
-    !found('G-HIDDEN-STATE')
-  );
+  return reexecutions.length === 2 && !found('G-HIDDEN-STATE');
 }
 
 export const mistake: Mistake = {
@@ -30,6 +25,7 @@ export const mistake: Mistake = {
     'Before you execute an entry, check whether the client’s session has the same seq or a higher one. If so, execute { op: "noop" } at that index instead, and use the stored result. Otherwise execute the command, and store seq and result with no await in between.',
   ],
   source: 'Raft §8, thesis §6.3',
+  step: 3,
   affects: ['onCommitAdvanced'],
   signals: [
     {

@@ -33,6 +33,7 @@ export const mistake: Mistake = {
     'Check every place that writes or clears the sessions. None may depend on the role, a waiting client or a step-down. Keep sessions in state.sessions, because state.own is not replicated or included in snapshots.',
   ],
   source: 'Raft §8, thesis §6.3',
+  step: 3,
   affects: ['onCommitAdvanced', 'onSteppedDown'],
   signals: [
     {

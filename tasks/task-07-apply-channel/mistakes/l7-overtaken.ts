@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Note the entry’s index before the await. Afterwards, if lastApplied + 1 is no longer that index, change nothing and start the next iteration.',
   ],
   source: 'Raft §7, Fig. 13',
+  step: 1,
   affects: ['onCommitAdvanced'],
   signals: [
     {
@@ -33,7 +34,7 @@ export const mistake: Mistake = {
       says: 'the state machine also gets the wrong entry without a snapshot',
       seen: ({ rows, failed }) =>
         rows({ withoutTag: 'snapshot', kind: 'error', details: { name: 'RangeError' } }).length > 0 ||
-        failed('applies each entry once and in order, however slow the machine is'),
+        failed('confirms entries at once while the machine is busy'),
     },
   ],
 };

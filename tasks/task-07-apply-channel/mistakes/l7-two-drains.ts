@@ -8,26 +8,21 @@ const OUT_OF_ORDER = 'RangeError';
  * unit test cases.
  */
 const isCorrectWithoutOverlap = ({ rows, channel, applies }: Evidence): boolean =>
-  rows({ tag: ['one-by-one', 'late-retry'] }).length === 0 &&
+  rows({ tag: 'one-by-one' }).length === 0 &&
   // These cases are excluded, because they call the code again while the state machine is busy.
   rows({ withoutTag: ['snapshot', 'overlapping-calls'], kind: 'error', details: { name: OUT_OF_ORDER } }).length ===
     0 &&
   channel.ahead.length === 0 &&
   applies.every(({ isCommitted }) => isCommitted);
 
-const slowStateMachineTests = [
-  'applies each entry once and in order, however slow the machine is',
-  'answers every client, whoever leads in the end',
-] as const;
-
 /**
  * Whether two apply loops appear to have overlapped, so that the state machine got an entry out of order. Ignoring a
- * snapshot causes the same error, but only in unit tests, so a test with a slow state machine must fail too.
+ * snapshot causes the same error, so the cases with a snapshot don't count.
  */
 const hasOverlappingLoops = (evidence: Evidence): boolean =>
   isCorrectWithoutOverlap(evidence) &&
-  evidence.errors.some(({ name }) => name === OUT_OF_ORDER) &&
-  slowStateMachineTests.some(evidence.failed);
+  evidence.errors.filter(({ name }) => name === OUT_OF_ORDER).length >
+    new Set(evidence.rows({ tag: 'snapshot', kind: 'error' }).map(({ test }) => test)).size;
 
 export const mistake: Mistake = {
   id: 'L7-TWO-DRAINS',
@@ -42,6 +37,7 @@ export const mistake: Mistake = {
     'Set a flag in state.own before the first await, and start no loop while it is set. Clear it when the loop has caught up, with no await after the last check of commitIndex. Or apply each entry inside ctx.runExclusive, and read lastApplied only there. A queue alone doesn’t help if two loops read from it.',
   ],
   source: 'Raft §5.3, Fig. 2 (rules for all servers)',
+  step: 1,
   affects: ['onCommitAdvanced'],
   signals: [
     {
@@ -67,7 +63,7 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'the state machine got an entry twice, or out of order',
       seen: ({ errors, rows }) =>
-        errors.some(({ name }) => name === OUT_OF_ORDER) && rows({ tag: 'snapshot' }).length === 0,
+        errors.some(({ name }) => name === OUT_OF_ORDER) || rows({ tag: 'overlapping-calls' }).length > 0,
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Match waiting clients by term as well as by index. A different term at that index means that the client’s entry was overwritten. In onSteppedDown, reply { ok: false, error: "unknown" } to each waiting client, and remove it from state.waiting.',
   ],
   source: 'Raft §5.3, §8',
+  step: 2,
   affects: ['onCommitAdvanced', 'onSteppedDown'],
   signals: [
     {
@@ -37,8 +38,8 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: -4,
-      says: 'the basic tests for applying entries and replying also fail',
-      seen: ({ rows }) => rows({ test: 'applies what is committed, and answers who waits for it' }).length > 0,
+      says: 'clients get wrong replies even without a change of leader',
+      seen: ({ rows }) => rows({ tag: 'own-entries' }).length > 0,
     },
     {
       kind: 'rule',

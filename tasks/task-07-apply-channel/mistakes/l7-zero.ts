@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Look for conditions such as !seq, seq || …, or !session.seq. Compare with undefined in all of them.',
   ],
   source: 'Raft §8, thesis §6.3',
+  step: 3,
   affects: ['onCommitAdvanced'],
   signals: [
     {
