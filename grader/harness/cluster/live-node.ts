@@ -43,6 +43,7 @@ import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 interface PendingRpc {
   readonly resolve: (reply: unknown) => void;
   readonly reject: (error: Error) => void;
+  readonly onTimeout: (() => void) | undefined;
   readonly to: NodeId;
   readonly type: string;
   readonly timeoutMs: Milliseconds;
@@ -201,8 +202,9 @@ export class LiveNode implements HostedNode {
     const rpc = this.#rpcs.get(settlement.id);
     this.#rpcs.delete(settlement.id);
     if (!rpc) return;
-    if (settlement.kind === 'reply') rpc.resolve(settlement.reply);
-    else rpc.reject(new RpcTimeout(rpc.to, rpc.type, rpc.timeoutMs));
+    if (settlement.kind === 'reply') return rpc.resolve(settlement.reply);
+    rpc.onTimeout?.();
+    rpc.reject(new RpcTimeout(rpc.to, rpc.type, rpc.timeoutMs));
   }
 
   #handle(event: NodeEvent, request: RequestId | undefined): void {
@@ -354,7 +356,7 @@ export class LiveNode implements HostedNode {
   openRpc(id: RequestId, to: NodeId, type: string, timeoutMs: Milliseconds): Promise<unknown> {
     if (this.isClosed) return new Promise(() => undefined);
     return new Promise((resolve, reject) => {
-      this.#rpcs.set(id, { resolve, reject, to, type, timeoutMs });
+      this.#rpcs.set(id, { resolve, reject, to, type, timeoutMs, onTimeout: stepObserver?.onAsyncCall?.() });
     });
   }
 

@@ -121,11 +121,16 @@ export class NodeContext implements Context {
 }
 
 function sendRequest(node: NodeOperations, to: NodeId, message: Message, timeoutMs?: Milliseconds): RequestId {
+  const call = timeoutMs === undefined ? 'ctx.send' : 'ctx.rpc';
   if (!node.reachable.includes(to))
-    throw new RangeError(`${node.id} has no peer named ${printable(to)}; its peers are ${node.peers.join(', ')}`);
+    throw new RangeError(
+      `${node.id} has no peer named ${printable(to)}; its peers are ${node.peers.join(', ')} (in ${call})`,
+    );
   const copy = frozenCopy(message, undefined, 'the message');
   if (!isMessage(copy))
-    throw new TypeError(`A message must be an object with a \`type\` field, but got ${printable(message)}`);
+    throw new TypeError(
+      `A message must be an object with a \`type\` field, but got ${printable(message)} (in ${call})`,
+    );
   const id = node.nextId();
   node.addEffect(
     timeoutMs === undefined

@@ -15,6 +15,8 @@ export interface StepObserver {
   onEffect(effect: Effect): void;
   /** Called if `ctx.reply` has no request to answer. */
   onLostReply?(): void;
+  /** Called when `ctx.rpc` or `ctx.execute` starts. The result is called if its promise is rejected. */
+  onAsyncCall?(): () => void;
 }
 
 /** Set only while an instrumented submission runs. */

@@ -27,6 +27,8 @@ export interface LineFindings {
   readonly linesRun?: readonly number[];
   /** The first line on which `ctx.reply` had no request to answer. */
   readonly lostReplyLine?: number;
+  /** The call of `ctx` whose error ended the run, if the stack trace has no line of the submission. */
+  readonly location?: SourceLocation;
 }
 
 /** The lines of the submission that most likely cause a failure. */

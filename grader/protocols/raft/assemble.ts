@@ -21,6 +21,7 @@ import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
 import { freshRaftState, raftDurableFields, type Command, type RaftState } from './state.ts';
 import { electionTiming, resetElectionTimer } from '../../harness/node/timing.ts';
 import { isProposalOutcome, withClients } from './store.ts';
+import { createExecute } from './execute.ts';
 
 /** The maximum ratio between the speeds of two servers' clocks. A lease must allow for it (Raft thesis §6.4.1). */
 export const clockDriftMax = 1.5;
@@ -96,17 +97,11 @@ function createContextFactory(
   parts: WholeParts,
   log: LogAccess,
 ): (state: RaftState, context: Context) => RaftContext {
-  const execute =
-    (context: Context): RaftContext['execute'] =>
-    async (machine, entry) => {
-      await context.work();
-      return parts.machine.applyCommand(machine, entry);
-    };
   return (state, context) => {
     // Hot path: assigning each member is several times faster than `Object.assign`.
     const ctx = context as Mutable<RaftContext>;
     ctx.log = log;
-    ctx.execute = execute(context);
+    ctx.execute = createExecute(context, parts);
     // Without task 7's apply channel, task 6's module replies to clients, so it must be notified of each applied entry.
     if (!supplied.channel) notifyOnApply(state, ctx, parts);
     if (supplied.store) addStoreContext(state, ctx, parts);

@@ -20,14 +20,20 @@ export interface LogAccess {
 
 /** Accessors for an uncompacted log, where `state.log[0]` is entry 1. */
 export const uncompactedLog: LogAccess = {
-  lastIndex: (state) => state.log.length,
-  termAt: (state, index) => (index === 0 ? 0 : state.log[index - 1]?.term),
-  entriesFrom: (state, index) => state.log.slice(Math.max(0, index - 1)),
+  lastIndex: (state) => requireLog(state, 'lastIndex').length,
+  termAt: (state, index) => (index === 0 ? 0 : requireLog(state, 'termAt')[index - 1]?.term),
+  entriesFrom: (state, index) => requireLog(state, 'entriesFrom').slice(Math.max(0, index - 1)),
   append: (state, ...entries) => {
-    state.log = [...state.log, ...entries];
+    state.log = [...requireLog(state, 'append'), ...entries];
     countCopy(state.log);
   },
   truncateFrom: (state, index) => {
-    state.log = state.log.slice(0, Math.max(0, index - 1));
+    state.log = requireLog(state, 'truncateFrom').slice(0, Math.max(0, index - 1));
   },
 };
+
+/** Returns a state's log. It is easy to forget that each function of `ctx.log` takes the state first. */
+function requireLog(state: Partial<RaftState> | undefined, call: keyof LogAccess): RaftState['log'] {
+  if (state?.log) return state.log;
+  throw new TypeError(`ctx.log.${call} needs the state, with its log, as the first argument`);
+}

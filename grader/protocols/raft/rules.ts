@@ -95,7 +95,7 @@ export const raftRules = {
   },
   applying: {
     id: 'APPLYING',
-    name: 'Committed entries are applied in log order',
+    name: 'Every committed entry is applied, in log order',
     source: 'Raft §5.3, Fig. 2 (rules for all servers)',
   },
   apart: {

@@ -99,14 +99,14 @@ function wrap(message: Message): Message {
 function withWrapping(context: Context): Context {
   // oxlint-disable-next-line typescript/unbound-method -- a context's members don't use `this`
   const { id, peers, send, rpc, apply } = context;
-  const requirePeer = (to: NodeId): NodeId => {
+  const requirePeer = (to: NodeId, call: string): NodeId => {
     if (peers.includes(to)) return to;
     throw new RangeError(
-      `${id} has no peer named ${short(to)}; its peers are ${peers.join(', ')}. Answer clients with ctx.reply`,
+      `${id} has no peer named ${short(to)}; its peers are ${peers.join(', ')} (in ${call}). Answer clients with ctx.reply`,
     );
   };
-  context.send = (to, message) => send(requirePeer(to), wrap(message));
-  context.rpc = (to, message, timeoutMs) => rpc(requirePeer(to), wrap(message), timeoutMs);
+  context.send = (to, message) => send(requirePeer(to, 'ctx.send'), wrap(message));
+  context.rpc = (to, message, timeoutMs) => rpc(requirePeer(to, 'ctx.rpc'), wrap(message), timeoutMs);
   context.apply = (index, entry, result) => {
     if (!isCount(index) || index === 0)
       throw new RangeError(`ctx.apply needs a log index, which starts at 1, but got ${short(index)}`);

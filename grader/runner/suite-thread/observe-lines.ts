@@ -8,6 +8,7 @@ import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
 import { insertProbes } from '../compile/insert-probes.ts';
 import { withInlineSourceMap } from '../compile/source-map.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
+import type { SourceLocation } from '../../harness/cluster/code-error.ts';
 
 interface Submission {
   readonly binding: SuiteBinding;
@@ -16,21 +17,38 @@ interface Submission {
   readonly url: string;
 }
 
-/** Reruns a failure once, to see which lines run and whether one loses a reply. Undefined if the failure doesn't recur. */
+const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
+
+/**
+ * Reruns a failure once, to see which lines run, whether one loses a reply, and which one made a call that failed
+ * later. Recording a stack trace at every call would slow all runs. Undefined if the failure doesn't recur.
+ */
 export async function observeLines(
-  { reproduce }: FailedTest,
+  { reproduce, failure }: FailedTest,
   { binding, environment, url }: Submission,
 ): Promise<LineFindings | undefined> {
   const compiled = withInlineSourceMap(environment.readModule(url));
   const { code, probes, source } = insertProbes(compiled, 'module', '(id, value) => value', true);
   const replyLines = probes.map(({ line }) => (/\breply\s*\(/.test(source[line - 1] ?? '') ? line : undefined));
+  const asyncCalls = probes.map(({ line }): SourceLocation | undefined => {
+    const column = (source[line - 1] ?? '').search(ASYNC_CALL) + 1;
+    return column > 0 ? { file: binding.submissionFile, line, column } : undefined;
+  });
   const isHit = probes.map(() => false);
   /** The line whose reply is under way. Protocols also reply, and those replies are not the submission's. */
   let replyingLine: number | undefined;
   let lostReplyLine: number | undefined;
+  let startingCall: SourceLocation | undefined;
+  let failedCall: SourceLocation | undefined;
+  const onAsyncCall = (): (() => void) => {
+    const call = startingCall;
+    startingCall = undefined;
+    return () => (failedCall = call);
+  };
   const hook = (id: number, value: unknown): unknown => {
     isHit[id] = true;
     replyingLine = replyLines[id] ?? replyingLine;
+    startingCall = asyncCalls[id] ?? startingCall;
     return value;
   };
   const submission: SuiteBinding['submission'] = async () => {
@@ -43,10 +61,16 @@ export async function observeLines(
   const host = new MonitoredCodeHost(new RealmCodeHost({ ...binding, submission }), () => binding.onAnswer?.());
   if (await host.load(0)) return undefined;
   const endReply = (): void => (replyingLine = undefined);
-  setStepObserver({ onStep: endReply, onEffect: endReply, onLostReply: () => (lostReplyLine ??= replyingLine) });
+  setStepObserver({
+    onStep: endReply,
+    onEffect: endReply,
+    onAsyncCall,
+    onLostReply: () => (lostReplyLine ??= replyingLine),
+  });
   const outcome = await reproduce(host).catch(() => undefined);
   setStepObserver(undefined);
   if (outcome?.failure === undefined) return undefined;
   const linesRun = [...new Set(probes.filter((_, id) => isHit[id]).map(({ line }) => line))].sort((a, b) => a - b);
-  return { linesRun, ...(lostReplyLine !== undefined && { lostReplyLine }) };
+  const location = 'error' in failure && !('location' in failure) ? failedCall : undefined;
+  return { linesRun, ...(location && { location }), ...(lostReplyLine !== undefined && { lostReplyLine }) };
 }
