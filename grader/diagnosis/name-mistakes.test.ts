@@ -3,6 +3,7 @@ import { counterexampleOf } from '../results/counterexample.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Mistake, Weight } from './mistake.ts';
 import { nameMistakes } from './name-mistakes.ts';
+import { steppedResult } from '../testing/stepped-result.ts';
 
 const base = { suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 1, events: 1 } as const;
 
@@ -58,4 +59,15 @@ test('lets another failure rule a mistake out', () => {
 test('names a mistake while later steps are still stubs', () => {
   const stub = { ...base, name: 'stub', step: 2, failure: { summary: '', finding: 'NOT-WRITTEN' } };
   expect(named([table(1, 'first'), stub], [mistake('A', { first: 3 })])).toEqual(['A']);
+});
+
+test('only the signals of a mistake without a step see the later steps', () => {
+  const result = steppedResult('- - + +');
+  const signals: Mistake['signals'] = [{ kind: 'test', weight: 3, says: '', seen: ({ passed }) => passed('3.1') }];
+  const mistakes = [
+    { id: 'STEPPED', step: 1, signals },
+    { id: 'WHOLE', signals },
+  ] as Mistake[];
+  const shown = result.tests[0] as Parameters<typeof nameMistakes>[1];
+  expect(nameMistakes(result, shown, { mistakes }).map((one) => one.mistake)).toEqual(['WHOLE']);
 });

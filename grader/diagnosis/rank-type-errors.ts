@@ -5,6 +5,7 @@ import type { FoundTypeError, TaskResult, TypeDiagnostic } from '../results/mode
 
 /** An async function often works although the contract forbids it, so it comes last unless the failure shows it. */
 const KIND_ORDER: readonly TypeDiagnostic['kind'][] = [
+  'missing-import',
   'missing-field',
   'missing-await',
   'slip',
@@ -33,6 +34,7 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
   const isIn = (name: string | undefined, { functions = [] }: TypeDiagnostic): boolean =>
     name !== undefined && functions.includes(name);
   const fitsFailure = (error: TypeDiagnostic): boolean => {
+    if (error.kind === 'missing-import') return failure?.error !== undefined && failure.location?.line === error.line;
     if (error.kind === 'async-function') return isIn(failure?.asyncFunction, error);
     if (error.kind === 'missing-field' || error.kind === 'slip') return isIn(blamed, error);
     if (error.kind !== 'missing-await') return false;

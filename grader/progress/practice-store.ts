@@ -20,7 +20,7 @@ export function saveQuizOutcome(root: string, outcome: QuizOutcome, now: Date): 
   return updatePractice(root, (records) => withQuizOutcome(records, outcome, now));
 }
 
-/** Writes only if a mistake is new. Returns a warning or null. */
+/** Writes only if the mistakes change. Returns a warning or null. */
 export async function saveDiagnosedMistakes(
   root: string,
   results: readonly TaskResult[],

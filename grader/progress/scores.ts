@@ -3,6 +3,7 @@ import type { Progress, Task, TaskProgress, TaskResult } from '../results/model.
 import { isElective } from '../workbook/task-id.ts';
 import type { ByTask } from './task-records.ts';
 import { taskStatuses } from './task-status.ts';
+import { stepRecordOf } from './step-arrival.ts';
 
 /** Returns `progress` with the scores of these results and the hashes of the graded files. */
 export function withGraded(progress: Progress, graded: readonly TaskResult[], hashes: ByTask<string> = {}): Progress {
@@ -16,6 +17,7 @@ export function withGraded(progress: Progress, graded: readonly TaskResult[], ha
       best: Math.max(points, stored?.best ?? 0),
       last: points,
       ...(sourceHash !== undefined && { sourceHash }),
+      ...stepRecordOf(result, sourceHash),
     };
   }
   return merged;

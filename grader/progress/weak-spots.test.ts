@@ -10,11 +10,10 @@ import {
   withQuizOutcome,
   type PracticeRecords,
 } from './weak-spots.ts';
+import { steppedResult } from '../testing/stepped-result.ts';
 
 const outcome = { lesson: 'production', card: 'why', puzzle: 'split', isCorrect: false };
-const diagnosed = [
-  { task: 'task-01-a', diagnoses: ['LIKELY', 'OTHER'].map((mistake) => ({ mistake, title: '', signs: [] })) },
-];
+const diagnosed = [steppedResult('-', 'LIKELY', 'OTHER')];
 
 /** Records a right (`+`) or wrong (`-`) answer each millisecond. */
 function answered(marks: string, startMs = 0): PracticeRecords {
@@ -67,4 +66,15 @@ test('keeps a damaged file as a backup', async () => {
   expect(await saveQuizOutcome(root, outcome, new Date(0))).toContain('practice.json.bak');
   expect(readFileSync(join(root, '.grade/practice.json.bak'), 'utf8')).toBe(damaged);
   expect(await readPractice(root)).toEqual(answered('-'));
+});
+
+test('a mistake that the lesson asks for is no weakness', () => {
+  expect(withDiagnosedMistakes({}, [steppedResult('+ + + -', 'TRAP')], new Date(0))).toEqual({});
+});
+
+test('solving a task clears its mistakes, and keeps its quiz answers', () => {
+  const quizzed = withQuizOutcome({}, { ...outcome, lesson: 'task-01-a' }, new Date(0));
+  const faulty = withDiagnosedMistakes(quizzed, diagnosed, new Date(1));
+  expect(withDiagnosedMistakes(faulty, [steppedResult('+ + . -')], new Date(2))).not.toEqual(quizzed);
+  expect(withDiagnosedMistakes(faulty, [steppedResult('+ + + +')], new Date(2))).toEqual(quizzed);
 });

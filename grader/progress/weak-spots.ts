@@ -1,6 +1,8 @@
 import { isRecord } from '../harness/kernel/plain.ts';
 import type { TaskResult } from '../results/model.ts';
 import { getOwn, type ByTask } from './task-records.ts';
+import { isSolved } from '../results/is-conclusive.ts';
+import { hasPlannedMistake } from '../results/planned-failure.ts';
 
 /** How many right and how many wrong quiz answers are kept for each card. */
 const ANSWERS_KEPT = 3;
@@ -45,16 +47,23 @@ export function withQuizOutcome(records: PracticeRecords, outcome: QuizOutcome, 
   return mergePractice(records, { [lesson]: { ...NO_PRACTICE, answers: [answer] } });
 }
 
-/** Adds each result's most likely mistake. Returns `records` itself if none is new, as when a bug is graded again. */
+/**
+ * Adds each result's most likely mistake, unless the lesson planned it, and clears a solved task's mistakes. Returns
+ * `records` itself if nothing changes, as when a bug is graded again.
+ */
 export function withDiagnosedMistakes(
   records: PracticeRecords,
-  results: readonly Pick<TaskResult, 'task' | 'diagnoses'>[],
+  results: readonly TaskResult[],
   now: Date,
 ): PracticeRecords {
   let merged = records;
-  for (const { task, diagnoses } of results) {
-    const mistake = diagnoses?.[0]?.mistake;
-    if (mistake === undefined || Object.hasOwn(practiceOf(merged, task).mistakes, mistake)) continue;
+  for (const result of results) {
+    const { task, diagnoses } = result;
+    const practice = practiceOf(merged, task);
+    if (isSolved(result) && Object.keys(practice.mistakes).length > 0)
+      merged = { ...merged, [task]: { ...practice, mistakes: {} } };
+    const mistake = hasPlannedMistake(result) ? undefined : diagnoses?.[0]?.mistake;
+    if (mistake === undefined || Object.hasOwn(practice.mistakes, mistake)) continue;
     merged = mergePractice(merged, { [task]: { ...NO_PRACTICE, mistakes: { [mistake]: now.toISOString() } } });
   }
   return merged;

@@ -20,6 +20,15 @@ export function testsSoFar(result: SteppedResult): readonly TestResult[] {
   return result.tests.filter(({ step = Infinity }) => step <= current);
 }
 
+/** Whether a test comes after the step that the previous grading reached, so that its failure may be no news. */
+export function isAfterCurrentStep(test: string, previous: SteppedResult | undefined): boolean {
+  return (
+    previous !== undefined &&
+    firstOpenStep(previous) !== undefined &&
+    !testsSoFar(previous).some(({ name }) => name === test)
+  );
+}
+
 function isOpen(test: TestResult): boolean {
   const { verdict, added } = test;
   // A course's own test may need a later step's function.

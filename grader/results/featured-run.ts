@@ -1,5 +1,6 @@
 import { counterexampleOf, failedTestsOf, type FailedTestResult } from './counterexample.ts';
 import type { TaskResult } from './model.ts';
+import { testsSoFar } from './current-step.ts';
 
 /** A run that was not shrunk can be too long to follow, however few servers it has. */
 const READABLE_EVENTS_MAX = 200;
@@ -12,13 +13,13 @@ export interface FeaturedRun {
 
 /**
  * Returns the failing cluster run to draw and to offer for replay: of those that may share the counterexample's cause,
- * the one with the fewest servers, and then the fewest events.
+ * the one with the fewest servers, and then the fewest events. A later step's run is the last resort.
  */
 export function featuredRun(result: TaskResult): FeaturedRun | undefined {
   const shown = counterexampleOf(result);
   if (!shown) return undefined;
-  const runs = failedTestsOf(result)
-    .filter(isClusterRun)
+  const soFar = failedTestsOf({ tests: testsSoFar(result) }).filter(isClusterRun);
+  const runs = (soFar.length > 0 ? soFar : failedTestsOf(result).filter(isClusterRun))
     .map((test) => ({ test, hasOtherCause: haveDifferentCauses(test, shown) }))
     .sort(compareRuns);
   if (!isClusterRun(shown)) return runs[0];

@@ -203,6 +203,8 @@ export interface TaskResult {
   readonly counterexample?: string;
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
   readonly isPlannedFailure?: true;
+  /** Likewise: the line of the lesson at which the current step begins. */
+  readonly lessonLine?: number;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
   /** Figures without points, in pairs. Only a solved task whose suites measure something has them. */
@@ -221,7 +223,7 @@ export interface TypeDiagnostic {
   readonly line: number;
   readonly message: string;
   /** Absent if the message is TypeScript's own. A `slip` is JavaScript that doesn't do what it appears to. */
-  readonly kind?: 'missing-field' | 'missing-await' | 'async-function' | 'slip';
+  readonly kind?: 'missing-field' | 'missing-await' | 'missing-import' | 'async-function' | 'slip';
   /** The exported functions that contain the line, themselves or in a private helper. */
   readonly functions?: readonly string[];
   /** Set if the error fits the counterexample, so that `line` is a faulty line. */
@@ -288,6 +290,8 @@ export interface TaskProgress {
   readonly last: number;
   /** The SHA-256 of the file that earned `last`, if recorded. */
   readonly sourceHash?: string;
+  /** The step that the last run reached, or one more than the last step. `plannedFailure` identifies an unbegun one's failure. */
+  readonly step?: { readonly number: number; readonly plannedFailure?: string };
   /** Marks the learner's current task. */
   readonly here?: true;
 }

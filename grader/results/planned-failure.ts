@@ -17,11 +17,18 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
   const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));
   if (introduced.length === step.functions.length || (introduced.length > 0 && !hasStub)) return false;
-  return shown.verdict === 'fail' && (step.question === undefined || shown.name === step.example);
+  // An edition may withhold a trap's example.
+  const example = step.question === undefined ? undefined : tests.find(({ name }) => name === step.example);
+  return shown.verdict === 'fail' && shown === (example ?? shown);
 }
 
 /** Whether the most likely mistake is one that the lesson leaves in the code until the current step. */
 export function hasPlannedMistake(result: Pick<TaskResult, 'steps' | 'tests' | 'diagnoses'>): boolean {
   const planned = result.steps?.[(firstOpenStep(result) ?? 0) - 1]?.plannedMistakes ?? [];
   return planned.includes(result.diagnoses?.[0]?.mistake ?? '');
+}
+
+/** Returns the lesson's question if the current step is a trap. */
+export function trapQuestionOf(result: TaskResult): string | undefined {
+  return result.steps?.[(firstOpenStep(result) ?? 0) - 1]?.question;
 }

@@ -17,7 +17,7 @@ export interface StepProgress extends TaskStep {
   readonly stubs: readonly string[];
 }
 
-type SteppedResult = Pick<TaskResult, 'steps' | 'tests'>;
+type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'isPlannedFailure'>;
 
 /** Returns the status of each step. Empty for a task without steps. */
 export function stepProgress(result: SteppedResult): readonly StepProgress[] {
@@ -25,7 +25,8 @@ export function stepProgress(result: SteppedResult): readonly StepProgress[] {
 }
 
 function testedProgress(result: SteppedResult): readonly StepProgress[] {
-  const current = firstOpenStep(result);
+  // A file that has not been graded is at its first step.
+  const current = result.tests.length === 0 ? 1 : firstOpenStep(result);
   return (result.steps ?? []).map((step, i) => {
     const number = i + 1;
     const tests = result.tests.filter((test) => test.step === number);
@@ -33,7 +34,8 @@ function testedProgress(result: SteppedResult): readonly StepProgress[] {
     // The step's own code may call a later step's stub.
     const stubs = [...new Set([...step.functions.filter((name) => reached.includes(name)), ...reached])];
     const statusOf = (): StepStatus => {
-      if (number === current) return failedTestsOf({ tests }).length > 0 ? 'failing' : 'unwritten';
+      if (number === current)
+        return failedTestsOf({ tests }).length > 0 && !result.isPlannedFailure ? 'failing' : 'unwritten';
       return tests.length > 0 && tests.every(({ verdict }) => verdict === 'pass') ? 'passed' : 'untested';
     };
     return { ...step, number, stubs, status: statusOf() };

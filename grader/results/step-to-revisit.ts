@@ -2,7 +2,10 @@ import { counterexampleOf } from './counterexample.ts';
 import type { TaskResult, TaskStep, TestResult } from './model.ts';
 import { isRevisionStep, stepOfFailure } from './step-of-failure.ts';
 
-export type StepEvidence = Pick<TaskResult, 'task' | 'steps' | 'tests' | 'counterexample' | 'cause'>;
+export type StepEvidence = Pick<
+  TaskResult,
+  'task' | 'steps' | 'tests' | 'counterexample' | 'cause' | 'isPlannedFailure'
+>;
 
 /**
  * Returns the step to which the counterexample sends the learner, or undefined if the evidence points to none. A

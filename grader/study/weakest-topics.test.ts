@@ -11,6 +11,7 @@ import { createFsrsScheduler } from './fsrs-schedule.ts';
 import { forwardReason, type StudyHistory } from './history.ts';
 import { grades, type Review } from './review.ts';
 import { describeWeakestTopics } from './weakest-topics.ts';
+import { steppedResult } from '../testing/stepped-result.ts';
 
 const schedule = createFsrsScheduler();
 const questions = ['a', 'b', 'c', 'd'].map((id) =>
@@ -30,8 +31,7 @@ function historyAfter(events: string): StudyHistory {
     if (kind === 'again') practice = withForgottenCard(practice, id, id, now);
     if (kind === 'right' || kind === 'wrong')
       practice = withQuizOutcome(practice, { lesson: id, card: id, isCorrect: kind === 'right' }, now);
-    if (kind === 'bug')
-      practice = withDiagnosedMistakes(practice, [{ task: id, diagnoses: [{ mistake, title: '', signs: [] }] }], now);
+    if (kind === 'bug') practice = withDiagnosedMistakes(practice, [{ ...steppedResult('-', mistake), task: id }], now);
   }
   return { practice, reviewOf: ({ slug }) => reviews.get(slug) };
 }

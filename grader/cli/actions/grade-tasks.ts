@@ -20,6 +20,7 @@ import type { Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { withReference } from './with-reference.ts';
 import { exitCodeForDocuments, withGradePlaceholders, writeDocuments } from './write-documents.ts';
+import { withPlaceInLesson } from './place-in-lesson.ts';
 
 export interface GradeArguments extends RunArguments, DocumentArguments {
   readonly tasks: readonly string[];
@@ -53,12 +54,17 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     // A learner can edit the cache, so a course's grade never comes from it.
     const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
     const usesCache = args.cache !== false && !args.fresh && !isForCourse && !args.reference;
-    const result = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
+    const run = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
+    const result = hashes ? await withPlaceInLesson(session, run, hashes) : run;
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
     // A report written to stdout (`file` is null) must be the only output there.
     if (documents.every(({ file }) => file !== null)) {
       terminal.print([
-        ...runLines(result, reportOptions(root, terminal), args.details ? taskViewLines : screenLines),
+        ...runLines(
+          args.details ? run : result,
+          reportOptions(root, terminal),
+          args.details ? taskViewLines : screenLines,
+        ),
         ...(isOwnWork ? await reportFooter(session, result) : []),
       ]);
     }

@@ -16,7 +16,7 @@ export function readWalkthrough(task: Task, result: TaskResult): Walkthrough | u
   return fold && { step, markdown: fold.body };
 }
 
-function readLesson({ folder }: Task): string {
+export function readLesson({ folder }: Task): string {
   try {
     return readFileSync(join(folder, 'README.md'), 'utf8');
   } catch {

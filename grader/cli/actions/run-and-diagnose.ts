@@ -1,6 +1,6 @@
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { readLastRun } from '../../progress/last-run.ts';
-import type { RunResult } from '../../results/model.ts';
+import type { RunResult, Task, TaskResult } from '../../results/model.ts';
 import { run, type RunRequest } from '../../runner/run-once.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
@@ -20,7 +20,8 @@ export async function runAndDiagnose(
     ? undefined
     : (session.diagnosisWorker ?? createDiagnosisWorker(toolkit.diagnosis, root));
   const prepareDiagnosis = diagnosisWorker?.listener();
-  const status = createRunStatus(terminal, tasks);
+  const previous = (task: Task): TaskResult | undefined => lastRuns[tasks.indexOf(task)]?.result;
+  const status = createRunStatus(terminal, tasks, { previous });
   try {
     const result = await interruptible((signal) =>
       run({
@@ -28,7 +29,7 @@ export async function runAndDiagnose(
         root,
         toolkit,
         signal,
-        lastResults: (task) => lastRuns[tasks.indexOf(task)]?.result.tests ?? [],
+        lastResults: (task) => previous(task)?.tests ?? [],
         onPreview: status.onPreview,
         onTest: (task, line) => {
           request.onTest?.(task, line);

@@ -13,6 +13,7 @@ import type { OutputDocument } from './documents.ts';
 import type { Session } from '../session.ts';
 import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
+import { withoutPlaceInLesson } from './place-in-lesson.ts';
 
 type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'weakestTopics'>;
 
@@ -61,7 +62,9 @@ function createRenderer(
                 discovery: await session.loadTasks(),
               }),
           };
-    return format.write({ ...graded, root: session.root, ...fileOptions, ...(submission && { submission }) });
+    const isForLearner = format.name === 'html' || format.name === 'markdown';
+    const result = isForLearner ? graded.result : withoutPlaceInLesson(graded.result);
+    return format.write({ ...graded, result, root: session.root, ...fileOptions, ...(submission && { submission }) });
   };
 }
 

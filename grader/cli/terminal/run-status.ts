@@ -4,12 +4,13 @@ import { progressBar } from '../../report/terminal/progress-bar.ts';
 import { describeTestProgress } from '../../report/views/test-progress.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import { knownFailure } from '../../results/known-failure.ts';
-import type { Task } from '../../results/model.ts';
+import type { Task, TaskResult } from '../../results/model.ts';
 import type { RunListener } from '../../runner/parent/round.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { Terminal } from './terminal.ts';
 import { titleNamed } from '../../results/test-title.ts';
+import { isAfterCurrentStep } from '../../results/current-step.ts';
 
 const STATUS_INTERVAL_MS = 80;
 
@@ -19,6 +20,8 @@ interface StatusOptions {
   /** Selects the tests that will run. Defaults to all. */
   readonly wanted?: ((test: string) => boolean) | undefined;
   readonly showsFailure?: boolean;
+  /** Returns a task's previous result. Failures after its current step are left to the report. */
+  readonly previous?: (task: Task) => TaskResult | undefined;
   /** Whether a task's first failure ends its tests. */
   readonly untilFailure?: true | undefined;
 }
@@ -27,7 +30,7 @@ interface StatusOptions {
 export function createRunStatus(
   terminal: Terminal,
   tasks: readonly Task[],
-  { wanted = () => true, showsFailure = true, untilFailure }: StatusOptions = {},
+  { wanted = () => true, showsFailure = true, previous, untilFailure }: StatusOptions = {},
 ): StatusListener & { readonly redraw: () => void } {
   const namesOf = ({ selectedTests, manifest }: Task): readonly string[] =>
     selectedTests ?? manifest.tests.map(({ name }) => name);
@@ -44,7 +47,7 @@ export function createRunStatus(
   };
   const showFirstFailure = (task: Task, line: TestLine): void => {
     const failure = showsFailure && firstFailure.length === 0 && knownFailure(task, line);
-    if (!failure) return;
+    if (!failure || isAfterCurrentStep(line.test, previous?.(task))) return;
     firstFailure = firstFailureLines(task.id, titleNamed(line.test, task.manifest.tests), failure, terminal.width);
     redraw();
   };
@@ -57,7 +60,8 @@ export function createRunStatus(
         const before = endedByTask.get(task) ?? 0;
         endedByTask.set(task, before + 1);
         done += untilFailure && line.verdict !== 'pass' ? namesOf(task).length - before : 1;
-        if (line.verdict !== 'pass' && !isNotWritten(line)) failed += 1;
+        if (line.verdict !== 'pass' && !isNotWritten(line) && !isAfterCurrentStep(line.test, previous?.(task)))
+          failed += 1;
         return;
       }
       activity = `${shortId(task.id)}  ${failed > 0 ? `✗ ${failed}  ` : ''}${titleNamed(line.test, task.manifest.tests)}${describeTestProgress(line)}`;

@@ -27,6 +27,7 @@ import type { WatchSession } from './watch-session.ts';
 import { message, question } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 import { countedTasks } from '../../workbook/task-id.ts';
+import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
 
 const BACKSPACE = '\u007f';
 
@@ -121,7 +122,7 @@ async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }
   if (result.interrupted) return null;
   const withDiagnoses = await addDiagnoses(session, result);
   show(overviewLines(withDiagnoses, reportOptions(root, terminal)));
-  await saveResult(session, withDiagnoses, hashes);
+  await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
   return null;
 }
 

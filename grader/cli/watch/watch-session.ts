@@ -29,6 +29,7 @@ import { createChangeReporter } from './change-reporter.ts';
 import { isUrgent, type WatchContext } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
 import { createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
+import { withPlaceInLesson } from '../actions/place-in-lesson.ts';
 
 /** Once a run has taken this long, preload the next one, since another save may interrupt it. */
 const LONG_RUN_MS = 3000;
@@ -61,9 +62,9 @@ export async function openWatchSession(
   const { options, poll, limits, host, watch } = watchOptions;
   const file = task.submission;
   const previousVerdicts = new Map<string, Verdict | 'not-written'>();
-  let lastResults: TaskResult['tests'] = [];
+  let lastLoaded: TaskResult | undefined;
   const recordVerdicts = (result: TaskResult | undefined): void => {
-    if (result && !result.problem) lastResults = result.tests;
+    if (result && !result.problem) lastLoaded = result;
     for (const test of result?.tests ?? [])
       if (isConclusive(test)) previousVerdicts.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
   };
@@ -75,7 +76,7 @@ export async function openWatchSession(
     toolkit,
     ...(limits && { limits }),
     ...(host && { host }),
-    ...(hasKeys && { lastResults: () => lastResults }),
+    ...(hasKeys && { lastResults: () => lastLoaded?.tests ?? [] }),
   });
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
   const watchPath = (path: string, kind: 'saved' | 'dependency-changed'): Promise<FileWatch> =>
@@ -137,12 +138,12 @@ export async function openWatchSession(
       const trigger = triggerOf(kind, text);
       const reporter = createChangeReporter(
         { session, hasKeys },
-        { task, previousVerdicts, trigger, onChange: () => (isOutdated = true) },
+        { task, previous: lastLoaded, previousVerdicts, trigger, onChange: () => (isOutdated = true) },
       );
       const result = await running;
       clearTimeout(preloadTimer);
       if (result.interrupted) return terminal.status(null);
-      last = await addDiagnoses(session, result, diagnosisWorker);
+      last = await withPlaceInLesson(session, await addDiagnoses(session, result, diagnosisWorker), hashes);
       terminal.status(null);
       const graded = last;
       const footer = { before: new Map(previousVerdicts), whyPolled: watcher.whyPolled() };

@@ -112,18 +112,19 @@ function checkFile(path: string, { host, globals }: TypeCheckEnvironment): reado
   const missing = findMissingFields(file, contract, diagnostics);
   const isRepeated = (code: number, message: string): boolean =>
     LACKS_FIELD.has(code) && missing.some(({ fields }) => fields.some((field) => message.includes(`'${field}'`)));
+  const slips = findSlips(file, contract, diagnostics);
+  const isMissingImport = ({ start }: ts.Diagnostic): boolean =>
+    slips.some(({ kind, node }) => kind === 'missing-import' && node.getStart() === start);
   return [
     ...missing.map(({ node, message }) => errorAt(node, message, 'missing-field')),
     ...findMissingAwaits(file, contract).map(({ node, message }) => errorAt(node, message, 'missing-await')),
     ...findWronglyAsync(contract).map(({ node, name }) =>
       errorAt(node, `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
     ),
-    ...findSlips(file, contract, diagnostics).map(({ node, message, effects }) =>
-      errorAt(node, message, 'slip', effects),
-    ),
+    ...slips.map(({ node, message, kind, effects }) => errorAt(node, message, kind ?? 'slip', effects)),
     ...diagnostics.flatMap((diagnostic) => {
       const message = reportableMessage(diagnostic, source, program, globals);
-      return message === undefined || isRepeated(diagnostic.code, message)
+      return message === undefined || isRepeated(diagnostic.code, message) || isMissingImport(diagnostic)
         ? []
         : errorAt(nodeAt(diagnostic.start), message);
     }),

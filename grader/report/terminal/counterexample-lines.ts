@@ -11,7 +11,11 @@ export function counterexampleLines(view: CounterexampleView, layout: Layout): r
   return linesOf(counterexampleBlocks(view, layout));
 }
 
-export function counterexampleBlocks(view: CounterexampleView, layout: Layout): readonly Block[] {
+export function counterexampleBlocks(
+  view: CounterexampleView,
+  layout: Layout,
+  mark = layout.paint.bad('✗'),
+): readonly Block[] {
   const { width, paint } = layout;
   const { headline, isExample, frame, bestMark } = view;
   const setting: Block = {
@@ -23,9 +27,7 @@ export function counterexampleBlocks(view: CounterexampleView, layout: Layout): 
     {
       kind: 'headline',
       section: 'the failure',
-      lines: wrapAfter('', headline, width - 2).map(
-        (line, i) => `${i === 0 ? paint.bad('✗') : ' '} ${paint.strong(line)}`,
-      ),
+      lines: wrapAfter('', headline, width - 2).map((line, i) => `${i === 0 ? mark : ' '} ${paint.strong(line)}`),
     },
     blankLine(),
     setting,

@@ -1,12 +1,13 @@
 import { plural } from '../../support/plural.ts';
 import type { NextView } from '../views/next-view.ts';
-import type { TaskView, TestView } from '../views/view.ts';
-import { linesOf, paragraphBlocks, type Block } from './blocks.ts';
+import { STILL_TO_DO, type TaskView, type TestView } from '../views/view.ts';
+import { blankLine, linesOf, paragraphBlocks, type Block } from './blocks.ts';
 import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { stepSummaryLines } from './step-lines.ts';
+import { stepListLines, stepSummaryLines } from './step-lines.ts';
 import { nextLines, taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
 import { wrapAfter } from './wrap.ts';
+import type { PlannedView } from '../views/planned-view.ts';
 
 /**
  * Formats a task's short report: its counterexample, the likely mistake and the commands that show more. If nothing
@@ -21,6 +22,7 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
   const { counterexample, results, steps } = task;
   const score: Block = { kind: 'score', lines: [titleLine(task, options)] };
   const shown = counterexample && results[counterexample.testIndex];
+  if (task.planned) return [score, ...plannedBlocks(task, task.planned, options, hasKeys)];
   if (hasNoFailure(task) || !shown) {
     const [, ...lines] = taskViewLines(hasNoFailure(task) ? { ...task, results: [] } : task, options);
     return [score, ...reportParagraphs(lines)];
@@ -30,6 +32,32 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
     { kind: 'step', section: 'the step', lines: steps ? stepSummaryLines(steps, options) : [] },
     ...explanationBlocks(task, options),
     ...reportParagraphs(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
+  ];
+}
+
+/** A step that is not begun is good news. A trap also shows its run, and ends with the lesson's question. */
+function plannedBlocks(
+  task: TaskView,
+  { notice, question }: PlannedView,
+  options: ReportOptions,
+  hasKeys: boolean,
+): readonly Block[] {
+  const { steps, next, counterexample, results } = task;
+  const { width, paint } = options;
+  if (!steps || !next) return [];
+  const shown = counterexample && results[counterexample.testIndex];
+  const all = [...next.commands, ...(shown ? replayCommands(task, shown) : [])];
+  const commands = nextLines({ sentence: '', commands: hasKeys ? all.slice(0, 1) : all }, options);
+  const news = [...wrapAfter('  ', steps.goodNews, width).map(paint.good), ...wrapAfter('  ', notice, width)];
+  if (!counterexample) return reportParagraphs([...stepListLines(steps, options), '', ...news, ...commands]);
+  return [
+    { kind: 'step', section: 'the step', lines: wrapAfter('', steps.heading, width) },
+    { kind: 'diagnosis', section: 'the step', lines: news },
+    blankLine(),
+    ...counterexampleBlocks(counterexample, options, paint.warn('!')),
+    blankLine(),
+    { kind: 'diagnosis', section: 'the question', lines: wrapAfter('  ', question, width).map(paint.strong) },
+    ...reportParagraphs(commands),
   ];
 }
 
@@ -66,12 +94,15 @@ function explanationBlocks(
 }
 
 function hasNoFailure({ results }: TaskView): boolean {
-  return results.length > 0 && results.every(({ tone, status }) => tone === 'good' || status === 'not written yet');
+  return (
+    results.length > 0 &&
+    results.every(({ tone, status }) => tone === 'good' || ['not written yet', STILL_TO_DO.status].includes(status))
+  );
 }
 
 function followUpCommands(task: TaskView, shown: TestView): NextView {
   const { id, rerunArguments, isReference, results } = task;
-  const failing = results.filter(({ tone }) => tone === 'bad').length;
+  const failing = results.filter(({ tone, status }) => tone === 'bad' || status === STILL_TO_DO.status).length;
   return {
     sentence: '',
     commands: [
@@ -84,7 +115,9 @@ function followUpCommands(task: TaskView, shown: TestView): NextView {
 
 function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): NextView['commands'] {
   const featured = featuredRun && results[featuredRun.testIndex];
-  const run = [shown, ...(featured ? [featured] : []), ...results].find(({ replay }) => replay !== '');
+  const run = [shown, ...(featured ? [featured] : []), ...results].find(
+    ({ replay, tone }) => replay !== '' && tone === 'bad',
+  );
   if (!run) return [];
   const command = `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`;
   if (run === shown) return [{ command, does: 'this run, event by event' }];

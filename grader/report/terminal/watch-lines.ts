@@ -7,9 +7,11 @@ import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReportOptions } from './paint.ts';
-import { runView, taskView } from '../views/view.ts';
+import { runView } from '../views/view.ts';
 import { withheldPointsText } from '../views/withheld-text.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
+import { testsSoFar } from '../../results/current-step.ts';
+import { nextView } from '../views/next-view.ts';
 
 /** The reason that watch mode graded a task. `first` is the grading at startup, and `again` a requested rerun. */
 export type GradingTrigger =
@@ -100,7 +102,9 @@ export function watchFooterLines(
   const stopped = tests.filter(({ verdict, failure }) => killedVerdicts.includes(verdict) && !isEndlessLoop(failure));
   const count = (change: VerdictChange): number =>
     tests.filter((test) => classifyChange(before.get(test.name), test) === change).length;
-  const [fixed, passing, broken] = [count('fixed'), count('passes'), count('broken')];
+  const [fixed, passing] = [count('fixed'), count('passes')];
+  // A later step's test may pass by chance until a correct step exposes it.
+  const broken = result.isPlannedFailure || hasNoFailure(result) ? 0 : count('broken');
   const changes = [
     ...(fixed > 0 ? [`${plural(fixed, 'test')} fixed`] : []),
     // A solved task already has its own message.
@@ -167,8 +171,8 @@ export function keyLines(
   );
 }
 
-function hasNoFailure({ problem, tests }: TaskResult): boolean {
-  return !problem && tests.every((test) => test.verdict === 'pass' || isNotWritten(test));
+function hasNoFailure(result: TaskResult): boolean {
+  return !result.problem && testsSoFar(result).every((test) => test.verdict === 'pass' || isNotWritten(test));
 }
 
 /** Formats one summary line per task. */
@@ -191,7 +195,7 @@ export function overviewLines(result: RunResult, { root, width, paint }: ReportO
 
 /** Suggests a command for investigating the failure: `debug` if available, otherwise `replay`. */
 export function debugLines(result: TaskResult, root: string): readonly string[] {
-  const commands = taskView(result, root).next?.commands ?? [];
+  const commands = nextView(result, root)?.commands ?? [];
   const found = ['debug', 'replay']
     .map((word) => commands.find(({ command }) => command.startsWith(`npx grade ${word} `)))
     .find((one) => one !== undefined);

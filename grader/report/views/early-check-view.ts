@@ -2,6 +2,10 @@ import type { EarlyCheck } from '../../harness/suite/outcome.ts';
 import type { TaskResult, TestResult, TypeDiagnostic } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { titleOf } from '../../results/test-title.ts';
+import { hasCheckpoints } from '../../results/current-step.ts';
+import { isNotWritten } from '../../results/is-not-written.ts';
+import { firstStepOf } from '../../results/step-of-failure.ts';
+import { currentStep, stepProgress } from '../../results/step-progress.ts';
 
 /** Feedback on the written functions of a file in which no test fails except at a stub. */
 export interface EarlyCheckView {
@@ -11,13 +15,27 @@ export interface EarlyCheckView {
   readonly warning: readonly string[];
 }
 
-export function earlyCheckView({ tests, typeSlips = [] }: TaskResult): EarlyCheckView {
+export function earlyCheckView(result: TaskResult): EarlyCheckView {
+  const { tests, steps, typeSlips = [] } = result;
+  if (hasCheckpoints(steps)) return { status: escapeText(stubStatusOf(result)), warning: [] };
   for (const test of tests) {
     const warning = test.earlyCheck?.warning;
     if (warning)
       return { status: 'Check this first.', warning: describeWarning(titleOf(test), warning).map(escapeText) };
   }
   return { status: escapeText(statusOf(tests, typeSlips)), warning: [] };
+}
+
+/** With checkpoints, the list of steps already says what is right. */
+function stubStatusOf(result: TaskResult): string {
+  const { tests, steps = [], typeSlips = [] } = result;
+  const faulty = [...new Set(typeSlips.flatMap(({ functions = [] }) => functions))];
+  if (faulty.length > 0) return `Fix first: ${faulty.join(', ')}.`;
+  const { number = 1, stubs: [stub = ''] = [] } = currentStep(stepProgress(result)) ?? {};
+  const stubStep = firstStepOf(stub, steps);
+  if (stubStep > number)
+    return `With your code, the tests of step ${number} reach ${stub}, which belongs to step ${stubStep}. Check that they should.`;
+  return tests.every(isNotWritten) && stub === steps[0]?.functions[0] ? 'Not written yet.' : '';
 }
 
 /** Returns the written functions that the early checks have run. Empty if a check has a warning. */

@@ -41,6 +41,11 @@ const TYPE_ERROR_HINTS: Readonly<
     rule: 'An async function returns a promise, not its result. The result is available only after `await`.',
     change: 'Await the call, or make the called function synchronous if it waits for nothing.',
   },
+  'missing-import': {
+    question: 'Where does each name on that line come from, and does your file import it?',
+    rule: 'The helpers of `#harness` are not global. A file must import each one that it uses.',
+    change: 'Then grade again.',
+  },
   'async-function': {
     question: 'What does that function return to its caller, and what does contract.ts declare?',
     rule: 'A function that contract.ts declares synchronous must finish before it returns. An async function returns a promise, and its caller does not wait for it.',
@@ -88,9 +93,15 @@ export function hintsForMistake(
     source,
   } = mistake;
   const alternatives = describeOtherMistakes(others, result);
+  const first = [
+    // The report of a planned failure leaves the name to this hint.
+    ...(result.isPlannedFailure ? [`Most likely: ${title}.`] : []),
+    ...(cause ? [describeLocation(cause, counterexampleOf(result)?.failure)] : []),
+    question,
+  ];
   return {
     id: JSON.stringify([id, counterexampleOf(result)?.name]),
-    hints: [cause ? `${describeLocation(cause, counterexampleOf(result)?.failure)} ${question}` : question, rule, fix],
+    hints: [first.join(' '), rule, fix],
     lastTitle: 'the fix',
     afterLastHint: [`In short: ${mistake.fix}`, ...alternatives],
     above: [

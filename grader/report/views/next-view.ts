@@ -8,7 +8,9 @@ import { earlyCheckView } from './early-check-view.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
-import { testsSoFar } from '../../results/current-step.ts';
+import { firstOpenStep, hasCheckpoints, testsSoFar } from '../../results/current-step.ts';
+import type { PlannedView } from './planned-view.ts';
+import { stepsView } from './steps-view.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
@@ -54,17 +56,33 @@ export function nextStub(result: TaskResult): { readonly name: string; readonly 
 }
 
 function unwrittenView(result: TaskResult): NextView {
-  const { task, file } = result;
   const { name, line } = nextStub(result);
   const { status, warning } = earlyCheckView(result);
+  const goodNews = hasCheckpoints(result.steps) ? stepsView(result)?.goodNews : '';
   return {
     ...(warning.length > 0 && { warning }),
-    sentence: `${status} Next, write ${name}:`,
-    commands: [
-      { command: escapeText(withLineNumber(file, line)), does: 'your file' },
-      { command: escapeText(`${taskFolder(task)}/README.md`), does: 'the lesson' },
-    ],
+    sentence: [goodNews, status, `Next, write ${name}:`].filter(Boolean).join(' '),
+    commands: [{ command: escapeText(withLineNumber(result.file, line)), does: 'your file' }, lessonPointer(result)],
   };
+}
+
+/** Sends the learner to a step that is not begun. */
+export function plannedNextView(result: TaskResult, { question }: PlannedView): NextView {
+  const id = shortId(result.task);
+  const help =
+    question === ''
+      ? { command: `npx grade ${id} --details`, does: 'if you have written it' }
+      : { command: `npx grade hint ${id}`, does: 'a hint' };
+  return { sentence: question, commands: [lessonPointer(result), help] };
+}
+
+function lessonPointer(result: TaskResult): NextView['commands'][number] {
+  const { task, lessonLine } = result;
+  const step = firstOpenStep(result) ?? 1;
+  const lesson = escapeText(`${taskFolder(task)}/README.md`);
+  // A beginner needs the text before the first step too.
+  if (step === 1) return { command: lesson, does: 'the lesson' };
+  return { command: withLineNumber(lesson, lessonLine), does: `read step ${step}` };
 }
 
 function withLineNumber(file: string, line: number | undefined): string {

@@ -9,6 +9,8 @@ export interface StepsView {
   readonly heading: string;
   /** Such as `steps 1 and 3 pass`, or empty. */
   readonly passing: string;
+  /** The same as a sentence. */
+  readonly goodNews: string;
   readonly rows: readonly StepRow[];
 }
 
@@ -40,9 +42,11 @@ export function stepsView(result: StepEvidence): StepsView | null {
   const isSuspect = ({ status, functions }: StepProgress): boolean =>
     !current.hasCheckpoint && status === 'passed' && functions.includes(blamed) && !current.functions.includes(blamed);
   const steps = progress.map((step): StepProgress => (isSuspect(step) ? { ...step, status: 'written' } : step));
+  const passing = describePassing(steps);
   return {
     heading: escapeText(`Step ${current.number} of ${steps.length}: ${current.title}`),
-    passing: describePassing(steps),
+    passing,
+    goodNews: passing === '' ? '' : `S${passing.slice(1)}.`,
     rows: steps.map(({ number, title, status }) => ({
       ...APPEARANCE[status],
       ...(number === current.number && { mark: '>' }),

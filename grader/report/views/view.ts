@@ -10,7 +10,7 @@ import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
 import { counterexampleView, type CounterexampleView } from './counterexample-view.ts';
 import { failureView, isRun, type FailureView } from './failure-view.ts';
-import { nextView, type NextView } from './next-view.ts';
+import { nextView, plannedNextView, type NextView } from './next-view.ts';
 import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
@@ -23,6 +23,8 @@ import { totalPoints, type Points } from '../../results/total-points.ts';
 import { formatTypeErrors, relevantTypeErrorViews } from './type-errors-view.ts';
 import { withLine } from './with-line.ts';
 import { withheldNotice } from './withheld-text.ts';
+import { testsSoFar } from '../../results/current-step.ts';
+import { plannedView, withoutAnswer, type PlannedView } from './planned-view.ts';
 
 /**
  * The view model shared by the terminal, HTML and Markdown reports. Plain JSON whose strings have passed through
@@ -71,6 +73,7 @@ export interface TaskView {
   /** Those of `typeSlips` whose code ran in the counterexample. */
   readonly relevantTypeErrors: readonly string[];
   readonly steps: StepsView | null;
+  readonly planned: PlannedView | null;
   readonly results: readonly TestView[];
   /** The function at fault, if identified. */
   readonly cause: CauseView | null;
@@ -136,6 +139,8 @@ const notes: Readonly<Record<Verdict, string>> = {
   'grader-error': 'grader error',
 };
 
+export const STILL_TO_DO = { mark: '·', tone: 'open', status: 'still to do' } as const;
+
 const NO_SCORE = 'no score';
 
 export function runView(result: Results, root: string): RunView {
@@ -159,11 +164,14 @@ function describeReferences(tests: readonly TestResult[]): string {
     : REFERENCES_NOTICE;
 }
 
-export function taskView(task: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
+export function taskView(result: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
+  const task = withoutAnswer(result);
+  const planned = plannedView(task);
   const { tests, points, maxPoints, cause, diagnoses = [] } = task;
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
   const hasResults = !problem && !notRun;
+  const showsFailure = hasResults && planned?.question !== '';
   return {
     id: shortId(task.task),
     rerunArguments: rerunArgumentsOf(task),
@@ -187,19 +195,23 @@ export function taskView(task: TaskResult, root: string, pointersFor?: PointersF
     typeSlips: hasResults ? formatTypeErrors(task) : [],
     relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
     steps: hasResults ? stepsView(task) : null,
-    results: hasResults ? resultsOf(task, root) : [],
+    planned,
+    results: hasResults ? resultsOf(task, root, showsFailure ? testsSoFar(task) : []) : [],
     cause: hasResults && cause ? causeView(cause) : null,
-    counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
-    featuredRun: hasResults ? featuredRunView(task) : null,
+    counterexample: showsFailure ? counterexampleView(task, root, pointersFor) : null,
+    featuredRun: showsFailure ? featuredRunView(task) : null,
     diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     scorecard: scorecardView(task),
-    next: hasResults ? nextView(task, root) : null,
+    next: planned ? plannedNextView(task, planned) : hasResults ? nextView(task, root) : null,
   };
 }
 
 function featuredRunView(result: TaskResult): TaskView['featuredRun'] {
   const run = featuredRun(result);
-  return run ? { testIndex: result.tests.indexOf(run.test), hasOtherCause: run.hasOtherCause } : null;
+  // A later step's run may fail only because that step is not written.
+  return run && testsSoFar(result).includes(run.test)
+    ? { testIndex: result.tests.indexOf(run.test), hasOtherCause: run.hasOtherCause }
+    : null;
 }
 
 export function titleOfTask({ title, reference }: TaskResult): string {
@@ -261,13 +273,14 @@ function describeFailingSolutions(standIns: readonly ReplacedPart[], tests: read
   );
 }
 
-/** Builds the test views. A repeated failure refers to its first occurrence. */
-function resultsOf(result: TaskResult, root: string): readonly TestView[] {
+/** Builds the test views. A repeated failure refers to its first occurrence. Only `due` tests are marked as failed. */
+function resultsOf(result: TaskResult, root: string, due: readonly TestResult[]): readonly TestView[] {
   const { task, tests } = result;
   const alwaysShown = new Set<TestResult | undefined>([counterexampleOf(result), featuredRun(result)?.test]);
   const byFailure = new Map<string, TestView>();
   return tests.map((test, i) => {
-    const view = testView(test, anchorOf(task, i));
+    const judged = testView(test, anchorOf(task, i));
+    const view = judged.tone === 'bad' && !due.includes(test) ? { ...judged, ...STILL_TO_DO } : judged;
     if (!test.failure || isNotWritten(test)) return view;
     const key = failureKey(test.failure);
     const earlier = byFailure.get(key);

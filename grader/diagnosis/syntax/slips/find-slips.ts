@@ -7,6 +7,7 @@ import { findMissingReturns } from './missing-returns.ts';
 import type { Slip } from './slip.ts';
 import { findStringKeys } from './string-keys.ts';
 import { findValuesImportedAsTypes } from './type-imports.ts';
+import { findMissingImports } from './missing-imports.ts';
 
 /** Finds a file's JavaScript slips, for the report and for the site's editor. `diagnostics` are TypeScript's own. */
 export function findSlips(file: TypedFile, contract: Contract, diagnostics: readonly ts.Diagnostic[]): readonly Slip[] {
@@ -16,5 +17,6 @@ export function findSlips(file: TypedFile, contract: Contract, diagnostics: read
     ...findStringKeys(file),
     ...findMissingReturns(file, contract),
     ...findValuesImportedAsTypes(file, diagnostics),
+    ...findMissingImports(file, diagnostics),
   ];
 }

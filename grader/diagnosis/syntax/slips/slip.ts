@@ -4,6 +4,8 @@ import { ts } from 'ts-morph';
 export interface Slip {
   /** The code to change. */
   readonly node: ts.Node;
+  /** Set if the slip has hints of its own. */
+  readonly kind?: 'missing-import';
   /** What the code does, and what to write instead. */
   readonly message: string;
   /** The code that goes wrong when it runs, if that isn't `node`. A function's closing brace stands for its end. */

@@ -6,6 +6,7 @@ import type { Task, TaskResult } from '../../../results/model.ts';
 import type { GradingRequest, TaskGrader } from '../grading/task-grader.ts';
 import { diagnoseRun, prepareDiagnosis } from '../language/client.ts';
 import type { RunStatus } from './run-status.ts';
+import { isAfterCurrentStep } from '../../../results/current-step.ts';
 
 export interface FinishedRun {
   readonly result: TaskResult;
@@ -28,7 +29,7 @@ export async function gradeAndDiagnose(
   let isPrepared = false;
   const onPreview = (line: TestLine): void => {
     if (signal.aborted) return;
-    status.showFirstFailure(line);
+    if (!isAfterCurrentStep(line.test, request.lastResult)) status.showFirstFailure(line);
     if (isPrepared || !knownFailure(task, line)) return;
     isPrepared = true;
     prepareDiagnosis(task, source);

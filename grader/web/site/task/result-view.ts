@@ -77,8 +77,8 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
   const stepMarks = view.problem ? null : stepMarksOf(result);
   const stepIndex = stepMarks?.findIndex(({ isCurrent }) => isCurrent) ?? -1;
   const stepUrl = context.stepLinks?.[stepIndex];
-  const hasStubsOnly = !view.problem && !view.counterexample && result.tests.some(isNotWritten);
-  const marks = marksOf(result, view);
+  const hasStubsOnly = !view.problem && !view.counterexample && !view.planned && result.tests.some(isNotWritten);
+  const marks = view.planned ? [] : marksOf(result, view);
   const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
   const page = {
     ...view,
@@ -87,11 +87,11 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     typeErrors: view.problem ? [] : relevantTypeErrorViews(result),
     steps: view.steps && { ...view.steps, isOpen: !view.counterexample },
     stepMarks,
-    goodSteps: hasStubsOnly ? describeGoodSteps(stepMarks ?? []) : '',
+    goodSteps: hasStubsOnly || view.planned ? describeGoodSteps(stepMarks ?? []) : '',
     lessonStep: stepUrl === undefined ? null : { number: stepIndex + 1, url: stepUrl },
     isPlayable,
     unwritten: hasStubsOnly ? { ...earlyCheckView(result), ...nextStub(result) } : null,
-    hasHints: view.counterexample !== null || hasWalkthrough,
+    hasHints: view.counterexample !== null || view.planned !== null || hasWalkthrough,
     solved: isSolved(result) ? solved : null,
     printed: [...printedInFailures(result), ...view.printed],
     results,
@@ -118,9 +118,9 @@ function offeredRun({ featuredRun, results }: TaskView, listed: readonly ListedT
   return listed.find(({ anchor, isWatchable }) => isWatchable && anchor === featured?.anchor) ?? null;
 }
 
-function toneOf(result: TaskResult, { problem, counterexample }: TaskView): ResultView['tone'] {
+function toneOf(result: TaskResult, { problem, counterexample, planned }: TaskView): ResultView['tone'] {
   if (isSolved(result)) return 'good';
-  return problem || counterexample ? 'bad' : 'open';
+  return problem || (counterexample && !planned) ? 'bad' : 'open';
 }
 
 function listTests(
@@ -129,7 +129,7 @@ function listTests(
   isPlayable: boolean,
 ): readonly ListedTest[] {
   const listed = results.map((view, i) => {
-    const isShown = view.tone === 'bad' && view.failure !== null;
+    const isShown = view.failure !== null;
     const hasRun = tests[i]?.diagram !== undefined || (isPlayable && Boolean(tests[i]?.failure?.playable));
     return {
       ...view,
@@ -176,6 +176,8 @@ function announcementOf(view: Omit<ResultView, 'announcement'>): string {
   if (problem) return `${problem.conclusion} ${problem.message}`;
   const score = `${tests} passed, ${points}.`;
   if (solved) return `${view.withheldNotice || 'Solved.'} ${score}`;
-  if (unwritten) return `${goodSteps} ${score} ${unwritten.status} Next, write ${unwritten.name}.`.trim();
+  if (view.planned) return `${goodSteps} ${score} ${view.planned.notice} ${view.planned.question}`.trim();
+  if (unwritten)
+    return [goodSteps, score, unwritten.status, `Next, write ${unwritten.name}.`].filter(Boolean).join(' ');
   return counterexample ? `${score} ${counterexample.headline}` : score;
 }

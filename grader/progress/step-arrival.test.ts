@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import type { Progress, TaskResult } from '../results/model.ts';
+import { steppedResult } from '../testing/stepped-result.ts';
+import { withGraded } from './scores.ts';
+import { withPlannedFailure } from './step-arrival.ts';
+
+/** Grades the files in order, and says of each whether its failure was planned. */
+function plannedIn(gradings: readonly (readonly [source: string, TaskResult])[], progress: Progress = {}) {
+  return gradings.map(([source, graded]) => {
+    const result = withPlannedFailure(graded, progress[graded.task], source);
+    progress = withGraded(progress, [result], { [result.task]: source });
+    return result.isPlannedFailure === true;
+  });
+}
+
+const atStep2 = steppedResult('+ - . -');
+const atTrap = steppedResult('+ + + -+', 'TRAP');
+
+test('a step is not begun until the file changes', () => {
+  expect(
+    plannedIn([
+      ['a', steppedResult('- - . -')],
+      ['b', atStep2],
+      ['b', atStep2],
+      ['c', atStep2],
+    ]),
+  ).toEqual([false, true, true, false]);
+});
+
+test('a file that does not load keeps the learner at their step', () => {
+  const broken: TaskResult = { ...steppedResult(''), problem: { kind: 'syntax', message: '' } };
+  expect(
+    plannedIn([
+      ['a', steppedResult('- - . -')],
+      ['b', broken],
+      ['c', atStep2],
+      ['d', broken],
+      ['e', atStep2],
+    ]),
+  ).toEqual([false, false, true, false, false]);
+});
+
+test('a trap stays a question until its failure changes', () => {
+  const tests = atTrap.tests.map((one) => (one.failure ? { ...one, failure: { summary: 'Another run.' } } : one));
+  expect(
+    plannedIn([
+      ['a', atTrap],
+      ['b', atTrap],
+      ['c', { ...atTrap, tests }],
+    ]),
+  ).toEqual([true, true, false]);
+});
+
+test.each([
+  ['another mistake is named', steppedResult('+ + + -', 'OTHER')],
+  ['the step only adds a function', steppedResult('+ + - -')],
+  ['the trap’s example passes', steppedResult('+ + + +-', 'TRAP')],
+  ['a whole file with an unknown bug is graded at once', steppedResult('+ -+ + +')],
+])('a failure is not planned if %s', (_, result) => {
+  expect(plannedIn([['a', result]])).toEqual([false]);
+});
+
+test('breaking a solved task is not planned, also with progress from before steps were stored', () => {
+  expect(
+    plannedIn([
+      ['a', steppedResult('+ + + ++')],
+      ['b', atTrap],
+    ]),
+  ).toEqual([false, false]);
+  expect(plannedIn([['b', atTrap]], { [atTrap.task]: { best: 5, last: 5 } })).toEqual([false]);
+  expect(plannedIn([['b', atTrap]], { [atTrap.task]: { best: 2, last: 2 } })).toEqual([true]);
+});
