@@ -18,7 +18,7 @@ import {
 } from '../../../class/settings.ts';
 import { selectShard } from '../../../class/shard.ts';
 import { mergeTimes } from '../../../class/stopwatch.ts';
-import { findChangedTasks, readStored } from '../../../class/stored.ts';
+import { findChangedTasks, isTestedBy, readStored } from '../../../class/stored.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -82,6 +82,12 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     fingerprintSuites(root, tasks),
     tryLoadMistakes(session),
   ]);
+  await reportOutdatedResults(
+    session,
+    args.settings === undefined ? out : resolve(cwd, args.settings),
+    settings,
+    suiteFingerprints,
+  );
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
     graderErrors: await gradeClass(
       {
@@ -116,6 +122,23 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     terminal.note(escapeText(`Internal grader error: ${id} has no result. ${why}`));
   terminal.note('Run the same command again to retry. The other results are saved.');
   return exitCodes.graderError;
+}
+
+/** Warns before stored marks are replaced because the tests have changed, and not the students' code. */
+async function reportOutdatedResults(
+  { cwd, terminal }: Session,
+  folder: string,
+  { submissions }: ClassSettings,
+  suiteFingerprints: ReadonlyMap<string, string>,
+): Promise<void> {
+  let count = 0;
+  for (const id of submissions) {
+    const stored = await readStored(folder, id);
+    if (stored && !isTestedBy(suiteFingerprints, stored)) count++;
+  }
+  if (count === 0) return;
+  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(count, 'submission')}. This run grades again, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
+  terminal.note(wrap(escapeText(warning), terminal.width).join('\n'));
 }
 
 /** Warns if a regraded submission's code differs from the original grading, since its mark may then differ too. */

@@ -230,3 +230,12 @@ test.runIf(sandbox)(
   },
   200_000,
 );
+
+test.runIf(sandbox)('says so when changed tests replace stored results', async () => {
+  const args = ['class', classFolder, '--out', scratchFolder(), '--only', 'ada', ...seeds];
+  const warning = /have\schanged\ssince[^]*\s1\ssubmission\./;
+  await grade(...args);
+  expect((await grade(...args)).err).not.toMatch(warning);
+  book.write(`tasks/${id}/hidden/helper.ts`, 'export {};');
+  expect((await grade(...args)).err).toMatch(warning);
+});
