@@ -1,4 +1,4 @@
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 /** For a task that builds on earlier ones, how many combinations (mixes) of their solutions `--brief` tries. */
 const BRIEF_MIXES = 2;

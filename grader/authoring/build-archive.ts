@@ -10,6 +10,7 @@ import { withoutDiff } from '../workbook/without-diff.ts';
 import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
+import { checkpointSources } from './checkpoints/checkpoint-sources.ts';
 
 /**
  * Builds the archive that ships in the learners' edition. It holds the files that the grader needs but learners
@@ -20,7 +21,11 @@ import { taskFolder } from '../workbook/task-folders.ts';
 export async function buildArchive(
   root: string,
   tasks: readonly Task[],
-  { solutions, publicOnly }: { readonly solutions: boolean; readonly publicOnly: boolean },
+  {
+    solutions,
+    walkthroughs = true,
+    publicOnly,
+  }: { readonly solutions: boolean; readonly walkthroughs?: boolean; readonly publicOnly: boolean },
 ): Promise<Omit<WorkbookArchive, 'open'>> {
   const suites = tasks.flatMap(({ id, manifest }) =>
     manifest.tests.map(({ suite }) => `${taskFolder(id)}/hidden/${suite}.test.ts`),
@@ -39,7 +44,12 @@ export async function buildArchive(
   const designs = solutions ? tasks.flatMap(({ id }) => [...(designsIn(root, id)?.values() ?? [])]) : [];
   const ids = tasks.map(({ id }) => id);
   const [puzzles, codeChanges] = await Promise.all([loadPuzzles(root, ids), loadCodeChanges(root, ids)]);
+  const checkpointsOf = async (task: Task): Promise<readonly [string, readonly string[]]> => [
+    task.id,
+    await checkpointSources(root, task),
+  ];
   return {
+    ...(solutions && walkthroughs && { checkpoints: Object.fromEntries(await Promise.all(tasks.map(checkpointsOf))) }),
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
     code: await minifyFiles(root, [...new Set([...references, ...suites, ...targets, ...mistakes])]),
     starters: Object.fromEntries(await Promise.all(starters)),

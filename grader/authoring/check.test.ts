@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Task, TaskManifest, TestResult, Verdict } from '../results/model.ts';
-import { checkTask, totalsOf, type GradedVariant, type TaskCheckInput } from './check.ts';
-import type { Variant } from './variants.ts';
+import { checkTask, totalsOf, type TaskCheckInput } from './check.ts';
+import type { GradedVariant, Variant } from './variant.ts';
 
 const manifest: TaskManifest = {
   title: 'T',

@@ -1,30 +1,14 @@
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
-import type { Variant } from './variants.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
+import type { GradedVariant, Variant } from './variant.ts';
 
 /** Names of the workbook's built-in test suites. */
 export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
 
 /** Where graded code runs: in the same process as the suites (`realm`) or in a child process (`isolated`). */
 export type CodeHostKind = 'realm' | 'isolated';
-
-/** The result of grading a variant: code with a known expected outcome, such as a correct solution or a mutant. */
-export interface GradedVariant {
-  readonly variant: Variant;
-  readonly result: TaskResult;
-  /**
-   * Id of the top-ranked mistake, diagnosed from test results only (`alone`) and with source analysis too (`withCode`);
-   * null if no mistake matches.
-   */
-  readonly alone: string | null;
-  readonly withCode: string | null;
-  /** The result as a learner gets it, with only the mistakes that explain the counterexample. */
-  readonly reported?: TaskResult | undefined;
-  /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
-  readonly mistakeProblems?: readonly string[];
-}
 
 /** A task's graded variants. `reaches` lists the situations that the suites must cover. */
 export interface TaskCheckInput {

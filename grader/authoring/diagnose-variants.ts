@@ -4,10 +4,9 @@ import { diagnose } from '../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { RunResult, TaskResult } from '../results/model.ts';
-import type { GradedVariant } from './check.ts';
-import type { Variant } from './variants.ts';
 import { discover } from '../workbook/discover.ts';
 import { checkReferences, findReferences, type KnownTest } from './mistake-references.ts';
+import type { GradedVariant, Variant } from './variant.ts';
 
 /**
  * Pairs each variant (a starter, correct solution or mutant graded to test the suites) with its result and top

@@ -1,5 +1,5 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 /** How much `grade dev check` finds out about a variant's failures. */
 type GradingMode = 'allFailures' | 'asLearner' | 'verdictsOnly' | 'killOnly';

@@ -89,7 +89,7 @@ export async function writeHandout(
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
   const [files, archive] = await Promise.all([
     collectPlainFiles(root, tasks, publishedTasks, { solutions, walkthroughs }),
-    buildArchive(root, publishedTasks, { solutions, publicOnly }),
+    buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly }),
   ]);
   // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
   for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])

@@ -2,7 +2,7 @@ import { randomFor, shuffled } from '../harness/kernel/random.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import type { Task } from '../results/model.ts';
 import { shortId } from '../workbook/task-id.ts';
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 /**
  * Builds compatibility checks for a task that runs on the learner's solutions to earlier tasks (`own`). Each check, or

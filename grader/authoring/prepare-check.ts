@@ -17,9 +17,10 @@ import {
 import { isStarterOf, loadStarter } from './starter-of.ts';
 import { buildMixes } from './mixes.ts';
 import { readMutantFiles, type MutantFile } from './mutant-files.ts';
-import { buildVariants, type Variant } from './variants.ts';
+import { buildVariants } from './variants.ts';
 import { SOLUTION_FOLDERS } from '../workbook/task-folders.ts';
 import { mistakeStepProblems } from './checkpoints/step-problems.ts';
+import type { Variant } from './variant.ts';
 
 /** The inputs of `grade dev check`, collected before any test runs. */
 export interface PreparedCheck {

@@ -1,5 +1,5 @@
 import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
-import type { GradedVariant } from './check.ts';
+import type { GradedVariant } from './variant.ts';
 
 /**
  * Warns of each mistake whose mutants are diagnosed correctly from all their failures, but never in a learner's report.

@@ -7,8 +7,9 @@ import { inspectSource } from '../workbook/inspect-source.ts';
 import { releasedDesignsIn } from '../workbook/released-designs.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
 import { inspectCode } from './inspect-code.ts';
+import { checkpointSources } from '../authoring/checkpoints/checkpoint-sources.ts';
 
-/** A solution of this workbook or of any release. */
+/** A solution of this workbook or of any release, or one of this workbook's checkpoints. */
 export interface KnownSolution {
   readonly name: string;
   /** Relative to the workbook. */
@@ -17,14 +18,19 @@ export interface KnownSolution {
   readonly codeHash: string;
 }
 
-export async function loadKnownSolutions(root: string, { id, manifest }: Task): Promise<readonly KnownSolution[]> {
+export async function loadKnownSolutions(root: string, task: Task): Promise<readonly KnownSolution[]> {
+  const { id, manifest } = task;
   const current = [...(designsIn(root, id)?.values() ?? [])].map(
     (file) => [archiveKey(root, file), [designText(root, file) ?? '']] as const,
   );
-  return [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {
+  const designs = [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {
     const name = path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
-    return sources.map((source) => ({ name, path, source, codeHash: inspectSource(source).codeHash }));
+    return sources.map((source) => ({ name, path, source }));
   });
+  const checkpoints = (await checkpointSources(root, task))
+    .map((source, step) => ({ name: `${REFERENCE}, up to step ${step}`, path: `${solutionFolder(id)}/steps`, source }))
+    .slice(1, -1);
+  return [...designs, ...checkpoints].map((known) => ({ codeHash: inspectSource(known.source).codeHash, ...known }));
 }
 
 /**

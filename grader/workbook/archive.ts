@@ -18,6 +18,8 @@ export interface WorkbookArchive {
   readonly code: Readonly<Record<string, string>>;
   /** The sources of correct solutions, shown once a task is solved. Absent if the course withholds them. */
   readonly designs?: Readonly<Record<string, string>>;
+  /** By task id, the file after each step. Absent if the course withholds solutions or walkthroughs. */
+  readonly checkpoints?: Readonly<Record<string, readonly string[]>>;
   /** The initial contents of the learner's files. */
   readonly starters: Readonly<Record<string, string>>;
   /** Absent in archives from earlier versions. */

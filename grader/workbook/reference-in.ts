@@ -7,9 +7,13 @@ export function referenceIn(root: string, task: string): string | null {
   return referencesIn(root, task).get(task) ?? null;
 }
 
-/** Whether a file under `solutions/` is a solution, and not a test or a list of mutants. */
+/** Whether a file under `solutions/` is a solution, and not a test, a list of mutants or a plan of checkpoints. */
 export function isDesignFile(path: string): boolean {
-  return path.endsWith('.ts') && !/(\.test|^mutants|\.mutants)\.ts$/.test(basename(path));
+  return (
+    path.endsWith('.ts') &&
+    !path.endsWith('/steps/checkpoints.ts') &&
+    !/(\.test|^mutants|\.mutants)\.ts$/.test(basename(path))
+  );
 }
 
 /** Returns the paths of reference solutions by task id. A reference is the only solution at the top of its folder. */

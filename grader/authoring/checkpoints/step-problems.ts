@@ -6,8 +6,7 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { mayBePlannedFailure } from '../../results/planned-failure.ts';
-import type { GradedVariant } from '../check.ts';
-import type { Variant } from '../variants.ts';
+import type { GradedVariant, Variant } from '../variant.ts';
 
 /** A checkpoint passes the steps so far and not the next one, and its report is good news or a trap's question. */
 export function checkpointProblems(

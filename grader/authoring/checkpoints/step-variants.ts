@@ -1,8 +1,8 @@
 import { applyMutant, mutantName, type Mutant, type Mutated, type UnnamedMutant } from '../mutant.ts';
 import { fits } from '../mutate-design.ts';
-import type { Variant } from '../variants.ts';
 import type { Checkpoints } from './load-checkpoints.ts';
 import { withBodies } from './rewrite-source.ts';
+import type { Variant } from '../variant.ts';
 
 /** A variant whose file is not written yet. */
 export type DraftVariant = Omit<Variant, 'task'> & { readonly code: string };

@@ -22,6 +22,7 @@ import { readProgress } from '../../progress/progress.ts';
 import { fuzzOption, taskArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
+import { hasArchive } from '../../workbook/archive.ts';
 
 export const addHint: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -85,7 +86,8 @@ async function nextHintForRun(
     if (saveWarning !== null) terminal.note(saveWarning);
     return step;
   };
-  const walkthrough = readWalkthrough(task, result);
+  const fold = readWalkthrough(task, result);
+  const walkthrough = fold && { ...fold, hasSolution: task.manifest.checkpoints === true && !hasArchive(root) };
   if (advice.kind === 'not-written' && walkthrough) {
     // A mistake in the written functions starts a new sequence, so that it is shown before the walkthrough.
     const sequenceId = JSON.stringify([advice.kind, walkthrough.step.number, earlyMistakesOf(result).length]);

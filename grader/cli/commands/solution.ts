@@ -8,7 +8,7 @@ import { readProgress } from '../../progress/progress.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonError } from '../../report/json.ts';
 import { plural } from '../../support/plural.ts';
-import { solutionLines, type Solution } from '../../report/terminal/solution-lines.ts';
+import { solutionLines, stepSolutionLines, type Solution } from '../../report/terminal/solution-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { hasArchive } from '../../workbook/archive.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -17,6 +17,7 @@ import { resolveTask } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
+import { stepSolution } from '../actions/step-solution.ts';
 
 export const addSolution: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -30,6 +31,11 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
           requiresArg: true,
           describe: 'Name of an alternative correct solution to show',
         })
+        .option('step', {
+          type: 'number',
+          requiresArg: true,
+          describe: 'Show only what this step of the lesson changes',
+        })
         .option('reveal', {
           type: 'boolean',
           default: false,
@@ -40,9 +46,12 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
           ['$0 solution task-03', 'Show the reference and the diff'],
           ['$0 solution task-03 --design ascending-scan', 'Show an alternative solution'],
           ['$0 solution task-03 --reveal', 'Show the reference before you have full points'],
+          ['$0 solution task-03 --step 2', 'Show one step, if you are stuck'],
         ]),
-    async (args) =>
-      finish(await showSolution(session, await resolveTask(session, args.task, 'grade solution task-03'), args)),
+    async ({ step, ...args }) => {
+      const task = await resolveTask(session, args.task, 'grade solution task-03');
+      finish(await (step === undefined ? showSolution(session, task, args) : showStep(session, task, step, args)));
+    },
   );
 
 interface SolutionArguments {
@@ -69,27 +78,47 @@ export async function showSolution(
     );
   const file = designs.get(design);
   if (file === undefined) throw new UsageError(noSuchDesign(task, design, [...designs.keys()]));
-  const refusal = reveal && !hasArchive(root) ? null : await whyHidden(root, task);
-  if (refusal !== null) {
-    if (json) terminal.printRaw(jsonError(refusal, exitCodes.failed));
-    else terminal.print(wrap(refusal, terminal.width));
-    return exitCodes.failed;
-  }
+  const refusal = await whyHidden(root, task, reveal);
+  if (refusal !== null) return refuse(session, refusal, json);
   const solution = await compare(session, task, { design, file, designs });
   if (json) terminal.printRaw(jsonOf(solution));
   else terminal.print(formatLines(solution, reportOptions(root, terminal)));
   return exitCodes.passed;
 }
 
-/** Returns why the solution is still hidden, or null if the task has ever had full points. */
-async function whyHidden(root: string, { id, manifest }: Task): Promise<string | null> {
+async function showStep(
+  session: Session,
+  task: Task,
+  step: number,
+  { design = REFERENCE, reveal, json }: SolutionArguments,
+): Promise<ExitCode> {
+  const { root, terminal } = session;
+  if (design !== REFERENCE) throw new UsageError('Only the reference has steps. Use either --step or --design.');
+  const solution = await stepSolution(root, task, step);
+  const refusal = await whyHidden(root, task, reveal, step);
+  if (refusal !== null) return refuse(session, refusal, json);
+  const head = { format: 'the-consensus/solution-step', version: 1, exitCode: exitCodes.passed };
+  if (json) terminal.printRaw(`${JSON.stringify({ ...head, ...solution }, null, 2)}\n`);
+  else terminal.print(stepSolutionLines(solution, reportOptions(root, terminal)));
+  return exitCodes.passed;
+}
+
+function refuse({ terminal }: Session, reason: string, json: boolean | undefined): ExitCode {
+  if (json) terminal.printRaw(jsonError(reason, exitCodes.failed));
+  else terminal.print(wrap(reason, terminal.width));
+  return exitCodes.failed;
+}
+
+/** Returns why the solution is still hidden, or null if it is revealed or the task has ever had full points. */
+async function whyHidden(root: string, { id, manifest }: Task, reveal: boolean, step?: number): Promise<string | null> {
+  if (reveal && !hasArchive(root)) return null;
   const maxPoints = manifest.tests.reduce((sum, { points }) => sum + points, 0);
   const best = (await readProgress(root))[id]?.best ?? 0;
   if (best >= maxPoints) return null;
   const name = shortId(id);
   return (
     `${name} is not solved yet: your best is ${best} of ${plural(maxPoints, 'point')}. The solution unlocks at full points. ` +
-    `For a hint: npx grade hint ${name}.${hasArchive(root) ? '' : ` To see it anyway: npx grade solution ${name} --reveal`}`
+    `For a hint: npx grade hint ${name}.${hasArchive(root) ? '' : ` To see it anyway: npx grade solution ${name}${step === undefined ? '' : ` --step ${step}`} --reveal`}`
   );
 }
 

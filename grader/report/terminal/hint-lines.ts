@@ -21,6 +21,8 @@ type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
 export interface Walkthrough {
   readonly step: HintedStep;
   readonly markdown: string;
+  /** Whether this edition can show the step's code before the task is solved. */
+  readonly hasSolution?: boolean;
 }
 
 /**
@@ -152,10 +154,14 @@ function walkthroughLines(
   ending: string,
   options: ReportOptions,
 ): readonly string[] {
+  const solution = `npx grade solution ${shortId(result.task)} --step ${walkthrough.step.number}`;
   return [
     formatHeading(result, `the walkthrough of step ${walkthrough.step.number}`, options),
     ...walkthroughBody(result, walkthrough, options),
-    ...paragraphs([ending], options),
+    ...paragraphs(
+      [ending, ...(walkthrough.hasSolution ? [`Still stuck? See this step's code:\n${solution}`] : [])],
+      options,
+    ),
   ];
 }
 

@@ -1,4 +1,4 @@
-import { hunksOf, type DiffLine } from '../../support/line-diff.ts';
+import { hunksOf, type DiffLine, type Hunk } from '../../support/line-diff.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { hunkLines } from './hunk-lines.ts';
@@ -22,6 +22,27 @@ export interface Solution {
   readonly own: { readonly file: string; readonly diff: readonly DiffLine[] } | null;
   /** The alternative correct solutions and the commands that show them. */
   readonly others: readonly { readonly name: string; readonly file: string | null; readonly command: string }[];
+}
+
+/** What one step changes in the reference. */
+export interface StepSolution extends Pick<Solution, 'task' | 'title'> {
+  readonly step: number;
+  readonly stepTitle: string;
+  readonly differences: readonly Hunk[];
+}
+
+export function stepSolutionLines(
+  { task, step, stepTitle, differences }: StepSolution,
+  { paint, width }: ReportOptions,
+): readonly string[] {
+  return [
+    ...wrap(escapeText(`${task}, step ${step}: ${stepTitle}`), width).map(paint.strong),
+    ...wrap(
+      'This step removes (-) and adds (+) these lines in the reference. Your own code may look different.',
+      width,
+    ),
+    ...differences.flatMap((hunk) => ['', paint.dim(`${INDENT}line ${hunk.second}`), ...hunkLines(hunk, paint)]),
+  ];
 }
 
 /** Formats a solution's source, its diff against the learner's file, and the list of alternative solutions. */

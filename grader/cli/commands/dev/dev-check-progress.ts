@@ -1,9 +1,9 @@
 import { describeVariant } from '../../../authoring/check.ts';
-import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { RunListener } from '../../../runner/parent/round.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
+import type { Variant } from '../../../authoring/variant.ts';
 
 /** Returns the listener for one run of some of the check's variants. */
 export type CheckProgress = (variants: readonly Variant[], options: SuiteOptions) => NonNullable<RunListener['onTest']>;

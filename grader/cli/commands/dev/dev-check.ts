@@ -1,16 +1,9 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import {
-  checkTask,
-  findHostDifferences,
-  type CodeHostKind,
-  type GradedVariant,
-  type TaskCheck,
-} from '../../../authoring/check.ts';
+import { checkTask, findHostDifferences, type CodeHostKind, type TaskCheck } from '../../../authoring/check.ts';
 import type { PreparedCheck } from '../../../authoring/prepare-check.ts';
 import { unshownMistakeWarnings } from '../../../authoring/unshown-mistakes.ts';
-import type { Variant } from '../../../authoring/variants.ts';
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { HostCommand } from '../../../isolate/sandbox.ts';
 import type { RunResult, Task } from '../../../results/model.ts';
@@ -26,6 +19,7 @@ import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
 import { briefVariants } from '../../../authoring/brief-variants.ts';
 import { modeOf, optionsByMode } from '../../../authoring/grading-modes.ts';
+import type { GradedVariant, Variant } from '../../../authoring/variant.ts';
 
 const { isolated: _isolated, ...checkOptions } = runOptions;
 

@@ -1,10 +1,17 @@
 import { readAllQuestions, type Question } from '../../../study/questions.ts';
 import { createParser } from '../../../support/markdown.ts';
-import { QUESTIONS_ASSET, solutionsAsset, type Design, type RenderedQuestion } from '../../site/study/study-data.ts';
+import {
+  checkpointsAsset,
+  QUESTIONS_ASSET,
+  solutionsAsset,
+  type Design,
+  type RenderedQuestion,
+} from '../../site/study/study-data.ts';
 import { designsIn, designText } from '../../../workbook/designs-in.ts';
 import { resolveLink, sitePathsByFile } from './read-documents.ts';
 import { renderMarkdown } from './render-markdown.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
+import { checkpointSources } from '../../../authoring/checkpoints/checkpoint-sources.ts';
 
 export async function interviewAsset(source: SiteSource): Promise<SiteFiles> {
   const [questions, paths] = await Promise.all([
@@ -24,14 +31,24 @@ export async function interviewAsset(source: SiteSource): Promise<SiteFiles> {
   return { [QUESTIONS_ASSET]: JSON.stringify(questions.map(render)) };
 }
 
-/** Builds one file for each task, or none if the site withholds the solutions. */
-export function solutionAssets({ workbook, tasks, hasSolutions }: SiteSource): Promise<SiteFiles> {
-  const files = (hasSolutions ? tasks : []).map(({ id }): [string, string] => {
+/** Builds each task's files, or none if the site withholds the solutions. */
+export async function solutionAssets({
+  workbook,
+  tasks,
+  hasSolutions,
+  omitsWalkthroughs,
+}: SiteSource): Promise<SiteFiles> {
+  const files = (hasSolutions ? tasks : []).map(async (task): Promise<[string, string][]> => {
+    const { id } = task;
     const designs = [...(designsIn(workbook, id) ?? [])].map(([name, file]): Design => ({
       name,
       text: designText(workbook, file) ?? '',
     }));
-    return [solutionsAsset(id), JSON.stringify(designs)];
+    const checkpoints = omitsWalkthroughs ? [] : await checkpointSources(workbook, task);
+    return [
+      [solutionsAsset(id), JSON.stringify(designs)],
+      [checkpointsAsset(id), JSON.stringify(checkpoints)],
+    ];
   });
-  return Promise.resolve(Object.fromEntries(files));
+  return Object.fromEntries((await Promise.all(files)).flat());
 }

@@ -179,6 +179,19 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     expect(problems).toEqual([]);
   });
 
+  test('a step’s solution opens after a confirmation, without the later steps', async () => {
+    const { page, problems } = await openSitePage(site, `solutions/?task=${task}&step=1`);
+    await page.getByRole('button', { name: 'See the solution anyway' }).click();
+    expect(await page.locator('#app .notice').textContent()).toContain('Show the code of step 1?');
+    await page.getByRole('button', { name: 'Show the solution' }).click();
+    const listing = await page.locator('.listing').textContent();
+    expect(listing).toContain("−  return notWritten('quorumMatch');");
+    expect(listing).not.toContain('return quorumIndex');
+    await page.goto(page.url().replace('step=1', 'step=9'));
+    await page.getByText('No solution is available for this step.').waitFor();
+    expect(problems).toEqual([]);
+  });
+
   test('a site without solutions has no readable one', async () => {
     const filesWithSolution = (cwd: string) =>
       glob

@@ -16,10 +16,10 @@ import {
   type AppPage,
 } from '../study/app-page.ts';
 import { solvedTaskIds } from '../study/solved-tasks.ts';
-import { solutionsAsset, type Design } from '../study/study-data.ts';
+import { checkpointsAsset, solutionsAsset, type Design } from '../study/study-data.ts';
 
-const REVEAL_QUESTION =
-  'Show the whole solution? You will probably learn more if you finish the task with hints. Your code and points stay as they are.';
+const SPOILER_WARNING =
+  'You will probably learn more if you finish the task with hints. Your code and points stay as they are.';
 
 startPage(async (page) => {
   const { app, book, tasks, query } = page;
@@ -30,7 +30,8 @@ startPage(async (page) => {
     return app.replaceChildren(notice('This edition of the workbook does not include the solutions.', [onwards]));
   }
   if (!task) return showTasks(page);
-  await waitUntilUnlocked(page, task);
+  if (query.has('step')) return showStep(page, task, Number(query.get('step')));
+  await waitUntilUnlocked(page, task, 'the whole solution');
   const [designs, { renderDesigns }] = await Promise.all([
     fetchJson<readonly Design[]>(solutionsAsset(task.id)),
     // Imported on demand because it loads the syntax highlighter.
@@ -38,6 +39,17 @@ startPage(async (page) => {
   ]);
   app.replaceChildren(...renderDesigns(page, task, designs));
 });
+
+async function showStep(page: AppPage, task: Task, step: number): Promise<void> {
+  const sources = await fetchJson<readonly string[]>(checkpointsAsset(task.id));
+  const [before, after] = [sources[step - 1], sources[step]];
+  if (before === undefined || after === undefined)
+    return page.app.replaceChildren(notice('No solution is available for this step.', [backToTask(task)]));
+  setHeading(`Solution of step ${step}: ${task.manifest.steps?.[step - 1]?.title ?? ''}`);
+  await waitUntilUnlocked(page, task, `the code of step ${step}`);
+  const { renderStep } = await import('../study/designs-panel.ts');
+  page.app.replaceChildren(...renderStep(task, before, after));
+}
 
 function showTasks(page: AppPage): void {
   const name = page.query.get('task');
@@ -50,14 +62,17 @@ function showTasks(page: AppPage): void {
 }
 
 /** Resolves when the task is solved, which may happen in another tab, or when the learner has confirmed a reveal. */
-function waitUntilUnlocked({ app, book, workspace }: AppPage, task: Task): Promise<void> {
+function waitUntilUnlocked({ app, book, workspace }: AppPage, task: Task, subject: string): Promise<void> {
   return new Promise((resolve) => {
     const unlock = (): void => {
       unsubscribe();
       resolve();
     };
     const confirmReveal = (): void => {
-      const question = notice(REVEAL_QUESTION, [button('Show the solution', unlock), backToTask(task)]);
+      const question = notice(`Show ${subject}? ${SPOILER_WARNING}`, [
+        button('Show the solution', unlock),
+        backToTask(task),
+      ]);
       app.replaceChildren(question);
       question.tabIndex = -1;
       question.focus();

@@ -59,22 +59,34 @@ function renderDiff(own: string | undefined, text: string): readonly HTMLElement
   const summary = (sentence: string): HTMLElement => html('p', { class: 'diff-summary', role: 'status' }, sentence);
   if (own === undefined) return [summary('Your file is the starter, so there is nothing to compare.')];
   const diff = lineDiff(own, text);
-  const hunks = hunksOf(diff);
-  if (hunks.length === 0) return [summary('Your file is identical.')];
-  const [ownLines, designLines] = [highlightLines(own), highlightLines(text)];
-  const rows = hunks.map(({ first, second, lines }) => {
+  if (diff.every(({ of }) => of === 'both')) return [summary('Your file is identical.')];
+  const count = (side: DiffLine['of']): number => diff.filter(({ of }) => of === side).length;
+  return [
+    summary(`${plural(count('first'), 'line')} of yours (−) against ${count('second')} of this design (+).`),
+    diffListing(own, text, diff),
+  ];
+}
+
+/** Shows what one step changes in the reference. */
+export function renderStep(task: Task, before: string, after: string): readonly HTMLElement[] {
+  const lead = 'This step removes (−) and adds (+) these lines in the reference. Your own code may look different. ';
+  return [
+    html('p', { class: 'lead' }, [lead, backToTask(task)]),
+    html('div', { class: 'prose' }, diffListing(before, after, lineDiff(before, after))),
+  ];
+}
+
+function diffListing(firstText: string, secondText: string, diff: readonly DiffLine[]): HTMLElement {
+  const [firstLines, secondLines] = [highlightLines(firstText), highlightLines(secondText)];
+  const rows = hunksOf(diff).map(({ first, second, lines }) => {
     const rendered = lines.map(({ of }) => {
-      const code = of === 'first' ? ownLines[first - 1] : designLines[second - 1];
+      const code = of === 'first' ? firstLines[first - 1] : secondLines[second - 1];
       const numbers = [of === 'second' ? '' : first++, of === 'first' ? '' : second++];
       return renderLine(numbers, [html('span', { class: 'sign' }, SIGNS[of]), ...(code ?? [])], `of-${of}`);
     });
     return html('span', { class: 'hunk' }, rendered);
   });
-  const count = (side: DiffLine['of']): number => diff.filter(({ of }) => of === side).length;
-  return [
-    summary(`${plural(count('first'), 'line')} of yours (−) against ${count('second')} of this design (+).`),
-    listing(rows),
-  ];
+  return listing(rows);
 }
 
 function listing(lines: readonly HTMLElement[]): HTMLElement {

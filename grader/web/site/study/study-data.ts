@@ -18,3 +18,8 @@ export interface Design {
 export function solutionsAsset(task: string): string {
   return `solutions-${task}.json`;
 }
+
+/** Names the asset that has a task's file after each step. It lists nothing if the task or the edition has none. */
+export function checkpointsAsset(task: string): string {
+  return `solutions-${task}-steps.json`;
+}

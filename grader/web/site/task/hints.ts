@@ -30,9 +30,10 @@ export async function showHints(
   const step = stepWithWalkthrough(result, task);
   try {
     const sequence = await loadHints(result);
-    if (!sequence) return step && showUnwrittenStep(parent, step);
+    const furtherHelp = [...(step ? [walkthroughLink(step)] : []), ...(allowsReveal ? [solutionLink(task, step)] : [])];
+    if (!sequence)
+      return step && showUnwrittenStep(parent, step, task.manifest.checkpoints ? furtherHelp : [walkthroughLink(step)]);
     const advance = (): number => workspace.advanceHintLevel(result.task, sequence.id);
-    const furtherHelp = [...(step ? [walkthroughLink(step)] : []), ...(allowsReveal ? [solutionLink(task)] : [])];
     showUpTo(workspace.hintLevel(result.task, sequence.id) || advance(), parent, sequence, advance, furtherHelp);
   } catch (error) {
     parent.replaceChildren(
@@ -70,10 +71,10 @@ function showUpTo(
   show(parent, shown, [...(shown.length < all.length ? [next] : []), ...(level >= HINT_LEVELS ? furtherHelp : [])]);
 }
 
-function showUnwrittenStep(parent: HTMLElement, step: HintedStep): void {
+function showUnwrittenStep(parent: HTMLElement, step: HintedStep, furtherHelp: readonly HTMLElement[]): void {
   const { number, title } = step;
   const text = `Read “Step ${number}: ${title}” in the lesson. If that is not enough, its walkthrough tells you how to write the code.`;
-  show(parent, [hintElement(`Step ${number} is not written yet`, [text])], [walkthroughLink(step)]);
+  show(parent, [hintElement(`Step ${number} is not written yet`, [text])], furtherHelp);
 }
 
 /** Following the link opens the fold in the lesson. */
@@ -81,8 +82,9 @@ function walkthroughLink({ number }: HintedStep): HTMLElement {
   return html('a', { href: `#${walkthroughId(number)}` }, `Open the walkthrough of step ${number}`);
 }
 
-function solutionLink({ id }: Task): HTMLElement {
-  return html('a', { href: siteUrl(`solutions/?task=${id}`).href }, 'Still stuck? See the solution');
+function solutionLink({ id, manifest }: Task, step: HintedStep | undefined): HTMLElement {
+  const [query, label] = step && manifest.checkpoints ? [`&step=${step.number}`, ` of step ${step.number}`] : ['', ''];
+  return html('a', { href: siteUrl(`solutions/?task=${id}${query}`).href }, `Still stuck? See the solution${label}`);
 }
 
 function show(parent: HTMLElement, hints: readonly HTMLElement[], controls: readonly HTMLElement[]): void {

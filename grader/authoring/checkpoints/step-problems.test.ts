@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import type { TaskResult } from '../../results/model.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
+import { steppedResult } from '../../testing/stepped-result.ts';
+import { checkTask } from '../check.ts';
+import type { Variant } from '../variant.ts';
+
+function problemsOf(fields: Omit<Variant, 'task' | 'design'>, result: TaskResult): string {
+  const variant = { design: 'it', task: fakeTask(result.task), ...fields };
+  const graded = [{ variant, result, reported: result, alone: 'BUG', withCode: 'BUG' }];
+  return checkTask({ task: result.task, title: '', host: 'realm', reaches: [], graded }).problems.join('\n');
+}
+
+test.each([
+  [1, steppedResult('+ - . -'), /^$/],
+  [3, steppedResult('+ + + -', 'TRAP'), /^$/],
+  [1, steppedResult('+. - . -'), /must pass “1.2” without the later steps/],
+  [1, steppedResult('+ + . -'), /already passes step 2/],
+  [2, steppedResult('+ + - -'), /doesn't introduce step 3/],
+  [3, steppedResult('+ + + -', 'BUG'), /doesn't introduce step 4.* names BUG/],
+])('checks checkpoint %i (case %#)', (step, result, expected) => {
+  expect(problemsOf({ kind: 'checkpoint', step }, result)).toMatch(expected);
+});
+
+test('a trap’s report shows the question, and not the mistake', () => {
+  const problems = problemsOf(
+    { kind: 'checkpoint', step: 3, shows: [/Why\?/, /TRAP/] },
+    steppedResult('+ + + -', 'TRAP'),
+  );
+  expect(problems).toMatch(/^[^\n]*must show \/TRAP\/[^\n]*$/);
+});
+
+test.each([
+  [steppedResult('+ -', 'BUG'), /^$/],
+  [steppedResult('+ + -', 'BUG'), /no test of step 2 fails/],
+  [steppedResult('- -', 'BUG'), /belongs to step 2, but its report shows “1.1”/],
+  [steppedResult('+ -'), /is named nothing in a learner's report/],
+])('checks a mistake in its step (case %#)', (result, expected) => {
+  const planted = { mistake: 'BUG', second: false };
+  expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted }, result)).toMatch(expected);
+});
+
+test('doing nothing must earn nothing', () => {
+  expect(problemsOf({ kind: 'do-nothing' }, steppedResult('- - - -'))).toBe('');
+  expect(problemsOf({ kind: 'do-nothing' }, steppedResult('- - - -+'))).toContain('passes “4.2”');
+});

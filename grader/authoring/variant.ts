@@ -1,0 +1,53 @@
+import type { Task, TaskResult } from '../results/model.ts';
+
+/**
+ * Code graded in place of a learner's submission in order to test the suites. Its kind determines the expected result:
+ * - `starter`: the stub that learners get; must fail as not written.
+ * - `reference`, `accepted`: the official solution or an alternative, together called designs; must pass.
+ * - `mutant`: a design with a catalogued mistake injected; must fail with that diagnosis.
+ * - `slip`: an unnamed mutant, whose bug is not catalogued; must fail.
+ * - `mix`: the reference combined with designs of the earlier tasks that it builds on; must pass.
+ * - `checkpoint`: the reference as it is after a step; must pass exactly the steps so far.
+ * - `do-nothing`: empty bodies, constants or returned arguments; must earn no points.
+ */
+export interface Variant {
+  readonly kind: 'starter' | 'reference' | 'accepted' | 'mutant' | 'slip' | 'mix' | 'checkpoint' | 'do-nothing';
+  /**
+   * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
+   */
+  readonly design: string;
+  /** For a mutant: the injected mistake's id, and whether it is a second mutant (see `Mutant.second`). */
+  readonly planted?: { readonly mistake: string; readonly second: boolean };
+  /** For an unnamed mutant: a description of the bug. */
+  readonly about?: string;
+  /** Marks a mutant that is graded only up to its first failing test, and not diagnosed. */
+  readonly isKillOnly?: true;
+  /** See `Mutant.firstSuite`. */
+  readonly firstSuite?: string | undefined;
+  /** A checkpoint's step, or the step by which a mutant must fail. A mutant runs no later tests. */
+  readonly step?: number | undefined;
+  /** Marks a mutant of that step's checkpoint. The last step's is the reference. */
+  readonly isInCheckpoint?: boolean;
+  /** See `CheckpointEntry.shows`. */
+  readonly shows?: readonly RegExp[] | undefined;
+  /** Marks a variant that `--brief` leaves out. */
+  readonly isForFullCheck?: true;
+  /** The task, with the variant as its submission. */
+  readonly task: Task;
+}
+
+/** The result of grading a variant: code with a known expected outcome, such as a correct solution or a mutant. */
+export interface GradedVariant {
+  readonly variant: Variant;
+  readonly result: TaskResult;
+  /**
+   * Id of the top-ranked mistake, diagnosed from test results only (`alone`) and with source analysis too (`withCode`);
+   * null if no mistake matches.
+   */
+  readonly alone: string | null;
+  readonly withCode: string | null;
+  /** The result as a learner gets it, with only the mistakes that explain the counterexample. */
+  readonly reported?: TaskResult | undefined;
+  /** For the reference solution: messages about unknown tests, table-test rows and tags in the mistake definitions. */
+  readonly mistakeProblems?: readonly string[];
+}
