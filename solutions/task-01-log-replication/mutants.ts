@@ -21,6 +21,7 @@ export const mutants = [
         replace: 'state.matchIndex[from] = ctx.log.lastIndex(state);',
       },
     ],
+    checkpointEdits: [{ find: 'request.prevLogIndex + request.entries.length', replace: 'ctx.log.lastIndex(state)' }],
   },
   {
     mistake: 'L1-MATCH-AT-REPLY',
@@ -314,6 +315,7 @@ export const mutants = [
   },
   {
     mistake: 'L1-WRONG-PREV',
+    step: 4,
     edits: [
       {
         find: `    state.nextIndex[from] = nextIndex - 1;
@@ -324,6 +326,7 @@ export const mutants = [
   },
   {
     mistake: 'L1-WRONG-PREV',
+    step: 4,
     edits: [
       {
         find: `    state.nextIndex[from] = nextIndex - 1;
@@ -352,6 +355,7 @@ export const mutants = [
   },
   {
     mistake: 'G-NONDET',
+    step: 4,
     edits: [
       {
         find: `    ctx.send(from, makeAppendEntries(state, from, ctx));
@@ -365,6 +369,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 6,
     design: 'stop-and-wait',
     edits: [
       {
@@ -377,6 +382,7 @@ export const mutants = [
   },
   {
     mistake: 'G-STALE-AWAIT',
+    step: 6,
     edits: [
       {
         find: 'export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {',
@@ -712,6 +718,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   },
   {
     mistake: 'L1-WRONG-PREV',
+    step: 4,
     design: 'stop-and-wait',
     second: true,
     edits: [
@@ -725,6 +732,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   },
   {
     mistake: 'G-NONDET',
+    step: 2,
     design: 'heartbeat-only',
     second: true,
     edits: [
@@ -739,6 +747,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 4,
     second: true,
     edits: [
       {
@@ -755,6 +764,7 @@ export function becomeLeader`,
   },
   {
     mistake: 'G-STALE-AWAIT',
+    step: 6,
     design: 'conflict-hints',
     second: true,
     edits: [
@@ -818,6 +828,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'stays leader until the higher term is on disk',
+    step: 6,
     edits: [
       {
         find: "    state.role = 'follower';\n    void ctx.persist();",
@@ -827,6 +838,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'never persists a command that arrives during a write',
+    step: 5,
     edits: [
       {
         find: 'ctx));\n  void ctx.persist();',
@@ -837,6 +849,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'sends AppendEntries after its write, in the new leader’s term if it has stepped down meanwhile',
+    step: 6,
     design: 'sent-ahead',
     edits: [
       {
@@ -848,6 +861,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'checks a reply’s term before a write, and adopts the term afterwards',
+    step: 6,
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
       { find: 'state.currentTerm = reply.term;', replace: 'await ctx.persist();\n    state.currentTerm = reply.term;' },
@@ -855,6 +869,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'reads matchIndex before a write, and updates it from the stale value afterwards',
+    step: 6,
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
       {
@@ -865,6 +880,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'retries after a write without checking the term again',
+    step: 6,
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
       {
@@ -875,6 +891,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'clears its vote after a write, although it may have voted again meanwhile',
+    step: 6,
     design: 'conflict-hints',
     edits: [
       { find: 'export function onAppendEntriesReply(', replace: 'export async function onAppendEntriesReply(' },
@@ -883,16 +900,19 @@ export function makeAppendEntries(`,
   },
   {
     about: 'uses the batch size as the batch’s end index',
+    step: 4,
     edits: [{ find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'state.log.slice(prevLogIndex, 100)' }],
   },
   {
     about: 'sends only the newest entries if they don’t all fit in one message',
+    step: 2,
     edits: [
       { find: 'ctx.log.entriesFrom(state, nextIndex)', replace: 'ctx.log.entriesFrom(state, nextIndex).slice(-64)' },
     ],
   },
   {
     about: 'steps down when a stale request is rejected in the term that it leads',
+    step: 6,
     edits: [
       {
         find: 'if (reply.term > state.currentTerm) {',
@@ -902,6 +922,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'raises matchIndex to a value recorded in an earlier term',
+    step: 4,
     edits: [
       {
         find: 'Math.max(matchIndex, request.prevLogIndex + request.entries.length);',
@@ -912,6 +933,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'treats a rejection as stale because of a matchIndex recorded in an earlier term',
+    step: 4,
     edits: [
       {
         find: 'state.matchIndex[from] + 1);',
@@ -922,6 +944,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'ignores a repeated rejection, even if the first one was in an earlier term',
+    step: 4,
     edits: [
       {
         find: '    state.nextIndex[from] = nextIndex - 1;\n',
@@ -932,6 +955,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'limits a message’s size, even if no entry then fits',
+    step: 4,
     edits: [
       {
         find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
@@ -942,6 +966,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'does not persist when it has no peers',
+    step: 6,
     edits: [
       {
         find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
@@ -952,6 +977,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'does not append a get',
+    step: 3,
     edits: [
       {
         find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
@@ -962,6 +988,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'lowers nextIndex by at most 64 entries',
+    step: 6,
     edits: [
       {
         find: 'request.prevLogIndex > matchIndex',
@@ -971,6 +998,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'clears its vote on a duplicate reply from the new term',
+    step: 6,
     edits: [
       {
         find: 'reply.term > state.currentTerm',
@@ -980,6 +1008,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'resends lost entries only when its log has grown',
+    step: 4,
     edits: [
       {
         find: '    entries: ctx.log.entriesFrom(state, nextIndex),',
@@ -991,5 +1020,7 @@ export function makeAppendEntries(`,
           '  const prevLogIndex = nextIndex - 1;\n  const range = `${state.currentTerm} ${nextIndex} ${ctx.log.lastIndex(state)}`;\n  const isRepeat = state.own[peer] === range;\n  state.own[peer] = range;\n',
       },
     ],
+    // Step 4 counts the lost entry as confirmed, which hides this bug.
+    checkpointEdits: [],
   },
 ];

@@ -37,8 +37,49 @@ const ask = (node: string, key: string, extra: object = {}): ScriptStep => ({
   message: { ...put(key), ...extra },
 });
 
-test('repairs followers with missing or conflicting entries', () =>
-  simulate({
+const entriesLostInTransit: Scenario = {
+  servers: 3,
+  manualTimers: ['election'],
+  start: Object.fromEntries(
+    ['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }]),
+  ),
+  name: 'the messages with entries 10 to 12 are lost',
+  script: [
+    ...elect('S1', 2),
+    until(
+      ['S2', 'S3'].map((node) => ({ node: 'S1', field: `matchIndex.${node}`, is: 9 })),
+      'S1 must raise matchIndex to 9 for both followers',
+      raftRules.replication,
+    ),
+    connect(['S1']),
+    ask('S1', 'x'),
+    ask('S1', 'y'),
+    ask('S1', 'z'),
+    wait(100),
+    note('S2 is back first, so a majority needs the copy on the disk of S1'),
+    connect(['S1', 'S2']),
+    until(
+      [{ node: 'S1', field: 'matchIndex.S2', is: 12 }],
+      'S1 must resend entries 10 to 12 once it can reach S2 again, and raise matchIndex[S2] to 12',
+      raftRules.replication,
+    ),
+    until(
+      [{ node: 'S1', field: 'commitIndex', is: 12 }],
+      'S1 must commit entries 10 to 12 once they are on its own disk and on S2’s',
+      raftRules.replication,
+    ),
+    connect(['S1', 'S2', 'S3']),
+    until(
+      ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })),
+      'every server must commit entries 10 to 12 once all servers are connected again',
+      raftRules.replication,
+    ),
+  ],
+};
+
+test('repairs followers with missing or conflicting entries', async () => {
+  const checkers = ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'] as const;
+  await simulate({
     scenario: {
       name: 'S1 leads term 8; S2 to S7 have the logs (a) to (f) of Raft Fig. 7',
       servers: 7,
@@ -64,9 +105,11 @@ test('repairs followers with missing or conflicting entries', () =>
         ),
       ],
     },
-    checkers: ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'],
+    checkers,
     seeds: 10,
-  }));
+  });
+  await simulate({ scenario: entriesLostInTransit, checkers, seeds: 1 });
+});
 
 test('does not count entries appended after the request was sent', () =>
   simulate({
@@ -324,46 +367,6 @@ const successBurst: Scenario = {
     ...['x', 'y'].flatMap((key) => [ask('S1', key), wait(60)]),
     { do: 'release', order: 'newest-first' },
     wait(100),
-  ],
-};
-
-const entriesLostInTransit: Scenario = {
-  servers: 3,
-  manualTimers: ['election'],
-  start: Object.fromEntries(
-    ['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1, 1, 1, 1) }]),
-  ),
-  name: 'the messages with entries 10 to 12 are lost',
-  script: [
-    ...elect('S1', 2),
-    until(
-      ['S2', 'S3'].map((node) => ({ node: 'S1', field: `matchIndex.${node}`, is: 9 })),
-      'S1 must raise matchIndex to 9 for both followers',
-      raftRules.replication,
-    ),
-    connect(['S1']),
-    ask('S1', 'x'),
-    ask('S1', 'y'),
-    ask('S1', 'z'),
-    wait(100),
-    note('S2 is back first, so a majority needs the copy on the disk of S1'),
-    connect(['S1', 'S2']),
-    until(
-      [{ node: 'S1', field: 'matchIndex.S2', is: 12 }],
-      'S1 must resend entries 10 to 12 once it can reach S2 again, and raise matchIndex[S2] to 12',
-      raftRules.replication,
-    ),
-    until(
-      [{ node: 'S1', field: 'commitIndex', is: 12 }],
-      'S1 must commit entries 10 to 12 once they are on its own disk and on S2’s',
-      raftRules.replication,
-    ),
-    connect(['S1', 'S2', 'S3']),
-    until(
-      ['S1', 'S2', 'S3'].map((node) => ({ node, field: 'commitIndex', is: 12 })),
-      'every server must commit entries 10 to 12 once all servers are connected again',
-      raftRules.replication,
-    ),
   ],
 };
 

@@ -1,4 +1,15 @@
-import { allOf, figure7, logOf, raftRules, table, tagged, test, type CallOutcome, type Row } from '#harness/suite';
+import {
+  allOf,
+  figure7,
+  findWrongField,
+  logOf,
+  raftRules,
+  table,
+  tagged,
+  test,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -112,6 +123,11 @@ const matchIndexIs =
           details: { actual, expected: index },
         };
   };
+
+const matchIndexAtMost =
+  (index: Index): Check =>
+  (outcomes) =>
+    finalMatchIndex(outcomes) > index ? matchIndexIs(index)(outcomes) : undefined;
 
 /** Requires the last call to leave the peer's matchIndex unchanged. */
 const matchIndexStays =
@@ -245,21 +261,6 @@ test('resets nextIndex and matchIndex after every election', () =>
         because:
           'A committed entry is on a majority, but not necessarily on every follower, so matchIndex still starts at 0.',
       }),
-      row({
-        name: 'the first heartbeat',
-        log: logOf(1, 1, 2),
-        term: 3,
-        calls: [heartbeat],
-        checks: [prevIndexBetween(3, 3)],
-        because:
-          'A new leader assumes that a follower has all of the leader’s entries, until that follower rejects an AppendEntries.',
-      }),
-      reelectedRow({
-        name: 'S2 confirms entry 2',
-        calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
-        checks: [(outcomes) => (finalMatchIndex(outcomes) > 2 ? matchIndexIs(2)(outcomes) : undefined)],
-        because: 'S2’s confirmations from term 2 don’t hold in term 4, so matchIndex[S2] must not go beyond entry 2.',
-      }),
     ],
   }));
 
@@ -350,6 +351,31 @@ test("appends a client's command with the leader's current term", () =>
         }),
         inputs: { foreignTerms: [1, 7] },
       },
+      row({
+        name: 'the command is a get',
+        log: [],
+        term: 1,
+        calls: [{ call: 'onClientCommand', with: { command: { op: 'get', key: 'x' } } }],
+        leaves: { log: [{ term: 1, command: { op: 'get', key: 'x' } }] },
+        because: 'Every command becomes an entry, even if it only reads.',
+      }),
+      row({
+        name: 'no follower has confirmed the new entry yet',
+        log: logOf(1),
+        term: 2,
+        calls: [clientPut('x', { term: 7 })],
+        leaves: { currentTerm: 2, commitIndex: 0 },
+        checks: [matchIndexStays()],
+        because: 'A client’s command adds an entry. It changes neither currentTerm, commitIndex nor matchIndex.',
+      }),
+      row({
+        name: 'the leader may send the new entry at once',
+        log: logOf(1),
+        term: 2,
+        calls: [clientPut('x')],
+        checks: [wellFormed],
+        because: 'Every AppendEntries must match the leader’s state and log, as a heartbeat does.',
+      }),
     ],
   }));
 
@@ -363,6 +389,90 @@ const confirmEntry1: readonly Call[] = [heartbeat, replyTo(appendEntries(2, logO
 /** Has more entries than a batching leader is likely to put into one message. */
 const longLog = logOf(...Array<Term>(1100).fill(1));
 const backlog = longLog.slice(0, 130);
+
+const returnsMessage: Check = (outcomes) =>
+  findWrongField(
+    outcomes.at(-1)?.result,
+    { type: 'AppendEntries' },
+    'every heartbeat needs a message',
+    'the result’s ',
+  );
+
+const leaderCommitIs =
+  (index: Index): Check =>
+  (outcomes) => {
+    const actual = (outcomes.at(-1)?.result as AppendEntries | undefined)?.leaderCommit;
+    return actual === index ? undefined : `it sent leaderCommit ${actual}; expected ${index}`;
+  };
+
+// A correct heartbeat may be empty, so only rows with replies can require that an entry is sent.
+test("builds AppendEntries from the follower's nextIndex", () =>
+  table({
+    rule: raftRules.previousEntry,
+    rows: [
+      tagged(
+        'empty-log',
+        row({
+          name: 'the first heartbeat when the leader’s log is empty',
+          log: [],
+          term: 1,
+          calls: [heartbeat],
+          checks: [returnsMessage, wellFormed, prevIndexBetween(0, 0)],
+          because:
+            'A message has the leader’s term, id and commitIndex. At the start of the log, prevLogIndex and prevLogTerm are 0.',
+        }),
+      ),
+      row({
+        name: 'the first heartbeat',
+        log: logOf(1, 1, 2),
+        term: 3,
+        calls: [heartbeat],
+        checks: [returnsMessage, prevIndexBetween(3, 3)],
+        because:
+          'A new leader assumes that a follower has all of the leader’s entries, until that follower rejects an AppendEntries.',
+      }),
+      row({
+        name: 'the leader’s last entry is from an earlier term',
+        log: logOf(1, 1, 2),
+        term: 4,
+        calls: [heartbeat],
+        checks: [wellFormed],
+        because:
+          'The message has the leader’s currentTerm and commitIndex, but prevLogTerm is the term of the entry at prevLogIndex.',
+      }),
+      ...[4, 3, 2, 1].map((nextIndex) =>
+        row({
+          name: `the log has four entries, and nextIndex[S2] is ${nextIndex}`,
+          log: logOf(1, 2, 4, 5),
+          term: 6,
+          calls: [{ ...heartbeat, sets: { nextIndex: { S2: nextIndex, S3: 5 } } }],
+          checks: [returnsMessage, wellFormed],
+          because: 'prevLogIndex and prevLogTerm must describe the entry just before the first entry in the message.',
+        }),
+      ),
+      row({
+        name: 'both followers have all three entries, and two are committed',
+        log: logOf(1, 1, 2),
+        term: 3,
+        extraState: { commitIndex: 2 },
+        calls: [{ ...heartbeat, sets: { matchIndex: { S2: 3, S3: 3 } } }],
+        checks: [returnsMessage, leaderCommitIs(2)],
+        because: 'Followers learn which entries are committed from leaderCommit, which is the leader’s commitIndex.',
+      }),
+      {
+        ...row({
+          name: 'S2 lacks a long log',
+          log: backlog,
+          term: 2,
+          calls: [{ ...heartbeat, sets: { nextIndex: { S2: 1, S3: backlog.length + 1 } } }],
+          checks: [wellFormed],
+          because:
+            'A message may carry only some of the missing entries, but its first entry must come right after prevLogIndex.',
+        }),
+        shown: ['S1 leads term 2 with 130 entries, and nextIndex[S2] is 1', 'makeAppendEntries("S2")'],
+      },
+    ],
+  }));
 
 /**
  * Checks the heartbeats in reverse order, because the last one starts at the same index with every backtracking
@@ -392,7 +502,7 @@ const backlogRows: readonly Row[] = [
       log: longLog,
       term: 2,
       calls: [heartbeat, confirmLongLog, clientPut('x'), ...heartbeatsFor2s],
-      checks: [wellFormed, resendsLostEntry],
+      checks: [wellFormed, resendsLostEntry, sendsEntry(longLog.length + 1)],
       because:
         'S2 is missing one entry. The leader must resend that entry as heartbeats continue, even when the log is long.',
     }),
@@ -425,109 +535,92 @@ const backlogRows: readonly Row[] = [
   },
 ];
 
-test("builds AppendEntries from the follower's nextIndex", () =>
-  table({
-    rule: raftRules.previousEntry,
-    rows: [
-      tagged(
-        'empty-log',
-        row({
-          name: 'the first heartbeat when the leader’s log is empty',
-          log: [],
-          term: 1,
-          calls: [heartbeat],
-          checks: [wellFormed, prevIndexBetween(0, 0)],
-          because: 'The message that carries entry 1 has prevLogIndex 0 and prevLogTerm 0.',
-        }),
-      ),
-      row({
-        name: 'a client’s command, after S2 has confirmed entry 1',
-        log: logOf(1),
-        term: 2,
-        calls: [...confirmEntry1, clientPut('x'), heartbeat],
-        checks: [wellFormed, sendsEntry(2)],
-        because:
-          'The leader must send entry 2 to S2, in a message whose prevLogIndex and prevLogTerm describe entry 1.',
-      }),
-      {
-        ...row({
-          name: 'a command with a very large value, after S2 has confirmed entry 1',
-          log: logOf(1),
-          term: 2,
-          calls: [
-            ...confirmEntry1,
-            {
-              ...clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LARGE_VALUE_LENGTH) } }),
-              hasLargeInput: true,
-            },
-            { ...heartbeat, hasLargeInput: true },
-          ],
-          checks: [sendsEntry(2)],
-          because: 'The leader must send entry 2, however large it is. Otherwise that entry blocks all later ones.',
-        }),
-        shown: [
-          'S1 leads term 2, and S2 has confirmed entry 1',
-          `onClientCommand(a put of ${LARGE_VALUE_LENGTH} characters)`,
-          'makeAppendEntries("S2")',
-        ],
-      },
-      row({
-        name: 'three commands, after S2 has confirmed entry 1',
-        log: logOf(1),
-        term: 2,
-        calls: [...confirmEntry1, clientPut('x'), heartbeat, clientPut('y'), heartbeat, clientPut('z'), heartbeat],
-        checks: [wellFormed, sendsEntry(2)],
-        because: 'prevLogIndex and prevLogTerm must describe the entry just before the first entry in the message.',
-      }),
-      row({
-        name: 'S2 has confirmed everything',
-        log: nineEntries,
-        term: 2,
-        calls: [
-          heartbeat,
-          replyTo(appendEntries(2, nineEntries, 9), true),
-          clientPut('x'),
-          heartbeat,
-          replyTo(appendEntries(2, nineEntries, 9, [putXInTerm2]), true),
-          heartbeat,
-        ],
-        checks: [wellFormed, prevIndexBetween(10, 10)],
-        because:
-          'S2 has every entry, so the next message is a heartbeat whose prevLogIndex is the leader’s last index.',
-      }),
-      row({
-        name: 'S1 knows that two of its entries are committed',
-        log: logOf(1, 1, 2),
-        term: 3,
-        extraState: { commitIndex: 2 },
-        calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
-        checks: [wellFormed, sendsEntry(4)],
-        because:
-          'The leader must send entry 4 to S2. leaderCommit is its commitIndex, even if the log has entries after that index.',
-      }),
-      tagged(
-        'first-entry-refused',
-        row({
-          name: 'S2 rejects prevLogIndex 1',
-          log: logOf(1),
-          term: 2,
-          calls: [heartbeat, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
-          checks: [wellFormed, probesBetween(0, 0)],
-          because: 'The next attempt starts at entry 1, so prevLogIndex and prevLogTerm are both 0.',
-        }),
-      ),
-      row({
-        name: 'S2 rejects prevLogIndex 3, and then a command arrives',
-        log: logOf(1, 1, 2),
-        term: 3,
-        calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), false), clientPut('x'), heartbeat],
-        checks: [wellFormed, probesBetween(0, 2, 3)],
-        because:
-          'After a rejection, the next message needs a lower prevLogIndex. The follower would reject the same prevLogIndex again.',
-      }),
-      ...backlogRows,
+/** Checks the messages that follow a reply. */
+const nextMessageRows: readonly Row[] = [
+  row({
+    name: 'a client’s command, after S2 has confirmed entry 1',
+    log: logOf(1),
+    term: 2,
+    calls: [...confirmEntry1, clientPut('x'), heartbeat],
+    checks: [wellFormed, sendsEntry(2)],
+    because: 'The leader must send entry 2 to S2, in a message whose prevLogIndex and prevLogTerm describe entry 1.',
+  }),
+  {
+    ...row({
+      name: 'a command with a very large value, after S2 has confirmed entry 1',
+      log: logOf(1),
+      term: 2,
+      calls: [
+        ...confirmEntry1,
+        {
+          ...clientPut('x', { command: { ...put('x'), value: 'x'.repeat(LARGE_VALUE_LENGTH) } }),
+          hasLargeInput: true,
+        },
+        { ...heartbeat, hasLargeInput: true },
+      ],
+      checks: [sendsEntry(2)],
+      because: 'The leader must send entry 2, however large it is. Otherwise that entry blocks all later ones.',
+    }),
+    shown: [
+      'S1 leads term 2, and S2 has confirmed entry 1',
+      `onClientCommand(a put of ${LARGE_VALUE_LENGTH} characters)`,
+      'makeAppendEntries("S2")',
     ],
-  }));
+  },
+  row({
+    name: 'three commands, after S2 has confirmed entry 1',
+    log: logOf(1),
+    term: 2,
+    calls: [...confirmEntry1, clientPut('x'), heartbeat, clientPut('y'), heartbeat, clientPut('z'), heartbeat],
+    checks: [wellFormed, sendsEntry(2)],
+    because: 'prevLogIndex and prevLogTerm must describe the entry just before the first entry in the message.',
+  }),
+  row({
+    name: 'S2 has confirmed everything',
+    log: nineEntries,
+    term: 2,
+    calls: [
+      heartbeat,
+      replyTo(appendEntries(2, nineEntries, 9), true),
+      clientPut('x'),
+      heartbeat,
+      replyTo(appendEntries(2, nineEntries, 9, [putXInTerm2]), true),
+      heartbeat,
+    ],
+    checks: [wellFormed, prevIndexBetween(10, 10)],
+    because: 'S2 has every entry, so the next message is a heartbeat whose prevLogIndex is the leader’s last index.',
+  }),
+  row({
+    name: 'S1 knows that two of its entries are committed',
+    log: logOf(1, 1, 2),
+    term: 3,
+    extraState: { commitIndex: 2 },
+    calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), true), clientPut('x'), heartbeat],
+    checks: [wellFormed, sendsEntry(4)],
+    because:
+      'The leader must send entry 4 to S2. leaderCommit is its commitIndex, even if the log has entries after that index.',
+  }),
+  tagged(
+    'first-entry-refused',
+    row({
+      name: 'S2 rejects prevLogIndex 1',
+      log: logOf(1),
+      term: 2,
+      calls: [heartbeat, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
+      checks: [wellFormed, probesBetween(0, 0)],
+      because: 'The next attempt starts at entry 1, so prevLogIndex and prevLogTerm are both 0.',
+    }),
+  ),
+  row({
+    name: 'S2 rejects prevLogIndex 3, and then a command arrives',
+    log: logOf(1, 1, 2),
+    term: 3,
+    calls: [heartbeat, replyTo(appendEntries(3, logOf(1, 1, 2), 3), false), clientPut('x'), heartbeat],
+    checks: [wellFormed, probesBetween(0, 2, 3)],
+    because:
+      'After a rejection, the next message needs a lower prevLogIndex. The follower would reject the same prevLogIndex again.',
+  }),
+];
 
 const figure7LastMatchingIndex = { a: 9, b: 4, c: 10, d: 10, e: 5, f: 3 } as const satisfies Record<string, Index>;
 
@@ -571,49 +664,7 @@ const hints: readonly (readonly [letter: string, hint: Partial<AppendEntriesRepl
   ['f', { conflictTerm: 3, conflictIndex: 7 }],
 ];
 
-test('lowers nextIndex after a rejection', () =>
-  table({
-    rule: raftRules.replication,
-    rows: [
-      ...(['a', 'b', 'c', 'd', 'e', 'f'] as const).map(figure7Row),
-      ...hints.map(([letter, hint]) =>
-        row({
-          name: `the follower has log (${letter}) of Raft Fig. 7, and its rejection includes a conflict hint`,
-          log: figure7.leader,
-          term: 8,
-          calls: [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), false, hint), heartbeat],
-          checks: [probesBetween(0, 9)],
-          because:
-            'prevLogIndex 10 was rejected, so the next attempt needs a lower one, whether or not the leader uses the hint.',
-        }),
-      ),
-      reelectedRow({
-        name: 'S2 rejects prevLogIndex 2',
-        calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
-        checks: [probesBetween(0, 1)],
-        because:
-          'A rejection in the current term must lower prevLogIndex. S2’s confirmations from term 2 don’t hold in term 4.',
-      }),
-      row({
-        name: 'S2 rejected prevLogIndex 5 in term 2; S1 now leads term 4 with the same log, and S2 rejects it again',
-        log: logInTerm2,
-        term: 2,
-        calls: [
-          heartbeat,
-          replyTo(appendEntries(2, logInTerm2, 5), false),
-          { ...becomeLeader, sets: { role: 'leader', currentTerm: 4 } },
-          heartbeat,
-          replyTo(appendEntries(4, logInTerm2, 5), false),
-          heartbeat,
-        ],
-        checks: [probesBetween(0, 4)],
-        because:
-          'A rejection in the current term must lower prevLogIndex, even if S2 rejected the same index in an earlier term.',
-      }),
-    ],
-  }));
-
-test('sets matchIndex from the request that succeeded', () =>
+test('advances after a success and goes back after a rejection', () =>
   table({
     rule: raftRules.replication,
     rows: [
@@ -645,6 +696,64 @@ test('sets matchIndex from the request that succeeded', () =>
           because: 'The reply confirms S2’s log up to prevLogIndex, plus the one entry in the request.',
         }),
       ),
+      row({
+        name: 'a heartbeat is rejected',
+        log: logOf(1, 1, 1),
+        term: 2,
+        calls: [heartbeat, replyTo(appendEntries(2, logOf(1, 1, 1), 3), false)],
+        checks: [matchIndexStays()],
+        because: 'A rejection confirms no entry, so it must not change matchIndex.',
+      }),
+      ...(['a', 'b', 'c', 'd', 'e', 'f'] as const).map(figure7Row),
+      ...hints.map(([letter, hint]) =>
+        row({
+          name: `the follower has log (${letter}) of Raft Fig. 7, and its rejection includes a conflict hint`,
+          log: figure7.leader,
+          term: 8,
+          calls: [heartbeat, replyTo(appendEntries(8, figure7.leader, 10), false, hint), heartbeat],
+          checks: [probesBetween(0, 9)],
+          because:
+            'prevLogIndex 10 was rejected, so the next attempt needs a lower one, whether or not the leader uses the hint.',
+        }),
+      ),
+      ...nextMessageRows,
+      reelectedRow({
+        name: 'S2 confirms entry 2',
+        calls: [replyTo(appendEntries(4, logInTerm4, 2), true)],
+        checks: [matchIndexAtMost(2)],
+        because: 'S2’s confirmations from term 2 don’t hold in term 4, so matchIndex[S2] must not go beyond entry 2.',
+      }),
+      reelectedRow({
+        name: 'S2 rejects prevLogIndex 2',
+        calls: [replyTo(appendEntries(4, logInTerm4, 2), false), heartbeat],
+        checks: [probesBetween(0, 1)],
+        because:
+          'A rejection in the current term must lower prevLogIndex. S2’s confirmations from term 2 don’t hold in term 4.',
+      }),
+      row({
+        name: 'S2 rejected prevLogIndex 5 in term 2; S1 now leads term 4 with the same log, and S2 rejects it again',
+        log: logInTerm2,
+        term: 2,
+        calls: [
+          heartbeat,
+          replyTo(appendEntries(2, logInTerm2, 5), false),
+          { ...becomeLeader, sets: { role: 'leader', currentTerm: 4 } },
+          heartbeat,
+          replyTo(appendEntries(4, logInTerm2, 5), false),
+          heartbeat,
+        ],
+        checks: [probesBetween(0, 4)],
+        because:
+          'A rejection in the current term must lower prevLogIndex, even if S2 rejected the same index in an earlier term.',
+      }),
+      ...backlogRows,
+    ],
+  }));
+
+test('sets matchIndex from the request that succeeded', () =>
+  table({
+    rule: raftRules.replication,
+    rows: [
       tagged(
         'delayed-or-repeated-reply',
         row({
@@ -688,6 +797,24 @@ test('sets matchIndex from the request that succeeded', () =>
           ],
           checks: [matchIndexIs(2)],
           because: 'A duplicate reply confirms nothing new: the request still carried one entry after entry 1.',
+        }),
+      ),
+      tagged(
+        'delayed-or-repeated-reply',
+        row({
+          name: 'the reply for entry 2 arrives after another command and heartbeat',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            ...confirmEntry1,
+            clientPut('x'),
+            heartbeat,
+            clientPut('y'),
+            heartbeat,
+            replyTo(appendEntries(2, logOf(1), 1, [putXInTerm2]), true),
+          ],
+          checks: [matchIndexAtMost(2)],
+          because: 'A reply confirms only its own request, even if the leader has sent more entries since.',
         }),
       ),
     ],

@@ -23,6 +23,7 @@ export const mistake: Mistake = {
     'Build the entry from two fields: state.currentTerm and message.command. Don’t copy or spread anything else from the message.',
   ],
   source: 'Raft §5.3, Fig. 2 (log[])',
+  step: 3,
   affects: ['onClientCommand'],
   signals: [
     {
@@ -33,17 +34,6 @@ export const mistake: Mistake = {
         const failures = rows({ test: entryTermTest, kind: 'entry-term' });
         return failures.length > 0 && failures.every(hasForeignTerm);
       },
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a leader appended a client’s command with a term other than currentTerm',
-      seen: ({ commands }) =>
-        commands.some(({ message, before, after }) => {
-          const entry = after.log.at(-1);
-          const isNew = after.log.length > before.log.length && entry !== undefined && entry.term !== after.currentTerm;
-          return isNew && (entry.term === message.term || entry.term === before.log.at(-1)?.term);
-        }),
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Where you adopt the reply’s term, also set votedFor to null. Then persist both.',
   ],
   source: 'Raft §5.1, Fig. 2 (votedFor)',
+  step: 6,
   affects: ['onAppendEntriesReply'],
   signals: [
     {

@@ -20,6 +20,7 @@ export const mistake: Mistake = {
     'Compute request.prevLogIndex + request.entries.length. If the sum is higher than matchIndex, set matchIndex to it. Don’t use the log’s last index or nextIndex.',
   ],
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
+  step: 5,
   affects: ['onAppendEntriesReply', 'makeAppendEntries', 'onClientCommand'],
   signals: [
     {
@@ -32,7 +33,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'matchIndex is too high even when the reply arrives immediately',
-      seen: ({ rows }) => rows({ test: matchIndexTest, tag: 'prompt-reply' }).some(isTooHigh),
+      seen: ({ rows }) => rows({ tag: 'prompt-reply' }).some(isTooHigh),
     },
     {
       kind: 'trace',

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In becomeLeader, set matchIndex to 0 for every peer. Don’t derive it from the log’s length, from commitIndex or from its old value.',
   ],
   source: 'Raft Fig. 2 (volatile state on leaders)',
+  step: 1,
   affects: ['becomeLeader'],
   signals: [
     {
@@ -23,13 +24,6 @@ export const mistake: Mistake = {
         rows({ test: 'starts each leadership knowing nothing about its followers', kind: 'match-index' }).some(
           ({ details: { actual, expected } }) => expected === 0 && Number(actual) > 0,
         ),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a server became leader with a matchIndex above 0',
-      seen: ({ elections }) =>
-        elections.some(({ after }) => Object.values(after.matchIndex).some((index) => index > 0)),
     },
   ],
 };

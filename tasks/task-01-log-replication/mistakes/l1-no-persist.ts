@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In onClientCommand, call ctx.persist() after you append the entry. You don’t need to await it.',
   ],
   source: 'Raft Fig. 2 (persistent state)',
+  step: 5,
   affects: ['onClientCommand'],
   signals: [
     {

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'If the reply’s term is not higher than yours, check that request.term equals currentTerm and that you are still the leader. If either check fails, leave matchIndex and nextIndex unchanged.',
   ],
   source: 'Raft §5.1, §5.3',
+  step: 6,
   affects: ['onAppendEntriesReply'],
   signals: [
     {
@@ -25,14 +26,6 @@ export const mistake: Mistake = {
           tag: 'old-term-success',
           kind: 'match-index-changed',
         }).some(({ details: { before, after } }) => before === 0 && Number(after) > 0),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'replies from the current term do not update matchIndex either',
-      seen: ({ rows }) =>
-        rows({ test: 'counts what the answered request carried', kind: 'match-index', details: { actual: 0 } }).length >
-        0,
     },
     {
       kind: 'trace',

@@ -25,38 +25,23 @@ export const mistake: Mistake = {
     'Before you lower nextIndex, check the prevLogIndex of the rejected request. It must be above matchIndex and equal to nextIndex − 1. Otherwise ignore the rejection.',
   ],
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
+  step: 6,
   affects: ['onAppendEntriesReply'],
   signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a stale rejection lowered matchIndex, or lowered nextIndex to matchIndex or below',
-      // If successful replies are already miscounted, these failures prove nothing about rejections.
-      seen: ({ rows, passed }) => {
-        const failures = rows({ test: lateReplyTest, tag: 'late-refusal' });
-        return (
-          passed('counts what the answered request carried') &&
-          failures.some((row) => isNextIndexTooLow(row) || isMatchIndexTooLow(row))
-        );
-      },
+      seen: ({ rows }) =>
+        rows({ test: lateReplyTest, tag: 'late-refusal' }).some(
+          (row) => isNextIndexTooLow(row) || isMatchIndexTooLow(row),
+        ),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'nextIndex is not above matchIndex even when there is no rejection',
       seen: ({ rows }) => rows({ test: lateReplyTest, tag: 'late-confirmation' }).some(isNextIndexTooLow),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the leader also ignores rejections that are not stale',
-      seen: ({ rows }) =>
-        rows({
-          test: 'names the entry before the ones it sends',
-          tag: 'first-entry-refused',
-          kind: 'prev-index',
-          details: { actual: 1 },
-        }).length > 0,
     },
     {
       kind: 'test',

@@ -16,6 +16,7 @@ export const mistake: Mistake = {
     'Compute request.prevLogIndex + request.entries.length. Change matchIndex and nextIndex only if that number is higher than matchIndex.',
   ],
   source: 'Raft Fig. 2 (matchIndex)',
+  step: 6,
   affects: ['onAppendEntriesReply'],
   signals: [
     {
@@ -23,12 +24,6 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'matchIndex is too low after the reply to an older request',
       seen: ({ rows }) => rows({ tag: 'late-confirmation' }).some(isTooLow),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'matchIndex is too low even when the reply arrives immediately',
-      seen: ({ rows }) => rows({ tag: 'prompt-reply' }).some(isTooLow),
     },
     {
       kind: 'trace',

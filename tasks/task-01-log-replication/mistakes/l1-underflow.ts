@@ -16,6 +16,7 @@ export const mistake: Mistake = {
     'Keep nextIndex at matchIndex + 1 or higher, which is at least 1. Ignore a rejection unless its request has prevLogIndex = nextIndex − 1.',
   ],
   source: 'Raft §5.3, Fig. 2 (nextIndex)',
+  step: 6,
   affects: ['onAppendEntriesReply'],
   signals: [
     {
@@ -23,15 +24,6 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'nextIndex is below 1 after repeated rejections',
       seen: ({ rows }) => rows({ test: 'lets no late reply undo progress', tag: 'repeated-refusals' }).some(isBelowOne),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'nextIndex is already wrong right after the election',
-      seen: ({ rows }) =>
-        rows({ test: 'starts each leadership knowing nothing about its followers' }).some(
-          ({ kind, details: { actual } }) => kind === 'next-index' || (kind === 'prev-index' && Number(actual) < 0),
-        ),
     },
     {
       kind: 'trace',

@@ -1,7 +1,5 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const previousEntryTest = 'names the entry before the ones it sends';
-
 /**
  * Whether, in a failed test case, prevLogIndex and prevLogTerm don't identify the entry before the ones sent. An index
  * past the log's end counts only for an empty log, since a wrong nextIndex could cause it otherwise.
@@ -31,6 +29,7 @@ export const mistake: Mistake = {
     'Set prevLogIndex to this peer’s nextIndex − 1, and prevLogTerm to the term of that entry (0 at index 0). Send entries from nextIndex on. After a rejection, lower nextIndex before you build the next message.',
   ],
   source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, arguments)',
+  step: 2,
   affects: ['makeAppendEntries', 'onAppendEntriesReply'],
   signals: [
     {
@@ -38,9 +37,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'prevLogIndex and prevLogTerm do not describe the entry just before the sent entries',
       // A wrong batch limit also sends the wrong entries, but only in the one test case with a long backlog.
-      seen: ({ rows }) =>
-        rows({ test: previousEntryTest }).some(hasWrongPreviousEntry) ||
-        rows({ test: previousEntryTest, kind: 'wrong-entries' }).length > 1,
+      seen: ({ rows }) => rows({}).some(hasWrongPreviousEntry) || rows({ kind: 'wrong-entries' }).length > 1,
     },
     {
       kind: 'test',
@@ -51,27 +48,8 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: -4,
-      says: 'nextIndex or matchIndex is already wrong right after the election',
-      seen: ({ rows }) =>
-        rows({
-          test: 'starts each leadership knowing nothing about its followers',
-          kind: ['next-index', 'match-index'],
-        }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'successful replies do not update matchIndex, or a rejection in the current term makes the leader step down',
-      seen: ({ rows }) =>
-        rows({ test: 'counts what the answered request carried', kind: 'match-index', details: { actual: 0 } }).length >
-          0 || rows({ test: 'heeds the terms of requests and replies', tag: 'same-term-refusal' }).length > 0,
-    },
-    {
-      kind: 'rule',
-      weight: -4,
-      says: 'the leader counts a rejection as a success',
-      seen: ({ broke, answers }) =>
-        broke('MATCH-SOUND') && answers.some(({ reply, match }) => !reply.success && match[1] > match[0]),
+      says: 'replies do not update matchIndex correctly either',
+      seen: ({ rows }) => rows({ kind: ['match-index', 'match-index-changed'] }).length > 0,
     },
     {
       kind: 'trace',
