@@ -13,6 +13,7 @@ const persistAndAccept = `if (mustPersist) void ctx.persist();\n  ${accept}`;
 export const mutants = [
   {
     mistake: 'L2-TRUNC-STALE',
+    step: 2,
     puzzle: {
       name: 'late-message',
       wrong: 'A follower truncates its log after the received entries, even if nothing conflicts.',
@@ -38,6 +39,12 @@ export const mutants = [
 `,
       },
     ],
+    checkpointEdits: [
+      {
+        find: 'if (entries.length > 0) {',
+        replace: 'if (prevLogIndex < ctx.log.lastIndex(state) || entries.length > 0) {',
+      },
+    ],
   },
   {
     mistake: 'L2-TRUNC-STALE',
@@ -59,9 +66,16 @@ export const mutants = [
 `,
       },
     ],
+    checkpointEdits: [
+      {
+        find: accept,
+        replace: `if (entries.length > 0) ctx.log.truncateFrom(state, prevLogIndex + entries.length + 1);\n  ${accept}`,
+      },
+    ],
   },
   {
     mistake: 'L2-TRUNC-STALE',
+    step: 2,
     edits: [
       {
         find: mergeEntries,
@@ -77,6 +91,13 @@ export const mutants = [
         find: mergeEntries,
         replace: `  if (entries.length > 0) { entries.forEach((e, i) => { state.log[prevLogIndex + i] = e; }); mustPersist = true; }
 `,
+      },
+    ],
+    checkpointEdits: [
+      { find: 'ctx.log.truncateFrom(state, prevLogIndex + 1);', replace: '' },
+      {
+        find: 'ctx.log.append(state, ...entries);',
+        replace: 'entries.forEach((entry, i) => (state.log[prevLogIndex + i] = entry));',
       },
     ],
   },
@@ -316,9 +337,11 @@ export const mutants = [
         replace: 'if (entries.length > 0 && ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
       },
     ],
+    checkpointEdits: [{ find: 'if (ctx.log.termAt(', replace: 'if (message.entries.length > 0 && ctx.log.termAt(' }],
   },
   {
     mistake: 'G-ALIAS',
+    step: 1,
     edits: [
       {
         find: '  const firstNew =',
@@ -329,6 +352,7 @@ export const mutants = [
   },
   {
     mistake: 'G-TOCTOU',
+    step: 5,
     design: 'async-persist',
     edits: [
       {
@@ -350,6 +374,7 @@ export const mutants = [
   },
   {
     mistake: 'G-TOCTOU',
+    step: 3,
     design: 'async-persist',
     edits: [
       {
@@ -365,6 +390,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       {
         find: 'function conflictHints(',
@@ -379,6 +405,7 @@ export const mutants = [
   },
   {
     mistake: 'L2-TRUNC-STALE',
+    step: 2,
     design: 'rebuilt-array',
     second: true,
     edits: [
@@ -413,6 +440,7 @@ export const mutants = [
   },
   {
     mistake: 'L2-TRUNC-STALE',
+    step: 2,
     design: 'async-persist',
     second: true,
     edits: [
@@ -640,6 +668,7 @@ export const mutants = [
   },
   {
     mistake: 'G-ALIAS',
+    step: 3,
     design: 'spliced-array',
     second: true,
     edits: [
@@ -669,6 +698,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     design: 'rebuilt-array',
     second: true,
     edits: [
@@ -690,6 +720,7 @@ function mergedLog(`,
   },
   {
     mistake: 'G-TOCTOU',
+    step: 5,
     second: true,
     edits: [
       {
@@ -721,6 +752,7 @@ function conflictHints(`,
   },
   {
     mistake: 'G-TOCTOU',
+    step: 3,
     second: true,
     edits: [
       {
@@ -767,6 +799,10 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   {
     mistake: 'L2-STILL-CANDIDATE',
     edits: [{ find: "  state.role = 'follower';", replace: "  if (mustPersist) state.role = 'follower';" }],
+    checkpointEdits: [
+      { find: "state.role = 'follower';", replace: '' },
+      { find: 'state.votedFor = null;', replace: "state.votedFor = null;\n    state.role = 'follower';" },
+    ],
   },
   {
     mistake: 'L2-STILL-CANDIDATE',
@@ -785,6 +821,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'detects conflicts by comparing commands instead of terms',
+    step: 3,
     edits: [
       {
         find: '(entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term',
@@ -794,6 +831,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'detects a conflict only if both the term and the command differ',
+    step: 3,
     design: 'rebuilt-array',
     edits: [
       {
@@ -805,6 +843,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'awaits the write of a higher term, and doesn’t check the term again',
+    step: 3,
     design: 'async-persist',
     edits: [
       {
@@ -815,6 +854,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'stays leader while it awaits the write of a higher term',
+    step: 5,
     design: 'async-persist',
     edits: [
       {
@@ -826,6 +866,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'persists a higher term before clearing its vote',
+    step: 5,
     edits: [
       {
         find: '    state.votedFor = null;\n    mustPersist = true;',
@@ -835,6 +876,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'awaits between the consistency check and the append',
+    step: 3,
     design: 'rebuilt-array',
     edits: [
       { find: 'export function onAppendEntries(', replace: 'export async function onAppendEntries(' },
@@ -847,6 +889,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'rejects a conflicting previous entry before it checks the message’s term',
+    step: 1,
     edits: [
       {
         find: '  let mustPersist = false;\n',
@@ -857,6 +900,7 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'skips the consistency check at an index that the same leader verified before, in any term',
+    step: 1,
     edits: [
       {
         find: 'if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {',
@@ -872,16 +916,19 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
   },
   {
     about: 'appends at most 32 entries, but confirms all of them',
+    step: 2,
     edits: [{ find: 'entries.slice(firstNew)', replace: 'entries.slice(firstNew, firstNew + 32)' }],
   },
   {
     about: 'keeps its vote from an earlier term if that vote was for the new leader',
+    step: 1,
     edits: [
       { find: 'state.votedFor = null', replace: 'if (state.votedFor !== message.leaderId) state.votedFor = null' },
     ],
   },
   {
     about: 'updates commitIndex only if the message has entries',
+    step: 4,
     edits: [
       {
         find: '  state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));',

@@ -64,6 +64,57 @@ const reelectedLeader = {
   earlierMessages: [appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 0, count: 3 })],
 } as const;
 
+const deposedLeader: Omit<Example, 'because'> = {
+  name: 'the leader of term 3 hears from the leader of term 4',
+  initialState: {
+    currentTerm: 3,
+    role: 'leader',
+    votedFor: 'S2',
+    log: logOf(1, 3),
+    nextIndex: {},
+    matchIndex: {},
+  },
+  message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
+  success: true,
+};
+
+/** Heartbeats from a current leader that fail the consistency check. */
+const mismatchRows: readonly Row[] = [
+  tagged(
+    'candidate-same-term',
+    row({
+      name: 'a candidate with a short log hears from the leader of its own term',
+      initialState: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
+      message: appendFromLog(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
+      success: false,
+      leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
+      because:
+        'The logs don’t match, so the server must reject the message. It must still follow the leader of term 4, and keep votedFor.',
+    }),
+  ),
+  row({
+    name: 'a follower in term 3 with a short log hears from the leader of term 8',
+    initialState: { currentTerm: 3, votedFor: 'S4', log: logOf(1) },
+    message: appendFromLog(logOf(1, 2, 2), { term: 8, prevLogIndex: 3 }),
+    success: false,
+    leaves: { currentTerm: 8, votedFor: null, role: 'follower', log: logOf(1) },
+    because:
+      'A server adopts a higher term before it compares the logs, so it keeps that term even when it rejects the message.',
+  }),
+  row({
+    name: 'a candidate in term 3 with a conflicting entry 2 hears from the leader of term 4',
+    initialState: { currentTerm: 3, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
+    message: appendFromLog(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
+    success: false,
+    leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
+    because:
+      'Entry 2 has a different term, so the server must reject the message. It must still adopt term 4 and become a follower.',
+  }),
+];
+
+/** Leaves `success` to the test of the consistency check. */
+const withoutSuccess = (example: Row): Row => ({ ...example, returns: { term: example.leaves?.currentTerm } });
+
 test('rejects stale leaders and follows the current leader', () =>
   table({
     rule: raftRules.currentLeader,
@@ -106,18 +157,6 @@ test('rejects stale leaders and follows the current leader', () =>
           because: 'Another server won term 4. This server must keep votedFor, or it could vote twice in that term.',
         }),
       ),
-      tagged(
-        'candidate-same-term',
-        row({
-          name: 'a candidate with a short log hears from the leader of its own term',
-          initialState: { currentTerm: 4, role: 'candidate', votedFor: 'S2', log: logOf(1) },
-          message: appendFromLog(logOf(1, 2, 2), { term: 4, prevLogIndex: 3 }),
-          success: false,
-          leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-          because:
-            'The logs don’t match, so the server must reject the message. It must still follow the leader of term 4, and keep votedFor.',
-        }),
-      ),
       row({
         name: 'a follower in term 9 hears from the leader of term 10',
         initialState: { currentTerm: 9, votedFor: 'S4', log: logOf(1, 2) },
@@ -126,39 +165,31 @@ test('rejects stale leaders and follows the current leader', () =>
         leaves: { currentTerm: 10, votedFor: null, role: 'follower' },
         because: 'This server adopts the higher term, and has not voted in it yet.',
       }),
+      ...mismatchRows.map(withoutSuccess),
       row({
-        name: 'a follower in term 3 with a short log hears from the leader of term 8',
-        initialState: { currentTerm: 3, votedFor: 'S4', log: logOf(1) },
-        message: appendFromLog(logOf(1, 2, 2), { term: 8, prevLogIndex: 3 }),
-        success: false,
-        leaves: { currentTerm: 8, votedFor: null, role: 'follower', log: logOf(1) },
-        because:
-          'A server adopts a higher term before it compares the logs, so it keeps that term even when it rejects the message.',
+        ...deposedLeader,
+        leaves: { role: 'follower', currentTerm: 4, votedFor: null },
+        because: 'The old leader must follow the new one.',
       }),
       row({
-        name: 'a candidate in term 3 with a conflicting entry 2 hears from the leader of term 4',
-        initialState: { currentTerm: 3, role: 'candidate', votedFor: 'S2', log: logOf(1, 2) },
-        message: appendFromLog(logOf(1, 3), { term: 4, prevLogIndex: 2 }),
-        success: false,
-        leaves: { currentTerm: 4, votedFor: null, role: 'follower' },
-        because:
-          'Entry 2 has a different term, so the server must reject the message. It must still adopt term 4 and become a follower.',
-      }),
-      row({
-        name: 'the leader of term 3 hears from the leader of term 4',
-        initialState: {
-          currentTerm: 3,
-          role: 'leader',
-          votedFor: 'S2',
-          log: logOf(1, 3),
-          nextIndex: {},
-          matchIndex: {},
-        },
-        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
+        name: 'a follower voted for S1 in term 2, and hears from S1 in term 3',
+        initialState: { currentTerm: 2, votedFor: 'S1', log: logOf(1) },
+        message: appendFromLog(logOf(1), { term: 3, prevLogIndex: 1 }),
         success: true,
-        leaves: { role: 'follower', currentTerm: 4, votedFor: null, log: logOf(1, 2) },
-        because: 'The old leader must follow the new one and replace its own conflicting entry.',
+        leaves: { currentTerm: 3, votedFor: null },
+        because: 'A vote belongs to one term, and this server has not voted in term 3.',
       }),
+      tagged(
+        'follower-same-term',
+        row({
+          name: 'a follower voted for S3 in term 2, and hears from S1 in the same term',
+          initialState: { currentTerm: 2, votedFor: 'S3', log: logOf(1) },
+          message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
+          success: true,
+          leaves: { votedFor: 'S3' },
+          because: 'This server must keep votedFor, or it could vote twice in term 2.',
+        }),
+      ),
     ],
   }));
 
@@ -203,138 +234,96 @@ function figure7Row({ letter, lastMatchingIndex }: Figure7Follower, prevLogIndex
       ...(success
         ? { leaves: { log: count === 0 ? [...log] : [...figure7Leader] } }
         : { check: preservesLog(log, followerTerm === undefined ? undefined : prevLogIndex) }),
-      because:
-        explanation +
-        (count === 0 && success && log.length > prevLogIndex
-          ? ' An empty heartbeat must not delete any entries after prevLogIndex.'
-          : ''),
+      because: explanation,
     }),
-    tags: prevLogIndex > log.length ? ['beyond-log-end'] : [],
+    tags: [
+      ...(prevLogIndex > log.length ? ['beyond-log-end'] : []),
+      ...(count === 0 ? ['heartbeat'] : []),
+      ...(count > 0 && prevLogIndex < lastMatchingIndex ? ['known-entries'] : []),
+    ],
   };
 }
 
 const everyIndex: readonly Index[] = [10, 9, 8, 7, 6, 5, 4, 3, 2, 1, 0];
 
+const firstEntryRow = tagged(
+  'first-entry',
+  row({
+    name: 'the very first entry reaches an empty log',
+    initialState: { currentTerm: 1 },
+    message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
+    success: true,
+    leaves: { log: logOf(1) },
+    because: 'prevLogIndex 0 with prevLogTerm 0 matches every log.',
+  }),
+);
+
+const entryRows: readonly Row[] = [
+  ...figure7Followers.flatMap((follower) =>
+    everyIndex.map((index) => figure7Row(follower, index, figure7Leader.length - index)),
+  ),
+  row({
+    name: 'the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
+    initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
+    message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
+    success: false,
+    check: preservesLog(logOf(1, 3, 3), 2),
+    because: 'Two entries at the same index match only if their terms are equal. A higher term is also a mismatch.',
+  }),
+  tagged(
+    'same-leader-again',
+    row({
+      ...reelectedLeader,
+      name: 'S1 sent entries with terms [1 2 2] in term 2, and now leads term 4 with log [1 3 3 4]',
+      message: appendFromLog(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
+      success: false,
+      check: preservesLog(logOf(1, 2, 2), 3),
+      because:
+        'A match found in term 2 doesn’t hold in term 4, even with the same leader: its log may have changed in between.',
+    }),
+  ),
+];
+
+const heartbeatRows: readonly Row[] = [
+  row({
+    name: 'a heartbeat reaches an empty log',
+    initialState: { currentTerm: 1 },
+    message: appendFromLog([], { term: 1, prevLogIndex: 0 }),
+    success: true,
+    leaves: { log: [] },
+    because: 'Two empty logs match.',
+  }),
+  ...figure7Followers.flatMap((follower) => everyIndex.map((index) => figure7Row(follower, index, 0))),
+  row({
+    name: 'a heartbeat; the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
+    initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
+    message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
+    success: false,
+    check: preservesLog(logOf(1, 3, 3), 2),
+    because: 'This server’s entry 2 has term 3 and differs from the leader’s, so it must not reply with success.',
+  }),
+];
+
+/** Step 1 stores nothing, so its tests check only the reply. Steps 2 and 3 run the same rows, and check the log. */
+const onlyReply = ({ leaves: _leaves, check: _check, ...example }: Row): Row => example;
+
+/** Replaces the reason for a row's reply with the reason for its log. */
+const aboutLog =
+  (because: string) =>
+  (example: Row): Row => ({ ...example, because });
+
+const hasKnownEntries = ({ tags = [] }: Row): boolean => tags.includes('known-entries');
+
 test('rejects entries unless prevLogIndex and prevLogTerm match its log', () =>
   table({
     rule: raftRules.consistencyCheck,
-    rows: [
-      tagged(
-        'first-entry',
-        row({
-          name: 'the very first entry reaches an empty log',
-          initialState: { currentTerm: 1 },
-          message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
-          success: true,
-          leaves: { log: logOf(1) },
-          because: 'prevLogIndex 0 with prevLogTerm 0 matches every log.',
-        }),
-      ),
-      ...figure7Followers.flatMap((follower) =>
-        everyIndex.map((index) => figure7Row(follower, index, figure7Leader.length - index)),
-      ),
-      row({
-        name: 'the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
-        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
-        message: appendFromLog(logOf(1, 2, 4), { term: 4, prevLogIndex: 2, count: 1 }),
-        success: false,
-        check: preservesLog(logOf(1, 3, 3), 2),
-        because: 'Two entries at the same index match only if their terms are equal. A higher term is also a mismatch.',
-      }),
-      tagged(
-        'same-leader-again',
-        row({
-          ...reelectedLeader,
-          name: 'S1 sent entries with terms [1 2 2] in term 2, and now leads term 4 with log [1 3 3 4]',
-          message: appendFromLog(logOf(1, 3, 3, 4), { term: 4, prevLogIndex: 3, count: 1 }),
-          success: false,
-          check: preservesLog(logOf(1, 2, 2), 3),
-          because:
-            'A match found in term 2 doesn’t hold in term 4, even with the same leader: its log may have changed in between.',
-        }),
-      ),
-    ],
+    rows: [firstEntryRow, ...entryRows].map(onlyReply),
   }));
 
 test('runs the consistency check on heartbeats too', () =>
   table({
     rule: raftRules.consistencyCheck,
-    rows: [
-      row({
-        name: 'a heartbeat reaches an empty log',
-        initialState: { currentTerm: 1 },
-        message: appendFromLog([], { term: 1, prevLogIndex: 0 }),
-        success: true,
-        leaves: { log: [], commitIndex: 0 },
-        because: 'Two empty logs match.',
-      }),
-      ...figure7Followers.flatMap((follower) => everyIndex.map((index) => figure7Row(follower, index, 0))),
-      row({
-        name: 'a heartbeat; the follower’s entry at prevLogIndex has a higher term than prevLogTerm',
-        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
-        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
-        success: false,
-        check: preservesLog(logOf(1, 3, 3), 2),
-        because: 'This server’s entry 2 has term 3 and differs from the leader’s, so it must not reply with success.',
-      }),
-    ],
-  }));
-
-test('keeps newer entries when an older, shorter message arrives late', () =>
-  table({
-    rule: raftRules.conflicts,
-    rows: [
-      row({
-        name: 'the log has entries 1 to 3; a late message carries only entry 1',
-        initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
-        message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
-        success: true,
-        leaves: { log: logOf(1, 1, 1) },
-        because:
-          'The log already has entry 1, and the message does not conflict with entries 2 and 3. Keep entries 2 and 3, because the leader may have counted them as replicated.',
-      }),
-      row({
-        name: 'the log has entries 1 to 4; a late message carries only entry 2',
-        initialState: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
-        message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
-        success: true,
-        leaves: { log: logOf(1, 2, 2, 2) },
-        because:
-          'An older message can be shorter. The follower must keep entries 3 and 4, because it may already have confirmed them to the leader.',
-      }),
-      row({
-        name: 'the log has entries 1 to 4; a late heartbeat has prevLogIndex 1',
-        initialState: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
-        message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
-        success: true,
-        leaves: { log: logOf(1, 2, 2, 2) },
-        because: 'This heartbeat has no entries, so it can’t cause a conflict or truncate the log.',
-      }),
-      row({
-        name: 'the same message arrives twice',
-        initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
-        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
-        success: true,
-        leaves: { log: logOf(1, 2, 2) },
-        because: 'The log already has all of the message’s entries: reply with success and change nothing.',
-      }),
-      row({
-        name: 'the log already has half of the message’s entries',
-        initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
-        message: appendFromLog(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
-        success: true,
-        leaves: { log: logOf(1, 2, 2, 2, 2) },
-        because: 'Keep entries 2 and 3, and append only the new entries 4 and 5.',
-      }),
-      row({
-        name: 'a new leader resends an entry from the middle of the log',
-        initialState: { currentTerm: 3, log: logOf(1, 1, 1, 2, 2) },
-        message: appendFromLog(logOf(1, 1, 1), { term: 4, prevLogIndex: 1, count: 1 }),
-        success: true,
-        leaves: { log: logOf(1, 1, 1, 2, 2) },
-        because: 'Entry 2 is the same in both logs. The message says nothing about entries 3 to 5, so keep them.',
-      }),
-    ],
+    rows: [...heartbeatRows, ...mismatchRows].map(onlyReply),
   }));
 
 /** The log after a client retried with the next leader: the same commands in a different term. */
@@ -361,10 +350,107 @@ const sameCommandRows = [
   }),
 ];
 
-test('deletes a conflicting entry and all entries after it', () =>
+test('deletes entries only from the first conflict on', () =>
   table({
     rule: raftRules.conflicts,
     rows: [
+      tagged(
+        'shorter-message',
+        row({
+          name: 'the log has entries 1 to 3; a late message carries only entry 1',
+          initialState: { currentTerm: 1, log: logOf(1, 1, 1) },
+          message: appendFromLog(logOf(1), { term: 1, prevLogIndex: 0, count: 1 }),
+          success: true,
+          leaves: { log: logOf(1, 1, 1) },
+          because:
+            'The log already has entry 1, and the message does not conflict with entries 2 and 3. Keep entries 2 and 3, because the leader may have counted them as replicated.',
+        }),
+      ),
+      tagged(
+        'shorter-message',
+        row({
+          name: 'the log has entries 1 to 4; a late message carries only entry 2',
+          initialState: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
+          message: appendFromLog(logOf(1, 2), { term: 2, prevLogIndex: 1, count: 1 }),
+          success: true,
+          leaves: { log: logOf(1, 2, 2, 2) },
+          because:
+            'An older message can be shorter. The follower must keep entries 3 and 4, because it may already have confirmed them to the leader.',
+        }),
+      ),
+      tagged(
+        'shorter-message',
+        row({
+          name: 'the log has entries 1 to 4; a late heartbeat has prevLogIndex 1',
+          initialState: { currentTerm: 2, log: logOf(1, 2, 2, 2) },
+          message: appendFromLog(logOf(1), { term: 2, prevLogIndex: 1 }),
+          success: true,
+          leaves: { log: logOf(1, 2, 2, 2) },
+          because: 'This heartbeat has no entries, so it can’t cause a conflict or truncate the log.',
+        }),
+      ),
+      row({
+        name: 'the same message arrives twice',
+        initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
+        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2 }),
+        success: true,
+        leaves: { log: logOf(1, 2, 2) },
+        because: 'The log already has all of the message’s entries: reply with success and change nothing.',
+      }),
+      row({
+        name: 'the log already has half of the message’s entries',
+        initialState: { currentTerm: 2, log: logOf(1, 2, 2) },
+        message: appendFromLog(logOf(1, 2, 2, 2, 2), { term: 2, prevLogIndex: 1, count: 4 }),
+        success: true,
+        leaves: { log: logOf(1, 2, 2, 2, 2) },
+        because: 'Keep entries 2 and 3, and append only the new entries 4 and 5.',
+      }),
+      tagged(
+        'shorter-message',
+        row({
+          name: 'a new leader resends an entry from the middle of the log',
+          initialState: { currentTerm: 3, log: logOf(1, 1, 1, 2, 2) },
+          message: appendFromLog(logOf(1, 1, 1), { term: 4, prevLogIndex: 1, count: 1 }),
+          success: true,
+          leaves: { log: logOf(1, 1, 1, 2, 2) },
+          because: 'Entry 2 is the same in both logs. The message says nothing about entries 3 to 5, so keep them.',
+        }),
+      ),
+      row({
+        name: 'the conflict is not at the first entry of the message',
+        initialState: { currentTerm: 2, log: logOf(1, 1, 2, 2, 2) },
+        message: appendFromLog(logOf(1, 1, 3, 3), { term: 3, prevLogIndex: 1, count: 3 }),
+        success: true,
+        leaves: { log: logOf(1, 1, 3, 3) },
+        because: 'Entry 2 matches and stays. Entry 3 is the first conflict, so replace everything from entry 3 on.',
+      }),
+      row({
+        name: 'the leader’s entry has a lower term than the entry that it replaces',
+        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
+        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
+        success: true,
+        leaves: { log: logOf(1, 2) },
+        because:
+          'Any difference in term is a conflict. An entry of term 2 may replace an entry of term 3 (Raft Fig. 8).',
+      }),
+      ...sameCommandRows,
+      ...entryRows
+        .filter(hasKnownEntries)
+        .map(
+          aboutLog(
+            'Keep the entries that match. From the first conflicting or missing entry on, store the message’s entries.',
+          ),
+        ),
+    ],
+  }));
+
+const longLog = logOf(...Array<Term>(100).fill(1));
+
+test('stores the entries of an accepted message', () =>
+  table({
+    rule: raftRules.conflicts,
+    rows: [
+      { ...firstEntryRow, because: 'A follower must store the entries of a message that it accepts.' },
       row({
         name: 'log (f) of Raft Fig. 7; the message carries only entries 4 and 5',
         initialState: { currentTerm: 7, log: [...figure7.f] },
@@ -391,14 +477,6 @@ test('deletes a conflicting entry and all entries after it', () =>
           'Entry 11 conflicts, so delete entries 11 and 12. No valid log has an entry of term 7 after one of term 8.',
       }),
       row({
-        name: 'the conflict is not at the first entry of the message',
-        initialState: { currentTerm: 2, log: logOf(1, 1, 2, 2, 2) },
-        message: appendFromLog(logOf(1, 1, 3, 3), { term: 3, prevLogIndex: 1, count: 3 }),
-        success: true,
-        leaves: { log: logOf(1, 1, 3, 3) },
-        because: 'Entry 2 matches and stays. Entry 3 is the first conflict, so replace everything from entry 3 on.',
-      }),
-      row({
         name: 'the conflict is at entry 1',
         initialState: { currentTerm: 2, log: logOf(2, 2, 2) },
         message: appendFromLog(logOf(3), { term: 3, prevLogIndex: 0, count: 1 }),
@@ -414,16 +492,26 @@ test('deletes a conflicting entry and all entries after it', () =>
         leaves: { log: logOf(1, 2, 4) },
         because: 'The leader’s entry 3 (term 4) must replace the follower’s entry 3 (term 3).',
       }),
+      ...entryRows
+        .filter((example) => !hasKnownEntries(example))
+        .map(aboutLog('Only an accepted message stores its entries. They replace everything after prevLogIndex.')),
+      ...heartbeatRows.map(aboutLog('An empty heartbeat must not add or delete any entries after prevLogIndex.')),
       row({
-        name: 'the leader’s entry has a lower term than the entry that it replaces',
-        initialState: { currentTerm: 4, log: logOf(1, 3, 3) },
-        message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 1, count: 1 }),
-        success: true,
+        ...deposedLeader,
         leaves: { log: logOf(1, 2) },
-        because:
-          'Any difference in term is a conflict. An entry of term 2 may replace an entry of term 3 (Raft Fig. 8).',
+        because: 'The old leader must replace its own conflicting entry.',
       }),
-      ...sameCommandRows,
+      {
+        ...row({
+          name: 'a message carries 100 entries',
+          initialState: { currentTerm: 1 },
+          message: appendFromLog(longLog, { term: 1, prevLogIndex: 0, count: longLog.length }),
+          success: true,
+          leaves: { log: longLog },
+          because: 'A success confirms all of the message’s entries, so the log must hold all of them.',
+        }),
+        shown: ['S2 has an empty log', 'onAppendEntries(a message with entries 1 to 100)'],
+      },
     ],
   }));
 
@@ -523,6 +611,13 @@ test('never raises commitIndex past the last entry that a message verifies', () 
           because: 'The message verifies only entry 1, and commitIndex never decreases.',
         }),
       ),
+      commitRow({
+        name: 'a heartbeat reaches an empty log',
+        initialState: { currentTerm: 1 },
+        message: appendFromLog([], { term: 1, prevLogIndex: 0 }),
+        commitIndex: 0,
+        because: 'An empty log has no entry to commit.',
+      }),
       commitRow({
         name: 'a new leader sends a leaderCommit below the follower’s commitIndex',
         initialState: { currentTerm: 1, log: logOf(1, 1, 1), commitIndex: 2 },

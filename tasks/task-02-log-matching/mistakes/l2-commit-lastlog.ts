@@ -18,6 +18,7 @@ export const mistake: Mistake = {
     'Take the smaller of leaderCommit and prevLogIndex + entries.length, and raise commitIndex to it if it is higher. Don’t use the length of your log.',
   ],
   source: 'Raft Fig. 2 (receiver 5)',
+  step: 4,
   affects: ['onAppendEntries'],
   signals: [
     {
@@ -31,15 +32,6 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'commitIndex is also higher than leaderCommit',
       seen: ({ rows }) => rows({ test: commitIndexTest, tag: 'commit-within-verified' }).some(isTooHigh),
-    },
-    {
-      kind: 'test',
-      weight: -2,
-      says: 'the follower accepts heartbeats that fail the consistency check',
-      seen: ({ rows }) =>
-        rows({ test: 'checks a heartbeat like any other message' }).some(
-          ({ value, should }) => value === true && should === false,
-        ),
     },
     {
       kind: 'trace',

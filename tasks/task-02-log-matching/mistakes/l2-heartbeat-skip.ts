@@ -23,6 +23,7 @@ export const mistake: Mistake = {
     'Don’t branch on entries.length before the check at prevLogIndex. With no entries, the steps that delete and append do nothing anyway.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 2)',
+  step: 1,
   affects: ['onAppendEntries'],
   signals: [
     {
@@ -30,16 +31,6 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'when the logs differ, the follower rejects messages with entries but accepts heartbeats',
       seen: acceptsHeartbeatsOnly,
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a server confirmed a heartbeat without having the entry at prevLogIndex',
-      seen: ({ appends }) =>
-        appends.some(
-          ({ reply, message, previous }) =>
-            reply?.success === true && message.entries.length === 0 && previous !== message.prevLogTerm,
-        ),
     },
   ],
 };

@@ -27,6 +27,7 @@ export const mistake: Mistake = {
     'Look up the term of your entry at prevLogIndex, and reject the message unless it equals prevLogTerm. Also reject it if the entry is missing. Index 0 has term 0.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 2)',
+  step: 1,
   affects: ['onAppendEntries'],
   signals: [
     {
@@ -43,19 +44,6 @@ export const mistake: Mistake = {
         rows().some(
           ({ value, should, kind, field }) =>
             kind === 'result' && field === 'success' && value === false && should === true,
-        ),
-    },
-    {
-      kind: 'trace',
-      weight: 2,
-      says: 'a server accepted entries although its entry at prevLogIndex had a different term',
-      seen: ({ appends }) =>
-        appends.some(
-          ({ reply, message, previous }) =>
-            reply?.success === true &&
-            message.entries.length > 0 &&
-            previous !== undefined &&
-            previous !== message.prevLogTerm,
         ),
     },
     {

@@ -1,15 +1,4 @@
-import type { Evidence, Mistake } from '#mistake';
-
-/**
- * Whether the follower replies before persisting. If some failed test case has a wrong log, only the cases that change
- * nothing but the term count.
- */
-function repliesBeforePersisting({ rows }: Evidence): boolean {
-  const areLogsCorrect = rows().every(({ kind, field }) => kind !== 'state' || field !== 'log');
-  return rows({ test: 'writes to disk before it answers', kind: 'reply-before-write' }).some(
-    ({ tags }) => areLogsCorrect || tags.includes('term-change-only'),
-  );
-}
+import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L2-REPLY-FIRST',
@@ -24,21 +13,14 @@ export const mistake: Mistake = {
     'Follow each path from the start of the function to a reply, rejections included. If a persistent field changes on that path, call ctx.persist() after the last change and before the reply.',
   ],
   source: 'Raft Fig. 2 (persistent state)',
+  step: 5,
   affects: ['onAppendEntries'],
   signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'the follower replies before it persists, or never persists',
-      seen: repliesBeforePersisting,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'some messages get no reply, or the follower does not adopt their term',
-      seen: ({ rows }) =>
-        rows({ kind: 'result', field: '' }).some(({ value }) => value === undefined) ||
-        rows({ kind: 'state', field: 'currentTerm' }).length > 0,
+      seen: ({ rows }) => rows({ test: 'writes to disk before it answers', kind: 'reply-before-write' }).length > 0,
     },
     {
       kind: 'trace',

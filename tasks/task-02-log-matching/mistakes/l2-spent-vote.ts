@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Use two separate steps. A higher term sets currentTerm and clears votedFor. Any message from the current leader makes you a follower, but that step must not change votedFor.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state)',
+  step: 1,
   affects: ['onAppendEntries'],
   signals: [
     {
@@ -20,7 +21,9 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'an AppendEntries from the current term changed votedFor',
       seen: ({ rows }) =>
-        rows({ tag: 'candidate-same-term' }).some(({ kind, field }) => kind === 'state' && field === 'votedFor'),
+        rows({ tag: ['candidate-same-term', 'follower-same-term'] }).some(
+          ({ kind, field }) => kind === 'state' && field === 'votedFor',
+        ),
     },
   ],
 };

@@ -28,33 +28,27 @@ export const mistake: Mistake = {
     'Find the first index where the terms differ, and truncate your log from that index. Then append the message’s entries from that index on. Overwriting entries one by one leaves the later entries in place.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 3, 4)',
+  step: 2,
   affects: ['onAppendEntries'],
   signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a conflicting entry, or an entry after it, is still in the log',
-      seen: ({ rows }) => rows({ test: 'deletes a conflicting entry and all that follow it' }).some(keepsStaleEntry),
+      seen: ({ rows }) => rows().some(keepsStaleEntry),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'the follower fails to append to an empty log, or deletes entries that don’t conflict',
       seen: ({ rows }) =>
-        rows({ tag: 'first-entry' }).length > 0 ||
-        rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(isLogTooShort),
+        rows({ tag: 'first-entry' }).length > 0 || rows({ tag: 'shorter-message' }).some(isLogTooShort),
     },
     {
       kind: 'trace',
       weight: 2,
       says: 'a server accepted new entries but kept old entries that come after a conflict',
       seen: ({ appends }) => appends.some(({ keptConflict }) => keptConflict),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'an old entry that the message should have removed is still in the log',
-      seen: ({ rows }) => rows().some(keepsStaleEntry),
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Set the role after comparing the terms, outside the branch for a higher term.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
+  step: 1,
   affects: ['onAppendEntries'],
   signals: [
     {

@@ -24,22 +24,14 @@ export const mistake: Mistake = {
     'Compare the message’s entries with yours, index by index. While the terms are equal, change nothing. At the first difference, delete your log from there on and append the rest of the message. If nothing differs, append only what is missing.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 3)',
+  step: 3,
   affects: ['onAppendEntries'],
   signals: [
     {
       kind: 'test',
       weight: 3,
       says: 'a late, shorter message made the follower delete entries that don’t conflict with it',
-      seen: ({ rows }) => rows({ test: 'keeps entries that a late, shorter message leaves out' }).some(lacksEntries),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the follower keeps entries that conflict with the message',
-      seen: ({ rows }) => {
-        const conflicts = rows({ test: 'deletes a conflicting entry and all that follow it' });
-        return conflicts.length > 0 && !conflicts.some(lacksEntries);
-      },
+      seen: ({ rows }) => rows({ tag: 'shorter-message' }).some(lacksEntries),
     },
     {
       kind: 'trace',
@@ -49,9 +41,9 @@ export const mistake: Mistake = {
     },
     {
       kind: 'test',
-      weight: 0,
+      weight: 3,
       says: 'a heartbeat made the follower delete entries',
-      seen: ({ rows }) => rows({ test: 'checks a heartbeat like any other message' }).some(lacksEntries),
+      seen: ({ rows }) => rows({ tag: 'heartbeat' }).some(lacksEntries),
     },
   ],
 };
