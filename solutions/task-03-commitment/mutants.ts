@@ -89,6 +89,7 @@ export const mutants = [
   },
   {
     mistake: 'L3-SELF-VOLATILE',
+    step: 2,
     puzzle: {
       name: 'unwritten-copy',
       wrong: 'The leader counts its own copy of an entry before that copy is on disk.',
@@ -106,9 +107,24 @@ export const mutants = [
   const quorumIndex = quorumMatch({ ...view, lastDurableSelf: last });`,
       },
     ],
+    checkpointEdits: [
+      {
+        find: 'const quorumIndex = quorumMatch(view);',
+        replace: `let last = 0;
+  while (view.termAt(last + 1) !== undefined) last++;
+  const quorumIndex = quorumMatch({ ...view, lastDurableSelf: last });`,
+      },
+    ],
+  },
+  {
+    mistake: 'L3-SELF-VOLATILE',
+    edits: [
+      { find: 'self ? lastDurableSelf', replace: 'self ? Math.max(lastDurableSelf, ...Object.values(matchIndex))' },
+    ],
   },
   {
     mistake: 'G-ALIAS',
+    step: 1,
     edits: [
       {
         find: indices,
@@ -119,6 +135,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 2,
     edits: [
       {
         find: 'export function nextCommitIndex(',
@@ -132,6 +149,7 @@ export const mutants = [
   },
   {
     mistake: 'G-NONDET',
+    step: 1,
     edits: [
       { find: 'indices.sort((a, b) => b - a);', replace: 'indices.sort((a, b) => b - a || Math.random() - 0.5);' },
     ],
@@ -309,6 +327,7 @@ export const mutants = [
   },
   {
     mistake: 'G-ALIAS',
+    step: 1,
     design: 'descending-scan',
     second: true,
     edits: [
@@ -323,6 +342,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     design: 'followers-alone',
     second: true,
     edits: [
@@ -342,6 +362,7 @@ function copiesByIndex(`,
   },
   {
     mistake: 'G-NONDET',
+    step: 2,
     design: 'ascending-scan',
     second: true,
     edits: [
@@ -396,7 +417,7 @@ function copiesByIndex(`,
   const majority = Math.floor(voters.length / 2) + 1;
   return indices[majority - 1] ?? 0;`,
         replace: `  indices.sort();
-  return indices[Math.floor(indices.length / 2)] ?? 0;`,
+  return indices[Math.floor((indices.length - 1) / 2)] ?? 0;`,
       },
     ],
   },
@@ -412,6 +433,7 @@ function copiesByIndex(`,
   },
   {
     about: 'assumes that the first voter is the leader',
+    step: 1,
     edits: [
       {
         find: 'voters.map((voter) => (voter === self ?',
@@ -421,12 +443,14 @@ function copiesByIndex(`,
   },
   {
     about: 'stores indices in 16 bits',
+    step: 1,
     edits: [
       { find: 'return indices[majority - 1] ?? 0;', replace: 'return Uint16Array.from(indices)[majority - 1] ?? 0;' },
     ],
   },
   {
     about: 'commits only if the last entry on its own disk is from the current term',
+    step: 3,
     edits: [
       {
         find: '  const quorumIndex = quorumMatch(view);',
@@ -437,6 +461,7 @@ function copiesByIndex(`,
   },
   {
     about: 'advances commitIndex by at most 64 entries per call',
+    step: 2,
     edits: [
       {
         find: '  const quorumIndex = quorumMatch(view);',
@@ -446,14 +471,17 @@ function copiesByIndex(`,
   },
   {
     about: 'confuses S10 with S1',
+    step: 1,
     edits: [{ find: 'voter === self', replace: 'voter.startsWith(self)' }],
   },
   {
     about: 'caps the majority at five servers',
+    step: 1,
     edits: [{ find: 'Math.floor(voters.length / 2) + 1', replace: 'Math.min(5, Math.floor(voters.length / 2) + 1)' }],
   },
   {
     about: 'commits the whole log in a cluster of one server',
+    step: 3,
     edits: [
       {
         find: '  const quorumIndex = quorumMatch(view);',

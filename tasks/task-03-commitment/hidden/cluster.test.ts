@@ -90,8 +90,27 @@ const figure8: Omit<Scenario, 'name' | 'script'> = {
   start: Object.fromEntries(['S1', 'S2', 'S3', 'S4', 'S5'].map((id) => [id, { currentTerm: 1, log: logOf(1) }])),
 };
 
-test('does not commit an older entry that a later leader replaces', () =>
-  simulate({
+/** Code that never commits loses no committed entry, so the tests that forbid a commit also run this scenario. */
+const firstEntry: Scenario = {
+  name: 'the first entry reaches all three servers',
+  servers: 3,
+  manualTimers: ['election'],
+  script: [
+    { do: 'timeout', node: 'S1', timer: 'election' },
+    untilElected('S1', 1),
+    { do: 'ask', node: 'S1', message: put('x') },
+    {
+      do: 'until',
+      all: [{ node: 'S1', field: 'commitIndex', is: 1 }],
+      withinMs: 500,
+      otherwise: 'S1 must commit entry 1 once a majority has it',
+      rule: raftRules.commitment,
+    },
+  ],
+};
+
+test('does not commit an older entry that a later leader replaces', async () => {
+  await simulate({
     scenario: {
       ...figure8,
       name: 'a later leader overwrites entry 2 (Raft Fig. 8d)',
@@ -105,7 +124,9 @@ test('does not commit an older entry that a later leader replaces', () =>
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO'],
     seeds: 5,
-  }));
+  });
+  await simulate({ scenario: firstEntry, checkers: ['MAJORITY'], seeds: 1 });
+});
 
 test('commits an older entry once a current-term entry reaches a majority', () =>
   simulate({
@@ -131,8 +152,8 @@ test('commits an older entry once a current-term entry reaches a majority', () =
     seeds: 5,
   }));
 
-test('does not commit an entry that a leader crash could lose', () =>
-  simulate({
+test('does not commit an entry that a leader crash could lose', async () => {
+  await simulate({
     scenario: {
       name: 'the leader crashes before its own disk write finishes',
       servers: 3,
@@ -166,7 +187,9 @@ test('does not commit an entry that a leader crash could lose', () =>
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO'],
     seeds: 5,
-  }));
+  });
+  await simulate({ scenario: firstEntry, checkers: ['MAJORITY'], seeds: 1 });
+});
 
 test('keeps committed entries through crashes and partitions', async () => {
   await simulate({

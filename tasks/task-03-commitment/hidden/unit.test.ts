@@ -111,12 +111,7 @@ test('requires more than half of the servers in any cluster size', async () => {
       majorityRow([2, 9, 9, 9, 1, 1, 1], 2, 'Four of seven hold entry 2.'),
       majorityRow([1, 9, 9, 9, 9, 1, 1], 9, 'Four of seven hold entry 9.'),
       majorityRow([4, 4, 4, 4, 4, 4, 4, 4, 4, 4], 4, 'All ten hold entry 4.'),
-      commitRow(
-        'all ten servers hold an entry of the current term',
-        { log: [1, 2], currentTerm: 2, commitIndex: 1, quorum: quorumView(2, 2, 2, 2, 2, 2, 2, 2, 2, 2) },
-        2,
-        'All ten servers hold the entry, so it is on a majority.',
-      ),
+      majorityRow([4, 4, 4, 4, 4, 0, 0, 0, 0, 0], 0, 'Five of ten is only half. A majority of ten servers is six.'),
     ],
   });
   await sample(quorums, 100);
@@ -129,15 +124,6 @@ test('compares indices as numbers, not as strings', () =>
       majorityRow([10, 9, 2], 9, 'Two of the three servers hold entry 9, but only one holds entry 10.'),
       majorityRow([100, 20, 3], 20, 'Two of the three servers hold entry 20, but only one holds entry 21.'),
       majorityRow([9, 10, 11, 100, 8], 10, 'Three of the five servers hold entry 10, but only two hold entry 11.'),
-      tagged(
-        'current-term-only',
-        commitRow(
-          'ten entries of term 1; the servers hold entries up to 10, 10, 9, 2 and 1',
-          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, quorum: quorumView(10, 10, 9, 2, 1) },
-          9,
-          'Three of the five servers hold entry 9, but only two hold entry 10. So entry 9 is the highest entry on a majority.',
-        ),
-      ),
     ],
   }));
 
@@ -174,39 +160,6 @@ test('counts the leader once, and only the entries on its disk', () =>
         because:
           'S1 and the leader S2 hold entry 5, and they are two of three servers. `self` names the leader, which need not be the first voter.',
       },
-      tagged(
-        'leader-disk-lags',
-        commitRow(
-          'entry 3 is in the leader’s log, but not yet on its disk',
-          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 0) },
-          2,
-          'Only one of three servers, S2, has entry 3 on disk. The leader’s own copy counts only after its disk write has finished.',
-        ),
-      ),
-      tagged(
-        'current-term-only',
-        commitRow(
-          'the followers form a majority without the leader',
-          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 3) },
-          3,
-          'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
-        ),
-      ),
-      commitRow(
-        'the first entry of this term is on two followers, and not yet on the leader’s disk',
-        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 3, 3) },
-        3,
-        'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
-      ),
-      tagged(
-        'current-term-only',
-        commitRow(
-          'a single-server cluster',
-          { log: [1, 1], currentTerm: 1, commitIndex: 0, quorum: quorumView(2) },
-          2,
-          'A single server commits every entry of the current term that is on its disk.',
-        ),
-      ),
     ],
   }));
 
@@ -236,6 +189,18 @@ test('does not commit an entry from an earlier term by counting its copies', () 
         'The log has no entry from the current term 2, so nothing new can be committed.',
       ),
       ...smallSituations.filter(({ term }) => term !== 4).map(smallRow),
+      commitRow(
+        'a single server has only entries from an earlier term',
+        { log: [1, 1], currentTerm: 2, commitIndex: 0, quorum: quorumView(2) },
+        0,
+        'Only an entry from the current term is committed by counting replicas, whatever the size of the cluster.',
+      ),
+      commitRow(
+        'the only uncommitted entry is from the current term',
+        { log: [1, 2, 4], currentTerm: 4, commitIndex: 2, quorum: quorumView(3, 3, 3, 0, 0) },
+        3,
+        'Entry 3 is from the current term, so a majority is enough to commit it.',
+      ),
     ],
   }));
 
@@ -261,15 +226,6 @@ test('commits earlier entries together with an entry from the current term', () 
           'Entry 5 is the highest entry on a majority, and it is from the current term. Committing it also commits entries 1 to 4.',
         ),
       ),
-      tagged(
-        ['highest-replicated', 'current-term-only'],
-        commitRow(
-          'several uncommitted entries are on a majority',
-          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, quorum: quorumView(4, 4, 4, 2, 2) },
-          4,
-          'Entry 4 is on three of five servers, so commitIndex jumps straight to 4.',
-        ),
-      ),
       commitRow(
         'all servers have restarted; the log has 300 entries from an earlier term and one from the current term',
         { log: [...Array<Term>(300).fill(2), 3], currentTerm: 3, commitIndex: 0, quorum: quorumView(301, 301, 301) },
@@ -277,10 +233,17 @@ test('commits earlier entries together with an entry from the current term', () 
         'Committing an entry from the current term commits all earlier entries at once, even if there are hundreds of them.',
       ),
       ...smallSituations.filter(({ term }) => term === 4).map(smallRow),
+      commitRow(
+        'the first entry of this term is on two followers, and not yet on the leader’s disk',
+        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 3, 3) },
+        3,
+        'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
+      ),
     ],
   }));
 
-test('never lowers commitIndex', () =>
+// Terms matter only from step 3 on, so every uncommitted entry in these rows is from the current term.
+test('advances commitIndex, and never lowers it', () =>
   table({
     rule,
     rows: [
@@ -298,6 +261,63 @@ test('never lowers commitIndex', () =>
           3,
           'Only entry 1 is known to be on a majority, but commitIndex is already 3 and never decreases.',
         ),
+      ),
+      tagged(
+        ['highest-replicated', 'current-term-only'],
+        commitRow(
+          'several uncommitted entries are on a majority',
+          { log: [3, 3, 3, 3], currentTerm: 3, commitIndex: 1, quorum: quorumView(4, 4, 4, 2, 2) },
+          4,
+          'Entry 4 is on three of five servers, so commitIndex jumps straight to 4.',
+        ),
+      ),
+      commitRow(
+        'all ten servers hold entry 2',
+        { log: [1, 2], currentTerm: 2, commitIndex: 1, quorum: quorumView(2, 2, 2, 2, 2, 2, 2, 2, 2, 2) },
+        2,
+        'All ten servers hold the entry, so it is on a majority.',
+      ),
+      tagged(
+        'current-term-only',
+        commitRow(
+          'ten entries of term 1; the servers hold entries up to 10, 10, 9, 2 and 1',
+          { log: Array<Term>(10).fill(1), currentTerm: 1, commitIndex: 1, quorum: quorumView(10, 10, 9, 2, 1) },
+          9,
+          'Three of the five servers hold entry 9, but only two hold entry 10. So entry 9 is the highest entry on a majority.',
+        ),
+      ),
+      tagged(
+        'leader-disk-lags',
+        commitRow(
+          'entry 3 is in the leader’s log, but not yet on its disk',
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 0) },
+          2,
+          'Only one of three servers, S2, has entry 3 on disk. The leader’s own copy counts only after its disk write has finished.',
+        ),
+      ),
+      tagged(
+        'current-term-only',
+        commitRow(
+          'the followers form a majority without the leader',
+          { log: [1, 2, 2], currentTerm: 2, commitIndex: 2, quorum: quorumView(2, 3, 3) },
+          3,
+          'S2 and S3 hold entry 3. A leader may commit an entry before its own write is done (thesis §10.2.1).',
+        ),
+      ),
+      tagged(
+        'current-term-only',
+        commitRow(
+          'a single-server cluster',
+          { log: [1, 1], currentTerm: 1, commitIndex: 0, quorum: quorumView(2) },
+          2,
+          'A single server is its own majority, so it commits both entries on its disk.',
+        ),
+      ),
+      commitRow(
+        '300 new entries are on a majority',
+        { log: Array<Term>(300).fill(1), currentTerm: 1, commitIndex: 0, quorum: quorumView(300, 300, 0) },
+        300,
+        'Two of three servers hold entry 300, so commitIndex jumps straight to 300.',
       ),
     ],
   }));

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Compare the index that you have found with commitIndex before you return it, or return the larger of the two.',
   ],
   source: 'Raft Fig. 2',
+  step: 2,
   affects: ['nextCommitIndex'],
   signals: [
     {

@@ -25,6 +25,7 @@ export const mistake: Mistake = {
     'Search backwards from the end of the log, and take the first index that qualifies. Or search forwards, skip entries from earlier terms, and remember the last index that qualifies.',
   ],
   source: 'Raft §5.4.2, Fig. 8(e)',
+  step: 3,
   affects: ['nextCommitIndex'],
   signals: [
     {
@@ -32,24 +33,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'commitIndex does not advance past entries from earlier terms, although a current-term entry is on a majority',
       seen: stopsAtEarlierTerm,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'commitIndex is too low even when all entries are from the current term',
-      seen: ({ rows }) =>
-        rows({ tag: 'current-term-only' }).some(({ value, should }) => Number(value) < Number(should)),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'commitIndex stays below an entry of an earlier term, although a later entry is committed',
-      seen: ({ rows }) =>
-        rows({
-          test: 'counts the leader once, with what is on its own disk',
-          details: { call: 'nextCommitIndex' },
-          withoutTag: 'current-term-only',
-        }).some(({ value, should }) => value === 1 && should === 3),
     },
   ],
 };

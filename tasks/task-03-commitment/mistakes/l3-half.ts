@@ -27,6 +27,7 @@ export const mistake: Mistake = {
     'The number of copies must be greater than half the number of voters, not equal to it: three of four, two of two.',
   ],
   source: 'Raft §5.3',
+  step: 1,
   affects: ['quorumMatch', 'nextCommitIndex'],
   signals: [
     {

@@ -28,6 +28,7 @@ export const mistake: Mistake = {
     'Count lastDurableSelf like the other indices. Don’t stop the search there, because the result may be higher.',
   ],
   source: 'Thesis §10.2.1',
+  step: 1,
   affects: ['quorumMatch', 'nextCommitIndex'],
   signals: [
     {

@@ -23,6 +23,7 @@ export const mistake: Mistake = {
     'Find the highest index that is on a majority, and compare that entry’s term with currentTerm. If they differ, leave commitIndex unchanged.',
   ],
   source: 'Raft §5.4.2, Fig. 8',
+  step: 3,
   affects: ['nextCommitIndex'],
   signals: [
     {

@@ -34,6 +34,7 @@ export const mistake: Mistake = {
     'Use lastDurableSelf as the leader’s index in the count. Don’t derive that index from the log.',
   ],
   source: 'Thesis §10.2.1',
+  step: 1,
   affects: ['nextCommitIndex', 'quorumMatch'],
   signals: [
     {

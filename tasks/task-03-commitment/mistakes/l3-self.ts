@@ -43,6 +43,7 @@ export const mistake: Mistake = {
     'Build one list with an index for every voter: lastDurableSelf for the leader, and matchIndex for the others. Count copies only in that list, starting at 0, and require floor(n / 2) + 1.',
   ],
   source: 'Raft §5.3, thesis §10.2.1',
+  step: 1,
   affects: ['quorumMatch', 'nextCommitIndex'],
   signals: [
     {

@@ -35,6 +35,7 @@ export const mistake: Mistake = {
     'Pass a comparator such as (a, b) => a - b, or count copies without sorting.',
   ],
   source: 'Raft Fig. 2',
+  step: 1,
   affects: ['quorumMatch'],
   signals: [
     {
