@@ -195,6 +195,7 @@ export const mutants = [
   },
   {
     mistake: 'L4-NONDET',
+    step: 2,
     puzzle: {
       name: 'own-clock',
       wrong: 'When a server applies a put, it stores its local time with the value.',
@@ -216,6 +217,7 @@ export const mutants = [
   },
   {
     mistake: 'L4-NONDET',
+    step: 2,
     edits: [
       {
         find: '    const result = applyCommand(state.machine, { index, command: entry.command });\n',
@@ -257,6 +259,7 @@ export const mutants = [
   },
   {
     mistake: 'L4-NONDET',
+    step: 2,
     design: 'one-by-one',
     second: true,
     edits: [
@@ -297,6 +300,7 @@ export const mutants = [
   },
   {
     about: 'raises lastApplied before the state machine has finished the command',
+    step: 4,
     edits: [
       {
         find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {',
@@ -378,6 +382,7 @@ export const mutants = [
   },
   {
     about: 'raises lastApplied, and applies the entry after an await',
+    step: 4,
     design: 'bare-object',
     edits: [
       {
@@ -394,6 +399,7 @@ export const mutants = [
   },
   {
     mistake: 'L4-ALIAS',
+    step: 1,
     edits: [
       {
         find: `      values.set(command.key, command.value);
@@ -420,6 +426,7 @@ function canonicalString(`,
   },
   {
     mistake: 'L4-ALIAS',
+    step: 1,
     edits: [
       {
         find: '  store.lastApplied = index;\n',
@@ -456,6 +463,7 @@ function canonicalString(`,
   },
   {
     mistake: 'L4-ALIAS',
+    step: 1,
     design: 'single-drain',
     second: true,
     edits: [
@@ -489,6 +497,7 @@ function canonicalString(`,
   },
   {
     mistake: 'L4-FOLLOWER-REPLY',
+    step: 4,
     edits: [
       {
         find: '  while (state.lastApplied < state.commitIndex) {',
@@ -542,6 +551,7 @@ function canonicalString(`,
 
   {
     mistake: 'G-NONDET',
+    step: 1,
     edits: [
       {
         find: "      values.set(command.key, command.value);\n      return OK;\n    case 'get':",
@@ -552,6 +562,7 @@ function canonicalString(`,
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       {
         find: 'export function newMachine(',
@@ -566,10 +577,12 @@ function canonicalString(`,
   },
   {
     about: 'depends on the field order of an object inside an array',
+    step: 1,
     edits: [{ find: 'value.map(canonicalString)', replace: 'value.map((item) => JSON.stringify(item))' }],
   },
   {
     about: 'deletes the last key when asked to delete a missing key',
+    step: 1,
     design: 'copy-on-write',
     edits: [
       {
@@ -580,6 +593,7 @@ function canonicalString(`,
   },
   {
     about: 'keeps its busy flag set during a write after its last entry',
+    step: 4,
     design: 'single-drain',
     edits: [
       { find: "state.own['isDraining'] = false;", replace: "await ctx.persist(); state.own['isDraining'] = false;" },
@@ -587,6 +601,7 @@ function canonicalString(`,
   },
   {
     about: 'joins keys and values in the digest with characters that a key may contain',
+    step: 3,
     edits: [
       {
         find: 'return canonicalString(Object.fromEntries(values));',
@@ -597,10 +612,12 @@ function canonicalString(`,
   },
   {
     about: 'doesn’t quote field names in the digest',
+    step: 1,
     edits: [{ find: '${JSON.stringify(key)}:', replace: '${key}:' }],
   },
   {
     about: 'rejects a command without a key before it records the index',
+    step: 1,
     edits: [
       {
         find: '  store.lastApplied = index;\n  return runCommand(',
@@ -611,6 +628,7 @@ function canonicalString(`,
   },
   {
     about: 'looks up operations in an object that has inherited properties',
+    step: 1,
     edits: [
       {
         find: "      return { ok: false, error: 'unknown operation' };",
@@ -620,6 +638,7 @@ function canonicalString(`,
   },
   {
     about: 'applies at most 256 entries per call',
+    step: 4,
     edits: [
       {
         find: 'while (state.lastApplied < state.commitIndex)',
@@ -629,10 +648,12 @@ function canonicalString(`,
   },
   {
     about: 'accepts a get out of order',
+    step: 5,
     edits: [{ find: 'index !== expectedIndex', replace: "index !== expectedIndex && command.op !== 'get'" }],
   },
   {
     about: 'skips the comparison if a cas would change nothing',
+    step: 1,
     edits: [
       {
         find: "    case 'cas':",
@@ -643,6 +664,7 @@ function canonicalString(`,
   },
   {
     about: 'compares only the start of a long string',
+    step: 1,
     edits: [{ find: 'return JSON.stringify(value);', replace: 'return JSON.stringify(value.slice(0, 256));' }],
   },
 ];

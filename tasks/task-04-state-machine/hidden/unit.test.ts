@@ -106,6 +106,18 @@ test('returns the correct result for put, get, delete, cas and noop', () =>
         because: 'A cas that expects the value of the latest put must succeed and replace that value.',
       }),
       commandsRow({
+        name: 'a put and a cas replace one object with another',
+        steps: [
+          [set('k', { a: 1 }), okNull],
+          [set('k', { b: 2 }), okNull],
+          [get('k'), found({ b: 2 })],
+          [cas('k', { b: 2 }, { c: 3 }), okNull],
+          [get('k'), found({ c: 3 })],
+        ],
+        because:
+          'A put, or a cas that expects an equal value, replaces the whole value without modifying the old object.',
+      }),
+      commandsRow({
         name: 'a no-op',
         steps: [
           [set('k', 1), okNull],
@@ -142,12 +154,13 @@ test('compares cas values by content, ignoring the order of object fields', () =
   table({
     rule: raftRules.operations,
     rows: [
+      // This row comes first, so that a store that all machines share fails it only in the reverse pass.
+      casRow(undefined, null, false, 'A cas on a missing key fails, even if it expects null.'),
       casRow('1', 1, false, 'A string never equals a number.'),
       casRow(0, false, false, '0 and false are different values.'),
       casRow('', 0, false, 'The empty string and 0 are different values.'),
       casRow(null, false, false, 'null and false are different values.'),
       casRow(null, null, true, 'A key that holds null exists, and null is compared like any other value.'),
-      casRow(undefined, null, false, 'A cas on a missing key fails, even if it expects null.'),
       casRow([1, 2], [1, 2], true, 'Two arrays with equal items are equal.'),
       casRow([1, 2], [2, 1], false, 'The order of an array’s items matters.'),
       casRow([], {}, false, 'An array never equals an object.'),
@@ -180,6 +193,15 @@ test('compares cas values by content, ignoring the order of object fields', () =
       casRow({ a: 1, b: 2 }, { a: 1, b: 3 }, false, 'One of the two fields differs, so the objects are not equal.'),
       casRow([1, 2], [1, 3], false, 'One of the two items differs, so the arrays are not equal.'),
       casRow([1, 2], [12], false, 'Arrays of different lengths are not equal.'),
+      casRow([1], [1, 2], false, 'Arrays of different lengths are not equal.'),
+      casRow([1, 2], [1], false, 'Arrays of different lengths are not equal.'),
+      casRow({ a: 1, b: 2 }, { a: 1 }, false, 'Objects with different fields are not equal.'),
+      casRow(0, 0, true, 'A key that holds 0 exists, and 0 is compared like any other value.'),
+      casRow('new', 'old', false, 'A cas that expects another value fails, even if it would change nothing.'),
+      {
+        ...casRow('a'.padStart(300, 'x'), 'b'.padStart(300, 'x'), false, 'Every character of a string matters.'),
+        name: 'cas expects a long string that differs from the stored one only at its end',
+      },
     ],
   }));
 
@@ -246,64 +268,57 @@ const reportsApplied =
           kind: 'wrong-entry-reported',
           message: `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
         };
-      if (!matchesExpected(result, expectedResult)) return describeMismatch(i + 1, command, result, expectedResult);
+      if (!matchesExpected(result, expectedResult))
+        return { kind: 'wrong-result-reported', message: describeMismatch(i + 1, command, result, expectedResult) };
     }
     return undefined;
   };
 
-/** Builds a row with a failing command between two puts. */
-const betweenPuts = (name: string, middle: Command, because: string): Row =>
-  logRow({
-    name,
-    steps: [
-      [set('k', 1), okNull],
-      [middle, anyFailure],
-      [set('l', 2), okNull],
-      [get('k'), found(1)],
-    ],
-    because,
-  });
+/** Builds an example with a failing command between two puts. */
+const betweenPuts = (name: string, middle: Command, because: string): Example => ({
+  name,
+  steps: [
+    [set('k', 1), okNull],
+    [middle, anyFailure],
+    [set('l', 2), okNull],
+    [get('k'), found(1)],
+  ],
+  because,
+});
+
+const failingCommands: readonly Example[] = [
+  betweenPuts(
+    'a cas whose expected value does not match',
+    cas('k', 2, 3),
+    'A failed cas returns a failure result. The entry still counts as applied. Otherwise the server could never apply the next entry.',
+  ),
+  betweenPuts(
+    'a cas on a missing key',
+    cas('x', 1, 2),
+    'A cas on a missing key returns a failure result, and later entries are still applied.',
+  ),
+  betweenPuts(
+    'an unknown operation',
+    unknownCommand,
+    'Every server gets this unknown operation in its log. Each server must return the same failure result and continue.',
+  ),
+  betweenPuts(
+    'an unknown operation that has no key',
+    { op: 'compact' } as unknown as Command,
+    'An unknown operation may have any fields. It returns a failure result and still counts as applied.',
+  ),
+];
 
 test('returns an error result for a failed command and continues', () =>
   table({
     rule: raftRules.operations,
     rows: [
-      betweenPuts(
-        'a cas whose expected value does not match',
-        cas('k', 2, 3),
-        'A failed cas returns a failure result. The entry still counts as applied. Otherwise the server could never apply the next entry.',
-      ),
-      betweenPuts(
-        'a cas on a missing key',
-        cas('x', 1, 2),
-        'A cas on a missing key returns a failure result, and later entries are still applied.',
-      ),
-      betweenPuts(
-        'an unknown operation',
-        unknownCommand,
-        'Every server gets this unknown operation in its log. Each server must return the same failure result and continue.',
-      ),
-      betweenPuts(
-        'an unknown operation that has no key',
-        { op: 'compact' } as unknown as Command,
-        'An unknown operation may have any fields. It returns a failure result and still counts as applied.',
-      ),
+      ...failingCommands.map(commandsRow),
       commandsRow({
         name: 'an unknown operation named toString',
         steps: [[{ ...unknownCommand, op: 'toString' } as unknown as Command, anyFailure]],
         because:
           'Every JavaScript object inherits a property with this name, but it is not an operation of the state machine.',
-      }),
-      logRow({
-        name: 'the last committed command fails, and more entries are committed later',
-        steps: [
-          [set('k', 1), okNull],
-          [cas('k', 2, 3), anyFailure],
-          [unknownCommand, anyFailure],
-          [get('k'), found(1)],
-        ],
-        commits: [2, 3, 4],
-        because: 'A failed command still counts as applied: lastApplied advances, and the command is not retried.',
       }),
       commandsRow({
         name: 'failing commands, passed directly to applyCommand',
@@ -453,6 +468,20 @@ test('applies only committed entries, in log order', () =>
         commits: [2, 5],
         because: 'Commands run in log order, so the first cas succeeds and the second cas fails.',
       }),
+      tagged(
+        'failing-command',
+        logRow({
+          name: 'the last committed command fails, and more entries are committed later',
+          steps: [
+            [set('k', 1), okNull],
+            [cas('k', 2, 3), anyFailure],
+            [unknownCommand, anyFailure],
+            [get('k'), found(1)],
+          ],
+          commits: [2, 3, 4],
+          because: 'A failed command still counts as applied: lastApplied advances, and the command is not retried.',
+        }),
+      ),
     ],
   }));
 
@@ -781,8 +810,88 @@ const noReplyRow = (name: string, initialState: Partial<RaftState>, because: str
   because,
 });
 
-test('sends no replies while it applies entries', () =>
-  table({
+/** Builds a row whose log ends at commitIndex in every call, because step 2 may apply the whole log. */
+function growingLogRow(example: LogExample): Row {
+  const { steps, commits = [steps.length] } = example;
+  const log = logWith(steps.map(([command]) => command));
+  const row = logRow(example);
+  return {
+    ...row,
+    state: { ...row.state, log: [] },
+    calls: commits.map((commitIndex) => ({
+      call: 'applyCommitted',
+      sets: { commitIndex, log: log.slice(0, commitIndex) },
+    })),
+  };
+}
+
+const round: readonly Step[] = [
+  [remove('k'), okNull],
+  [set('k', 1), okNull],
+  [cas('k', 1, 2), okNull],
+  [get('k'), found(2)],
+];
+const ROUND_INTERVAL_MS = 1000;
+
+/** Builds a row that tells results that vary between equal rounds from results that are always wrong. */
+function repeatedRoundsRow(count: number): Row {
+  const steps = Array.from({ length: count }, () => round).flat();
+  const row = growingLogRow({
+    name: 'a leader applies the same four commands once a second',
+    steps,
+    commits: Array.from({ length: count }, (_, i) => (i + 1) * round.length),
+    initialState: { role: 'leader' },
+    because: 'Results depend only on the commands, not on the clock, random numbers or the server’s role.',
+  });
+  return {
+    ...row,
+    calls: row.calls.map((call, i) => ({ ...call, atMs: i * ROUND_INTERVAL_MS })),
+    check: (outcomes) => {
+      const problem = reportsApplied(steps)(outcomes);
+      if (typeof problem !== 'object' || problem.kind !== 'wrong-result-reported') return problem;
+      const texts = appliedIn(outcomes).map(({ result }) => canonicalText(result));
+      return texts.some((text, i) => text !== texts[i % round.length]) ? { ...problem, kind: 'results-vary' } : problem;
+    },
+    explains: ['results-vary'],
+  };
+}
+
+test('applies and reports each entry once, and sends no replies', async () => {
+  await table({
+    rule: raftRules.applying,
+    rows: [
+      tagged(
+        'puts-only',
+        logRow({
+          name: 'a log of three entries',
+          steps: threePuts,
+          because: 'Entries 1 to 3 must be applied and reported, in this order.',
+        }),
+      ),
+      tagged(
+        'puts-only',
+        growingLogRow({
+          name: 'the log grows between some of the calls',
+          steps: threePuts,
+          commits: [0, 1, 1, 3],
+          because: 'Each call must continue after lastApplied, so that each entry is applied once.',
+        }),
+      ),
+      logRow({
+        name: 'each command depends on the one before it',
+        steps: round,
+        because: 'Each command must run once on state.machine, and be reported with its own result.',
+      }),
+      logRow({
+        name: 'a log with a no-op',
+        steps: [[noop, okNull], ...threePuts],
+        because: 'A command that changes nothing is applied and reported like any other.',
+      }),
+      ...failingCommands.map((example) => tagged('failing-command', logRow(example))),
+      repeatedRoundsRow(6),
+    ],
+  });
+  await table({
     rule: raftRules.answering,
     rows: [
       noReplyRow(
@@ -796,4 +905,5 @@ test('sends no replies while it applies entries', () =>
         'Report results with ctx.apply, and send no replies while applying entries. The code that handles clients sends the replies.',
       ),
     ],
-  }));
+  });
+});

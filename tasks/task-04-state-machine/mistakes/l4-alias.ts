@@ -24,6 +24,7 @@ export const mistake: Mistake = {
     'Return a copy from get, for example with structuredClone. In put and cas, replace the whole value instead of merging into the old object. Never modify the command itself.',
   ],
   source: 'Raft §2, Fig. 1',
+  step: 5,
   affects: ['applyCommand', 'applyCommitted'],
   signals: [
     {
@@ -43,6 +44,12 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'the code tried to mutate a frozen command, or a value inside it',
       seen: ({ found }) => found('G-ALIAS'),
+    },
+    {
+      kind: 'test',
+      weight: 2,
+      says: 'the mutation happened while a command ran',
+      seen: ({ found, cause }) => found('G-ALIAS') && cause?.function === 'applyCommand',
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Remove every ctx.reply from applyCommitted. It only reports index, entry and result with ctx.apply.',
   ],
   source: 'Raft §5.3, §8',
+  step: 2,
   affects: ['applyCommitted'],
   signals: [
     {

@@ -11,11 +11,10 @@ const digestDependsOnHistory = ({ rows }: Evidence): boolean =>
   rows({ test: digestTest, tag: 'undone-change', kind: 'digests-differ' }).length > 0;
 
 /**
- * Whether the code also fails deterministically, by returning wrong results or applying the wrong entries. `rows`
+ * Whether the code also fails deterministically, for example by applying the wrong entries. `rows`
  * returns the failed unit test cases; `SMS` is State Machine Safety.
  */
 const failsDeterministically = ({ rows, broke }: Evidence): boolean =>
-  rows({ test: 'gives every operation its result' }).length > 0 ||
   rows({ kind: ['applied-indices', 'wrong-entry-reported', 'digest-not-a-string'] }).length > 0 ||
   rows({ kind: 'state', field: 'lastApplied' }).length > 0 ||
   broke('SMS') ||
@@ -38,8 +37,21 @@ export const mistake: Mistake = {
     'Remove ctx.now, ctx.random, ctx.id and the role from the code that applies commands. In the digest, sort all keys by code unit, including the keys of nested objects. Don’t use localeCompare.',
   ],
   source: 'Raft §2; Schneider 1990 §2',
+  step: 3,
   affects: ['digest', 'applyCommitted'],
   signals: [
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'the same commands gave different results at different times',
+      seen: ({ rows }) => rows({ kind: 'results-vary' }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'an entry was reported with a wrong result',
+      seen: ({ rows }) => rows({ kind: 'wrong-result-reported' }).length > 0,
+    },
     {
       kind: 'test',
       weight: 4,
@@ -67,7 +79,7 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: -4,
-      says: 'basic operations give wrong results, or entries are applied out of order',
+      says: 'the digest is not a string, or the wrong entries are applied',
       seen: failsDeterministically,
     },
     {

@@ -24,6 +24,7 @@ export const mistake: Mistake = {
     'Use a flag in state.own: return immediately if it is set, and otherwise set it before the first await. Reread commitIndex in each iteration, and clear the flag at the end. Or put the whole loop inside ctx.runExclusive, and read lastApplied only there.',
   ],
   source: 'Raft Fig. 2 (rules for all servers)',
+  step: 4,
   affects: ['applyCommitted'],
   signals: [
     {

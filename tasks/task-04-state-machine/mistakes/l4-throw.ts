@@ -8,20 +8,23 @@ const failingCommandTest = "answers what can't be done, and goes on";
  */
 const failsOnOrdinaryCommands = ({ rows }: Evidence): boolean =>
   rows({ test: 'gives every operation its result', withoutTag: 'unusual-key-or-value' }).length > 0 ||
-  rows({ test: 'applies what is committed, in order, and nothing else', tag: 'puts-only' }).length > 0;
+  rows({ tag: 'puts-only' }).length > 0;
 
 /**
  * Whether the code throws on a command that can't succeed, or on the next one because the first wasn't counted as
  * applied.
  */
 const throwsOnFailingCommand = (evidence: Evidence): boolean =>
-  !failsOnOrdinaryCommands(evidence) && evidence.rows({ test: failingCommandTest, kind: 'error' }).length > 0;
+  !failsOnOrdinaryCommands(evidence) &&
+  evidence
+    .rows({ kind: 'error' })
+    .some(({ test, tags }) => test === failingCommandTest || tags.includes('failing-command'));
 
 /** Whether the server stops at a command that can't succeed, or skips it without reporting a result. */
 const stopsOrSkips = (evidence: Evidence): boolean =>
   !failsOnOrdinaryCommands(evidence) &&
   evidence
-    .rows({ test: failingCommandTest })
+    .rows({ tag: 'failing-command' })
     .some(
       ({ kind, field, value, should, details: { actual } }) =>
         (kind === 'state' && field === 'lastApplied' && Number(value) < Number(should)) ||
@@ -41,6 +44,7 @@ export const mistake: Mistake = {
     'If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Then applyCommitted needs no special case.',
   ],
   source: 'Raft §2, Fig. 2 (rules for all servers)',
+  step: 1,
   affects: ['applyCommand', 'applyCommitted'],
   signals: [
     {

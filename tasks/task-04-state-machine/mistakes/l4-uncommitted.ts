@@ -29,6 +29,7 @@ export const mistake: Mistake = {
     'End the loop at commitIndex, on leaders and on followers. When lastApplied equals commitIndex, nothing is left to apply.',
   ],
   source: 'Raft §5.3, Fig. 2 (rules for all servers)',
+  step: 4,
   affects: ['applyCommitted'],
   signals: [
     {
