@@ -26,6 +26,14 @@ export const mutants = [
   await replicate(state, ctx, parts);`,
       },
     ],
+    checkpointEdits: [
+      {
+        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+        replace: `void (async () => {
+    for (const peer of ctx.peers) await ctx.rpc(peer, nextMessageFor(state, peer, ctx, parts)).catch(() => undefined);
+  })();`,
+      },
+    ],
   },
   {
     mistake: 'L6-SEQ-AWAIT',
@@ -250,6 +258,7 @@ export const mutants = [
   },
   {
     mistake: 'L6-LOCK-RPC',
+    step: 3,
     design: 'self-handling-branches',
     edits: [
       {
@@ -282,6 +291,13 @@ export const mutants = [
   }
 }
 `,
+      },
+    ],
+    checkpointEdits: [
+      {
+        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+        replace: `for (const peer of ctx.peers)
+    void ctx.runExclusive(() => ctx.rpc(peer, nextMessageFor(state, peer, ctx, parts)).catch(() => undefined));`,
       },
     ],
   },
@@ -470,6 +486,7 @@ export const mutants = [
   },
   {
     mistake: 'L6-ACK-EARLY',
+    step: 3,
     edits: [
       {
         find: `sendNext(state, from, ctx, parts);
@@ -514,6 +531,7 @@ export const mutants = [
   },
   {
     mistake: 'L6-ACK-EARLY',
+    step: 3,
     design: 'told-at-once',
     second: true,
     edits: [
@@ -591,12 +609,6 @@ export function onDurable`,
       {
         find: '{ index, entry, result }: Applied',
         replace: '{ index, result }: Applied',
-      },
-      {
-        find: `  for (const waiter of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, waiter.request);
-  state.waiting.length = 0;`,
-        replace: `  // Waiting clients get their replies when their entries are applied.
-  void [state, ctx];`,
       },
     ],
   },
@@ -691,6 +703,7 @@ export function onDurable`,
   },
   {
     mistake: 'G-FLOATING',
+    step: 3,
     design: 'short-lock',
     edits: [
       {
@@ -701,6 +714,7 @@ export function onDurable`,
   },
   {
     mistake: 'G-FLOATING',
+    step: 3,
     design: 'self-handling-branches',
     edits: [
       {
@@ -740,6 +754,7 @@ export function onDurable`,
   },
   {
     mistake: 'G-FLOATING',
+    step: 3,
     design: 'loop-per-peer',
     second: true,
     edits: [
@@ -758,6 +773,7 @@ export function onDurable`,
   },
   {
     mistake: 'G-FLOATING',
+    step: 3,
     second: true,
     edits: [
       {
@@ -777,6 +793,7 @@ export function onDurable`,
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       {
         find: 'function advanceCommit(',
@@ -796,6 +813,7 @@ function advanceCommit(`,
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 2,
     design: 'loop-per-peer',
     second: true,
     edits: [
@@ -814,6 +832,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'computes commitIndex from a view taken before the reply',
+    step: 3,
     edits: [
       {
         find: '  await takeReply(state, answer, ctx, parts);\n',
@@ -832,6 +851,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'computes commitIndex before it handles the reply',
+    step: 3,
     design: 'short-lock',
     edits: [
       {
@@ -849,6 +869,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'computes commitIndex before the write, and stores it afterwards',
+    step: 3,
     edits: [
       {
         find: `  await commandHandled;
@@ -861,6 +882,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'notifies the apply channel before it updates commitIndex',
+    step: 3,
     edits: [
       {
         find: `  state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
@@ -872,6 +894,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'doesn’t await takeReply',
+    step: 3,
     edits: [
       {
         find: '  await takeReply(state, answer, ctx, parts);',
@@ -890,6 +913,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'reads the entry’s index before it acquires the mutex',
+    step: 2,
     design: 'short-lock',
     edits: [
       {
@@ -905,6 +929,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'reads the index and term in time, but adds the waiter only after the write',
+    step: 5,
     edits: [
       {
         find: '  if (ctx.request !== undefined) {\n    state.waiting.push({ index: ctx.log.lastIndex(state), term: state.currentTerm, request: ctx.request });',
@@ -915,6 +940,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'drops every reply from another term, even a higher one',
+    step: 5,
     design: 'self-handling-branches',
     edits: [
       {
@@ -925,6 +951,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'drops rejections from its own term',
+    step: 3,
     edits: [
       {
         find: '  const { from } = answer;',
@@ -935,6 +962,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'waits five seconds for a reply, and doesn’t catch the timeout',
+    step: 3,
     design: 'quorum-helper',
     edits: [
       {
@@ -945,6 +973,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'drops a success if the log has grown since the request',
+    step: 3,
     edits: [
       {
         find: '  const { from } = answer;\n',
@@ -955,6 +984,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'stops sending to a follower after 100 messages without a reply',
+    step: 3,
     edits: [
       {
         find: '  ctx.send(peer, nextMessageFor(',
@@ -966,6 +996,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'lets a client’s retry replace its waiting request',
+    step: 5,
     edits: [
       {
         find: '  const commandHandled =',
@@ -976,6 +1007,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'doesn’t try to commit after a reply from a follower that is still behind',
+    step: 3,
     edits: [
       {
         find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
@@ -986,6 +1018,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'tries to commit only if matchIndex exceeds a value that it keeps across terms',
+    step: 5,
     edits: [
       {
         find: '< previousNextIndex) sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
@@ -996,6 +1029,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'skips the heartbeat to all followers after a recent retry to one of them',
+    step: 3,
     edits: [
       {
         find: '  for (const peer of ctx.peers) sendNext(',
@@ -1008,9 +1042,12 @@ export function onReplicated(): void {`,
           "< previousNextIndex) {\n    state.own['resentAt'] = ctx.now();\n    sendNext(state, from, ctx, parts);\n  }",
       },
     ],
+    // The bug deposes the leader, which then reaches step 4's stub.
+    checkpointEdits: [],
   },
   {
     about: 'replaces a falsy value in a result with null',
+    step: 1,
     edits: [
       {
         find: 'term === entry.term ? result :',
@@ -1020,6 +1057,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'keeps only the last 64 waiting clients',
+    step: 5,
     edits: [
       {
         find: '  replicate(state, ctx, parts);\n  await',
@@ -1029,10 +1067,12 @@ export function onReplicated(): void {`,
   },
   {
     about: 'replicates to at most four followers',
+    step: 2,
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 4))' }],
   },
   {
     about: 'treats one of two servers as a majority',
+    step: 3,
     edits: [
       {
         find: 'state.commitIndex = parts',
@@ -1064,6 +1104,7 @@ export function onReplicated(): void {`,
   },
   {
     about: 'lets a command share the last entry if that entry has an equal command and a waiter',
+    step: 2,
     edits: [
       {
         find: 'const commandHandled = parts.leader.onClientCommand(state, message, ctx);',
@@ -1071,6 +1112,16 @@ export function onReplicated(): void {`,
     state.waiting.at(-1)?.index === ctx.log.lastIndex(state) &&
     JSON.stringify(state.log.at(-1)?.command) === JSON.stringify(message.command);
   const commandHandled = isRepeated ? undefined : parts.leader.onClientCommand(state, message, ctx);`,
+      },
+    ],
+  },
+  {
+    about: 'leaves its clients waiting when it steps down',
+    step: 4,
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);\n  state.waiting = [];",
+        replace: '',
       },
     ],
   },

@@ -19,6 +19,7 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { otherEntryRows } from './applied-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
 
 const { until, elect } = stepsWithin(1500);
@@ -185,6 +186,18 @@ const followerBehind: Scenario = {
   ],
 };
 
+const twoServers: Scenario = {
+  ...allHoldEntry1(['S1', 'S2']),
+  name: 'two servers; at first only S1 has entry 2',
+  script: [
+    ...elect('S1', 2),
+    wait(30),
+    { do: 'slow-disk', node: 'S2', byMs: 20 },
+    ask('S1', 'x'),
+    until(committed('S1', 2), 'S1 must commit entry 2 once both servers have it'),
+  ],
+};
+
 test('commits an entry when a majority has stored it, and not before', async () => {
   for (const scenario of [
     oneServer,
@@ -195,6 +208,7 @@ test('commits an entry when a majority has stored it, and not before', async () 
     majorityOnPartialReply,
   ])
     await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
+  await simulate({ scenario: twoServers, checkers: safetyCheckers, seeds: 1 });
 });
 
 /**
@@ -359,10 +373,22 @@ const longBacktrack: Scenario = {
   ],
 };
 
+/** Only a rejected heartbeat tells S1 that S2 is behind. */
+const idleFollowerBehind: Scenario = {
+  ...followerBehind,
+  name: 'S3 is down, S2 lacks entry 1, and no client sends a command',
+  script: [
+    { do: 'crash', node: 'S3' },
+    ...elect('S1', 2),
+    until([{ node: 'S2', field: 'log.length', atLeast: 1 }], 'S1 must replicate entry 1 to S2', raftRules.replication),
+  ],
+};
+
 test('keeps sending heartbeats while some followers do not reply', async () => {
   for (const pair of followerPairs)
     await simulate({ scenario: isolatedFor2s(pair), checkers: safetyCheckers, seeds: 2 });
   await simulateAll({ scenarios: [longPartition, longBacktrack], checkers: safetyCheckers, seeds: 1 });
+  await simulate({ scenario: idleFollowerBehind, checkers: safetyCheckers, seeds: 1 });
 });
 
 /**
@@ -713,7 +739,8 @@ const equalCommands: Row = {
     'propose must append every command. Equal commands from two clients are separate requests, so each needs its own entry.',
 };
 
-test('replies to every client across leader changes and retries', async () => {
+test('replies correctly to every client across leader changes and retries', async () => {
+  await table({ rule: raftRules.answers, rows: otherEntryRows });
   for (const scenario of [indexReused, leaderRestarts, deposedByReply])
     await simulate({ scenario, checkers: safetyCheckers, seeds: 4 });
   await simulate({ scenario: retryWhileWaiting, checkers: safetyCheckers, seeds: 1 });

@@ -13,8 +13,15 @@ export const mistake: Mistake = {
     'Report success only in onApplied: not after the append, the leader’s own write or the first follower’s reply. In propose, add index, term and request to state.waiting, and return nothing.',
   ],
   source: 'Raft §5.3, §8',
+  step: 2,
   affects: ['propose', 'onReplicated'],
   signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a client got ok before any follower had replied',
+      seen: ({ rows }) => rows({ tag: 'one-command', kind: 'wrong-reply', details: { ok: true } }).length > 0,
+    },
     {
       kind: 'trace',
       weight: 4,
@@ -43,9 +50,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'onApplied matches waiting clients by index only',
-      seen: ({ rows }) =>
-        rows({ test: 'tells no client the result of another entry', kind: 'wrong-reply', details: { ok: true } })
-          .length > 0,
+      seen: ({ rows }) => rows({ tag: 'other-entry', kind: 'wrong-reply', details: { ok: true } }).length > 0,
     },
   ],
 };

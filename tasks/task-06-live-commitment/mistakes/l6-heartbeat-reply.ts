@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Remove the special case for requests without entries. Hand their replies to takeReply too.',
   ],
   source: 'Raft §5.3, Fig. 2',
+  step: 3,
   affects: ['onReplicated', 'replicate'],
   signals: [
     {
@@ -20,7 +21,7 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'in an idle cluster, the leader kept resending a rejected heartbeat, although it handles rejections of entries correctly',
       seen: ({ broke, passed, stalls }) =>
-        broke('CONVERGE') &&
+        (broke('CONVERGE') || broke('REPLICATION')) &&
         stalls.rejectedHeartbeats.length > 0 &&
         passed('commits when a majority holds the entry, and not before'),
     },

@@ -25,8 +25,17 @@ export const mistake: Mistake = {
     'In propose, call onClientCommand without awaiting it, and put index, term and request into state.waiting in the very next statement. Await the write afterwards, if at all.',
   ],
   source: 'Raft §5.1, §5.3',
+  step: 2,
   affects: ['propose'],
   signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a waiter’s index is too high only when another command arrives during the write',
+      seen: ({ rows }) =>
+        rows({ tag: 'overlapping-commands', kind: 'waiter-index', details: { isTooHigh: true } }).length > 0 &&
+        rows({ tag: 'one-command' }).length === 0,
+    },
     {
       kind: 'trace',
       weight: 4,

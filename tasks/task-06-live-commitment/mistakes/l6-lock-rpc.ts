@@ -13,8 +13,15 @@ export const mistake: Mistake = {
     'Don’t await an RPC inside runExclusive, directly or indirectly. A flag that makes each round wait for the previous round has the same problem. Use two critical sections: the first builds the request, and the second rechecks term and role and handles the reply.',
   ],
   source: 'Raft §2, §5.2',
+  step: 2,
   affects: ['replicate', 'onReplicated', 'propose'],
   signals: [
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'while the leader waited for one follower, it sent nothing to any follower',
+      seen: ({ rows }) => rows({ kind: 'delayed-peers', details: { keepsSending: false } }).length > 0,
+    },
     {
       kind: 'trace',
       weight: 3,

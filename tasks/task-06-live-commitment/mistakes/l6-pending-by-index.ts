@@ -13,21 +13,14 @@ export const mistake: Mistake = {
     'Compare the waiting client’s index and term with the applied index and entry.term. Send the result only if both match. If only the index matches, the client’s entry was overwritten: you may reply "unknown", but never with this result.',
   ],
   source: 'Raft §5.3, §8',
+  step: 5,
   affects: ['onApplied', 'onSteppedDown'],
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a client gets the result of a different entry at the same index',
-      seen: ({ rows }) =>
-        rows({ test: 'tells no client the result of another entry', kind: 'wrong-reply', details: { ok: true } })
-          .length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'replies are also wrong when the client’s own entry is applied',
-      seen: ({ rows }) => rows({ test: 'answers the client whose entry was applied' }).length > 0,
+      seen: ({ rows }) => rows({ tag: 'other-entry', kind: 'wrong-reply', details: { ok: true } }).length > 0,
     },
     {
       kind: 'rule',

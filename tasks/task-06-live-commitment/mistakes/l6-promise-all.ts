@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In the function that handles one peer, call takeReply and nextCommitIndex right after the await. Then nothing waits for all peers. Or await a promise that resolves when a majority has confirmed the entry.',
   ],
   source: 'Raft §2, §5.3',
+  step: 3,
   affects: ['replicate', 'propose', 'onReplicated'],
   signals: [
     {

@@ -13,8 +13,15 @@ export const mistake: Mistake = {
     'Don’t await between the messages of one round. Write an async function that sends to one follower and handles its reply. Call it for every peer without awaiting it. Each call must catch its own timeout.',
   ],
   source: 'Raft §2, §5.3',
+  step: 2,
   affects: ['propose', 'replicate'],
   signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'in each round, the later followers got their messages only after a wait for a silent follower',
+      seen: ({ rows }) => rows({ kind: 'delayed-peers', details: { keepsSending: true } }).length > 0,
+    },
     {
       kind: 'trace',
       weight: 4,

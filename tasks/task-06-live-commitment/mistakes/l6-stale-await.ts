@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'After every await, return unless you are still the leader and currentTerm is still the request’s term. Check before you send, and before you change matchIndex, nextIndex or commitIndex. In a loop, check in each iteration. The check inside takeReply does not protect your own code.',
   ],
   source: 'Raft §5.1, Fig. 2 (volatile state on leaders)',
+  step: 5,
   affects: ['replicate', 'propose', 'onReplicated'],
   signals: [
     {
