@@ -8,10 +8,21 @@ export const mutants = [
         replace:
           "if (command.op === 'expire') return execute(state, entry);\nfor (const { lock } of findExpired(state, _ctx)) leasesOf(state).delete(lock);",
       },
+      { find: 'return result;', replace: 'findExpired(state, _ctx);\nreturn result;' },
+    ],
+    checkpointEdits: [
+      {
+        find: 'return execute(state, entry);',
+        replace: `for (const [lock, { since, ttlMs }] of leasesOf(state))
+    if (_ctx.now() > Number(state.own[since]) + ttlMs) leasesOf(state).delete(lock);
+  state.own[entry.index] = _ctx.now();
+  return execute(state, entry);`,
+      },
     ],
   },
   {
     mistake: 'LS-LOCAL-CLOCK',
+    step: 3,
     second: true,
     edits: [
       {
@@ -105,6 +116,7 @@ export const mutants = [
   },
   {
     about: 'compares tokens as strings',
+    step: 4,
     edits: [
       {
         find: 'return token < Number(state.fences[lock] ?? 0);',
@@ -139,18 +151,21 @@ export const mutants = [
       },
     ],
   },
-  { about: 'rejects the current token', edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
-  { about: 'never reports an expiry', edits: [{ find: 'previousDeadlines[key] ?? ', replace: '' }] },
+  { about: 'rejects the current token', step: 4, edits: [{ find: 'token < Number', replace: 'token <= Number' }] },
+  { about: 'never reports an expiry', step: 3, edits: [{ find: 'previousDeadlines[key] ?? ', replace: '' }] },
   {
     about: 'expires a lease after a quarter of its ttlMs',
+    step: 3,
     edits: [{ find: 'ctx.now() + lease.ttlMs', replace: 'ctx.now() + lease.ttlMs / 4' }],
   },
   {
     about: 'makes applyEntry async',
+    step: 1,
     edits: [{ find: 'export function applyEntry', replace: 'export async function applyEntry' }],
   },
   {
     about: 'awaits between the token check and the write',
+    step: 4,
     edits: [
       { find: 'export function onWrite', replace: 'export async function onWrite' },
       {
@@ -161,6 +176,7 @@ export const mutants = [
   },
   {
     about: 'sleeps between the token check and the write',
+    step: 4,
     edits: [
       { find: 'export function onWrite', replace: 'export async function onWrite' },
       {
@@ -171,6 +187,7 @@ export const mutants = [
   },
   {
     about: 'awaits between storing the value and its token',
+    step: 4,
     edits: [
       { find: 'export function onWrite', replace: 'export async function onWrite' },
       {

@@ -55,8 +55,12 @@ export function storageRow(
 }
 
 /** Sends `second` while the handler of `first` may still be waiting. Either request may take effect first. */
-export function overlapRow(name: string, first: StorageRequest, second: StorageRequest): Row<StorageState> {
-  const reads = [read(Math.min(first.token, second.token)), read(Math.max(first.token, second.token))];
+export function overlapRow(
+  name: string,
+  first: StorageRequest,
+  second: StorageRequest,
+  reads = [read(Math.min(first.token, second.token)), read(Math.max(first.token, second.token))],
+): Row<StorageState> {
   const requests = [first, second, ...reads];
   return {
     name,

@@ -65,6 +65,15 @@ test('issues a higher fencing token with every grant', () => {
         .failOver(-20_000)
         .acquire('C3')
         .row('new-server', 'a grant after a leader change', because),
+      heldByC1()
+        .acquire('C2')
+        .release('C1', 1)
+        .acquire('C2')
+        .row(
+          'after-failure',
+          'a grant after a failed acquire',
+          'Only an acquire of a free lock gets a token, which must be higher than the last one.',
+        ),
     ],
   });
 });
@@ -96,9 +105,10 @@ test('returns the original result for a retried request', () => {
   });
 });
 
+const clockReason =
+  'Each replica applies these entries at a different time, but all replicas must get the same results.';
+
 test('expires a lease only when it applies a matching expire entry', () => {
-  const clockReason =
-    'Each replica applies these entries at a different time, but all replicas must get the same results.';
   const staleExpiryReason = 'This expire entry refers to an earlier lease, so it must not end the current lease.';
   return table({
     rule: lockRules.results,
@@ -114,18 +124,19 @@ test('expires a lease only when it applies a matching expire entry', () => {
           'An expire entry frees the lock, and a duplicate has no effect.',
         ),
       heldByC1()
-        .poll()
         .wait(5000)
         .acquire('C2')
         .renew('C1', 1)
-        .row('clock', 'a replica that applies the entries slowly', clockReason),
+        .row('clock', 'five seconds pass between two entries', clockReason),
       heldByC1()
-        .poll()
-        .wait(5000)
-        .poll()
+        .failOver()
         .acquire('C2')
-        .release('C1', 1)
-        .row('clock', 'an expiry is proposed, but not applied', clockReason),
+        .renew('C1', 1)
+        .row(
+          'snapshot',
+          'a replica starts from a snapshot',
+          'A snapshot saves only state.machine, so the leases must be there.',
+        ),
       heldByC1()
         .renew('C1', 1)
         .expire(1)
@@ -147,6 +158,24 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
     'Each lease has its own ttlMs. When that time has passed, findExpired must report the lease on every call until an entry ends or renews it.';
   const localClockReason =
     'This server doesn’t know how old the lease is, so it counts the whole ttlMs on its own clock.';
+  await table({
+    rule: lockRules.results,
+    rows: [
+      heldByC1()
+        .poll()
+        .wait(5000)
+        .acquire('C2')
+        .renew('C1', 1)
+        .row('clock', 'a replica that applies the entries slowly', clockReason),
+      heldByC1()
+        .poll()
+        .wait(5000)
+        .poll()
+        .acquire('C2')
+        .release('C1', 1)
+        .row('clock', 'an expiry is proposed, but not applied', clockReason),
+    ].map((row) => ({ ...row, explains: ['outcome'] })),
+  });
   await table({
     rule: lockRules.lease,
     rows: [
@@ -224,27 +253,71 @@ test('reports a lease as expired once its ttlMs has passed', async () => {
   await sample(anyLog, 60);
 });
 
-test('rejects stale tokens at the storage server', async () => {
-  const because =
-    'The storage server rejects only tokens below the highest one seen for that lock. A rejected request changes nothing.';
+const fenceReason =
+  'The storage server rejects only tokens below the highest one seen for that lock. A rejected request changes nothing.';
+const restartReason = 'The storage server must persist every change to a token or value before it replies.';
+
+// Step 4 ignores the tokens of reads, so no read here has a token that would matter.
+test('rejects late writes, even after a crash', async () => {
   await table({
     rule: lockRules.fencing,
     rows: [
-      storageRow('same-token', 'one holder', [read(3), write(3, 1), write(3, 0), read(3)], because),
+      storageRow('same-token', 'one holder', [read(3), write(3, 1), write(3, 0), read(3)], fenceReason),
       storageRow(
         'after-write',
         'a late write from a former holder',
         [write(9, 'x'), write(10, 'y'), write(9, 'z'), write(9, 'z'), read(10)],
-        because,
+        fenceReason,
       ),
-      storageRow('after-write', 'a late read from a former holder', [write(5, 'x'), read(3), write(4, 'y')], because),
+      storageRow('two-locks', 'two locks', [write(7, 'x'), write(2, 'y', 'b'), read(7), read(2, 'b')], fenceReason),
+      storageRow('restart', 'a crash after a write', [write(2, 'x'), 'restart', write(1, 'y'), read(2)], restartReason),
+      storageRow(
+        'restart',
+        'a crash after a write with a known token',
+        [read(2), write(2, 'x'), 'restart', read(2)],
+        restartReason,
+      ),
+      storageRow(
+        'restart',
+        'a crash after two writes with one token',
+        [write(2, 'x'), write(2, 'y'), 'restart', read(2)],
+        restartReason,
+      ),
+    ],
+  });
+  // These rows blame an await, so they run only on code that handles one request at a time correctly.
+  await table({
+    rule: lockRules.fencing,
+    rows: [
+      overlapRow('two writes overlap, the late one first', write(1, 'x'), write(2, 'y'), [read(2)]),
+      overlapRow('two writes overlap, the late one last', write(2, 'y'), write(1, 'x'), [read(2)]),
+    ],
+  });
+});
+
+test('rejects a former holder once a later one has used the value', async () => {
+  await table({
+    rule: lockRules.fencing,
+    rows: [
+      storageRow(
+        'after-write',
+        'a late read from a former holder',
+        [write(5, 'x'), read(3), write(4, 'y')],
+        fenceReason,
+      ),
       storageRow(
         'after-read',
         'a late write arrives after the new holder’s read',
         [read(1), read(2), write(1, 1), write(2, 1)],
         'A read must also raise the highest token. Otherwise the late write succeeds, and the new holder then overwrites a value that it never read.',
       ),
-      storageRow('two-locks', 'two locks', [write(7, 'x'), write(2, 'y', 'b'), read(7), read(2, 'b')], because),
+      storageRow(
+        'restart',
+        'a crash after a write of the same value',
+        [write(1, 'x'), write(2, 'x'), 'restart', read(1)],
+        restartReason,
+      ),
+      storageRow('restart', 'a crash after a read', [write(1, 'x'), read(2), 'restart', write(1, 'y')], restartReason),
     ],
   });
   // These rows blame an await, so they run only on code that handles one request at a time correctly.
@@ -255,29 +328,6 @@ test('rejects stale tokens at the storage server', async () => {
       overlapRow('the new holder writes during a late write', write(1, 'x'), write(2, 'y')),
       overlapRow('a late write arrives during the new holder’s read', read(2), write(1, 'x')),
       overlapRow('a late write arrives during the new holder’s write', write(2, 'y'), write(1, 'x')),
-    ],
-  });
-});
-
-test('keeps tokens and values when the storage server crashes', async () => {
-  const because = 'The storage server must persist every change to a token or value before it replies.';
-  await table({
-    rule: lockRules.fencing,
-    rows: [
-      storageRow('restart', 'a crash after a write', [write(2, 'x'), 'restart', write(1, 'y'), read(2)], because),
-      storageRow(
-        'restart',
-        'a crash after a write of the same value',
-        [write(1, 'x'), write(2, 'x'), 'restart', read(1)],
-        because,
-      ),
-      storageRow('restart', 'a crash after a read', [write(1, 'x'), read(2), 'restart', write(1, 'y')], because),
-      storageRow(
-        'restart',
-        'a crash after a write with a known token',
-        [read(2), write(2, 'x'), 'restart', read(2)],
-        because,
-      ),
     ],
   });
   await sample(anyAccesses, 30);

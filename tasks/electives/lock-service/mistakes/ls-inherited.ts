@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Keep deadlines in state.own. If findExpired meets a lease without one, store now plus ttlMs.',
   ],
   source: 'Burrows 2006, §2.9',
+  step: 3,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Don’t let the clock decide a result in applyEntry, and don’t free locks in findExpired. A lease expires only when an expire entry is applied.',
   ],
   source: 'Raft §2',
+  step: 1,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

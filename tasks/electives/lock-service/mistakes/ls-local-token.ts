@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Use the entry’s index, or a counter in state.machine that no new term resets. Don’t use state.own or the clock.',
   ],
   source: 'Raft §7',
+  step: 1,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'For renew and release, return not-holder unless both client and token match the current lease.',
   ],
   source: 'Burrows 2006, §2.4',
+  step: 1,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'In both handlers, change state.fences and state.values first, and call ctx.persist last.',
   ],
   source: 'Burrows 2006, §2.4',
+  step: 4,
   affects: ['onRead', 'onWrite'],
   signals: [
     {

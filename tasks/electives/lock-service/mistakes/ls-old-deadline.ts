@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Store the renewal’s ttlMs, and tie each deadline to the index of the lease’s entry.',
   ],
   source: 'Burrows 2006, §2.8',
+  step: 3,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

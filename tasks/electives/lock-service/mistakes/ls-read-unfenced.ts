@@ -12,15 +12,14 @@ export const mistake: Mistake = {
     'Store the token in onRead as you do in onWrite.',
   ],
   source: 'Burrows 2006, §2.4',
+  step: 5,
   affects: ['onRead', 'onWrite'],
   signals: [
     {
       kind: 'test',
       weight: 4,
-      says: 'the storage server accepts a stale token after a read, but not after a write',
-      seen: ({ rows }) =>
-        rows({ tag: 'after-read', kind: 'ok', details: { isAccepted: true } }).length > 0 &&
-        rows({ tag: 'after-write' }).length === 0,
+      says: 'the storage server accepts a stale token after a read with a higher token',
+      seen: ({ rows }) => rows({ tag: 'after-read', kind: 'ok', details: { isAccepted: true } }).length > 0,
     },
     {
       kind: 'rule',

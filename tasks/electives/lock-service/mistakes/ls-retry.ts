@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Check seq first, and reject a lower seq as stale. Store each client’s latest result in state.machine, including failures.',
   ],
   source: 'Raft thesis §6.3',
+  step: 2,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

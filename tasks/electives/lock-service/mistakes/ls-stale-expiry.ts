@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Record the entry’s index on every acquire and renew, and compare it with since.',
   ],
   source: 'Burrows 2006, §2.8',
+  step: 1,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Keep a counter in state.machine that is never reset, or use the entry’s index.',
   ],
   source: 'Burrows 2006, §2.4',
+  step: 1,
   affects: ['applyEntry', 'findExpired'],
   signals: [
     {

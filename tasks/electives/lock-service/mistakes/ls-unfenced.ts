@@ -12,13 +12,16 @@ export const mistake: Mistake = {
     'In both handlers, compare the tokens as numbers before changing anything. Record the token of each accepted request.',
   ],
   source: 'Burrows 2006, §2.4',
+  step: 4,
   affects: ['onRead', 'onWrite'],
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the storage server accepts a stale token after a write with a higher token',
-      seen: ({ rows }) => rows({ tag: 'after-write', kind: 'ok', details: { isAccepted: true } }).length > 0,
+      seen: ({ rows }) =>
+        rows({ tag: 'after-write', kind: 'ok', details: { isAccepted: true } }).length > 0 &&
+        rows({ tag: 'after-read' }).length === 0,
     },
     {
       kind: 'rule',
