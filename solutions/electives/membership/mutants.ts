@@ -161,7 +161,8 @@ export const mutants = [
     edits: [
       {
         find: '): ChangeReply | undefined {\n  if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm)',
-        replace: '): ChangeReply | undefined {\n  if (state.configuration.index > state.commitIndex)',
+        replace:
+          '): ChangeReply | undefined {\n  if (!changeOf(state) && state.configuration.index > state.commitIndex)',
       },
     ],
   },
@@ -182,6 +183,7 @@ export const mutants = [
     edits: [
       { find: 'if (changeOf(state)) return', replace: 'if (state.configuration.index > state.commitIndex) return' },
     ],
+    checkpointEdits: [{ find: 'changeOf(state) || ', replace: '' }],
   },
   { mistake: 'MC-TOO-EARLY', edits: [{ find: 'matchIndex < round.target', replace: 'matchIndex < 0' }] },
   {
@@ -207,6 +209,7 @@ export const mutants = [
   { mistake: 'MC-NO-TIMEOUT', second: true, edits: [{ find: 'round.number + 1', replace: 'round.number' }] },
   {
     mistake: 'MC-EARLY-REPLY',
+    step: 5,
     edits: [{ find: 'delete change.catchUp;', replace: 'finishChange(state, { ok: true }, ctx);' }],
   },
   {
@@ -254,9 +257,10 @@ export const mutants = [
       },
     ],
   },
-  { about: 'never persists a configuration', edits: [{ find: 'void ctx.persist();', replace: '' }] },
+  { about: 'never persists a configuration', step: 3, edits: [{ find: 'void ctx.persist();', replace: '' }] },
   {
     about: 'persists before it appends',
+    step: 5,
     edits: [
       { find: '  void ctx.persist();\n', replace: '' },
       { find: 'ctx.log.append(', replace: 'void ctx.persist();\nctx.log.append(' },
@@ -264,20 +268,28 @@ export const mutants = [
   },
   {
     about: 'treats half of the members as a majority',
+    step: 2,
     edits: [{ find: '.length > members.length', replace: '.length >= members.length' }],
   },
-  { about: 'removes the last member', edits: [{ find: ' || members.length === 1', replace: '' }] },
-  { about: 'does not replicate to a new server', edits: [{ find: 'return catchUp ?', replace: 'return false ?' }] },
+  { about: 'removes the last member', step: 3, edits: [{ find: ' || members.length === 1', replace: '' }] },
+  {
+    about: 'does not replicate to a new server',
+    step: 5,
+    edits: [{ find: 'return catchUp ?', replace: 'return false ?' }],
+  },
   {
     about: 'keeps the old configuration with a new snapshot',
+    step: 1,
     edits: [{ find: 'return configurationAt(state, state.lastApplied);', replace: 'return state.baseConfiguration;' }],
   },
   {
     about: 'makes isQuorum async',
+    step: 2,
     edits: [{ find: 'export function isQuorum', replace: 'export async function isQuorum' }],
   },
   {
     about: 'misnames a configuration’s field',
+    step: 3,
     edits: [{ find: "{ op: 'configure', servers }", replace: "{ op: 'configure', members: servers }" }],
   },
 ];

@@ -12,6 +12,7 @@ import {
   put,
   removeServer,
   restart,
+  sample,
   simulate,
   simulateAll,
   simulationOf,
@@ -23,6 +24,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/membership';
+import { anyChanges } from './fuzz.ts';
 import { formatSet, ids } from './query-rows.ts';
 
 const { until } = stepsWithin(3000);
@@ -182,8 +184,8 @@ test('denies votes to a removed server, but votes for a new member', () =>
     ],
   }));
 
-test('loses no committed entry when two leaders start different changes', () =>
-  simulate({
+test('loses no committed entry when two leaders start different changes', async () => {
+  await simulate({
     // Check only for lost entries, so that a failing run continues until it shows the bug's consequence.
     checkers: ['LC', 'SMS'],
     seeds: 2,
@@ -204,7 +206,17 @@ test('loses no committed entry when two leaders start different changes', () =>
       ]),
       disk: { writeMsMin: 2, writeMsMax: 2 },
     },
-  }));
+  });
+  // Code that rejects every change loses no entry either.
+  await simulate({
+    checkers,
+    seeds: 1,
+    scenario: ledByS1('S1 removes S3 without a rival', foundedBy(3), [
+      ask('S1', removeServer('S3')),
+      untilCommitted('S1', 2),
+    ]),
+  });
+});
 
 const configurations: readonly Configuration[] = [
   { servers: 4, faults: ['crash', 'reboot', 'isolate'] },
@@ -222,4 +234,5 @@ test('stays correct under random membership changes and faults', async () => {
   for (const configuration of configurations)
     await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 4 });
   await simulateAll(idleRuns(membershipSpace, { servers: 4 }));
+  await sample(anyChanges, 12);
 });

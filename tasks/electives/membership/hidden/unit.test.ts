@@ -1,5 +1,5 @@
 import { membershipRules, sample, table, test } from '#harness/suite';
-import { anyCampaign, anyChanges, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
+import { anyCampaign, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
 import { LeaderHistory } from './leader-history.ts';
 import {
   campaignRow,
@@ -270,6 +270,8 @@ test('adds a server only after it has caught up', () =>
     ],
   }));
 
+const stepDownReason = 'A deposed leader replies unknown and forgets the change.';
+
 test('carries out one change at a time', async () => {
   const overlapReason = 'Two overlapping changes can create majorities with no server in common.';
   await table({
@@ -295,18 +297,9 @@ test('carries out one change at a time', async () => {
         .row('requests before an addition is committed', overlapReason),
     ],
   });
-  const stepDownReason = 'A deposed leader replies unknown and forgets the change.';
   await table({
     rule: membershipRules.completion,
     rows: [
-      leaderOf()
-        .remove('S3')
-        .depose()
-        .elect()
-        .commit()
-        .remove('S2')
-        .commit()
-        .row('the leader steps down during a removal', stepDownReason),
       leaderOf()
         .add('S4')
         .depose()
@@ -318,7 +311,6 @@ test('carries out one change at a time', async () => {
         .row('the leader steps down during a catch-up', stepDownReason),
     ],
   });
-  await sample(anyChanges, 12);
 });
 
 test('rejects changes until it has committed an entry in its own term', () => {
@@ -348,10 +340,29 @@ test('rejects changes until it has committed an entry in its own term', () => {
   });
 });
 
-test('stays leader until its own removal is committed, then steps down', () => {
+test('ends a change when deposed, and leads until its own removal is committed', async () => {
+  await table({
+    rule: membershipRules.completion,
+    rows: [
+      leaderOf()
+        .remove('S3')
+        .depose()
+        .elect()
+        .commit()
+        .remove('S2')
+        .commit()
+        .row('the leader steps down during a removal', stepDownReason),
+      leaderOf()
+        .depose()
+        .row(
+          'the leader steps down with no change in progress',
+          'No request is unfinished, so there is no reply to send.',
+        ),
+    ],
+  });
   const because =
     'The other servers may need this leader until its removal is committed. Then the leader must step down, so that a member can take over.';
-  return table({
+  await table({
     rule: membershipRules.removedServer,
     rows: [
       leaderOf().commands(1).remove('S1').commitEarlierEntries().commit().row('the leader removes itself', because),

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Return false at a leader, and if less than the minimum election timeout has passed since heardAtMs.',
   ],
   source: 'Raft thesis §4.2.3',
+  step: 2,
   affects: ['admitsVote'],
   signals: [
     {

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Compare commitIndex with the new entry’s index. state.configuration shows that entry only after your function returns.',
   ],
   source: 'Raft thesis §4.1',
+  step: 3,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {

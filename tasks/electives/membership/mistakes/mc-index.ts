@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'The entry at array position i has the index lastDiscardedIndex + i + 1.',
   ],
   source: 'Raft thesis §5.1',
+  step: 1,
   affects: ['currentConfiguration', 'snapshotConfiguration'],
   signals: [
     {

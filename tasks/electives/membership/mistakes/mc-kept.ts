@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Don’t read state.configuration here. If the log has no configuration, return baseConfiguration.',
   ],
   source: 'Raft thesis §4.1',
+  step: 1,
   affects: ['currentConfiguration'],
   signals: [
     {

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In both phases of a change, reply unknown to the saved request and delete the change from state.own.',
   ],
   source: 'Raft thesis §4.1',
+  step: 4,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {
@@ -26,15 +27,7 @@ export const mistake: Mistake = {
     },
     {
       kind: 'test',
-      weight: -4,
-      says: 'changes also go wrong without a loss of leadership',
-      seen: ({ rows }) =>
-        rows({ test: 'removes a server, and replies once that is committed', kind: ['no-reply', 'extra-target'] })
-          .length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
+      weight: 4,
       says: 'a re-elected leader replies to a change from its earlier term',
       seen: ({ rows }) =>
         rows({

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Remove the membership check from admitsVote.',
   ],
   source: 'Raft thesis §4.1',
+  step: 2,
   affects: ['admitsVote'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Save the last index at the start of a round, and compare matchIndex with the saved value.',
   ],
   source: 'Raft thesis §4.2.1',
+  step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {

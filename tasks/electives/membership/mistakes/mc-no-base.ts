@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'If the search of the log finds nothing, return state.baseConfiguration.',
   ],
   source: 'Raft thesis §5.1',
+  step: 1,
   affects: ['currentConfiguration'],
   signals: [
     {

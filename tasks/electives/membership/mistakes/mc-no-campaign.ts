@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Also return true if the configuration’s index is above commitIndex.',
   ],
   source: 'Raft thesis §4.2.2',
+  step: 2,
   affects: ['mayCampaign'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Record when matchIndex last grew, and count the rounds. Reply timeout when either limit is exceeded.',
   ],
   source: 'Raft thesis §4.2.1',
+  step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {

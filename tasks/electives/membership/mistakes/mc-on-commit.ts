@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Search backwards from the end of the log. Neither commitIndex nor lastApplied matters here.',
   ],
   source: 'Raft thesis §4.1',
+  step: 1,
   affects: ['currentConfiguration'],
   signals: [
     {

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Filter the given servers by membership before counting, with no exception for ctx.id.',
   ],
   source: 'Raft thesis §4.2.1, §4.2.2',
+  step: 2,
   affects: ['isQuorum'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Reject both kinds of request during a catch-up, and while the configuration is uncommitted.',
   ],
   source: 'Raft thesis §4.1',
+  step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'For both kinds of request, reply not-ready unless the term at commitIndex equals currentTerm.',
   ],
   source: 'Raft thesis §4.1, corrected in 2015',
+  step: 6,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {
@@ -26,6 +27,12 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'the leader accepts a request before its no-op and an earlier change are committed',
       seen: ({ rows }) => rows({ kind: 'unexpected-entry', details: { stage: 'not-ready busy' } }).length > 0,
+    },
+    {
+      kind: 'rule',
+      weight: 0,
+      says: 'a new leader lacks a committed entry',
+      seen: ({ broke }) => broke('LC'),
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Search backwards from lastApplied, not from the end of the log.',
   ],
   source: 'Raft thesis §5.1',
+  step: 1,
   affects: ['snapshotConfiguration'],
   signals: [
     {

@@ -13,15 +13,14 @@ export const mistake: Mistake = {
     'In advanceChange, check the configuration and commitIndex, whether or not a request is pending.',
   ],
   source: 'Raft thesis §4.2.2',
+  step: 4,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the role is wrong only when the leader removes itself',
-      seen: ({ rows }) =>
-        rows({ kind: 'role', test: 'leads until its own removal is committed' }).length > 0 &&
-        rows({ kind: 'role', test: 'removes a server, and replies once that is committed' }).length === 0,
+      seen: ({ rows }) => rows({ kind: 'role', test: 'leads until its own removal is committed' }).length > 0,
     },
   ],
 };

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Record the last index and the time when a round begins. Append only if matchIndex reaches that index in time.',
   ],
   source: 'Raft thesis §4.2.1',
+  step: 5,
   affects: ['onChangeRequest', 'advanceChange', 'onSteppedDown', 'replicationTargets'],
   signals: [
     {
