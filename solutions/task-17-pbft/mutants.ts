@@ -13,6 +13,7 @@ export const mutants = [
         replace: '1 + votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
       },
     ],
+    checkpointEdits: [{ find: '+ 1 > state.config.n / 2', replace: '+ 1 >= state.config.n / 2' }],
   },
   {
     mistake: 'L17-PREPARED-COUNT',
@@ -139,6 +140,7 @@ export const mutants = [
         replace: 'votersFor(commits, accepted.digest).length < state.config.quorum - 1)',
       },
     ],
+    checkpointEdits: [{ find: '.length <= state.config.n / 2', replace: '.length < state.config.n / 2' }],
   },
   {
     mistake: 'L17-COMMIT-COUNT',
@@ -208,9 +210,13 @@ export const mutants = [
       { find: 'votersFor(slot.prepares, digest).length >=', replace: "votersFor(slot.prepares, '').length >=" },
       { find: '  const { view, digest, replica } = message;\n', replace: '  const { view, replica } = message;\n' },
     ],
+    checkpointEdits: [
+      { find: 'votersFor(slot.prepares, digest).length', replace: 'new Set(Object.values(slot.prepares).flat()).size' },
+    ],
   },
   {
     mistake: 'L17-DIGEST',
+    step: 4,
     edits: [
       {
         find: '  slot.commits = withVote(slot.commits, digest, replica);\n',
@@ -222,6 +228,9 @@ export const mutants = [
       },
       { find: 'votersFor(commits, accepted.digest).length <', replace: "votersFor(commits, '').length <" },
       { find: '  const { digest, replica } = message;\n', replace: '  const { replica } = message;\n' },
+    ],
+    checkpointEdits: [
+      { find: 'votersFor(commits, accepted.digest).length', replace: 'new Set(Object.values(commits).flat()).size' },
     ],
   },
   {
@@ -541,6 +550,7 @@ export const mutants = [
   // L17-EARLY
   {
     mistake: 'L17-EARLY',
+    step: 4,
     edits: [
       {
         find: '  const slot = slotOf(state, message);\n  slot.commits = withVote(slot.commits, digest, replica);\n',
@@ -572,6 +582,7 @@ export const mutants = [
   },
   {
     mistake: 'L17-EARLY',
+    step: 4,
     design: 'certificates',
     second: true,
     edits: [
@@ -611,6 +622,7 @@ export const mutants = [
   },
   {
     mistake: 'L17-CLIENT-VOTES',
+    step: 5,
     design: 'primary-prepares',
     second: true,
     edits: [{ find: ' || !ctx.peers.includes(message.signer)) return undefined;', replace: ') return undefined;' }],
@@ -675,7 +687,9 @@ export const mutants = [
   // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
+      { find: 'Object.values(state.log as Record<string, Slot>)', replace: 'Object.values(slots)' },
       { find: 'function slotOf(', replace: 'const slots: Record<string, Slot> = {};\n\nfunction slotOf(' },
       {
         find: '  const log = state.log as Record<string, Slot>;\n  return (log[',
@@ -685,6 +699,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 2,
     design: 'implicit-votes',
     second: true,
     edits: [
@@ -708,11 +723,13 @@ export const mutants = [
   },
   {
     about: 'awaits between checking the high watermark and assigning the next number',
+    step: 1,
     design: 'certificates',
     edits: [{ find: '  state.seq++;', replace: '  await ctx.persist();\n  state.seq++;' }],
   },
   {
     about: 'a client awaits between checking a reply’s timestamp and counting the reply',
+    step: 5,
     design: 'implicit-votes',
     edits: [
       { find: 'export function onReply(', replace: 'export async function onReply(' },
@@ -725,6 +742,7 @@ export const mutants = [
   },
   {
     about: 'a stale request overwrites the last timestamp of its client',
+    step: 4,
     edits: [
       {
         find: '  if (last && timestamp <= last.timestamp) return;\n  const result',
@@ -735,6 +753,7 @@ export const mutants = [
   },
   {
     about: 'checks that the current slot is prepared, but not the slots that it executes after it',
+    step: 4,
     edits: [
       { find: '  executeInOrder(state, ctx);', replace: '  if (slot.isPrepared) executeInOrder(state, ctx);' },
       { find: 'const { accepted, commits, isPrepared } =', replace: 'const { accepted, commits } =' },
@@ -743,6 +762,7 @@ export const mutants = [
   },
   {
     about: 'records a pre-prepare as accepted before it checks the request',
+    step: 2,
     edits: [
       {
         find: '  if (!isSignedBy(request.client, request, ctx)) return;\n  if (digest !== ctx.digest(request)) return;\n',
@@ -757,6 +777,7 @@ export const mutants = [
   },
   {
     about: 'checks whether any slot is prepared, instead of the slot to execute',
+    step: 4,
     edits: [
       {
         find: 'accepted === null || !isPrepared ||',
@@ -767,6 +788,7 @@ export const mutants = [
   },
   {
     about: 'makes one pass over the sequence numbers, sorted as strings',
+    step: 4,
     edits: [
       {
         find: '  for (;;) {\n    const seq = state.lastExecuted + 1;\n',
@@ -777,6 +799,7 @@ export const mutants = [
   },
   {
     about: 'records a request as seen before it checks the signature',
+    step: 1,
     edits: [
       {
         find: '  if (!isSignedBy(message.client, message, ctx)) return;\n  const last',
@@ -787,6 +810,7 @@ export const mutants = [
   },
   {
     about: 'ignores commits at the high watermark',
+    step: 4,
     edits: [
       {
         find: 'const { digest, replica } = message;',
@@ -796,6 +820,7 @@ export const mutants = [
   },
   {
     about: 'doesn’t verify a commit whose signature it has seen on a prepare',
+    step: 4,
     edits: [
       {
         find: 'const { digest, replica } = message;\n  if (!hasValidViewAndSeq(state, message) || !isSignedByReplica(message, ctx))',
@@ -810,14 +835,17 @@ export const mutants = [
   },
   {
     about: 'replies always name view 0',
+    step: 4,
     edits: [{ find: "'reply' as const, view: state.view", replace: "'reply' as const, view: 0" }],
   },
   {
     about: 'replaces a falsy result with null',
+    step: 4,
     edits: [{ find: 'ctx.execute(seq, request);', replace: 'ctx.execute(seq, request) || null;' }],
   },
   {
     about: 'treats a vote from S1 as a duplicate if S10 has voted',
+    step: 5,
     edits: [{ find: 'voters.includes(replica)', replace: 'voters.join().includes(replica)' }],
   },
 ];

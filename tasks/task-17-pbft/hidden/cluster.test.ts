@@ -9,7 +9,6 @@ import {
   putOp,
   release,
   requestOf,
-  sample,
   say,
   signedBy,
   simulate,
@@ -23,7 +22,6 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/task-17-pbft';
-import { replicaTarget } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -247,7 +245,16 @@ const impersonation: Scenario = puppetScenario('the primary sends prepares under
   ),
 ]);
 
-/** Checks safety only, because a Byzantine primary can prevent progress. */
+/** A quorum must not be so large that the correct replicas can't form it. */
+const twoSilentBackups: Scenario = {
+  name: 'seven replicas; the primary is correct, and S6 and S7 are silent',
+  servers: 7,
+  clients: 1,
+  adversaries: { S6: { do: 'silent' }, S7: { do: 'silent' } },
+  script: [invokes('C1', putOp('x', 1)), untilExecuted([...allReplicas, 'S5'], 1)],
+};
+
+/** Only the last scenario requires progress, because a Byzantine primary can prevent it. */
 test('keeps replicas in agreement when the primary equivocates', () =>
   runScenarios(
     [
@@ -276,6 +283,7 @@ test('keeps replicas in agreement when the primary equivocates', () =>
         servers: 7,
         adversaries: { S1: { do: 'equivocate', to: ['S2', 'S3', 'S4'] }, S7: { do: 'double-vote' } },
       },
+      twoSilentBackups,
     ],
     4,
   ));
@@ -341,8 +349,8 @@ const clientRetries: Scenario = {
   ...mustComplete,
 };
 
-test('executes in the same order on all replicas despite late messages', async () => {
-  await runScenarios(
+test('executes in the same order on all replicas despite late messages', () =>
+  runScenarios(
     [
       lateVotes,
       reversedDelivery,
@@ -358,9 +366,7 @@ test('executes in the same order on all replicas despite late messages', async (
       },
     ],
     3,
-  );
-  await sample(replicaTarget, 14);
-});
+  ));
 
 // The client.
 

@@ -30,8 +30,7 @@ const handlers = {
   'commit': 'onCommit',
 };
 
-function drawReplica(random: Random): Replica {
-  const f = random.pick([1, 1, 1, 1, 2, 2, 3, 4]);
+function drawReplica(random: Random, f: number): Replica {
   const servers = replicasOf(3 * f + 1);
   const view = random.chance(0.5) ? random.between(1, 14) : 0;
   const primary = primaryOf(view, servers.length);
@@ -91,9 +90,9 @@ function drawSlot(random: Random, replica: Replica, request: Signed<PbftRequest>
   return random.chance(0.3) ? messages.toSpliced(random.between(0, messages.length), 0, request) : messages;
 }
 
-function drawReplicaRow(random: Random): Row<PbftState> {
-  const replica = drawReplica(random);
-  const { self, servers, primary, view, low, high, f } = replica;
+function drawReplicaRow(random: Random, f: number): Row<PbftState> {
+  const replica = drawReplica(random, f);
+  const { self, servers, primary, view, low, high } = replica;
   const firstTimestamp = drawCounter(random, 1);
   const requests: Signed<PbftRequest>[] = [];
   const senders = clients.slice(0, random.between(1, clients.length));
@@ -185,7 +184,13 @@ function drawClientRow(random: Random): Row<PbftClientState> {
   };
 }
 
-export const replicaTarget = property({ rule: pbftRules.normalCase, row: drawReplicaRow, weight: 4 });
+export const replicaTarget = property({
+  rule: pbftRules.normalCase,
+  row: (random) => drawReplicaRow(random, random.pick([1, 1, 1, 1, 2, 2, 3, 4])),
+  weight: 4,
+});
+/** Among four replicas, a majority is 2f + 1, so these cases don't need step 6. */
+export const fourReplicaTarget = property({ rule: pbftRules.normalCase, row: (random) => drawReplicaRow(random, 1) });
 export const clientTarget = property({ rule: pbftRules.replies, row: drawClientRow, weight: 4 });
 
 export const targets: readonly FuzzTarget[] = [swarm(pbftSpace), replicaTarget, clientTarget];

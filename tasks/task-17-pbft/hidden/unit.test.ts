@@ -25,7 +25,7 @@ import type {
   PrePrepare,
   Signed,
 } from '#tasks/task-17-pbft';
-import { clientTarget } from './fuzz.ts';
+import { clientTarget, fourReplicaTarget, replicaTarget } from './fuzz.ts';
 
 type Outcome = CallOutcome<PbftState>;
 type ReplicaRow = Row<PbftState>;
@@ -41,12 +41,25 @@ const clients: readonly NodeId[] = ['C1', 'C2'];
 const [requestA, requestB] = [requestOf('C1', 1), requestOf('C2', 1)];
 const [a, b] = [ballots(requestA), ballots(requestB)];
 
+// The size of a quorum is the subject of step 6. Earlier rules and rows hold for both a majority and 2f + 1.
+const preparedByQuorum = {
+  ...pbftRules.prepared,
+  name: 'A request is prepared once it has a pre-prepare and matching votes from a quorum',
+};
+const committedByQuorum = {
+  ...pbftRules.committed,
+  name: 'A request is committed once it is prepared and has matching commits from a quorum',
+};
+
 // Delivering messages and inspecting effects.
 
 const deliverRequest = (message: unknown): Call => ({ call: 'onRequest', with: message });
 const deliverPrePrepare = (message: unknown): Call => ({ call: 'onPrePrepare', with: message });
 const deliverPrepare = (message: unknown): Call => ({ call: 'onPrepare', with: message });
 const deliverCommit = (message: unknown): Call => ({ call: 'onCommit', with: message });
+
+/** Lets the next call start while this one awaits. */
+const overlapping = (call: Call): Call => ({ ...call, mayWait: true, defersWrites: true, timers: 0 });
 
 interface Sent {
   readonly to: NodeId;
@@ -92,6 +105,17 @@ function replicaRow(
   check: NonNullable<ReplicaRow['check']>,
 ): ReplicaRow {
   return { ...row, self, servers, clients, state, check };
+}
+
+/** Requires the copies of one message to go to every other replica. */
+function checkMulticast(
+  { self = 'S2', servers = fourReplicas }: Pick<Example, 'self' | 'servers'>,
+  copies: readonly Sent[],
+): string | undefined {
+  const missed = servers.find((id) => id !== self && !copies.some(({ to }) => to === id));
+  return (
+    missed && `it doesn’t send its ${copies[0]?.message.type} to ${missed}; expected a multicast to all other replicas`
+  );
 }
 
 // Requests.
@@ -155,31 +179,31 @@ const checkNoGaps: NonNullable<ReplicaRow['check']> = (outcomes) => {
     : {
         kind: 'sequence-gap',
         message: `it assigned sequence number ${assigned[missing]}; expected ${missing + 1} next`,
+        details: { isAfterFirst: missing > 0 },
       };
+};
+
+/** Doesn't require a second pre-prepare, because a primary may wait until it has executed the first request. */
+const checkNoReuse: NonNullable<ReplicaRow['check']> = (outcomes) => {
+  const sent = sentBy(outcomes, 'pre-prepare').map(({ message }) => message);
+  const reused = sent.find((one) => sent.some((other) => other.seq === one.seq && other.digest !== one.digest));
+  return reused && `it assigned sequence number ${reused.seq} to two different requests`;
 };
 
 test('assigns a sequence number to each correctly signed client request', () =>
   table({
     rule: pbftRules.requests,
     rows: [
-      assignmentRow(
-        {
-          name: 'one request',
-          calls: [deliverRequest(requestA)],
-          because: 'The primary assigns sequence number 1 and sends a pre-prepare to every backup.',
-        },
-        [{ seq: 1, request: requestA }],
-      ),
-      assignmentRow(
-        {
-          name: 'two requests',
-          calls: [...bothRequests.map(deliverRequest), ...backupVotes(requestA)],
-          because: 'The second request gets the next sequence number.',
-        },
-        [
-          { seq: 1, request: requestA },
-          { seq: 2, request: requestB },
-        ],
+      tagged(
+        'single-request',
+        assignmentRow(
+          {
+            name: 'one request',
+            calls: [deliverRequest(requestA)],
+            because: 'The primary assigns sequence number 1 and sends a pre-prepare to every backup.',
+          },
+          [{ seq: 1, request: requestA }],
+        ),
       ),
       assignmentRow(
         {
@@ -190,6 +214,24 @@ test('assigns a sequence number to each correctly signed client request', () =>
           because: 'The pre-prepare must carry the primary’s current view, which is view 1.',
         },
         [{ view: 1, seq: 1, request: requestA }],
+      ),
+      assignmentRow(
+        {
+          name: 'eight numbers are already assigned and executed',
+          state: { seq: 8, lastExecuted: 8, low: 8, high: 108 },
+          calls: [deliverRequest(requestA)],
+          because: 'The request gets the number after state.seq.',
+        },
+        [{ seq: 9, request: requestA }],
+      ),
+      replicaRow(
+        {
+          name: 'two clients send a request each',
+          self: 'S1',
+          calls: bothRequests.map(deliverRequest),
+          because: 'Each request gets its own sequence number, without gaps.',
+        },
+        (outcomes) => checkNoReuse(outcomes) ?? checkNoGaps(outcomes),
       ),
       assignmentRow(
         {
@@ -242,17 +284,6 @@ test('assigns a sequence number to each correctly signed client request', () =>
       ),
       assignmentRow(
         {
-          name: 'a client sends request 10 after the backups have voted for its request 9',
-          calls: [deliverRequest(request9), ...backupVotes(request9), deliverRequest(request10)],
-          because: 'Timestamp 10 is later than timestamp 9, so this is a new request.',
-        },
-        [
-          { seq: 1, request: request9 },
-          { seq: 2, request: request10 },
-        ],
-      ),
-      assignmentRow(
-        {
           name: 'a backup receives a request',
           self: 'S3',
           calls: [deliverRequest(requestA)],
@@ -268,6 +299,19 @@ test('assigns a sequence number to each correctly signed client request', () =>
           because: 'No backup would accept a number above the high watermark.',
         },
         [{ seq: 1, request: requestA }],
+      ),
+      replicaRow(
+        {
+          name: 'one sequence number is left, and two requests arrive at once',
+          self: 'S1',
+          state: { high: 1 },
+          calls: [overlapping(deliverRequest(requestA)), deliverRequest(requestB)],
+          because: 'Only one request may get the last number, even if the other arrives during an await.',
+        },
+        (outcomes) =>
+          sentBy(outcomes, 'pre-prepare').some(({ message }) => message.seq > 1)
+            ? 'it assigned a sequence number above the high watermark'
+            : checkNoReuse(outcomes),
       ),
     ],
   }));
@@ -301,20 +345,18 @@ function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample):
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
-    return (
-      wrong &&
-      `its prepare is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`
-    );
+    if (!wrong) return checkMulticast(example, sentBy(outcomes, 'prepare'));
+    return `its prepare is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`;
   });
 }
 
 function rejectsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
   return replicaRow({ ...example, calls: [...before, deliverPrePrepare(prePrepare)] }, (outcomes) =>
-    preparedDigests(outcomes, view, seq).includes(proposedDigest)
+    sentBy(outcomes, 'prepare').some(({ message }) => before.length === 0 || message.digest === proposedDigest)
       ? {
           kind: 'unexpected-prepare',
-          message: `it sent a prepare for view ${view}, sequence number ${seq}; expected it to reject this pre-prepare`,
+          message: `it sent a prepare; expected it to reject this pre-prepare for view ${view}, sequence number ${seq}`,
         }
       : undefined,
   );
@@ -390,6 +432,11 @@ test('accepts a pre-prepare only if it passes every check', () =>
         because: 'This replica is in view 1.',
       }),
       rejectsRow({
+        name: 'the primary of view 0 signs a pre-prepare for view 4',
+        prePrepare: messagesAt(1, 4).prePrepare('S1'),
+        because: 'This replica is in view 0.',
+      }),
+      rejectsRow({
         name: 'the digest belongs to a different request',
         prePrepare: signedBy('S1', { ...a.prePrepare(), digest: b.digest }),
         because: 'The pre-prepare’s digest does not match its request.',
@@ -424,31 +471,17 @@ test('accepts only one pre-prepare per view and sequence number', () =>
   table({
     rule: pbftRules.prePrepare,
     rows: [
+      acceptsRow({
+        name: 'the same pre-prepare arrives twice',
+        before: [deliverPrePrepare(a.prePrepare())],
+        prePrepare: a.prePrepare(),
+        because: 'The first copy is valid, so this backup multicasts its prepare.',
+      }),
       tagged(
         'conflicting-pre-prepare',
         rejectsRow({
           name: 'a second request for the same sequence number',
           before: [deliverPrePrepare(a.prePrepare())],
-          prePrepare: b.prePrepare(),
-          because:
-            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
-        }),
-      ),
-      tagged(
-        'conflicting-pre-prepare',
-        rejectsRow({
-          name: 'a second request for the same sequence number, after prepares for the first',
-          before: [deliverPrePrepare(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(deliverPrepare)],
-          prePrepare: b.prePrepare(),
-          because:
-            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
-        }),
-      ),
-      tagged(
-        'conflicting-pre-prepare',
-        rejectsRow({
-          name: 'a second request for the same sequence number, after prepares and commits for the first',
-          before: commitCalls(requestA, 1),
           prePrepare: b.prePrepare(),
           because:
             'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
@@ -472,6 +505,384 @@ test('accepts only one pre-prepare per view and sequence number', () =>
         prePrepare: a.prePrepare(),
         because: 'The earlier pre-prepare is invalid, so it must leave this sequence number free.',
       }),
+      acceptsRow({
+        name: 'a valid pre-prepare follows one with a forged request',
+        before: [deliverPrePrepare(ballots(signedBy('S1', requestB)).prePrepare())],
+        prePrepare: a.prePrepare(),
+        because: 'The earlier pre-prepare is invalid, so it must leave this sequence number free.',
+      }),
+      tagged(
+        'conflicting-pre-prepare',
+        replicaRow(
+          {
+            name: 'two requests for the same sequence number arrive at once',
+            calls: [overlapping(deliverPrePrepare(a.prePrepare())), deliverPrePrepare(b.prePrepare())],
+            because: 'A backup must accept only one pre-prepare per slot, even if another arrives during an await.',
+          },
+          (outcomes) =>
+            preparedDigests(outcomes, 0, 1).length > 1
+              ? { kind: 'unexpected-prepare', message: 'it sent prepares for both requests' }
+              : undefined,
+        ),
+      ),
+    ],
+  }));
+
+// Prepared.
+
+/** Requires a commit for `expectedDigest` at `seq` in the replica's view if and only if `isPrepared`. */
+function isPreparedRow(
+  { seq = 1, ...example }: Example & { readonly seq?: number },
+  isPrepared: boolean,
+  expectedDigest = a.digest,
+): ReplicaRow {
+  const self = example.self ?? 'S2';
+  const view = example.state?.view ?? 0;
+  return replicaRow({ ...example, explains: ['no-commit', 'unexpected-commit'] }, (outcomes) => {
+    const commits = sentBy(outcomes, 'commit').filter(
+      ({ message }) => message.view === view && message.seq === seq && message.digest === expectedDigest,
+    );
+    if (isPrepared && commits.length === 0)
+      return {
+        kind: 'no-commit',
+        message: `it sends no commit for this request (view ${view}, sequence number ${seq}), although it is prepared`,
+      };
+    if (!isPrepared && commits.length > 0)
+      return {
+        kind: 'unexpected-commit',
+        message: `it sends a commit for sequence number ${seq}, although that request is not prepared`,
+      };
+    const wrong = commits.find(
+      ({ message }) =>
+        !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
+    );
+    if (!wrong) return isPrepared ? checkMulticast(example, commits) : undefined;
+    return `its commit is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`;
+  });
+}
+
+const prePrepareA = deliverPrePrepare(a.prePrepare());
+const preparesBy = (...replicas: readonly NodeId[]): readonly Call[] =>
+  replicas.map((id) => deliverPrepare(a.prepare(id)));
+const commitsBy = (...replicas: readonly NodeId[]): readonly Call[] =>
+  replicas.map((id) => deliverCommit(a.commit(id)));
+
+/** Delivers the pre-prepare of view 1, whose primary is S2, and then prepares from `replicas`. */
+const viewOneCalls = (...replicas: readonly NodeId[]): readonly Call[] => [
+  deliverPrePrepare(messagesAt(1, 1).prePrepare('S2')),
+  ...replicas.map((id) => deliverPrepare(messagesAt(1, 1).prepare(id))),
+];
+
+test('sends a commit as soon as a quorum has voted', () =>
+  table({
+    rule: preparedByQuorum,
+    rows: [
+      isPreparedRow(
+        {
+          name: 'four replicas: the pre-prepare, and prepares from S2 and S3',
+          calls: [prePrepareA, ...preparesBy('S1', 'S3')],
+          because:
+            'S2’s own prepare counts too. With S3’s and the pre-prepare, that makes three votes of four, so S2 must send a commit.',
+        },
+        true,
+      ),
+      isPreparedRow(
+        {
+          name: 'four replicas: S2 has only its own prepare',
+          calls: [prePrepareA],
+          because: 'Only the primary and S2 have voted, and two of four are not a quorum.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'four replicas: prepares from S2 and the primary',
+          calls: [prePrepareA, ...preparesBy('S1')],
+          because: 'The primary counts once, even if it also sends a prepare. Two of four are not a quorum.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'four replicas: S2 receives a copy of its own prepare',
+          calls: [prePrepareA, ...preparesBy('S2', 'S2')],
+          because: 'S2’s own prepare counts once, even if S2 also receives it.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'seven replicas: a prepare from S2, and four copies of S3’s prepare',
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S3', 'S3', 'S1', 'S3', 'S3')],
+          because: 'Each backup counts only once.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'seven replicas: prepares from S2, S3, S4 and S5',
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5')],
+          because: 'The primary and four backups have voted, and five of seven are a quorum.',
+        },
+        true,
+      ),
+      isPreparedRow(
+        {
+          name: '31 replicas: prepares from S2, S3 and S4',
+          servers: thirtyOneReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
+          because: 'Four of 31 replicas are not a quorum.',
+        },
+        false,
+      ),
+      tagged(
+        'without-pre-prepare',
+        isPreparedRow(
+          {
+            name: 'prepares from all others, but no pre-prepare',
+            calls: preparesBy('S1', 'S3', 'S4'),
+            because: 'A replica is not prepared until it has the pre-prepare, which carries the request.',
+          },
+          false,
+        ),
+      ),
+      isPreparedRow(
+        {
+          name: 'the primary receives a prepare from S2',
+          self: 'S1',
+          calls: [deliverRequest(requestA), ...preparesBy('S2')],
+          because: 'Only the primary and S2 have voted, and two of four are not a quorum.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'the primary receives prepares from S2 and S3',
+          self: 'S1',
+          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S3')],
+          because: 'The primary’s own pre-prepare and the two prepares are a quorum, so the request is prepared.',
+        },
+        true,
+      ),
+      isPreparedRow(
+        {
+          name: 'the primary receives S2’s prepare twice',
+          self: 'S1',
+          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S2')],
+          because: 'Each backup counts only once.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'view 1: prepares from S3 and from the primary, S2',
+          self: 'S3',
+          state: { view: 1 },
+          calls: viewOneCalls('S2'),
+          because: 'S2 is the primary of view 1, and counts only once. Two of four are not a quorum.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'view 1, with S2 as primary: prepares from S3 and S1',
+          self: 'S3',
+          state: { view: 1 },
+          calls: viewOneCalls('S2', 'S1'),
+          because: 'S1 is a backup in this view, so its prepare counts. S1, S2 and S3 are a quorum.',
+        },
+        true,
+      ),
+      isPreparedRow(
+        {
+          name: 'the same prepare is forwarded several times',
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S3', 'S3')],
+          because: 'S3 signed this prepare, so it counts as one vote from S3, even if other replicas forward it.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'sequence number 1 is prepared after 2',
+          calls: [...prepareCalls(requestB, 2), ...prepareCalls(requestA, 1)],
+          because: 'Each slot has its own votes and its own commit.',
+        },
+        true,
+      ),
+      isPreparedRow(
+        {
+          name: 'the highest allowed sequence number is prepared first',
+          state: { high: 10 },
+          seq: 10,
+          calls: prepareCalls(requestA, 10),
+          because: 'A replica sends its commit as soon as a slot is prepared, up to and including the high watermark.',
+        },
+        true,
+      ),
+      tagged(
+        'early-votes',
+        isPreparedRow(
+          {
+            name: 'prepares arrive before the pre-prepare',
+            calls: [...preparesBy('S1', 'S3', 'S4'), prePrepareA],
+            because: 'Messages can be reordered. Early prepares count as soon as the pre-prepare arrives.',
+          },
+          true,
+        ),
+      ),
+    ],
+  }));
+
+const preparesByAllPeers = (view: number, seq: number): readonly Call[] =>
+  ['S1', 'S3', 'S4'].map((id) => deliverPrepare(ballots(requestA, { view, seq }).prepare(id)));
+
+const impersonatedVotes = (signer: NodeId, replica: NodeId) => ({
+  prepare: deliverPrepare(signedBy(signer, { ...a.prepare(replica) })),
+  commit: deliverCommit(signedBy(signer, { ...a.commit(replica) })),
+});
+
+const victims: readonly NodeId[] = ['S3', 'S4', 'S5', 'S6'];
+
+test('counts only signed prepares that match the first pre-prepare', async () => {
+  await table({
+    rule: pbftRules.votes,
+    rows: [
+      tagged(
+        'mixed-digests',
+        isPreparedRow(
+          {
+            name: 'four replicas: S3’s prepare has a different digest',
+            calls: [prePrepareA, deliverPrepare(a.prepare('S1')), deliverPrepare(b.prepare('S3'))],
+            because: 'S3 has voted for another request.',
+          },
+          false,
+        ),
+      ),
+      isPreparedRow(
+        {
+          name: 'seven replicas: prepares arrive for digests A, B, A and A',
+          servers: sevenReplicas,
+          calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5', 'S6')],
+          because: 'S2’s own prepare counts too, and so does the pre-prepare. That makes five votes for this digest.',
+        },
+        true,
+      ),
+      isPreparedRow(
+        {
+          name: 'the other replicas’ prepares are for sequence number 2',
+          calls: [prePrepareA, ...preparesByAllPeers(0, 2)],
+          because: 'A vote for a different view or sequence number doesn’t count.',
+        },
+        false,
+      ),
+      isPreparedRow(
+        {
+          name: 'the other replicas’ prepares are for view 1',
+          calls: [prePrepareA, ...preparesByAllPeers(1, 1)],
+          because: 'A vote for a different view or sequence number doesn’t count.',
+        },
+        false,
+      ),
+      tagged(
+        'mixed-digests',
+        isPreparedRow(
+          {
+            name: 'S3’s prepare has a different digest, and arrives before the pre-prepare',
+            calls: [deliverPrepare(b.prepare('S3')), prePrepareA, ...preparesBy('S1')],
+            because: 'S3 has voted for another request.',
+          },
+          false,
+        ),
+      ),
+      isPreparedRow(
+        {
+          name: 'a prepare for another digest arrives first, then the pre-prepare and matching prepares',
+          calls: [deliverPrepare(b.prepare('S4')), prePrepareA, ...preparesBy('S1', 'S3')],
+          because: 'The pre-prepare decides which digest counts. The primary, S2 and S3 have voted for it.',
+        },
+        true,
+      ),
+      ...[
+        isPreparedRow(
+          {
+            name: 'the primary signs a prepare in the name of S3',
+            calls: [prePrepareA, impersonatedVotes('S1', 'S3').prepare],
+            because: 'S1 signed this prepare, and a prepare from the primary doesn’t count.',
+          },
+          false,
+        ),
+        isPreparedRow(
+          {
+            name: 'S7 signs prepares under the names of four replicas',
+            servers: sevenReplicas,
+            calls: [prePrepareA, ...preparesBy('S1'), ...victims.map((id) => impersonatedVotes('S7', id).prepare)],
+            because: 'One replica signed all these votes, so they can’t count as votes from different replicas.',
+          },
+          false,
+        ),
+        isPreparedRow(
+          {
+            name: 'prepares that carry another replica’s signature',
+            servers: sevenReplicas,
+            calls: [
+              prePrepareA,
+              ...victims.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id })),
+            ],
+            because: 'These votes don’t count, because each vote names a replica that did not sign it.',
+          },
+          false,
+        ),
+        isPreparedRow(
+          {
+            name: 'prepares whose sequence number was changed after signing',
+            servers: sevenReplicas,
+            calls: [
+              prePrepareA,
+              ...victims.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
+              ...preparesBy('S1'),
+            ],
+            because: 'These votes don’t count, because their signatures are for sequence number 2.',
+          },
+          false,
+        ),
+      ].map((row) => tagged('forged-vote', row)),
+      tagged(
+        'signed-by-client',
+        isPreparedRow(
+          {
+            name: 'two clients sign prepares, in their own names',
+            calls: [prePrepareA, ...preparesBy('C1', 'C2')],
+            because: 'The signatures are valid, but the signers are not replicas.',
+          },
+          false,
+        ),
+      ),
+      isPreparedRow(
+        {
+          name: 'S4 forges S3’s prepare for another request, and then S3’s own prepare arrives',
+          calls: [prePrepareA, deliverPrepare(signedBy('S4', b.prepare('S3'))), ...preparesBy('S1', 'S3')],
+          because: 'The valid votes of the primary, S2 and S3 are a quorum. A forged vote must not cancel any of them.',
+        },
+        true,
+      ),
+    ],
+  });
+  await table({
+    rule: pbftRules.prePrepare,
+    rows: [
+      tagged(
+        'conflicting-pre-prepare',
+        rejectsRow({
+          name: 'a second request for the same sequence number, after prepares for the first',
+          before: [deliverPrePrepare(a.prePrepare()), ...[a.prepare('S3'), a.prepare('S4')].map(deliverPrepare)],
+          prePrepare: b.prePrepare(),
+          because:
+            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
+        }),
+      ),
       isPreparedRow(
         {
           name: 'two conflicting pre-prepares, then prepares for the first',
@@ -494,414 +905,8 @@ test('accepts only one pre-prepare per view and sequence number', () =>
         b.digest,
       ),
     ],
-  }));
-
-// Prepared.
-
-/** Requires a commit for `expectedDigest` at sequence number 1 of the replica's view if and only if `isPrepared`. */
-function isPreparedRow(example: Example, isPrepared: boolean, expectedDigest = a.digest): ReplicaRow {
-  const self = example.self ?? 'S2';
-  const view = example.state?.view ?? 0;
-  return replicaRow({ ...example, explains: ['no-commit', 'unexpected-commit'] }, (outcomes) => {
-    const commits = sentBy(outcomes, 'commit').filter(
-      ({ message }) => message.view === view && message.seq === 1 && message.digest === expectedDigest,
-    );
-    if (isPrepared && commits.length === 0)
-      return {
-        kind: 'no-commit',
-        message: `it sends no commit for this request (view ${view}, sequence number 1), although it is prepared`,
-      };
-    if (!isPrepared && commits.length > 0)
-      return {
-        kind: 'unexpected-commit',
-        message: 'it sends a commit for sequence number 1, although that request is not prepared',
-      };
-    const wrong = commits.find(
-      ({ message }) =>
-        !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
-    );
-    return (
-      wrong &&
-      `its commit is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`
-    );
   });
-}
-
-const prePrepareA = deliverPrePrepare(a.prePrepare());
-const preparesBy = (...replicas: readonly NodeId[]): readonly Call[] =>
-  replicas.map((id) => deliverPrepare(a.prepare(id)));
-const commitsBy = (...replicas: readonly NodeId[]): readonly Call[] =>
-  replicas.map((id) => deliverCommit(a.commit(id)));
-
-/** Delivers the pre-prepare of view 1, whose primary is S2, and then prepares from `replicas`. */
-const viewOneCalls = (...replicas: readonly NodeId[]): readonly Call[] => [
-  deliverPrePrepare(messagesAt(1, 1).prePrepare('S2')),
-  ...replicas.map((id) => deliverPrepare(messagesAt(1, 1).prepare(id))),
-];
-
-test('sends a commit only after matching prepares from 2f backups', () =>
-  table({
-    rule: pbftRules.prepared,
-    rows: [
-      isPreparedRow(
-        {
-          name: 'four replicas: the pre-prepare, and prepares from S2 and S3',
-          calls: [prePrepareA, ...preparesBy('S1', 'S3')],
-          because: 'S2’s own prepare counts too. With S3’s, that makes 2f prepares, so S2 must send a commit.',
-        },
-        true,
-      ),
-      isPreparedRow(
-        {
-          name: 'four replicas: S2 has only its own prepare',
-          calls: [prePrepareA],
-          because: 'Only S2 itself has sent a prepare. Being prepared requires prepares from 2f backups.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'four replicas: prepares from S2 and the primary',
-          calls: [prePrepareA, ...preparesBy('S1')],
-          because: 'A prepare from the primary doesn’t count. S2 has only its own prepare, but needs 2f = 2.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'four replicas: S2 receives a copy of its own prepare',
-          calls: [prePrepareA, ...preparesBy('S2', 'S2')],
-          because: 'S2’s own prepare counts once, even if S2 also receives it.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'seven replicas: prepares from S2, S3, S4 and the primary',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
-          because:
-            'Only 2f − 1 backups have sent a prepare, but 2f are required. A prepare from the primary doesn’t count.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'seven replicas: a prepare from S2, and four copies of S3’s prepare',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S3', 'S3', 'S1', 'S3', 'S3')],
-          because: 'Each backup counts only once.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'seven replicas: prepares from S2, S3, S4 and S5',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5')],
-          because:
-            'The pre-prepare and prepares from 2f backups form a certificate. Any two such certificates share a correct replica.',
-        },
-        true,
-      ),
-      isPreparedRow(
-        {
-          name: '31 replicas: prepares from S2, S3 and S4',
-          servers: thirtyOneReplicas,
-          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
-          because: 'With f = 10, being prepared requires prepares from 20 backups.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'sequence number 1 is prepared after 2 is committed',
-          calls: [...commitCalls(requestB, 2), prePrepareA, ...preparesBy('S1', 'S3')],
-          because:
-            'Messages can be reordered. The replica must send a commit for sequence number 1, even after its commit for sequence number 2.',
-        },
-        true,
-      ),
-      tagged(
-        'without-pre-prepare',
-        isPreparedRow(
-          {
-            name: 'prepares from all others, but no pre-prepare',
-            calls: preparesBy('S1', 'S3', 'S4'),
-            because: 'A replica is not prepared until it has the pre-prepare, which carries the request.',
-          },
-          false,
-        ),
-      ),
-      isPreparedRow(
-        {
-          name: 'the primary receives a prepare from S2',
-          self: 'S1',
-          calls: [deliverRequest(requestA), ...preparesBy('S2')],
-          because: 'Only S2’s prepare counts. Being prepared requires prepares from 2f backups.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'the primary receives prepares from S2 and S3',
-          self: 'S1',
-          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S3')],
-          because: 'The primary has prepares from 2f backups (S2 and S3), so the request is prepared.',
-        },
-        true,
-      ),
-      isPreparedRow(
-        {
-          name: 'the primary receives S2’s prepare twice',
-          self: 'S1',
-          calls: [deliverRequest(requestA), ...preparesBy('S2', 'S2')],
-          because: 'Each backup counts only once.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'view 1: prepares from S3 and from the primary, S2',
-          self: 'S3',
-          state: { view: 1 },
-          calls: viewOneCalls('S2'),
-          because:
-            'S2 is the primary of view 1, so its prepare doesn’t count. S3 has only its own prepare, but needs 2f = 2.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'view 1, with S2 as primary: prepares from S3 and S1',
-          self: 'S3',
-          state: { view: 1 },
-          calls: viewOneCalls('S2', 'S1'),
-          because: 'S1 is a backup in this view, so its prepare counts. S1 and S3 provide the required 2f prepares.',
-        },
-        true,
-      ),
-    ],
-  }));
-
-const preparesByAllPeers = (view: number, seq: number): readonly Call[] =>
-  ['S1', 'S3', 'S4'].map((id) => deliverPrepare(ballots(requestA, { view, seq }).prepare(id)));
-
-test('counts only votes with the same view, sequence number and digest', () =>
-  table({
-    rule: pbftRules.votes,
-    rows: [
-      tagged(
-        'mixed-digests',
-        isPreparedRow(
-          {
-            name: 'four replicas: S3’s prepare has a different digest',
-            calls: [prePrepareA, deliverPrepare(a.prepare('S1')), deliverPrepare(b.prepare('S3'))],
-            because: 'S3 has voted for another request.',
-          },
-          false,
-        ),
-      ),
-      tagged(
-        'mixed-digests',
-        isPreparedRow(
-          {
-            name: 'seven replicas: prepares arrive for digests A, B and A',
-            servers: sevenReplicas,
-            calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5')],
-            because: 'Including S2, three backups have prepared this digest, but 2f = 4 are required.',
-          },
-          false,
-        ),
-      ),
-      isPreparedRow(
-        {
-          name: 'seven replicas: prepares arrive for digests A, B, A and A',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5', 'S6')],
-          because: 'S2’s own prepare counts too, which makes 2f = 4 prepares for this digest.',
-        },
-        true,
-      ),
-      isPreparedRow(
-        {
-          name: 'the other replicas’ prepares are for sequence number 2',
-          calls: [prePrepareA, ...preparesByAllPeers(0, 2)],
-          because: 'A vote for a different view or sequence number doesn’t count.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'the other replicas’ prepares are for view 1',
-          calls: [prePrepareA, ...preparesByAllPeers(1, 1)],
-          because: 'A vote for a different view or sequence number doesn’t count.',
-        },
-        false,
-      ),
-      tagged(
-        ['mixed-digests', 'mixed-commit-digests'],
-        executedRow(
-          {
-            name: 'two commits are for another digest',
-            calls: [
-              prePrepareA,
-              ...preparesBy('S1', 'S3'),
-              deliverCommit(b.commit('S1')),
-              deliverCommit(a.commit('S3')),
-              deliverCommit(b.commit('S4')),
-            ],
-            because: 'Only S2 and S3 sent commits for this digest, but 2f + 1 = 3 are required.',
-          },
-          [],
-        ),
-      ),
-      executedRow(
-        {
-          name: 'the commits are for sequence number 2',
-          calls: [
-            prePrepareA,
-            ...preparesBy('S1', 'S3'),
-            ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(2).commit(id))),
-          ],
-          because: 'A vote for a different view or sequence number doesn’t count.',
-        },
-        [],
-      ),
-      executedRow(
-        {
-          name: 'the commits are for view 1',
-          calls: [
-            prePrepareA,
-            ...preparesBy('S1', 'S3'),
-            ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(1, 1).commit(id))),
-          ],
-          because: 'A vote for a different view or sequence number doesn’t count.',
-        },
-        [],
-      ),
-    ],
-  }));
-
-const impersonatedVotes = (signer: NodeId, replica: NodeId) => ({
-  prepare: deliverPrepare(signedBy(signer, { ...a.prepare(replica) })),
-  commit: deliverCommit(signedBy(signer, { ...a.commit(replica) })),
 });
-
-const victims: readonly NodeId[] = ['S3', 'S4', 'S5', 'S6'];
-
-test("verifies each vote's signature and counts each signer once", () =>
-  table({
-    rule: pbftRules.votes,
-    rows: [
-      isPreparedRow(
-        {
-          name: 'S7 signs prepares under the names of four replicas',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S1'), ...victims.map((id) => impersonatedVotes('S7', id).prepare)],
-          because: 'One replica signed all these votes, so they can’t count as votes from different replicas.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'the primary signs a prepare in the name of S3',
-          calls: [prePrepareA, impersonatedVotes('S1', 'S3').prepare],
-          because: 'S1 signed this prepare, and a prepare from the primary doesn’t count.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'prepares that carry another replica’s signature',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...victims.map((id) => deliverPrepare({ ...a.prepare('S7'), replica: id, signer: id }))],
-          because: 'These votes don’t count, because each vote names a replica that did not sign it.',
-        },
-        false,
-      ),
-      isPreparedRow(
-        {
-          name: 'prepares whose sequence number was changed after signing',
-          servers: sevenReplicas,
-          calls: [
-            prePrepareA,
-            ...victims.map((id) => deliverPrepare({ ...messagesAt(2).prepare(id), seq: 1 })),
-            ...preparesBy('S1'),
-          ],
-          because: 'These votes don’t count, because their signatures are for sequence number 2.',
-        },
-        false,
-      ),
-      tagged(
-        'signed-by-client',
-        isPreparedRow(
-          {
-            name: 'two clients sign prepares, in their own names',
-            calls: [prePrepareA, ...preparesBy('C1', 'C2')],
-            because: 'The signatures are valid, but the signers are not replicas.',
-          },
-          false,
-        ),
-      ),
-      executedRow(
-        {
-          name: 'valid prepares, then copies with the type changed to commit',
-          calls: [
-            prePrepareA,
-            ...preparesBy('S3', 'S4'),
-            ...['S3', 'S4'].map((id) => deliverCommit({ ...a.prepare(id), type: 'commit' })),
-          ],
-          because: 'A signature copied from a different message is invalid.',
-        },
-        [],
-      ),
-      tagged(
-        'signed-by-client',
-        executedRow(
-          {
-            name: 'two clients sign commits, in their own names',
-            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('C1', 'C2')],
-            because: 'The signatures are valid, but the signers are not replicas.',
-          },
-          [],
-        ),
-      ),
-      isPreparedRow(
-        {
-          name: 'the same prepare is forwarded several times',
-          servers: sevenReplicas,
-          calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S3', 'S3')],
-          because: 'S3 signed this prepare, so it counts as one vote from S3, even if other replicas forward it.',
-        },
-        false,
-      ),
-      executedRow(
-        {
-          name: 'S4 signs commits under all replicas’ names',
-          calls: [
-            prePrepareA,
-            ...preparesBy('S1', 'S3'),
-            ...['S1', 'S3', 'S4'].map((id) => impersonatedVotes('S4', id).commit),
-          ],
-          because: 'Only S2 and S4 have signed a commit, but 2f + 1 = 3 signers are required.',
-        },
-        [],
-      ),
-      executedRow(
-        {
-          name: 'commits that were changed after they were signed',
-          calls: [
-            prePrepareA,
-            ...preparesBy('S1', 'S3'),
-            ...['S1', 'S3', 'S4'].map((id) => deliverCommit({ ...b.commit(id), digest: a.digest })),
-          ],
-          because: 'These votes don’t count, because their signatures are for a different digest.',
-        },
-        [],
-      ),
-    ],
-  }));
 
 // Committed.
 
@@ -939,9 +944,9 @@ function executedRow(
 const executedAtSeq1: readonly Executed[] = [{ seq: 1, request: requestA }];
 const bAtSeq2 = ballots(requestB, { seq: 2 });
 
-test('executes a request only when it is prepared and has 2f + 1 commits', () =>
+test('executes a prepared request on a quorum of commits, in any order', () =>
   table({
-    rule: pbftRules.committed,
+    rule: committedByQuorum,
     rows: [
       tagged(
         ['one-commit-short', 'four-replicas'],
@@ -949,7 +954,7 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
           {
             name: 'four replicas: prepared, with commits from S2 and S3',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3')],
-            because: 'Including its own, the replica has two commits, but needs 2f + 1 = 3.',
+            because: 'Including its own, the replica has two commits, but needs three.',
           },
           [],
         ),
@@ -960,7 +965,7 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
           {
             name: 'four replicas: prepared, with commits from S2, S3 and S4',
             calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3', 'S4')],
-            because: 'The replica’s own commit counts too, which makes 2f + 1 = 3.',
+            because: 'The replica’s own commit counts too, and three of four are a quorum.',
           },
           executedAtSeq1,
         ),
@@ -1037,24 +1042,12 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
           [],
         ),
       ),
-      tagged(
-        'one-commit-short',
-        executedRow(
-          {
-            name: 'seven replicas: prepared, and four commits',
-            servers: sevenReplicas,
-            calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
-            because: 'Including its own, the replica has four commits, but needs 2f + 1 = 5.',
-          },
-          [],
-        ),
-      ),
       executedRow(
         {
           name: 'seven replicas: prepared, and five commits',
           servers: sevenReplicas,
           calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5', 'S1')],
-          because: 'The replica’s own commit counts too, which makes 2f + 1 = 5.',
+          because: 'The replica’s own commit counts too, and five of seven are a quorum.',
         },
         executedAtSeq1,
       ),
@@ -1063,7 +1056,7 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
           name: '31 replicas: prepared, and three commits',
           servers: thirtyOneReplicas,
           calls: [prePrepareA, ...preparesBy('S1', ...thirtyOneReplicas.slice(2, 21)), ...commitsBy('S3', 'S4')],
-          because: 'With f = 10, executing a request requires 2f + 1 = 21 commits.',
+          because: 'Three of 31 replicas are not a quorum.',
         },
         [],
       ),
@@ -1076,51 +1069,157 @@ test('executes a request only when it is prepared and has 2f + 1 commits', () =>
         },
         executedAtSeq1,
       ),
-    ],
-  }));
-
-test('keeps votes that arrive early and counts them later', () =>
-  table({
-    rule: pbftRules.committed,
-    rows: [
       isPreparedRow(
         {
-          name: 'prepares arrive before the pre-prepare',
-          calls: [...preparesBy('S1', 'S3', 'S4'), prePrepareA],
-          because: 'Messages can be reordered. Early prepares count as soon as the pre-prepare arrives.',
+          name: 'sequence number 1 is prepared after 2 is committed',
+          calls: [...commitCalls(requestB, 2), prePrepareA, ...preparesBy('S1', 'S3')],
+          because:
+            'Messages can be reordered. The replica must send a commit for sequence number 1, even after its commit for sequence number 2.',
         },
         true,
       ),
-      executedRow(
-        {
-          name: 'commits arrive before the prepares',
-          calls: [prePrepareA, ...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3')],
-          because: 'Commits that arrived early count as soon as the request is prepared.',
-        },
-        executedAtSeq1,
+      ...[
+        executedRow(
+          {
+            name: 'commits arrive before the prepares',
+            calls: [prePrepareA, ...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3')],
+            because: 'Commits that arrived early count as soon as the request is prepared.',
+          },
+          executedAtSeq1,
+        ),
+        executedRow(
+          {
+            name: 'two commits arrive before the prepares',
+            calls: [prePrepareA, ...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3')],
+            because: 'Once the request is prepared, the replica’s own commit completes the quorum of three.',
+          },
+          executedAtSeq1,
+        ),
+        executedRow(
+          {
+            name: 'all prepares and commits arrive before the pre-prepare',
+            calls: [...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3', 'S4'), prePrepareA],
+            because:
+              'The votes arrived early, so the replica must execute the request as soon as the pre-prepare arrives.',
+          },
+          executedAtSeq1,
+        ),
+        executedRow(
+          {
+            name: 'one commit arrives early, and another arrives late',
+            calls: [...commitsBy('S4'), prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3')],
+            because: 'Votes that arrive early count together with those that arrive later.',
+          },
+          executedAtSeq1,
+        ),
+      ].map((row) => tagged('early-votes', row)),
+    ],
+  }));
+
+test('counts only signed commits that match the pre-prepare', () =>
+  table({
+    rule: pbftRules.votes,
+    rows: [
+      tagged(
+        ['mixed-digests', 'mixed-commit-digests'],
+        executedRow(
+          {
+            name: 'two commits are for another digest',
+            calls: [
+              prePrepareA,
+              ...preparesBy('S1', 'S3'),
+              deliverCommit(b.commit('S1')),
+              deliverCommit(a.commit('S3')),
+              deliverCommit(b.commit('S4')),
+            ],
+            because: 'Only S2 and S3 sent commits for this digest, but three are required.',
+          },
+          [],
+        ),
       ),
       executedRow(
         {
-          name: 'two commits arrive before the prepares',
-          calls: [prePrepareA, ...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3')],
-          because: 'Once the request is prepared, the replica’s own commit completes the quorum of three.',
+          name: 'the commits are for sequence number 2',
+          calls: [
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(2).commit(id))),
+          ],
+          because: 'A vote for a different view or sequence number doesn’t count.',
         },
-        executedAtSeq1,
+        [],
       ),
       executedRow(
         {
-          name: 'all prepares and commits arrive before the pre-prepare',
-          calls: [...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3', 'S4'), prePrepareA],
-          because:
-            'The votes arrived early, so the replica must execute the request as soon as the pre-prepare arrives.',
+          name: 'the commits are for view 1',
+          calls: [
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messagesAt(1, 1).commit(id))),
+          ],
+          because: 'A vote for a different view or sequence number doesn’t count.',
         },
-        executedAtSeq1,
+        [],
+      ),
+      ...[
+        executedRow(
+          {
+            name: 'S4 signs commits under all replicas’ names',
+            calls: [
+              prePrepareA,
+              ...preparesBy('S1', 'S3'),
+              ...['S1', 'S3', 'S4'].map((id) => impersonatedVotes('S4', id).commit),
+            ],
+            because: 'Only S2 and S4 have signed a commit, but three signers are required.',
+          },
+          [],
+        ),
+        executedRow(
+          {
+            name: 'valid prepares, then copies with the type changed to commit',
+            calls: [
+              prePrepareA,
+              ...preparesBy('S3', 'S4'),
+              ...['S3', 'S4'].map((id) => deliverCommit({ ...a.prepare(id), type: 'commit' })),
+            ],
+            because: 'A signature copied from a different message is invalid.',
+          },
+          [],
+        ),
+        executedRow(
+          {
+            name: 'commits that were changed after they were signed',
+            calls: [
+              prePrepareA,
+              ...preparesBy('S1', 'S3'),
+              ...['S1', 'S3', 'S4'].map((id) => deliverCommit({ ...b.commit(id), digest: a.digest })),
+            ],
+            because: 'These votes don’t count, because their signatures are for a different digest.',
+          },
+          [],
+        ),
+      ].map((row) => tagged('forged-vote', row)),
+      tagged(
+        'signed-by-client',
+        executedRow(
+          {
+            name: 'two clients sign commits, in their own names',
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('C1', 'C2')],
+            because: 'The signatures are valid, but the signers are not replicas.',
+          },
+          [],
+        ),
       ),
       executedRow(
         {
-          name: 'one commit arrives early, and another arrives late',
-          calls: [...commitsBy('S4'), prePrepareA, ...preparesBy('S1', 'S3'), ...commitsBy('S3')],
-          because: 'Votes that arrive early count together with those that arrive later.',
+          name: 'S4 forges S3’s commit for another request, and then valid commits arrive',
+          calls: [
+            prePrepareA,
+            ...preparesBy('S1', 'S3'),
+            deliverCommit(signedBy('S4', b.commit('S3'))),
+            ...commitsBy('S1', 'S3'),
+          ],
+          because: 'The valid commits of S1, S2 and S3 are a quorum. A forged vote must not cancel any of them.',
         },
         executedAtSeq1,
       ),
@@ -1129,18 +1228,23 @@ test('keeps votes that arrive early and counts them later', () =>
 
 // Execution.
 
-/** Delivers all messages that S2 needs to commit `request` at `seq`. */
-function commitCalls(request: Signed<PbftRequest>, seq: number): readonly Call[] {
-  const messages = ballots(request, { seq });
+/** Delivers all messages that S2 needs to prepare `request` at `seq`. S1 must be the view's primary. */
+function prepareCalls(request: Signed<PbftRequest>, seq: number, view = 0): readonly Call[] {
+  const messages = ballots(request, { seq, view });
   return [
-    deliverPrePrepare(messages.prePrepare()),
+    deliverPrePrepare(messages.prePrepare('S1')),
     ...['S1', 'S3'].map((id) => deliverPrepare(messages.prepare(id))),
-    ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messages.commit(id))),
   ];
 }
 
-test('executes requests in sequence number order', () =>
-  table({
+/** Delivers all messages that S2 needs to commit `request` at `seq`. */
+function commitCalls(request: Signed<PbftRequest>, seq: number, view = 0): readonly Call[] {
+  const messages = ballots(request, { seq, view });
+  return [...prepareCalls(request, seq, view), ...['S1', 'S3', 'S4'].map((id) => deliverCommit(messages.commit(id)))];
+}
+
+test('executes requests in sequence number order', async () => {
+  await table({
     rule: pbftRules.order,
     rows: [
       tagged(
@@ -1239,7 +1343,50 @@ test('executes requests in sequence number order', () =>
         leaves: { lastExecuted: 2 },
       },
     ],
-  }));
+  });
+  await table({
+    rule: pbftRules.requests,
+    rows: [
+      assignmentRow(
+        {
+          name: 'two requests',
+          calls: [...bothRequests.map(deliverRequest), ...backupVotes(requestA)],
+          because: 'The second request gets the next sequence number.',
+        },
+        [
+          { seq: 1, request: requestA },
+          { seq: 2, request: requestB },
+        ],
+      ),
+      assignmentRow(
+        {
+          name: 'a client sends request 10 after the backups have voted for its request 9',
+          calls: [deliverRequest(request9), ...backupVotes(request9), deliverRequest(request10)],
+          because: 'Timestamp 10 is later than timestamp 9, so this is a new request.',
+        },
+        [
+          { seq: 1, request: request9 },
+          { seq: 2, request: request10 },
+        ],
+      ),
+    ],
+  });
+  await table({
+    rule: pbftRules.prePrepare,
+    rows: [
+      tagged(
+        'conflicting-pre-prepare',
+        rejectsRow({
+          name: 'a second request for the same sequence number, after prepares and commits for the first',
+          before: commitCalls(requestA, 1),
+          prePrepare: b.prePrepare(),
+          because:
+            'A backup must accept the first valid pre-prepare for a view and sequence number, and no other digest after that.',
+        }),
+      ),
+    ],
+  });
+});
 
 const repliesIn = (
   outcomes: readonly Outcome[],
@@ -1252,7 +1399,7 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
   if (!first) return 'it sent no reply to C1';
   const expected = {
     type: 'reply',
-    view: 0,
+    view: outcomes[0]?.state.view,
     timestamp: 1,
     client: 'C1',
     replica: 'S2',
@@ -1273,8 +1420,8 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
   );
 };
 
-test('executes each request once and replies to its client', () =>
-  table({
+test('executes each request once and replies to its client', async () => {
+  await table({
     rule: pbftRules.order,
     rows: [
       executedRow(
@@ -1292,6 +1439,26 @@ test('executes each request once and replies to its client', () =>
           state: { machine: { x: 'before' } },
           calls: commitCalls(requestA, 1),
           because: 'The reply must carry the result of executing the request.',
+        },
+        executedAtSeq1,
+        checkReply,
+      ),
+      executedRow(
+        {
+          name: 'a request whose result is 0',
+          state: { machine: { x: 0 } },
+          calls: commitCalls(requestA, 1),
+          because: 'The reply must carry the result of executing the request.',
+        },
+        executedAtSeq1,
+        checkReply,
+      ),
+      executedRow(
+        {
+          name: 'a request in view 4',
+          state: { view: 4 },
+          calls: commitCalls(requestA, 1, 4),
+          because: 'The replica must execute the request, and reply with its current view.',
         },
         executedAtSeq1,
         checkReply,
@@ -1376,7 +1543,9 @@ test('executes each request once and replies to its client', () =>
         executedAtSeq1,
       ),
     ],
-  }));
+  });
+  await sample(fourReplicaTarget, 6);
+});
 
 // The client.
 
@@ -1594,6 +1763,13 @@ test('makes the client wait for f + 1 matching replies', async () => {
         sevenReplicas,
       ),
       clientRow(
+        'ten replicas, four matching replies',
+        ['S10', 'S1', 'S2', 'S3'].map((by) => ({ by, result: 'ok' })),
+        { result: 'ok' },
+        'With f = 3, at least one of four matching replies comes from a correct replica.',
+        thirtyOneReplicas.slice(0, 10),
+      ),
+      clientRow(
         '31 replicas, two matching replies',
         [
           { by: 'S1', result: 'ok' },
@@ -1615,4 +1791,57 @@ test('makes the client wait for f + 1 matching replies', async () => {
     ],
   });
   await sample(clientTarget, 20);
+});
+
+// The size of a quorum.
+
+test('requires 2f + 1 votes in both phases', async () => {
+  await table({
+    rule: pbftRules.prepared,
+    rows: [
+      tagged(
+        'one-prepare-short',
+        isPreparedRow(
+          {
+            name: 'seven replicas: prepares from S2, S3, S4 and the primary',
+            servers: sevenReplicas,
+            calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4')],
+            because:
+              'Only 2f − 1 backups have sent a prepare, but 2f are required. A prepare from the primary doesn’t count.',
+          },
+          false,
+        ),
+      ),
+      tagged(
+        'mixed-digests',
+        isPreparedRow(
+          {
+            name: 'seven replicas: prepares arrive for digests A, B and A',
+            servers: sevenReplicas,
+            calls: [prePrepareA, ...preparesBy('S1', 'S3'), deliverPrepare(b.prepare('S4')), ...preparesBy('S5')],
+            because: 'Including S2, three backups have prepared this digest, but 2f = 4 are required.',
+          },
+          false,
+        ),
+      ),
+    ],
+  });
+  await table({
+    rule: pbftRules.committed,
+    rows: [
+      tagged(
+        'one-commit-short',
+        executedRow(
+          {
+            name: 'seven replicas: prepared, and four commits',
+            servers: sevenReplicas,
+            calls: [prePrepareA, ...preparesBy('S1', 'S3', 'S4', 'S5'), ...commitsBy('S3', 'S4', 'S5')],
+            because: 'Including its own, the replica has four commits, but needs 2f + 1 = 5.',
+          },
+          [],
+        ),
+      ),
+    ],
+  });
+  await sample(replicaTarget, 14);
 });

@@ -1,14 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const signerTest = 'counts a vote for whoever has signed it';
 const replyQuorumTest = 'waits for f + 1 equal replies';
 
 /** Whether a replica counts votes with a forged sender, but passes the test cases with too few genuine votes. */
 const countsForgedVotes = ({ rows }: Evidence): boolean =>
-  rows({ test: signerTest, kind: ['unexpected-commit', 'wrong-execution'], withoutTag: 'signed-by-client' }).length >
-    0 &&
+  rows({ tag: 'forged-vote', kind: ['unexpected-commit', 'wrong-execution'] }).length > 0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'unexpected-commit' }).length === 0 &&
-  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', kind: 'wrong-execution' }).length === 0;
+  rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).length === 0;
 
 const countsForgedReplies = ({ rows }: Evidence): boolean =>
   rows({ test: replyQuorumTest, tag: 'forged-reply' }).length > 0 &&
@@ -27,6 +25,7 @@ export const mistake: Mistake = {
     'Before you count a prepare, a commit or a reply, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
   ],
   source: 'Castro & Liskov 1999, §2, §4.2',
+  step: 3,
   signals: [
     {
       kind: 'test',

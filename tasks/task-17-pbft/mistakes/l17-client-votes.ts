@@ -1,11 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const signerTest = 'counts a vote for whoever has signed it';
 const replyQuorumTest = 'waits for f + 1 equal replies';
 
 /** Whether invalid votes are counted only in the test cases where a client has signed them. */
 const letsClientsVote = ({ rows }: Evidence): boolean => {
-  const counted = rows({ test: signerTest, kind: ['unexpected-commit', 'wrong-execution'] });
+  const counted = rows({ tag: ['signed-by-client', 'forged-vote'], kind: ['unexpected-commit', 'wrong-execution'] });
   return counted.length > 0 && counted.every(({ tags }) => tags.includes('signed-by-client'));
 };
 
@@ -27,6 +26,7 @@ export const mistake: Mistake = {
     'Check that the signer is in ctx.peers, for prepares, commits and replies alike.',
   ],
   source: 'Castro & Liskov 1999, §2, §4.2',
+  step: 3,
   affects: ['onPrepare', 'onCommit', 'onReply'],
   signals: [
     {

@@ -1,14 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const commitQuorumTest = 'is committed when it is prepared, with 2f + 1 commits';
-
 /**
  * Whether the test cases show a replica that executes a request with one commit too few, but does require it to be
  * prepared.
  */
 const acceptsTooFewCommits = ({ rows }: Evidence): boolean =>
-  rows({ test: commitQuorumTest, tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0 &&
-  rows({ test: commitQuorumTest, tag: 'not-prepared' }).length === 0;
+  rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0 && rows({ tag: 'not-prepared' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-COMMIT-COUNT',
@@ -23,6 +20,7 @@ export const mistake: Mistake = {
     'Count each signer of a matching commit once, add this replica’s own commit, and compare with state.config.quorum.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 4,
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
   signals: [
     {
@@ -40,12 +38,6 @@ export const mistake: Mistake = {
           ({ isPrepared, needed, commits, ofAnyDigest, byName }) =>
             isPrepared && Math.max(commits, ofAnyDigest, byName) < needed,
         ),
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the replica executes a request although too few commits have its digest',
-      seen: ({ rows }) => rows({ tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0,
     },
     {
       kind: 'test',

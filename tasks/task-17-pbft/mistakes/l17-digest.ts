@@ -5,8 +5,8 @@ const mixesPrepareDigests = ({ rows }: Evidence): boolean =>
   rows({ test: matchingVotesTest, tag: 'mixed-digests', kind: 'unexpected-commit' }).length > 0 &&
   rows({ test: 'is prepared by matching prepares of 2f backups' }).length === 0;
 const mixesCommitDigests = ({ rows }: Evidence): boolean =>
-  rows({ test: matchingVotesTest, tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
-  rows({ test: 'is committed when it is prepared, with 2f + 1 commits' }).length === 0;
+  rows({ tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
+  rows({ tag: 'one-commit-short' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-DIGEST',
@@ -21,6 +21,7 @@ export const mistake: Mistake = {
     'Make the digest part of the key under which you store prepares and commits. Count only the votes for the digest of the accepted pre-prepare.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 3,
   signals: [
     {
       kind: 'test',

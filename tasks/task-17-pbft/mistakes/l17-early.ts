@@ -4,10 +4,10 @@ import type { Evidence, Mistake } from '#mistake';
  * Whether a replica stalls in the test cases where votes arrive early, but makes progress when they arrive in order.
  */
 const dropsEarlyVotes = ({ rows }: Evidence): boolean =>
-  rows({ test: 'keeps what comes early', kind: ['no-commit', 'no-execution'] }).length > 0 &&
-  rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'no-commit' }).length === 0 &&
-  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', tag: 'four-replicas', kind: 'no-execution' })
-    .length === 0;
+  rows({ tag: 'early-votes', kind: ['no-commit', 'no-execution'] }).length > 0 &&
+  rows({ test: 'is prepared by matching prepares of 2f backups', withoutTag: 'early-votes', kind: 'no-commit' })
+    .length === 0 &&
+  rows({ tag: 'four-replicas', kind: 'no-execution' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-EARLY',
@@ -22,6 +22,7 @@ export const mistake: Mistake = {
     'In onPrepare and onCommit, store first. Then call one function that checks whether the request is prepared, whether it is committed, and which number is next to execute. Call it in onPrePrepare, too.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 3,
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
   signals: [
     { kind: 'test', weight: 4, says: 'the replica does not count a vote that arrived early', seen: dropsEarlyVotes },

@@ -22,6 +22,7 @@ export const mistake: Mistake = {
     'After each message, check lastExecuted + 1 in a loop. If it is committed, execute it unless its timestamp is stale. Then continue with the next sequence number.',
   ],
   source: 'Castro & Liskov 1999, §4.1, §4.2',
+  step: 4,
   signals: [
     {
       kind: 'test',

@@ -1,6 +1,9 @@
-import type { Mistake } from '#mistake';
+import type { Evidence, Mistake } from '#mistake';
 
-const assignmentTest = 'gives each request that its client has signed a number';
+/** Whether number 1 is missing only after a rejected request. */
+const skipsAfterRejection = ({ rows }: Evidence): boolean =>
+  rows({ tag: 'valid-after-tampered', kind: 'no-pre-prepare', details: { seq: 1 } }).length > 0 &&
+  rows({ tag: 'single-request' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-GAP',
@@ -15,15 +18,16 @@ export const mistake: Mistake = {
     'Increment state.seq after the last early return.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 1,
   affects: ['onRequest'],
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the primary skips a sequence number',
-      seen: ({ rows }) =>
-        rows({ test: assignmentTest, tag: 'valid-after-tampered', kind: 'no-pre-prepare', details: { seq: 1 } })
-          .length > 0 || rows({ test: assignmentTest, tag: 'client-retry', kind: 'sequence-gap' }).length > 0,
+      seen: (evidence) =>
+        evidence.rows({ kind: 'sequence-gap', details: { isAfterFirst: true } }).length > 0 ||
+        skipsAfterRejection(evidence),
     },
   ],
 };

@@ -22,6 +22,7 @@ export const mistake: Mistake = {
     'For the request in flight, keep a set of signers for each result. Ignore replies with another timestamp or for another client. When one result has f + 1 signers, accept it.',
   ],
   source: 'Castro & Liskov 1999, §4.1',
+  step: 5,
   affects: ['onReply'],
   signals: [
     {

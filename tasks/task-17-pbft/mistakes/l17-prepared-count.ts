@@ -7,8 +7,9 @@ const prepareQuorumTest = 'is prepared by matching prepares of 2f backups';
  * pre-prepare.
  */
 const acceptsTooFewPrepares = ({ rows }: Evidence): boolean =>
-  rows({ test: prepareQuorumTest, kind: 'unexpected-commit' }).length > 0 &&
-  rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
+  rows({ kind: 'unexpected-commit' }).some(
+    ({ test, tags }) => test === prepareQuorumTest || tags.includes('one-prepare-short'),
+  ) && rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-PREPARED-COUNT',
@@ -23,6 +24,7 @@ export const mistake: Mistake = {
     'Ignore prepares from ctx.primaryOf(view), count each signer once, and compare with quorum − 1.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 3,
   signals: [
     {
       kind: 'test',
@@ -46,6 +48,12 @@ export const mistake: Mistake = {
       weight: 1,
       says: 'two digests were prepared for one view and sequence number',
       seen: ({ broke }) => broke('PREP-AGREE'),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the replica sends a commit too early',
+      seen: ({ rows }) => rows({ kind: 'unexpected-commit' }).length > 0,
     },
   ],
 };

@@ -13,18 +13,14 @@ export const mistake: Mistake = {
     'Before you store a pre-prepare, check whether you have one for this view and sequence number. If so, keep the old one, prepared or not. Don’t await between the check and the store, because another pre-prepare may arrive meanwhile.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 2,
   affects: ['onPrePrepare'],
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the backup sends prepares for two requests with the same sequence number',
-      seen: ({ rows }) =>
-        rows({
-          test: 'keeps to the first pre-prepare of a number',
-          tag: 'conflicting-pre-prepare',
-          kind: 'unexpected-prepare',
-        }).length > 0,
+      seen: ({ rows }) => rows({ tag: 'conflicting-pre-prepare', kind: 'unexpected-prepare' }).length > 0,
     },
     {
       kind: 'trace',

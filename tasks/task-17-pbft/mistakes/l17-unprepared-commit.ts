@@ -2,8 +2,7 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Whether a test case failed because a replica executed a request that it had not prepared. */
 const executesUnprepared = ({ rows }: Evidence): boolean =>
-  rows({ test: 'is committed when it is prepared, with 2f + 1 commits', tag: 'not-prepared', kind: 'wrong-execution' })
-    .length > 0;
+  rows({ tag: 'not-prepared', kind: 'wrong-execution' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L17-UNPREPARED-COMMIT',
@@ -18,6 +17,7 @@ export const mistake: Mistake = {
     'Before you execute, check first that the request is prepared, then count commits. Make this check after every message, prepares included.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 4,
   signals: [
     {
       kind: 'test',

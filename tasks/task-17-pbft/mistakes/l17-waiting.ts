@@ -32,6 +32,7 @@ export const mistake: Mistake = {
     'Check lastExecuted + 1 in a loop, until you reach a sequence number that isn’t committed. Don’t leave the loop when you skip a duplicate request.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 4,
   affects: ['onPrePrepare', 'onPrepare', 'onCommit'],
   signals: [
     {
