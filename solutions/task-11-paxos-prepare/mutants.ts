@@ -7,6 +7,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-COLLIDE',
+    step: 2,
     edits: [
       {
         find: '  void ctx.persist();\n  for (const acceptor',
@@ -16,10 +17,12 @@ export const mutants = [
   },
   {
     mistake: 'L11-COLLIDE',
+    step: 2,
     edits: [{ find: '  state.lastBallot = n;\n  state.ballot = n;', replace: '  state.ballot = n;' }],
   },
   {
     mistake: 'L11-COLLIDE',
+    step: 2,
     edits: [
       {
         find: `  void ctx.persist();
@@ -31,6 +34,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-COLLIDE',
+    step: 2,
     edits: [
       {
         find: '  state.lastBallot = n;\n  state.ballot = n;',
@@ -64,6 +68,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-COLLIDE',
+    step: 2,
     design: 'silent-tuples',
     second: true,
     edits: [
@@ -220,7 +225,7 @@ export const mutants = [
 
   // L11-TOCTOU
   {
-    mistake: 'L11-VOLATILE',
+    mistake: 'L11-TOCTOU',
     edits: [
       {
         find: 'export function onPrepare(state: AcceptorState, { n }: Prepare, ctx: PaxosContext): PromiseReply | Nack | undefined {',
@@ -352,6 +357,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
+    step: 4,
     edits: [
       {
         find: 'promises[from] = { from, acceptedN: reply.acceptedN, acceptedV: reply.acceptedV };',
@@ -384,6 +390,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
+    step: 4,
     design: 'asked-by-rpc',
     second: true,
     edits: [
@@ -496,6 +503,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-TWICE',
+    step: 5,
     edits: [
       {
         find: '  state.lastBallot = reply.promised;\n',
@@ -516,6 +524,7 @@ export const mutants = [
   },
   {
     mistake: 'L11-TWICE',
+    step: 5,
     design: 'silent-tuples',
     second: true,
     edits: [
@@ -556,6 +565,7 @@ export const mutants = [
   // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       { find: 'const RETRY_MIN_MS', replace: 'let lastRound = 0;\n\nconst RETRY_MIN_MS' },
       {
@@ -567,6 +577,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 3,
     design: 'asked-by-rpc',
     second: true,
     edits: [
@@ -587,6 +598,7 @@ export const mutants = [
   },
   {
     mistake: 'G-ALIAS',
+    step: 5,
     edits: [
       {
         find: '  return { round: highest === null ? 1 : (highest as RoundBallot).round + 1, id };',
@@ -601,10 +613,13 @@ export const mutants = [
   },
   {
     mistake: 'G-NONDET',
+    // Step 7 adds this call, but it fails every test of startPrepare.
+    step: 2,
     edits: [{ find: 'ctx.random()', replace: 'Math.random()' }],
   },
   {
     mistake: 'G-NONDET',
+    step: 2,
     design: 'whole-numbers',
     second: true,
     edits: [{ find: '150 + Math.floor(ctx.random() * 150)', replace: '150 + (Date.now() % 150)' }],
@@ -613,6 +628,7 @@ export const mutants = [
   // Bugs without a named mistake.
   {
     about: 'counts promises for the old ballot that arrive while the new ballot is being persisted',
+    step: 4,
     edits: [
       { find: '  state.ballot = n;\n  state.promises = {};\n', replace: '  state.promises = {};\n' },
       {
@@ -624,6 +640,7 @@ export const mutants = [
   },
   {
     about: 'compares a nack’s ballot before a write and stores it afterwards, so lastBallot can decrease',
+    step: 5,
     edits: [
       {
         find: '  state.lastBallot = reply.promised;',
@@ -633,6 +650,7 @@ export const mutants = [
   },
   {
     about: 'reports the vote that it read before waiting for the lock',
+    step: 6,
     edits: [
       {
         find: 'export function onPrepare(',
@@ -643,6 +661,7 @@ export const mutants = [
   },
   {
     about: 'counts a promise after a write, for the ballot that is current by then',
+    step: 4,
     design: 'whole-numbers',
     edits: [
       {
@@ -665,6 +684,7 @@ export const mutants = [
   },
   {
     about: 'sets lastBallot only after a write, and so overwrites a nack that arrived meanwhile',
+    step: 5,
     edits: [
       {
         find: 'export function startPrepare(state: ProposerState, ctx: PaxosContext): void {',
@@ -675,10 +695,12 @@ export const mutants = [
   },
   {
     about: 'retries after a fixed wait',
+    step: 7,
     edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '200' }],
   },
   {
     about: 'compares only the first digit of a name',
+    step: 1,
     edits: [
       {
         find: `if (left.id < right.id) return -1;
@@ -690,10 +712,12 @@ export const mutants = [
   },
   {
     about: 'sends prepares to at most five acceptors',
+    step: 2,
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, 5))' }],
   },
   {
     about: 'reports an accepted array as an object',
+    step: 3,
     edits: [
       {
         find: 'acceptedV: state.acceptedV }',

@@ -9,7 +9,6 @@ import {
   propose,
   release,
   retry,
-  sample,
   simulate,
   simulateAll,
   simulationOf,
@@ -21,7 +20,6 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
-import { acceptorTarget, proposerTarget } from './fuzz.ts';
 
 const checkers = [
   'BALLOT-UNIQUE',
@@ -47,6 +45,10 @@ const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
 
 const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
+
+/** Until step 6, an acceptor needn't persist its promise. So no acceptor may restart in these scenarios. */
+const runWithoutDurability = (scenarios: readonly Scenario[]): Promise<void> =>
+  simulateAll({ scenarios, checkers: checkers.filter((id) => id !== 'PAXOS-DUR'), seeds: 3 });
 
 /** C1 crashes after emitting `afterEffects` effects, restarts, and proposes another value. */
 function crashWhileProposing(afterEffects: number): Scenario {
@@ -165,14 +167,27 @@ const rejectedWhileStartingBallot = scripted(
 
 const simultaneousStart = scripted('C1 and C2 start at the same time', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
 
+const proposerRestarts = scripted('C1 is cut off, crashes, and then proposes another value to all acceptors', [
+  connectProposers({ C1: [] }),
+  asks('C1', 'a'),
+  wait(30),
+  { do: 'crash', node: 'C1' },
+  wait(30),
+  { do: 'restart', node: 'C1' },
+  heal,
+  asks('C1', 'b'),
+  learns('C1', 'b'),
+]);
+
 test('never reuses a ballot, even after a crash', () =>
-  runScenarios([
+  runWithoutDurability([
     simultaneousStart,
     ...[0, 1, 2, 3, 4, 5].map(crashWhileProposing),
     manyBallots,
     rejectedThenCrashed,
     rejectedWhileWriting,
     rejectedWhileStartingBallot,
+    proposerRestarts,
   ]));
 
 /** S2 crashes `afterEffects` effects after C2 starts. It then receives C1's lower ballot. */
@@ -236,6 +251,16 @@ const acceptWhileWriting = scripted(
   manualRetry,
 );
 
+const acceptorRestarts = scripted('C1 proposes "a" to S1 and S2; S2 restarts, and C2 proposes "b" to S2 and S3', [
+  connectProposers({ C1: ['S1', 'S2'], C2: ['S2', 'S3'] }),
+  asks('C1', 'a'),
+  learns('C1', 'a'),
+  { do: 'crash', node: 'S2' },
+  { do: 'restart', node: 'S2' },
+  asks('C2', 'b'),
+  learns('C2', 'a'),
+]);
+
 test('keeps its promise despite crashes and slow disk writes', () =>
   runScenarios([
     ...[0, 1, 2, 3, 4].map(crashWhilePromising),
@@ -243,6 +268,7 @@ test('keeps its promise despite crashes and slow disk writes', () =>
     slowDisk('C2', 'C1', 20),
     slowDisk('C2', 'C1', 0),
     acceptWhileWriting,
+    acceptorRestarts,
   ]));
 
 const withDuplicates: Partial<Scenario> = { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } };
@@ -369,21 +395,6 @@ const secondProposal = scripted(
   { ...manualRetry, network: { duplication: 1, lateMsMax: 300 } },
 );
 
-test('waits for a majority of promises and never replaces a chosen value', () =>
-  runScenarios([
-    duplicatePromise,
-    duplicatePromisesOfFive,
-    latePromise,
-    latePromiseWhileWriting,
-    evenSplit,
-    chosenValueAtOneAcceptor,
-    secondProposal,
-  ]));
-
-const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);
-
-const oneAcceptorDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
-
 const initiallyIsolated = scripted('C1 reaches no acceptor at first, and then the partition heals', [
   connectProposers({ C1: [] }),
   asks('C1', 'a'),
@@ -403,6 +414,35 @@ const competitorCrashed = scripted('C2 is told to retry many times, and crashes;
   asks('C1', 'a'),
   learns('C1', 'a'),
 ]);
+
+const acceptRequestsLost = scripted('C1 gets its promises, but its next messages are lost; then the network heals', [
+  ...hold(threeAcceptors, ['C1']),
+  asks('C1', 'a'),
+  wait(30),
+  { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
+  release,
+  wait(50),
+  heal,
+  learns('C1', 'a'),
+]);
+
+test('retries until a majority promises, and never replaces a chosen value', () =>
+  runWithoutDurability([
+    duplicatePromise,
+    duplicatePromisesOfFive,
+    latePromise,
+    latePromiseWhileWriting,
+    evenSplit,
+    chosenValueAtOneAcceptor,
+    secondProposal,
+    initiallyIsolated,
+    acceptRequestsLost,
+    competitorCrashed,
+  ]));
+
+const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);
+
+const oneAcceptorDown = scripted('S3 is down', [{ do: 'crash', node: 'S3' }, asks('C1', 'a'), learns('C1', 'a')]);
 
 const bothLearn = scripted(
   'C1 and C2 start at the same time, and both must learn the chosen value',
@@ -450,8 +490,6 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
-  await sample(acceptorTarget, 12);
-  await sample(proposerTarget, 8);
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

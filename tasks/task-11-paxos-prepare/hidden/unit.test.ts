@@ -1,19 +1,24 @@
 import {
+  asks,
   ballotText,
   canonicalText,
+  onlyHears,
   orderOf,
   paxosRules,
   persistsBeforeReply,
   results,
   sample,
+  simulate,
   table,
   tagged,
   test,
+  wait,
   type Call,
   type CheckResult,
   type Row,
+  type Scenario,
 } from '#harness/suite';
-import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-11-paxos-prepare';
+import type { AcceptorState, Ballot, NodeId, Plain, PromiseReply, ProposerState } from '#tasks/task-11-paxos-prepare';
 import {
   acceptedState,
   callNextBallot,
@@ -27,7 +32,7 @@ import {
   type ProposerRow,
   type SentPrepares,
 } from './calls.ts';
-import { ballotTarget, moderateRound } from './fuzz.ts';
+import { acceptorTarget, ballotTarget, moderateRound, proposerTarget } from './fuzz.ts';
 
 type AcceptorRow = Row<AcceptorState>;
 
@@ -41,6 +46,9 @@ async function makeIncreasingBallots(...ids: readonly NodeId[]): Promise<[Ballot
 }
 
 const twelveTimesC1 = Array.from({ length: 12 }, () => 'C1');
+
+/** Lets the next call start while this one awaits. */
+const overlapping = (call: Call): Call => ({ ...call, mayWait: true, defersWrites: true, timers: 0 });
 
 // Ballots.
 
@@ -74,6 +82,8 @@ test('compares ballots in the correct order', async () => {
     for (const id of ['C1', 'C2', 'C3']) otherBallots.push(await makeBallot(highest, id));
   const all = [...chain, ...otherBallots];
   await table({ rule: paxosRules.ballotOrder, rows: all.map((ballot) => compareRow(ballot, all)) });
+  // Equal ballots alone would not test the order.
+  await table({ rule: paxosRules.ballots, rows: [await higherBallotRow(chain[0])] });
 });
 
 const proposers = ['C1', 'C2', 'C3', 'C11', 'C12', 'C99'];
@@ -142,6 +152,13 @@ const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): CheckR
       };
 };
 
+function checkCurrentBallot(outcome: Outcome): CheckResult {
+  const { n } = preparesSentBy(outcome);
+  return canonicalText(n) === canonicalText(outcome.state.ballot)
+    ? undefined
+    : `it sent a prepare with ballot ${ballotText(n)}, but state.ballot is ${ballotText(outcome.state.ballot)}`;
+}
+
 const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const proposal = { v: 'x' };
 const atC1 = { self: 'C1', servers: threeAcceptors };
@@ -170,6 +187,23 @@ async function attemptAfter(...calls: readonly Call[]): Promise<readonly [Call, 
   return [waits ? { ...callNextBallot(n, 'C1'), sets: { lastBallot: n, ballot: n } } : startPrepare, n];
 }
 
+/** No prepare arrives, so this run needs only `startPrepare`. */
+const crashBetweenAttempts: Scenario = {
+  name: 'C1 reaches no acceptor, crashes, and then gets another value to propose',
+  servers: 3,
+  clients: 1,
+  manualTimers: ['retry'],
+  script: [
+    onlyHears(threeAcceptors, { C1: [] }),
+    asks('C1', 'a'),
+    wait(100),
+    { do: 'crash', node: 'C1' },
+    { do: 'restart', node: 'C1' },
+    asks('C1', 'b'),
+    wait(100),
+  ],
+};
+
 test('persists a new ballot and sends prepares to at least a majority', async () => {
   const [startFirst, b1] = await attemptAfter();
   const b2 = await makeBallot(b1, 'C2');
@@ -181,12 +215,10 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       state: { proposal },
       calls: [startPrepare],
       check: ([outcome]) => {
-        const { to, n } = preparesSentBy(outcome as Outcome);
+        const { to } = preparesSentBy(outcome as Outcome);
         if (to.length < 2)
           return `it sent a prepare to ${to.join(' and ') || 'no acceptor'}; expected at least a majority`;
-        return canonicalText(n) === canonicalText(outcome?.state.ballot)
-          ? undefined
-          : `it sent a prepare with ballot ${ballotText(n)}, but state.ballot is ${ballotText(outcome?.state.ballot)}`;
+        return checkCurrentBallot(outcome as Outcome);
       },
       because: 'The proposer sends a prepare with state.ballot to at least a majority.',
     },
@@ -229,8 +261,44 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       check: (outcomes) => checkBallotAbove(outcomes, b2),
       because: 'The new ballot must be higher than every ballot that the proposer has seen.',
     },
+    {
+      ...atC1,
+      name: 'there are twelve acceptors',
+      servers: Array.from({ length: 12 }, (_, i) => `S${i + 1}`),
+      state: { proposal },
+      calls: [startPrepare],
+      check: ([outcome]) => {
+        const { to } = preparesSentBy(outcome as Outcome);
+        return to.length > 6 ? undefined : `it sent a prepare to ${to.length} acceptors; expected at least a majority`;
+      },
+      because: 'The proposer sends its prepare to more than half of ctx.peers.',
+    },
+    {
+      ...atC1,
+      name: 'state.ballot after a second attempt',
+      state: { proposal },
+      calls: [startFirst, startPrepare],
+      check: (outcomes) => checkCurrentBallot(outcomes.at(-1) as Outcome),
+      because: 'state.ballot is the ballot of the current attempt.',
+    },
+    {
+      ...atC1,
+      self: 'C3',
+      name: 'C3 makes its first attempt',
+      state: { proposal },
+      calls: [startPrepare],
+      check: ([outcome]) =>
+        canonicalText(preparesSentBy(outcome as Outcome).n) === canonicalText(b1)
+          ? {
+              kind: 'ballot-collision',
+              message: `it sent a prepare with ${ballotText(b1)}, which is also the first ballot of C1`,
+            }
+          : undefined,
+      because: 'Two proposers must never use the same ballot.',
+    },
   ];
   await table({ rule: paxosRules.ballots, rows });
+  await simulate({ scenario: crashBetweenAttempts, checkers: ['BALLOT-UNIQUE'], seeds: 1 });
 });
 
 // The acceptor.
@@ -241,9 +309,10 @@ const rejectsPrepare =
   (outcomes) => {
     const result = outcomes.at(-1)?.result as
       | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
+      | null
       | undefined;
     if (result === undefined) return undefined;
-    if (result.type !== 'nack')
+    if (result?.type !== 'nack')
       return `it replied to prepare(${ballotText(n)}) with ${canonicalText(result)}; expected a nack or no reply`;
     const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
     return isCorrect
@@ -363,11 +432,28 @@ test('promises higher ballots and rejects lower ones', async () => {
       because:
         'The acceptor must promise the ballot and keep that promise. For the duplicate, it may repeat its promise or not reply.',
     },
+    {
+      name: 'an acceptor that has voted gets a prepare between its vote and its promise',
+      tags: ['lower-prepare'],
+      state: { promised: b3 as Ballot, ...acceptedState(b1, 'a') },
+      calls: [prepare(b2)],
+      leaves: { promised: b3 as Ballot, ...acceptedState(b1, 'a') },
+      check: rejectsPrepare(b2, b3),
+      because: 'The acceptor must reject a ballot below its promise, and change nothing.',
+    },
+    {
+      name: 'a higher and a lower prepare arrive at once',
+      tags: ['lower-prepare'],
+      state: {},
+      calls: [overlapping(prepare(b5)), { ...prepare(b3), thenMs: 1000 }],
+      leaves: { promised: b5 as Ballot },
+      because: 'The acceptor must keep the higher promise, even if the lower prepare arrives during an await.',
+    },
   ];
   await table({ rule: paxosRules.promise, rows });
 });
 
-const values: readonly Plain[] = ['a', 7, { k: ['v'] }, 0, '', false, null];
+const values: readonly Plain[] = ['a', 7, { k: ['v'] }, ['v'], 0, '', false, null];
 
 test('reports the accepted ballot and value in its promise', async () => {
   const [b1, b2, b3] = await makeIncreasingBallots('C1', 'C2', 'C1');
@@ -404,6 +490,19 @@ test('reports the accepted ballot and value in its promise', async () => {
       calls: [prepare(second), prepare(third)],
       returns: { type: 'promise', acceptedN: first, acceptedV: 'a' },
       because: 'The acceptor keeps its accepted value and reports it in every promise.',
+    },
+    {
+      name: 'a prepare repeats the promised ballot',
+      state: { promised: second, ...acceptedState(first, 'a') },
+      calls: [prepare(second)],
+      check: ([outcome]) => {
+        const reply = outcome?.result as Partial<PromiseReply> | undefined;
+        return reply?.type === 'promise' &&
+          canonicalText([reply.acceptedN, reply.acceptedV]) !== canonicalText([first, 'a'])
+          ? `it replied with ${canonicalText(reply)}; expected acceptedN ${ballotText(first)} and acceptedV "a"`
+          : undefined;
+      },
+      because: 'The acceptor may ignore this prepare. If it promises again, it must report its vote again.',
     },
   ];
   await table({ rule: paxosRules.promiseTells, rows });
@@ -442,6 +541,7 @@ test('persists a promise before replying', async () => {
       },
     ],
   });
+  await sample(acceptorTarget, 12);
 });
 
 // Counting promises.
@@ -510,7 +610,6 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
   const [startFirst, b1] = await attemptAfter();
   const [startAgain, second] = await attemptAfter(startFirst);
   const countRow = (example: QuorumExample): ProposerRow => countRowAfter([startFirst, startAgain], example);
-  const b3 = await makeBallot(second, 'C2');
   const [fourAcceptors, fiveAcceptors] = [
     [...threeAcceptors, 'S4'],
     [...threeAcceptors, 'S4', 'S5'],
@@ -537,29 +636,6 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
   const third = await ballotAfter(startFirst, startAgain, promise('S1', second));
   const afterMajority = await ballotAfter(startFirst, startAgain, promise('S1', second), promise('S2', second));
   const rows: ProposerRow[] = [
-    countRow({
-      name: 'S1 promises the previous ballot, and S2 promises the current one',
-      calls: [promise('S1', second), startPrepare, promise('S2', third)],
-      because: 'S1 has promised the previous ballot, but not the current one.',
-    }),
-    countRow({
-      name: 'S1 promises the previous ballot; then S2 and S1 promise the current one',
-      calls: [promise('S1', second), startPrepare, promise('S2', third), promise('S1', third)],
-      quorum: ['S1', 'S2'],
-      because: 'Both S1 and S2 have now promised the current ballot.',
-    }),
-    countRow({
-      name: 'two acceptors promise one ballot, and then both promise the next ballot',
-      calls: [
-        promise('S1', second),
-        promise('S2', second),
-        startPrepare,
-        promise('S1', afterMajority),
-        promise('S2', afterMajority),
-      ],
-      quorum: ['S1', 'S2'],
-      because: 'Each ballot needs its own promises, even from acceptors that promised the previous ballot.',
-    }),
     countRow({
       name: 'one of three acceptors promises',
       calls: [promise('S1', second)],
@@ -653,6 +729,39 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       calls: [promise('S1', second), promise('S2', second)],
       because: 'Promises don’t count if the proposer has abandoned their ballot.',
     }),
+    countRow({
+      name: 'S1 promises the previous ballot, and S2 promises the current one',
+      calls: [promise('S1', second), startPrepare, promise('S2', third)],
+      because: 'S1 has promised the previous ballot, but not the current one.',
+    }),
+    countRow({
+      name: 'S1 promises the previous ballot; then S2 and S1 promise the current one',
+      calls: [promise('S1', second), startPrepare, promise('S2', third), promise('S1', third)],
+      quorum: ['S1', 'S2'],
+      because: 'Both S1 and S2 have now promised the current ballot.',
+    }),
+    countRow({
+      name: 'two acceptors promise one ballot, and then both promise the next ballot',
+      calls: [
+        promise('S1', second),
+        promise('S2', second),
+        startPrepare,
+        promise('S1', afterMajority),
+        promise('S2', afterMajority),
+      ],
+      quorum: ['S1', 'S2'],
+      because: 'Each ballot needs its own promises, even from acceptors that promised the previous ballot.',
+    }),
+    countRow({
+      name: 'S1’s promise arrives just before the next attempt, and S2 promises the new ballot',
+      calls: [overlapping(promise('S1', second)), startPrepare, promise('S2', third)],
+      because: 'S1’s promise must not count for the new ballot, even if that ballot starts during an await.',
+    }),
+    countRow({
+      name: 'S1’s old promise arrives while the next ballot is being written, and S2 promises the new ballot',
+      calls: [overlapping(startPrepare), promise('S1', second), promise('S2', third)],
+      because: 'S1’s promise must not count for the new ballot, even if it arrives during an await.',
+    }),
     tagged(
       'in-phase-2',
       countRow({
@@ -671,21 +780,6 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
           because: 'Phase 2 must start when a majority has promised. A later duplicate must not start it.',
         }),
       ),
-    ),
-    tagged(
-      'in-phase-2',
-      countRow({
-        name: 'a majority promises, an acceptor sends a nack, and then two more promises arrive',
-        calls: [
-          promise('S1', second),
-          promise('S2', second),
-          nack('accept', second, b3),
-          promise('S1', second),
-          promise('S3', second),
-        ],
-        because:
-          'Phase 2 starts only once per ballot, even after a nack. Starting it again could give the ballot two values.',
-      }),
     ),
     ...reportedValueRows,
   ];
@@ -736,4 +830,19 @@ test('retries with a higher ballot than the nack reports', async () => {
       ),
     ],
   });
+  await table({
+    rule: paxosRules.majorityPromised,
+    rows: [
+      tagged(
+        'in-phase-2',
+        countRowAfter([startFirst], {
+          name: 'a majority promises, an acceptor sends a nack, and then two more promises arrive',
+          calls: [promise('S1', b1), promise('S2', b1), nack('accept', b1, b2), promise('S1', b1), promise('S3', b1)],
+          because:
+            'Phase 2 starts only once per ballot, even after a nack. Starting it again could give the ballot two values.',
+        }),
+      ),
+    ],
+  });
+  await sample(proposerTarget, 8);
 });

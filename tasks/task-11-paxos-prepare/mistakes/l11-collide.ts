@@ -20,13 +20,14 @@ export const mistake: Mistake = {
       'lastBallot.',
   ],
   source: 'Paxos Made Simple §2.5',
+  step: 1,
   affects: ['nextBallot', 'startPrepare', 'onNack'],
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'two proposers create the same ballot',
-      seen: ({ rows }) => rows({ test: 'makes ballots that nobody else makes', kind: 'ballot-collision' }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'ballot-collision' }).length > 0,
     },
     {
       kind: 'test',
@@ -60,7 +61,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'compareBallots already orders ballots incorrectly',
-      seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
+      seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher', kind: 'wrong-order' }).length > 0,
     },
   ],
 };

@@ -17,6 +17,7 @@ export const mistake: Mistake = {
       'compare whole ballots with < or >, unless they are integers.',
   ],
   source: 'Paxos Made Simple §2.2',
+  step: 1,
   affects: ['compareBallots'],
   signals: [
     {

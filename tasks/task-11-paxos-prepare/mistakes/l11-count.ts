@@ -20,6 +20,7 @@ export const mistake: Mistake = {
       'ctx.peers.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
+  step: 4,
   affects: ['startPrepare', 'onPromise'],
   signals: [
     {
@@ -36,12 +37,6 @@ export const mistake: Mistake = {
       says: 'a proposer sent an accept request before a majority had promised its ballot',
       seen: ({ broke, paxos }) =>
         broke('P2C') && paxos.proposals.some(({ promises, servers }) => 2 * promises <= servers),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'compareBallots already orders ballots incorrectly',
-      seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
     },
   ],
 };

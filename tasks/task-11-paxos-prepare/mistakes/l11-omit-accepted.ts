@@ -20,6 +20,7 @@ export const mistake: Mistake = {
       'store both fields under the acceptor’s name, and return them.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 1 (b))',
+  step: 3,
   affects: ['onPrepare', 'onPromise'],
   signals: [
     {
@@ -27,9 +28,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'onPrepare replies with the wrong acceptedN or acceptedV',
       seen: ({ rows }) =>
-        rows({ test: 'tells with its promise what it has accepted', kind: 'result' }).some(
-          ({ field }) => field === 'acceptedN' || field === 'acceptedV',
-        ),
+        rows({ test: 'tells with its promise what it has accepted', kind: 'result', field: ['acceptedN', 'acceptedV'] })
+          .length > 0,
     },
     {
       kind: 'test',

@@ -19,6 +19,7 @@ export const mistake: Mistake = {
       'persist, and reply with the ballot that you recorded.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
+  step: 3,
   affects: ['onPrepare'],
   signals: [
     {
@@ -45,12 +46,6 @@ export const mistake: Mistake = {
       says: 'the acceptor also fails to promise a higher ballot',
       seen: ({ rows }) =>
         rows({ test: 'promises what is higher, and nothing that is lower', tag: 'higher-prepare' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'compareBallots already orders ballots incorrectly',
-      seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher' }).length > 0,
     },
     {
       kind: 'trace',

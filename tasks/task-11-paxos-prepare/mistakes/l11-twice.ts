@@ -2,7 +2,7 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Whether counting promises fails only in the test cases where phase 2 has already begun. */
 const restartsPhase2 = ({ rows }: Evidence): boolean => {
-  const failedRows = rows({ test: 'counts acceptors, and for one ballot' });
+  const failedRows = rows();
   return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('in-phase-2'));
 };
 
@@ -28,6 +28,7 @@ export const mistake: Mistake = {
       'state.promises unchanged or also set state.ballot to null.',
   ],
   source: 'Paxos Made Simple §2.2',
+  step: 4,
   affects: ['onPromise', 'onNack'],
   signals: [
     { kind: 'test', weight: 4, says: 'phase 2 begins a second time under the same ballot', seen: restartsPhase2 },

@@ -1,10 +1,6 @@
 import type { Mistake } from '#mistake';
 
 const persistenceTest = 'writes its promise to disk before it answers';
-const promiseTests = [
-  'promises what is higher, and nothing that is lower',
-  'tells with its promise what it has accepted',
-];
 
 export const mistake: Mistake = {
   id: 'L11-VOLATILE',
@@ -23,6 +19,7 @@ export const mistake: Mistake = {
       'ctx.persist() waits for the write.',
   ],
   source: 'Paxos Made Simple §2.5',
+  step: 6,
   affects: ['onPrepare'],
   signals: [
     {
@@ -30,12 +27,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'onPrepare replies before it persists, or never persists',
       seen: ({ rows }) => rows({ test: persistenceTest, kind: 'reply-before-write' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the promise itself is already wrong, regardless of persistence',
-      seen: ({ rows }) => rows().some(({ test }) => promiseTests.includes(test)),
     },
     {
       kind: 'trace',
