@@ -12,6 +12,7 @@ export const mutants = [
   },
   {
     mistake: 'L12-OWN-VALUE',
+    step: 2,
     puzzle: {
       name: 'own-value',
       wrong: 'A proposer proposes its own value, even if a promise reports an accepted value.',
@@ -54,6 +55,7 @@ export const mutants = [
   },
   {
     mistake: 'L12-OWN-VALUE',
+    step: 2,
     design: 'only-promisers',
     second: true,
     edits: [
@@ -303,12 +305,13 @@ export const mutants = [
   const matchingVotes = Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);`,
         replace: `  const votes = state.votes as Record<NodeId, Plain>;
   votes[from] = v;
-  const matchingVotes = Object.values(votes).filter((value) => value === v);`,
+  const matchingVotes = Object.values(votes).filter((value) => JSON.stringify(value) === JSON.stringify(v));`,
       },
     ],
   },
   {
     mistake: 'L12-CROSS-BALLOT',
+    step: 4,
     edits: [
       {
         find: 'Object.values(votes).filter((ballot) => ctx.compare(ballot, n) === 0);',
@@ -331,6 +334,7 @@ export const mutants = [
   },
   {
     mistake: 'L12-CROSS-BALLOT',
+    step: 4,
     design: 'own-ballot-only',
     second: true,
     edits: [
@@ -343,6 +347,7 @@ export const mutants = [
   },
   {
     mistake: 'L12-CROSS-BALLOT',
+    step: 4,
     design: 'asked-by-rpc',
     second: true,
     edits: [
@@ -354,6 +359,7 @@ export const mutants = [
   },
   {
     mistake: 'L12-CROSS-BALLOT',
+    step: 2,
     edits: [
       {
         find: '  const v = chooseValue(state, promises, ctx);\n',
@@ -369,6 +375,7 @@ export const mutants = [
   },
   {
     mistake: 'L12-CROSS-BALLOT',
+    step: 2,
     design: 'only-promisers',
     second: true,
     edits: [
@@ -443,6 +450,7 @@ export const mutants = [
   // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 4,
     edits: [
       {
         find: "from '#harness';",
@@ -457,6 +465,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 4,
     design: 'own-ballot-only',
     second: true,
     edits: [
@@ -467,6 +476,7 @@ export const mutants = [
   },
   {
     mistake: 'G-ALIAS',
+    step: 1,
     design: 'asked-by-rpc',
     edits: [
       {
@@ -485,6 +495,7 @@ export const mutants = [
   // Bugs without a named mistake.
   {
     about: 'forgets the votes for one ballot when a vote for another ballot arrives',
+    step: 5,
     design: 'asked-by-rpc',
     edits: [
       { find: '[...tallies.filter((tally) => ctx.compare(tally.n, n) !== 0), { n, by }]', replace: '[{ n, by }]' },
@@ -492,6 +503,7 @@ export const mutants = [
   },
   {
     about: 'chooses the value for one ballot, but sends it under a ballot that started during a write',
+    step: 2,
     edits: [
       {
         find: 'export function startAccept(state: ProposerState, promises: readonly Promised[], ctx: PaxosContext): void {',
@@ -506,6 +518,7 @@ export const mutants = [
   },
   {
     about: 'checks the ballot before waiting for a lock, and ignores promises made during the wait',
+    step: 3,
     edits: [
       { find: '): Accepted | Nack | undefined {', replace: '): Promise<Accepted> | Nack {' },
       { find: '  state.promised = n;', replace: '  return ctx.runExclusive(async () => {\n  state.promised = n;' },
@@ -517,6 +530,7 @@ export const mutants = [
   },
   {
     about: 'resends its value after a second, under the ballot that is current by then',
+    step: 2,
     edits: [
       {
         find: "{ type: 'accept', n: state.ballot, v });\n",
@@ -527,10 +541,12 @@ export const mutants = [
   },
   {
     about: 'reports the chosen value again on every later vote',
+    step: 4,
     edits: [{ find: 'if (state.chosen !== null) return;', replace: '' }],
   },
   {
     about: 'assumes that a ballot has the fields round and id',
+    step: 5,
     edits: [
       {
         find: 'ctx.compare(ballot, n) === 0',
@@ -540,6 +556,7 @@ export const mutants = [
   },
   {
     about: 'keeps the old value if the new value converts to the same string',
+    step: 3,
     edits: [
       { find: 'state.acceptedV = v;', replace: 'if (String(state.acceptedV) !== String(v)) state.acceptedV = v;' },
     ],

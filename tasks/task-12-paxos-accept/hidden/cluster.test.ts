@@ -23,7 +23,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
-import { acceptorTarget, ballotFormats, learnerTarget } from './fuzz.ts';
+import { ballotFormats, learnerTarget } from './fuzz.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -513,7 +513,6 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
     seeds: 15,
   });
   await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
-  await sample(acceptorTarget(ballotFormats), 40);
   await sample(learnerTarget(ballotFormats), 30);
   await simulate(
     simulationOf(paxosSpace, {

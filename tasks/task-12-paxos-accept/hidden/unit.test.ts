@@ -4,15 +4,19 @@ import {
   paxosRules,
   persistsBeforeReply,
   sample,
+  simulateAll,
   table,
   tagged,
   test,
+  wait,
   type Call,
   type Row,
+  type Scenario,
+  type ScriptStep,
 } from '#harness/suite';
-import type { AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
+import type { Accept, AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, acceptsSentBy, toPromises, type Outcome, type ReportedVote } from './calls.ts';
-import { ballotFormats, valueChoiceTarget } from './fuzz.ts';
+import { acceptorTarget, ballotFormats, valueChoiceTarget } from './fuzz.ts';
 
 type ProposerRow = Row<ProposerState>;
 type AcceptorRow = Row<AcceptorState>;
@@ -49,8 +53,47 @@ function choiceRow(
 
 const [ballot1, ballot2, ballot3] = [ballot(1), ballot(2), ballot(3)];
 
-test('picks the value of the highest ballot reported in the promises', () =>
-  table({
+const edgeCaseValues: readonly Plain[] = [0, '', false, null, [], {}];
+const tagsOf = (value: Plain): readonly string[] => (value ? [] : ['falsy-value']);
+
+const edgeValueRows = edgeCaseValues.flatMap((v) =>
+  [
+    choiceRow(
+      `${canonicalText(v)} was accepted`,
+      [{}, { n: ballot1, v }],
+      v,
+      'If acceptedN is not null, a value was accepted, even if that value is null or falsy.',
+    ),
+    choiceRow(
+      `${canonicalText(v)} was accepted under the highest ballot`,
+      [
+        { n: ballot1, v: 'a' },
+        { n: ballot2, v },
+      ],
+      v,
+      'Use the value with the highest ballot, even if that value is falsy or empty.',
+    ),
+    choiceRow(
+      `${canonicalText(v)} was accepted under a lower ballot`,
+      [
+        { n: ballot1, v },
+        { n: ballot2, v: 'b' },
+      ],
+      'b',
+      'Use the value with the highest ballot. The values of lower ballots don’t matter.',
+    ),
+    choiceRow(
+      `the proposer’s own value is ${canonicalText(v)}, and nothing was accepted`,
+      [{}, {}],
+      v,
+      'Nothing was accepted, so the proposer uses its own value, even if that value is falsy or empty.',
+      v,
+    ),
+  ].map((row) => tagged(tagsOf(v), row)),
+);
+
+test('picks the value of the highest ballot reported in the promises', async () => {
+  await table({
     rule: paxosRules.choice,
     rows: [
       choiceRow(
@@ -152,64 +195,8 @@ test('picks the value of the highest ballot reported in the promises', () =>
         'Use the value with the highest ballot, even if a lower ballot has the proposer’s own value.',
       ),
     ],
-  }));
-
-const edgeCaseValues: readonly Plain[] = [0, '', false, null, [], {}];
-const tagsOf = (value: Plain): readonly string[] => (value ? [] : ['falsy-value']);
-
-test('treats falsy and empty values like any other value', async () => {
-  await table<ProposerState>({
-    rule: paxosRules.choice,
-    rows: [
-      ...edgeCaseValues.flatMap((v) =>
-        [
-          choiceRow(
-            `${canonicalText(v)} was accepted`,
-            [{}, { n: ballot1, v }],
-            v,
-            'If acceptedN is not null, a value was accepted, even if that value is null or falsy.',
-          ),
-          choiceRow(
-            `${canonicalText(v)} was accepted under the highest ballot`,
-            [
-              { n: ballot1, v: 'a' },
-              { n: ballot2, v },
-            ],
-            v,
-            'Use the value with the highest ballot, even if that value is falsy or empty.',
-          ),
-          choiceRow(
-            `${canonicalText(v)} was accepted under a lower ballot`,
-            [
-              { n: ballot1, v },
-              { n: ballot2, v: 'b' },
-            ],
-            'b',
-            'Use the value with the highest ballot. The values of lower ballots don’t matter.',
-          ),
-          choiceRow(
-            `the proposer’s own value is ${canonicalText(v)}, and nothing was accepted`,
-            [{}, {}],
-            v,
-            'Nothing was accepted, so the proposer uses its own value, even if that value is falsy or empty.',
-            v,
-          ),
-        ].map((row) => tagged(tagsOf(v), row)),
-      ),
-      ...edgeCaseValues.map((v): ProposerRow => ({
-        tags: tagsOf(v),
-        ...votesRow({
-          name: `two of three acceptors accept ${canonicalText(v)}`,
-          votes: [
-            ['S1', ballot1, v],
-            ['S2', ballot1, v],
-          ],
-          chosen: { v },
-          because: 'Any value can be chosen and learned, including null and other falsy values.',
-        }),
-      })),
-    ],
   });
+  await table({ rule: paxosRules.choice, rows: edgeValueRows });
   await sample(valueChoiceTarget(ballotFormats), 60);
 });
 
@@ -219,18 +206,25 @@ test('treats falsy and empty values like any other value', async () => {
  * Builds a row that checks the accept requests of `startAccept`. `reported` must not prove that a value is already
  * chosen.
  */
-function proposalRow(name: string, reported: readonly ReportedVote[], value: Plain, because: string): ProposerRow {
+function proposalRow(
+  name: string,
+  reported: readonly ReportedVote[],
+  value: Plain,
+  because: string,
+  { servers = threeAcceptors, lastBallot = ballot(7) } = {},
+): ProposerRow {
   const n = ballot(7, 'C1');
   return {
     ...atC1,
+    servers,
     name,
-    state: { proposal: { v: 'own' }, ballot: n, lastBallot: n },
+    state: { proposal: { v: 'own' }, ballot: n, lastBallot },
     calls: [{ call: 'startAccept', with: toPromises(reported), mayWait: true }],
     leaves: { chosen: null },
     check: (outcomes) => {
       const proposals = acceptsSentBy(outcomes.at(-1) as Outcome);
       const recipients = new Set(proposals.map(({ to }) => to));
-      if (2 * recipients.size <= threeAcceptors.length)
+      if (2 * recipients.size <= servers.length)
         return `it sent an accept request to ${[...recipients].join(' and ') || 'no acceptor'}; expected at least a majority`;
       const wrong = proposals.find((request) => canonicalText([request.n, request.v]) !== canonicalText([n, value]));
       return (
@@ -287,6 +281,40 @@ test('sends the same accept request to at least a majority', () =>
           'null is a valid value, so the proposer asks at least a majority to accept it.',
         ),
       ),
+      proposalRow(
+        'four of six acceptors have promised, and they report three values',
+        [{ n: ballot1, v: 'a' }, { n: ballot3, v: 'c' }, { n: ballot2, v: 'b' }, {}],
+        'c',
+        'The proposer asks more than half of the acceptors to accept the value of the highest reported ballot.',
+        { servers: [...fiveAcceptors, 'S6'] },
+      ),
+      proposalRow(
+        'the proposer has seen a ballot above its own',
+        [{}, {}],
+        'own',
+        'The promises are for state.ballot, so the accept requests must carry that ballot.',
+        { lastBallot: ballot(8, 'C2') },
+      ),
+      {
+        ...atC1,
+        name: 'the next ballot starts right after startAccept is called',
+        state: { proposal: { v: 'own' }, ballot: ballot1, lastBallot: ballot1 },
+        calls: [
+          { call: 'startAccept', with: toPromises([{}, {}]), mayWait: true, defersWrites: true, timers: 0 },
+          {
+            call: 'chooseValue',
+            with: toPromises([{}, {}]),
+            sets: { ballot: ballot2, lastBallot: ballot2 },
+            mayWait: true,
+            thenMs: 1500,
+          },
+        ],
+        check: (outcomes) => {
+          const wrong = outcomes.flatMap(acceptsSentBy).find(({ n }) => canonicalText(n) !== canonicalText(ballot1));
+          return wrong && `it sent an accept request for ballot ${ballotText(wrong.n)}, which no acceptor has promised`;
+        },
+        because: 'A value is safe only for the ballot of its promises. state.ballot may change during an await.',
+      },
     ],
   }));
 
@@ -304,7 +332,7 @@ interface AcceptorExample {
 const acceptanceRow = ({ before = [], n, v = 'a', ...row }: AcceptorExample): AcceptorRow => ({
   ...row,
   calls: [...before, accept(n, v)],
-  returns: { type: 'accepted', n },
+  returns: { type: 'accepted', n, v },
   leaves: { acceptedN: n, acceptedV: v },
 });
 
@@ -320,9 +348,10 @@ function rejectionRow(
     check: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
+        | null
         | undefined;
       if (result === undefined) return undefined;
-      if (result.type !== 'nack')
+      if (result?.type !== 'nack')
         return `it replied to accept(${ballotText(n)}, ${canonicalText(v)}) with ${canonicalText(result)}; expected a nack or no reply`;
       const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
       return isCorrect
@@ -525,8 +554,36 @@ const persistenceRow = (name: string, state: Partial<AcceptorState>, n: Ballot):
   check: persistsBeforeReply,
 });
 
-test('persists an accepted value before replying', () =>
-  table({
+const deliver = (message: Accept | { readonly type: 'prepare'; readonly n: Ballot }): readonly ScriptStep[] => [
+  { do: 'inject', from: 'C1', to: 'S1', message },
+  wait(30),
+];
+
+/** Builds a run in which S1's replies are lost, so that it needs only `onAccept`. */
+const acceptorScenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
+  name,
+  servers: 3,
+  clients: 1,
+  script: [{ do: 'cut', links: [['S1', 'C1']] }, ...script, wait(1000)],
+});
+
+const acceptorScenarios = [
+  acceptorScenario('S1 gets an accept request for ballot 2, crashes, and then gets one for ballot 1', [
+    ...deliver({ type: 'accept', n: ballot2, v: 'b' }),
+    { do: 'crash', node: 'S1' },
+    { do: 'restart', node: 'S1' },
+    ...deliver({ type: 'accept', n: ballot1, v: 'a' }),
+  ]),
+  acceptorScenario('S1 has a slow disk; it gets accept requests for ballots 1 and 2, and a prepare for ballot 3', [
+    { do: 'slow-disk', node: 'S1', byMs: 100 },
+    ...deliver({ type: 'accept', n: ballot1, v: 'a' }),
+    ...deliver({ type: 'accept', n: ballot2, v: 'b' }),
+    ...deliver({ type: 'prepare', n: ballot3 }),
+  ]),
+];
+
+test('persists an accepted value before replying', async () => {
+  await table({
     rule: paxosRules.stableStorage,
     rows: [
       persistenceRow('the acceptor has promised exactly this ballot', { promised: ballot2 }, ballot2),
@@ -545,7 +602,10 @@ test('persists an accepted value before replying', () =>
         ),
       ),
     ],
-  }));
+  });
+  await simulateAll({ scenarios: acceptorScenarios, checkers: ['PAXOS-DUR', 'PROMISE-MONO'], seeds: 1 });
+  await sample(acceptorTarget(ballotFormats), 40);
+});
 
 // Learning.
 
@@ -594,8 +654,9 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
       if (chosen === null)
         return decided.length === 0
           ? undefined
-          : `it has reported ${canonicalText(decided[0])} as chosen, but no ballot has a majority`;
+          : `it has reported ${canonicalText(decided[0])} as chosen without enough votes`;
       if (decided.length === 0) return `it did not report ${canonicalText(chosen.v)} as chosen`;
+      if (decided.length > 1) return `it called ctx.decide ${decided.length} times; expected one call`;
       const wrong = decided.find((v) => canonicalText(v) !== canonicalText(chosen.v));
       return wrong === undefined
         ? undefined
@@ -605,7 +666,13 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
   };
 }
 
-test('learns a value when a majority accepts it under one ballot', () => {
+/** The full rule would give away step 5. */
+const majorityRule = {
+  ...paxosRules.learning,
+  name: 'A proposer announces a value once, and only with votes from a majority',
+};
+
+test('announces any value once, when a majority has voted for it', () => {
   const rows: ProposerRow[] = [
     votesRow({
       name: 'one of three acceptors accepts',
@@ -693,33 +760,6 @@ test('learns a value when a majority accepts it under one ballot', () => {
       chosen: { v: 'v' },
       because: 'Three out of five is a majority.',
     }),
-    tagged(
-      'votes-across-ballots',
-      votesRow({
-        name: 'S1 accepts "v" under ballot 1, S2 accepts "v" under ballot 3, and S3 accepts "w" under ballot 2',
-        votes: [
-          ['S1', ballot1, 'v'],
-          ['S2', ballot3, 'v'],
-          ['S3', ballot2, 'w'],
-        ],
-        chosen: null,
-        because:
-          'No ballot has a majority. If S1 and S3 promise ballot 4, its proposer must use "w". So "w" may ' +
-          'still be chosen.',
-      }),
-    ),
-    tagged(
-      'votes-across-ballots',
-      votesRow({
-        name: 'two acceptors accept the same value under different ballots',
-        votes: [
-          ['S2', ballot3, 'v'],
-          ['S1', ballot1, 'v'],
-        ],
-        chosen: null,
-        because: 'A value is chosen when a majority has accepted it under one ballot.',
-      }),
-    ),
     votesRow({
       name: 'one acceptor accepts under two ballots',
       votes: [
@@ -737,7 +777,7 @@ test('learns a value when a majority accepts it under one ballot', () => {
         ['S3', ballot2, 'w'],
       ],
       chosen: { v: 'w' },
-      because: 'A majority has accepted ballot 2.',
+      because: 'A majority has accepted "w".',
     }),
     votesRow({
       name: 'one acceptor accepts round 9, and then two accept round 10',
@@ -747,53 +787,8 @@ test('learns a value when a majority accepts it under one ballot', () => {
         ['S3', ballot(10), 'w'],
       ],
       chosen: { v: 'w' },
-      because: 'A majority has accepted the ballot of round 10.',
+      because: 'A majority has accepted "w". S1’s new vote counts, although it has voted before.',
     }),
-    votesRow({
-      name: 'a late vote for ballot 1 arrives between two votes for ballot 3',
-      votes: [
-        ['S1', ballot3, 'v'],
-        ['S1', ballot1, 'v'],
-        ['S2', ballot3, 'v'],
-      ],
-      chosen: { v: 'v' },
-      because: 'S1’s vote for ballot 3 still counts when its other votes arrive later.',
-    }),
-    votesRow({
-      name: 'a vote for ballot 2 arrives between two votes for ballot 1',
-      votes: [
-        ['S1', ballot1, 'v'],
-        ['S3', ballot2, 'w'],
-        ['S2', ballot1, 'v'],
-      ],
-      chosen: { v: 'v' },
-      because: 'A majority has accepted ballot 1. The value stays chosen, even after a vote for another ballot.',
-    }),
-    votesRow({
-      name: 'three of five acceptors accept ballot 2, mixed with votes for ballots 1 and 3',
-      servers: fiveAcceptors,
-      votes: [
-        ['S1', ballot2, 'v'],
-        ['S5', ballot3, 'w'],
-        ['S2', ballot2, 'v'],
-        ['S4', ballot1, 'u'],
-        ['S3', ballot2, 'v'],
-      ],
-      chosen: { v: 'v' },
-      because: 'A majority has accepted ballot 2. The value stays chosen, even after votes for other ballots.',
-    }),
-    tagged(
-      'votes-across-ballots',
-      votesRow({
-        name: 'two acceptors accept different ballots of the same round',
-        votes: [
-          ['S1', ballot(2, 'C1'), 'v'],
-          ['S2', ballot(2, 'C2'), 'v'],
-        ],
-        chosen: null,
-        because: 'Votes for different ballots must be counted separately.',
-      }),
-    ),
     votesRow({
       name: 'a third vote arrives after the value is chosen',
       votes: [
@@ -802,8 +797,121 @@ test('learns a value when a majority accepts it under one ballot', () => {
         ['S2', ballot1, 'v'],
       ],
       chosen: { v: 'v' },
-      because: 'A chosen value never changes.',
+      because: 'The proposer announces the value once, and later votes change nothing.',
     }),
+    votesRow({
+      name: 'a duplicate vote arrives after the value is chosen',
+      votes: ['S1', 'S2', 'S2'].map((from) => [from, ballot1, 'v']),
+      chosen: { v: 'v' },
+      because: 'The proposer announces the value once, and later votes change nothing.',
+    }),
+    ...[
+      ['v', 'w'],
+      [{ k: 1 }, { k: 2 }],
+      [1, '1'],
+    ]
+      .map(([first, second]) =>
+        votesRow({
+          name: `S1 accepts ${canonicalText(first)}, and S2 accepts ${canonicalText(second)}`,
+          votes: [
+            ['S1', ballot1, first],
+            ['S2', ballot2, second],
+          ],
+          chosen: null,
+          because: 'Votes for different values don’t add up.',
+        }),
+      )
+      .map((row) => tagged('different-values', row)),
+    ...edgeCaseValues.flatMap((v) =>
+      [2, 3].map((count): ProposerRow => ({
+        tags: tagsOf(v),
+        ...votesRow({
+          name: `${count} of 3 acceptors accept ${canonicalText(v)}`,
+          votes: threeAcceptors.slice(0, count).map((from) => [from, ballot1, v]),
+          chosen: { v },
+          because: 'Any value must be announced exactly once, including null and other falsy values.',
+        }),
+      })),
+    ),
   ];
-  return table({ rule: paxosRules.learning, rows });
+  return table({ rule: majorityRule, rows });
 });
+
+test('learns a value when a majority accepts it under one ballot', () =>
+  table({
+    rule: paxosRules.learning,
+    rows: [
+      tagged(
+        'votes-across-ballots',
+        votesRow({
+          name: 'two acceptors accept the same value under different ballots',
+          votes: [
+            ['S2', ballot3, 'v'],
+            ['S1', ballot1, 'v'],
+          ],
+          chosen: null,
+          because: 'A value is chosen when a majority has accepted it under one ballot.',
+        }),
+      ),
+      tagged(
+        'votes-across-ballots',
+        votesRow({
+          name: 'S1 accepts "v" under ballot 1, S2 accepts "v" under ballot 3, and S3 accepts "w" under ballot 2',
+          votes: [
+            ['S1', ballot1, 'v'],
+            ['S2', ballot3, 'v'],
+            ['S3', ballot2, 'w'],
+          ],
+          chosen: null,
+          because:
+            'No ballot has a majority. If S1 and S3 promise ballot 4, its proposer must use "w". So "w" may ' +
+            'still be chosen.',
+        }),
+      ),
+      tagged(
+        'votes-across-ballots',
+        votesRow({
+          name: 'two acceptors accept different ballots of the same round',
+          votes: [
+            ['S1', ballot(2, 'C1'), 'v'],
+            ['S2', ballot(2, 'C2'), 'v'],
+          ],
+          chosen: null,
+          because: 'Votes for different ballots must be counted separately.',
+        }),
+      ),
+      votesRow({
+        name: 'a late vote for ballot 1 arrives between two votes for ballot 3',
+        votes: [
+          ['S1', ballot3, 'v'],
+          ['S1', ballot1, 'v'],
+          ['S2', ballot3, 'v'],
+        ],
+        chosen: { v: 'v' },
+        because: 'S1’s vote for ballot 3 still counts when its other votes arrive later.',
+      }),
+      votesRow({
+        name: 'a vote for ballot 2 arrives between two votes for ballot 1',
+        votes: [
+          ['S1', ballot1, 'v'],
+          ['S3', ballot2, 'w'],
+          ['S2', ballot1, 'v'],
+        ],
+        chosen: { v: 'v' },
+        because: 'A majority has accepted ballot 1. The value stays chosen, even after a vote for another ballot.',
+      }),
+      votesRow({
+        name: 'three of five acceptors accept ballot 2, mixed with votes for ballots 1 and 3',
+        servers: fiveAcceptors,
+        votes: [
+          ['S1', ballot2, 'v'],
+          ['S5', ballot3, 'w'],
+          ['S2', ballot2, 'v'],
+          ['S4', ballot1, 'u'],
+          ['S3', ballot2, 'v'],
+        ],
+        chosen: { v: 'v' },
+        because: 'A majority has accepted ballot 2. The value stays chosen, even after votes for other ballots.',
+      }),
+    ],
+  }));

@@ -1,14 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const learningTest = 'learns what a majority has accepted under one ballot';
-
 /**
  * Whether the proposer adds up acceptances from different ballots, but passes the test cases with too few acceptors.
  */
 const countsAcrossBallots = ({ rows }: Evidence): boolean =>
-  rows({ test: learningTest, tag: 'votes-across-ballots' }).some(
+  rows({ tag: ['votes-across-ballots', 'different-values'] }).some(
     ({ kind, field }) => kind === 'state' && field === 'chosen',
-  ) && rows({ test: learningTest, tag: 'too-few-acceptors' }).length === 0;
+  ) && rows({ tag: 'too-few-acceptors' }).length === 0;
 
 /** Whether proposing fails only when the promises report the same value under two ballots. */
 const treatsReportedValueAsChosen = ({ rows }: Evidence): boolean => {
@@ -33,6 +31,7 @@ export const mistake: Mistake = {
       'ctx.compare. Don’t use a ballot as a record key: every object becomes “[object Object]”.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
+  step: 5,
   affects: ['onAccepted', 'startAccept'],
   signals: [
     {

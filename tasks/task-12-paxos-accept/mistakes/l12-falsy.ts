@@ -1,16 +1,8 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
+import type { Evidence, Mistake } from '#mistake';
 
-const anyValueTest = 'takes any value for a value';
-const hasFalsyValue = ({ tags }: WrongRow): boolean => tags.includes('falsy-value');
-
-/** Whether choosing, learning or proposing a value fails only in the test cases with a falsy value. */
+/** Whether only the test cases with a falsy value fail. */
 const losesFalsyValues = ({ rows }: Evidence): boolean =>
-  (rows({ test: anyValueTest }).some(hasFalsyValue) &&
-    rows({ test: anyValueTest }).every(hasFalsyValue) &&
-    rows({ test: 'proposes the value of the highest ballot it is told of' }).length === 0 &&
-    rows({ test: 'learns what a majority has accepted under one ballot' }).length === 0) ||
-  (rows({ test: 'asks for one value under its ballot' }).length > 0 &&
-    rows({ test: 'asks for one value under its ballot' }).every(hasFalsyValue));
+  rows({ tag: 'falsy-value' }).length > 0 && rows({ withoutTag: 'falsy-value' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-FALSY',
@@ -30,6 +22,7 @@ export const mistake: Mistake = {
       'object for the same reason: {v: null} differs from null.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
+  step: 1,
   affects: ['chooseValue'],
   signals: [{ kind: 'test', weight: 4, says: 'chooseValue loses a falsy value', seen: losesFalsyValues }],
 };

@@ -21,6 +21,7 @@ export const mistake: Mistake = {
     'In onAccept, set state.promised to n, together with acceptedN and acceptedV, before the persist.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
+  step: 3,
   affects: ['onAccept'],
   signals: [
     {

@@ -7,8 +7,9 @@ const valueChoiceTest = 'proposes the value of the highest ballot it is told of'
  * test cases, the proposer's own value is the string 'own'.
  */
 const picksLowerBallotValue = ({ rows }: Evidence): boolean =>
-  rows({ test: valueChoiceTest }).some(({ value }) => typeof value === 'string' && value !== 'own') &&
-  rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).length === 0;
+  rows({ test: valueChoiceTest, withoutTag: 'falsy-value' }).some(
+    ({ value }) => typeof value === 'string' && value !== 'own',
+  ) && rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NOT-HIGHEST',
@@ -27,6 +28,7 @@ export const mistake: Mistake = {
     'Keep the highest acceptedN so far, and its value. For each promise with an acceptedN, ask ctx.compare whether it is higher. If so, take both from that promise.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
+  step: 1,
   affects: ['chooseValue', 'onAccept'],
   signals: [
     {

@@ -29,6 +29,7 @@ export const mistake: Mistake = {
     'Go through the promises before you decide. If one has an acceptedN, take the value from the promises. And in startAccept, propose what chooseValue returns.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
+  step: 1,
   affects: ['chooseValue', 'startAccept'],
   signals: [
     {

@@ -7,7 +7,8 @@ const acceptorTests = [
 
 /** Whether the acceptor fails only in the test cases where it has already accepted the same value. */
 const failsOnlyOnSameValue = ({ rows }: Evidence): boolean => {
-  const failedRows = acceptorTests.flatMap((test) => rows({ test }));
+  // A generated series of requests has no tags, but may repeat a value too.
+  const failedRows = acceptorTests.flatMap((test) => rows({ test })).filter(({ kind }) => kind !== 'wrong-step');
   return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('same-value-again'));
 };
 
@@ -31,6 +32,7 @@ export const mistake: Mistake = {
       'the same. Otherwise set acceptedN and acceptedV, and persist.',
   ],
   source: 'Paxos Made Simple §2.2',
+  step: 3,
   affects: ['onAccept'],
   signals: [
     {

@@ -24,6 +24,7 @@ export const mistake: Mistake = {
     'In onAccept, reject if ctx.compare(n, promised) is below 0. If it is 0 or above, accept.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a, phase 2 (b))',
+  step: 3,
   affects: ['onAccept'],
   signals: [
     {
