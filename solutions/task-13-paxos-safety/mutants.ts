@@ -53,6 +53,7 @@ export const mutants = [
   // checkTrace is correct, but the search keeps only each acceptor's last vote.
   {
     mistake: 'L13-CURRENT-STATE',
+    step: 5,
     design: 'layers',
     edits: [
       {
@@ -65,6 +66,7 @@ export const mutants = [
   },
   {
     mistake: 'L13-CURRENT-STATE',
+    step: 5,
     design: 'depth-first',
     second: true,
     edits: [
@@ -78,6 +80,7 @@ export const mutants = [
   // The search finds every violation, but statesWithChoice considers only each acceptor's last vote.
   {
     mistake: 'L13-CURRENT-STATE',
+    step: 5,
     edits: [
       {
         find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
@@ -88,6 +91,7 @@ export const mutants = [
   },
   {
     mistake: 'L13-CURRENT-STATE',
+    step: 5,
     design: 'safe-votes',
     second: true,
     edits: [
@@ -102,6 +106,7 @@ export const mutants = [
   // L13-TWICE
   {
     mistake: 'L13-TWICE',
+    step: 5,
     edits: [
       {
         find: 'if (findChoices(model.acceptors, visit.history).length > 0) statesWithChoice++;',
@@ -121,6 +126,7 @@ export const mutants = [
   },
   {
     mistake: 'L13-TWICE',
+    step: 5,
     design: 'depth-first',
     second: true,
     edits: [
@@ -385,6 +391,7 @@ export const mutants = [
   },
   {
     mistake: 'L13-TOO-STRONG',
+    step: 3,
     edits: [
       {
         find: 'if (hasMajorityAtMost(NO_VOTE)) return true;',
@@ -395,6 +402,7 @@ export const mutants = [
   },
   {
     mistake: 'L13-TOO-STRONG',
+    step: 2,
     edits: [
       {
         find: 'if (!thisChoice) return undefined;',
@@ -442,11 +450,13 @@ export const mutants = [
   // Bugs without a mistake id.
   {
     about: 'treats a value as chosen when exactly half of the acceptors voted for it',
+    step: 5,
     design: 'depth-first',
     edits: [{ find: '.size * 2 > acceptors.length', replace: '.size * 2 >= acceptors.length' }],
   },
   {
     about: 'detects a second chosen value only under a higher ballot than the first',
+    step: 2,
     design: 'depth-first',
     edits: [
       { find: 'if (Object.is(v, event.v)) continue;', replace: 'if (event.n <= n || Object.is(v, event.v)) continue;' },
@@ -454,6 +464,7 @@ export const mutants = [
   },
   {
     about: 'requires the highest vote of all promises, instead of the highest vote of some majority',
+    step: 3,
     edits: [
       {
         find: 'hasMajorityAtMost(acceptedN)',
@@ -463,15 +474,18 @@ export const mutants = [
   },
   {
     about: 'adds only the first event of a step to the history',
+    step: 5,
     edits: [{ find: '...happened]', replace: '...happened.slice(0, 1)]' }],
   },
   {
     about: 'sorts the explanations by ballot',
+    step: 4,
     design: 'safe-votes',
     edits: [{ find: 'return explanations;', replace: 'return explanations.sort((a, b) => a.n - b.n);' }],
   },
   {
     about: 'puts the number of choices into the key, instead of the votes',
+    step: 5,
     edits: [
       {
         find: 'new Set(visit.history.map(keyOf))',
@@ -482,6 +496,7 @@ export const mutants = [
   },
   {
     about: 'skips steps that leave the state unchanged',
+    step: 5,
     edits: [
       {
         find: 'const path = [...visit.path, event];',
@@ -491,14 +506,17 @@ export const mutants = [
   },
   {
     about: 'compares chosen values as text',
+    step: 2,
     edits: [{ find: 'v !== thisChoice.v', replace: 'String(v) !== String(thisChoice.v)' }],
   },
   {
     about: 'stops searching after twenty events',
+    step: 5,
     edits: [{ find: 'queue.add(visit);', replace: 'if (visit.history.length < 20) queue.add(visit);' }],
   },
   {
     about: 'explains a ballot again if another ballot proposed in between',
+    step: 4,
     edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
   },
 ];

@@ -32,8 +32,20 @@ const recordHistories = async (): Promise<readonly PaxosTrace[]> => {
   return [...threeAcceptors, ...fiveAcceptors].map(paxosHistory);
 };
 
-test('accepts histories recorded from a correct cluster', async () => {
-  const rows = (await recordHistories()).map((trace, i) =>
+function unpromisedProposalRow({ acceptors, events }: PaxosTrace): Row {
+  // Skipping a ballot makes the proposal unsafe under every reading of P2C.
+  const n = Math.max(0, ...events.map((event) => event.n)) + 2;
+  return verdictRow({
+    name: 'a recorded history, followed by a proposal without promises',
+    trace: { acceptors, events: [...events, { type: 'accept', n, v: otherValue }] },
+    breaks: 'P2C',
+    because: 'The recorded events break no rule, but no acceptor has promised the last ballot.',
+  });
+}
+
+test('accepts a recorded history until an unsafe proposal is added', async () => {
+  const histories = await recordHistories();
+  const rows = histories.map((trace, i) =>
     verdictRow({
       name: `recorded history ${i + 1}`,
       trace,
@@ -41,7 +53,7 @@ test('accepts histories recorded from a correct cluster', async () => {
       because: 'This history comes from a real run of correct nodes, so it breaks no rule.',
     }),
   );
-  await table({ rule: paxosRules.proof, rows });
+  await table({ rule: paxosRules.proof, rows: [...rows, ...histories.slice(0, 1).map(unpromisedProposalRow)] });
 });
 
 // The recorded histories, mutated so that they violate a rule.

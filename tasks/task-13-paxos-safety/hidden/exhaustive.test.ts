@@ -517,8 +517,8 @@ test('reports no counterexample for a correct protocol', async () => {
   ]);
 });
 
-test('reports the Paxos nodes of tasks 11 and 12 as safe', () =>
-  runSearchRows([
+test('reports the Paxos nodes of tasks 11 and 12 as safe', async () => {
+  await runSearchRows([
     searchRow({
       name: 'C1 has links to S1 and S2, C2 to S2 and S3',
       protocol: {
@@ -533,4 +533,13 @@ test('reports the Paxos nodes of tasks 11 and 12 as safe', () =>
       truth: 'safe',
       because: 'These are the real nodes of tasks 11 and 12, and they are safe.',
     }),
-  ]));
+  ]);
+  await runSearchRows([
+    singleRunRow({
+      name: 'a protocol with one possible run: S2 promises ballot 2, and then votes under ballot 1',
+      events: [...ballot1Proposal, promise('S2', 2), vote('S2', 1)],
+      breaks: 'PROMISE-MONO',
+      because: 'A report that the nodes are safe means nothing unless the search can find a violation.',
+    }),
+  ]);
+});

@@ -22,7 +22,7 @@ import type {
   PromiseGiven,
 } from '#tasks/task-13-paxos-safety';
 import { drawHistory, flaws, highestReports, unambiguousPrefix, type Flaw } from './histories.ts';
-import { accept, explainRow, promise, type ExpectedExplanation } from './rows.ts';
+import { accept, explainRow, ignoring, promise, type ExpectedExplanation } from './rows.ts';
 
 const reasons: Readonly<Record<PaxosRule, string>> = {
   'PROMISE-MONO': 'An acceptor must not accept a ballot below any that it has promised.',
@@ -34,7 +34,10 @@ const reasons: Readonly<Record<PaxosRule, string>> = {
 };
 
 /** Tests `checkTrace` on random histories. Each is generated with one of the given flaws; undefined means no flaw. */
-export const checkTraceTarget = (...allowedFlaws: readonly (Flaw | undefined)[]): FuzzTarget =>
+export const checkTraceTarget = (
+  allowedFlaws: readonly (Flaw | undefined)[],
+  laterRules: readonly PaxosRule[] = [],
+): FuzzTarget =>
   property({
     rule: paxosRules.proof,
     row: (random) => {
@@ -42,12 +45,13 @@ export const checkTraceTarget = (...allowedFlaws: readonly (Flaw | undefined)[])
       // Sometimes adds promises after the violation. They break no rule, and must not change the verdict.
       const laterPromises =
         random.chance(0.3) && breaks ? trace.acceptors.map((from) => promise(from, lastBallot(trace) + 1)) : [];
-      return verdictRow({
+      const row = verdictRow({
         name: 'a generated history',
         trace: { ...trace, events: [...trace.events, ...laterPromises] },
         breaks,
         because: breaks ? reasons[breaks] : 'This history breaks none of the four rules. Don’t check any other rule.',
       });
+      return ignoring(laterRules, row);
     },
   });
 
@@ -168,7 +172,7 @@ export const exploreTarget = (...allowedFlaws: readonly (Flaw | undefined)[]): F
   });
 
 export const targets: readonly FuzzTarget[] = [
-  checkTraceTarget(undefined, ...flaws),
+  checkTraceTarget([undefined, ...flaws]),
   explainTarget,
   exploreTarget(undefined, ...flaws),
 ];

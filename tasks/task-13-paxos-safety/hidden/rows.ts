@@ -1,11 +1,13 @@
-import { canonicalText, historyShown, type Row } from '#harness/suite';
+import { canonicalText, findHistoryViolations, historyShown, type Row } from '#harness/suite';
 import type {
   BallotNumber,
   NodeId,
+  PaxosRule,
   PaxosTrace,
   PromiseGiven,
   Value,
   ValueProposed,
+  Violated,
   VoteCast,
 } from '#tasks/task-13-paxos-safety';
 
@@ -20,6 +22,24 @@ export const promise = (from: NodeId, n: BallotNumber, reported?: readonly [Ball
 export const accept = (n: BallotNumber, v: Value): ValueProposed => ({ type: 'accept', n, v });
 
 export const vote = (from: NodeId, n: BallotNumber, v: Value): VoteCast => ({ type: 'accepted', from, n, v });
+
+/**
+ * Makes a row of `checkTrace` ignore a report of a rule that a later step adds, so that a bug in that rule fails only
+ * its own step. Step 3 repeats the rows unchanged.
+ */
+export function ignoring(laterRules: readonly PaxosRule[], row: Row): Row {
+  const trace = row.calls[0]?.args?.[0] as PaxosTrace;
+  const isIgnored = ({ violated, step = -1 }: Partial<Violated>): boolean =>
+    violated !== undefined &&
+    laterRules.includes(violated) &&
+    trace.events[step]?.type === (violated === 'P2C' ? 'accept' : 'accepted') &&
+    // The report may be an earlier rule's violation under a wrong name.
+    findHistoryViolations(trace).every((found) => found.step !== step || laterRules.includes(found.rule));
+  return {
+    ...row,
+    check: (outcomes) => (isIgnored(outcomes.at(-1)?.result ?? {}) ? undefined : row.check?.(outcomes)),
+  };
+}
 
 export interface ExpectedExplanation {
   readonly n: BallotNumber;

@@ -1,11 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const voteCountTest = 'counts the votes of a ballot, not of a value';
-const falseAlarmTest = 'asks for nothing that the rules don’t ask for';
 
 /**
  * Whether the learner's checker reports a false agreement violation when a value's votes are spread over several
- * ballots, but raises no false alarm in the test of other correct histories.
+ * ballots, but raises no false alarm in other correct histories.
  */
 const countsAcrossBallots = ({ rows }: Evidence): boolean =>
   rows({
@@ -14,7 +13,7 @@ const countsAcrossBallots = ({ rows }: Evidence): boolean =>
     kind: 'accuses-correct-history',
     details: { rule: 'AGREE' },
   }).length > 0 &&
-  rows({ test: falseAlarmTest, kind: ['accuses-correct-history', 'accuses-wrong-event'] }).length === 0;
+  rows({ tag: 'unusual-history', kind: ['accuses-correct-history', 'accuses-wrong-event'] }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L13-CROSS-BALLOT',
@@ -31,6 +30,7 @@ export const mistake: Mistake = {
     'Group the votes by a key that contains both the ballot and the value.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
+  step: 2,
   affects: ['explore', 'checkTrace'],
   signals: [
     {

@@ -43,6 +43,7 @@ export const mistake: Mistake = {
       'with every value chosen earlier.',
   ],
   source: 'Paxos Made Simple §2.1, §2.2 (P2)',
+  step: 2,
   affects: ['explore', 'checkTrace'],
   signals: [
     {

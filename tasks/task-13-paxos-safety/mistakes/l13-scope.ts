@@ -41,6 +41,7 @@ export const mistake: Mistake = {
       'you skip states that you have already visited.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
+  step: 5,
   affects: ['explore'],
   signals: [
     {
@@ -55,6 +56,12 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'the search does not end',
       seen: ({ rows }) => rows({ kind: 'error', details: { name: 'SearchError' } }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the search misses a violation',
+      seen: ({ rows }) => rows({ kind: 'missed-violation' }).length > 0,
     },
   ],
 };

@@ -1,12 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const secondChoiceTest = 'sees a second choice, whatever has been overwritten';
-
 /** Whether the learner's search misses violations that depend on how a state was reached, but finds the others. */
 const keyOmitsHistory = ({ rows }: Evidence): boolean =>
   rows({ tag: 'vote-lost', kind: 'missed-violation', details: { reachedChoice: true } }).length > 0 &&
-  rows({ tag: ['wrong-value-picked', 'unreported-vote'], kind: 'missed-violation' }).length === 0 &&
-  rows({ test: secondChoiceTest }).length === 0;
+  rows({ tag: ['wrong-value-picked', 'unreported-vote'], kind: 'missed-violation' }).length === 0;
 
 /** Whether the search misses violations only in the test cases where different events lead to the same state. */
 const keyOmitsEvents = ({ rows }: Evidence): boolean => {
@@ -42,6 +39,7 @@ export const mistake: Mistake = {
       'them or put them into a Set. Then pass the state and the events to keyOf.',
   ],
   source: 'Paxos Made Simple §2.2',
+  step: 5,
   affects: ['explore'],
   signals: [
     {

@@ -1,12 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const validHistoriesTest = 'asks for nothing that the rules don’t ask for';
-const promiseAndValueTest = 'sees where a promise or a ballot’s one value is broken';
-
 const rejectsUnusualHistory = ({ rows }: Evidence): boolean =>
-  rows({ test: validHistoriesTest, kind: 'accuses-correct-history' }).length > 0;
+  rows({ tag: 'unusual-history', kind: 'accuses-correct-history' }).length > 0;
 const rejectsValidPromiseOrProposal = ({ rows }: Evidence): boolean =>
-  rows({ test: promiseAndValueTest, kind: 'accuses-correct-history' }).length > 0;
+  rows({ tag: 'promise-or-value', kind: 'accuses-correct-history' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L13-TOO-STRONG',
@@ -27,20 +24,21 @@ export const mistake: Mistake = {
       'majority has accepted. Two proposals under one ballot break a rule only if their values differ.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a, P2c)',
+  step: 1,
   affects: ['checkTrace', 'explore'],
   signals: [
     { kind: 'test', weight: 4, says: 'checkTrace rejects a history that breaks no rule', seen: rejectsUnusualHistory },
     {
       kind: 'test',
       weight: 3,
-      says: 'checkTrace rejects a valid history in the test of PROMISE-MONO and ONE-VALUE',
+      says: 'checkTrace rejects a short history with valid promises, proposals and votes',
       seen: rejectsValidPromiseOrProposal,
     },
     {
       kind: 'test',
       weight: 0,
       says: 'checkTrace blames an event, or cites a witness, that breaks no rule',
-      seen: ({ rows }) => rows({ test: promiseAndValueTest, kind: ['accuses-wrong-event', ''] }).length > 0,
+      seen: ({ rows }) => rows({ kind: ['accuses-correct-history', 'accuses-wrong-event', ''] }).length > 0,
     },
   ],
 };

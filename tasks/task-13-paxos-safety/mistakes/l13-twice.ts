@@ -22,6 +22,7 @@ export const mistake: Mistake = {
     'For each ballot, put the `from` of its votes into a Set. There is a majority if the Set’s size is more than half the number of acceptors. Do this wherever you check whether something is chosen, in explore as well.',
   ],
   source: 'Paxos Made Simple §2.1, §2.2',
+  step: 2,
   affects: ['explore', 'checkTrace'],
   signals: [
     {
@@ -29,6 +30,12 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a value counts as chosen because one acceptor has voted for it twice',
       seen: countsTwice,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'checkTrace also rejects correct histories without a repeated vote',
+      seen: ({ rows }) => rows({ tag: 'unusual-history', kind: 'accuses-correct-history' }).length > 0,
     },
   ],
 };

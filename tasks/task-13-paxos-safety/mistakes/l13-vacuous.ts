@@ -24,6 +24,7 @@ export const mistake: Mistake = {
       'state, and later try all its events starting from that state.',
   ],
   source: 'Paxos Made Simple §2.1',
+  step: 5,
   affects: ['explore'],
   signals: [
     {
