@@ -3,6 +3,7 @@ export const mutants = [
   // L14-NEXT-SLOT-ONLY
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 3,
     edits: [
       {
         find: '  state.fromSlot = state.lastApplied + 1;\n',
@@ -12,6 +13,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 3,
     puzzle: {
       name: 'one-slot-asked',
       wrong: 'A new leader runs phase 1 only for its first open slot, instead of all open slots.',
@@ -44,6 +46,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 4,
     edits: [
       {
         find: 'Math.max(state.fromSlot - 1, ...highestVotes.keys())',
@@ -53,6 +56,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 3,
     design: 'decided-at-once',
     second: true,
     edits: [
@@ -75,6 +79,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 3,
     design: 'asked-by-rpc',
     second: true,
     edits: [
@@ -87,6 +92,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 4,
     design: 'thrifty',
     second: true,
     edits: [
@@ -98,6 +104,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-NEXT-SLOT-ONLY',
+    step: 3,
     design: 'thrifty',
     second: true,
     edits: [
@@ -256,6 +263,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-WATERMARK',
+    step: 6,
     design: 'one-at-a-time',
     second: true,
     edits: [
@@ -313,6 +321,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-STALE-SKIP',
+    step: 4,
     edits: [
       {
         find: "  if (state.role !== 'candidate' || !isOwnBallot(state, request.n, ctx)) return;\n",
@@ -331,6 +340,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-STALE-SKIP',
+    step: 5,
     edits: [{ find: '  onBallot(state, message.n, ctx);\n', replace: '' }],
   },
   {
@@ -384,6 +394,7 @@ export const mutants = [
   },
   {
     mistake: 'L14-STALE-SKIP',
+    step: 4,
     design: 'one-at-a-time',
     second: true,
     edits: [
@@ -408,6 +419,13 @@ export const mutants = [
         find: "for (const { slot, v } of proposals) {\n    for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, slot, v });",
         replace:
           "for (const proposal of proposals) {\n    for (const peer of ctx.peers) ctx.send(peer, { type: 'accept', n, ...proposal });",
+      },
+    ],
+    checkpointEdits: [
+      { find: 'proposals.push({ slot, v: vote.v })', replace: 'proposals.push(vote)' },
+      {
+        find: "{ type: 'accept', n, slot, v }",
+        replace: "{ type: 'accept', n, v, ...proposals.find((one) => one.slot === slot) }",
       },
     ],
   },
@@ -542,6 +560,7 @@ export const mutants = [
   // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       { find: 'interface Session {', replace: 'const results = new Map<string, Session>();\n\ninterface Session {' },
       { find: 'state.sessions[key] as Session | undefined;', replace: 'results.get(key);' },
@@ -553,6 +572,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 5,
     design: 'by-batches',
     second: true,
     edits: [
@@ -589,6 +609,7 @@ export const mutants = [
   // Bugs without a mistake id.
   {
     about: 'treats two of four votes as a majority',
+    step: 5,
     edits: [
       {
         find: '  if (!isMajority([...voters, from], ctx)) return;',
@@ -598,6 +619,7 @@ export const mutants = [
   },
   {
     about: 'proposes a command after a write, under the ballot that is current by then',
+    step: 4,
     edits: [
       {
         find: 'command: Command, ctx: MultiPaxosContext): void {\n  startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
@@ -609,6 +631,7 @@ export const mutants = [
   },
   {
     about: 'persists a vote without the promise that it implies',
+    step: 2,
     edits: [
       {
         find: '  onBallot(state, n, ctx);\n  state.accepted[slot] = { n, v };\n  void ctx.persist();\n',
@@ -618,6 +641,7 @@ export const mutants = [
   },
   {
     about: 'sends prepares before its new ballot is on disk',
+    step: 3,
     edits: [
       {
         find: '  state.promised = n;\n  state.fromSlot = state.lastApplied + 1;',
@@ -631,6 +655,7 @@ export const mutants = [
   },
   {
     about: 'counts a promise after a write, towards the ballot that is current by then',
+    step: 4,
     design: 'slot-by-slot',
     edits: [
       {
@@ -641,6 +666,7 @@ export const mutants = [
   },
   {
     about: 'adopts its ballot after a write, although it has promised a higher ballot by then',
+    step: 3,
     design: 'one-at-a-time',
     edits: [
       { find: 'export function startPrepare(', replace: 'export async function startPrepare(' },
@@ -649,6 +675,7 @@ export const mutants = [
   },
   {
     about: 'checks the ballot of an accept request before a write, and accepts after the write',
+    step: 2,
     design: 'asked-by-rpc',
     edits: [
       {
@@ -659,6 +686,7 @@ export const mutants = [
   },
   {
     about: 'keeps the open slots of its earlier ballot, and resends them under the new ballot',
+    step: 6,
     edits: [
       { find: '  state.votes = {};\n', replace: '' },
       {
@@ -669,6 +697,7 @@ export const mutants = [
   },
   {
     about: 'records a higher ballot only while it has a ballot of its own',
+    step: 2,
     edits: [
       {
         find: 'if (state.promised === null || ctx.compare(n, state.promised) > 0) state.promised = n;',
@@ -678,6 +707,7 @@ export const mutants = [
   },
   {
     about: 'lets a late duplicate lower the session’s seq',
+    step: 1,
     edits: [
       {
         find: 'if (seq === session.seq)',
@@ -688,6 +718,7 @@ export const mutants = [
   },
   {
     about: 'forgets all sessions when there are more than 32',
+    step: 1,
     edits: [
       {
         find: '  if (seq !== undefined) state.sessions[key]',
@@ -698,6 +729,7 @@ export const mutants = [
   },
   {
     about: 'discards votes fifty slots behind the last executed one',
+    step: 2,
     edits: [
       {
         find: 'state.lastApplied++;',
@@ -707,6 +739,7 @@ export const mutants = [
   },
   {
     about: 'resends accept requests only when a command arrives',
+    step: 6,
     edits: [
       {
         find: '  startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',

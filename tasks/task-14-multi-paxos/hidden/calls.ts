@@ -1,4 +1,4 @@
-import { canonicalText, describeDifferences, type Call, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, describeDifferences, isEqual, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type {
   AcceptSlot,
   Ballot,
@@ -64,6 +64,9 @@ export const accept = (n: Ballot, slot: Slot, v: Command): Call => ({
   with: { type: 'accept', n, slot, v },
   mayWait: true,
 });
+
+/** Lets the next call start while this one awaits. */
+export const overlapping = (call: Call): Call => ({ ...call, defersWrites: true, timers: 0 });
 
 /** A starting state, with the ballot and prepares that `startPrepare` produced from it. */
 export interface BallotAttempt {
@@ -135,7 +138,12 @@ export function executedRow({ name, calls, results: expected, because }: Executi
       const applied = appliedIn(outcomes);
       const slots = applied.map(({ index }) => index).join(', ');
       if (slots !== expected.map((_, i) => i + 1).join(', '))
-        return `it executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`;
+        return {
+          kind: 'wrong-slots',
+          message: `it executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`,
+        };
+      const unrecorded = checkLearnedCommands(calls, outcomes);
+      if (unrecorded !== undefined) return unrecorded;
       const wrong = applied.find(
         ({ result }, i) =>
           expected[i] !== undefined &&
@@ -149,7 +157,21 @@ export function executedRow({ name, calls, results: expected, because }: Executi
       );
     },
     because,
+    explains: ['state', 'wrong-slots', 'wrong-result'],
   };
+}
+
+/** Requires each learned command to be in `state.chosen`, and to be reported unchanged. */
+function checkLearnedCommands(calls: readonly Call[], outcomes: readonly Outcome[]): string | undefined {
+  const applied = appliedIn(outcomes);
+  for (const call of calls.filter((one) => one.call === 'learn')) {
+    const { slot, v } = call.with as Pick<SlotVote, 'slot' | 'v'>;
+    const [recorded, reported] = [outcomes.at(-1)?.state.chosen[slot], applied[slot - 1]];
+    if (!isEqual(recorded, v)) return describeDifferences(`state.chosen[${slot}]`, recorded, v);
+    if (reported && !isEqual(reported.entry, v))
+      return `it passed ctx.apply ${canonicalText(reported.entry)} for slot ${slot}; expected the chosen command, ${canonicalText(v)}`;
+  }
+  return undefined;
 }
 
 /** Normalizes a result: drops the error message and treats a missing value as null. */

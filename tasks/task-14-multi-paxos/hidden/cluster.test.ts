@@ -29,7 +29,7 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
-import { acceptorTarget, leaderTarget } from './fuzz.ts';
+import { leaderTarget } from './fuzz.ts';
 
 const { elect, executed, accepted } = replicasWithin(3000);
 const { until } = stepsWithin(3000);
@@ -398,8 +398,21 @@ const lostAccepts = scripted(
   ],
 );
 
+const lostLastAccepts = scripted(
+  'S1 reaches only one of its four peers while it gets two commands; no further command arrives',
+  [
+    ...elect('S1'),
+    connect(['S1', 'S2'], ['S3', 'S4', 'S5']),
+    ...submitRange('S1', 1, 2),
+    wait(120),
+    heal,
+    executed(fiveServers, 2),
+  ],
+  { servers: 5 },
+);
+
 test('gives every server the same log, even a server that was behind', () =>
-  runScenarios([staleVote, staleVotesOfFive, laggingReplica, outOfOrder, lostAccepts]));
+  runScenarios([staleVote, staleVotesOfFive, laggingReplica, outOfOrder, lostAccepts, lostLastAccepts]));
 
 // Retries.
 
@@ -606,7 +619,6 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
     checkers,
     seeds: 8,
   });
-  await sample(acceptorTarget, 8);
   await sample(leaderTarget, 3);
   await simulate(
     simulationOf(multiPaxosSpace, {

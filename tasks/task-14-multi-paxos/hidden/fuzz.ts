@@ -168,8 +168,12 @@ function drawLog(random: Random, clients: readonly string[], firstSeq: number): 
 /** Groups of client ids. The empty group means that each request comes from a new client. */
 export const ordinaryClients: readonly (readonly string[])[] = [['c1'], ['c1', 'c11', 'c2'], []];
 
-/** A replica learns a log's slots in any order, some of them repeatedly. It also sees new ballots in between. */
-export const executionTarget = (clients: typeof ordinaryClients, seqMin: number): FuzzTarget =>
+/** A replica learns a log's slots in any order, some of them repeatedly. It may also see new ballots in between. */
+export const executionTarget = (
+  clients: typeof ordinaryClients,
+  seqMin: number,
+  { seesBallots = true } = {},
+): FuzzTarget =>
   property<ReplicaState>({
     rule: multiPaxosRules.once,
     weight: 6,
@@ -181,7 +185,7 @@ export const executionTarget = (clients: typeof ordinaryClients, seqMin: number)
       );
       return executedRow({
         name: 'a log with repeated requests',
-        calls,
+        calls: calls.filter(({ call }) => seesBallots || call === 'learn'),
         results: log.map(({ result }) => result),
         because:
           'Slots are executed in order. A request is executed only in its first slot. Its duplicates in later ' +

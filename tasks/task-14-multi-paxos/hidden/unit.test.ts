@@ -2,6 +2,7 @@ import {
   ballotText,
   canonicalText,
   describeDifferences,
+  isEqual,
   multiPaxosRules,
   noop,
   orderOf,
@@ -9,12 +10,15 @@ import {
   results,
   roundOf,
   sample,
+  simulate,
+  simulateAll,
   swap,
   table,
   tagged,
   test,
   write,
   type Call,
+  type CheckResult,
 } from '#harness/suite';
 import type {
   Ballot,
@@ -39,6 +43,7 @@ import {
   heartbeat,
   learn,
   ok,
+  overlapping,
   prepare,
   preparesOf,
   promises,
@@ -50,7 +55,8 @@ import {
   type BallotAttempt,
   type ReplicaRow,
 } from './calls.ts';
-import { executionTarget, ordinaryClients } from './fuzz.ts';
+import { acceptorTarget, executionTarget, ordinaryClients } from './fuzz.ts';
+import { acceptorCrashes, candidateCrashes, leaderCrashes, prepareDuringWrite } from './single-server.ts';
 
 type Check = NonNullable<ReplicaRow['check']>;
 
@@ -114,6 +120,10 @@ function electionCalls(
 /** The state and servers for a row that replays `attempt`. */
 const setupOf = ({ state, servers }: BallotAttempt): Pick<ReplicaRow, 'state' | 'servers'> => ({ state, servers });
 
+/** Whether a server that has seen the ballot `n` still leads, or still tries to with a lower ballot. */
+const keepsLeading = ({ role, ballot }: ReplicaState, n: Ballot): boolean =>
+  role === 'leader' || (role === 'candidate' && (ballot === null || orderOf(ballot, n) <= 0));
+
 // Phase 1 at the leader.
 
 interface PrepareExample {
@@ -143,6 +153,7 @@ function prepareRow({
     name,
     state,
     calls: [...priorCalls, startPrepare],
+    leaves: { role: 'candidate' },
     check: (outcomes) => {
       const last = outcomes.slice(-1);
       const sent = preparesOf(last);
@@ -160,6 +171,9 @@ function prepareRow({
       );
       if (missing.length > 0)
         return { kind: 'slot-not-prepared', message: `its prepare does not cover slot ${String(missing[0])}` };
+      const early = sent.find(({ message }) => message.fromSlot < Math.min(...slots));
+      if (early)
+        return `its prepare has fromSlot ${early.message.fromSlot}; expected the first open slot, ${Math.min(...slots)}`;
       const wrong = sent.find(
         ({ message }) =>
           orderOf(message.n, sent[0]?.message.n ?? ballot1) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
@@ -169,6 +183,12 @@ function prepareRow({
           kind: 'wrong-prepare-ballot',
           message: `it sent a prepare with ballot ${ballotText(wrong.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`,
         };
+      const n = sent[0]?.message.n;
+      const stale = (['ballot', 'promised'] as const).find(
+        (field) => canonicalText(last[0]?.state[field]) !== canonicalText(n),
+      );
+      if (stale)
+        return `it sent a prepare with ballot ${ballotText(n)}, but state.${stale} is ${ballotText(last[0]?.state[stale])}`;
       const kinds = last.flatMap(({ effects }) => effects.map(({ kind }) => kind));
       const firstWrite = kinds.indexOf('persist');
       return firstWrite >= 0 && firstWrite < kinds.indexOf('send')
@@ -187,8 +207,8 @@ const acceptedState = (slots: readonly Slot[], n: Ballot = ballot1): Partial<Rep
 const learnSlots = (...slots: readonly Slot[]): readonly Call[] =>
   slots.map((slot) => learn(slot, write(`v${slot}`, 'c1', slot)));
 
-test('sends a prepare that covers all open slots', () =>
-  table<ReplicaState>({
+test('sends a prepare that covers all open slots', async () => {
+  await table<ReplicaState>({
     rule: multiPaxosRules.prepareAll,
     rows: [
       prepareRow({
@@ -242,8 +262,20 @@ test('sends a prepare that covers all open slots', () =>
         isAboutBallot: true,
         because: 'A new ballot must be higher than every ballot that this server has seen, in any role.',
       }),
+      {
+        ...threeServerDefaults,
+        name: 'a higher prepare arrives while the new ballot is being written',
+        calls: [overlapping(startPrepare), prepare(highBallot)],
+        check: ([, last]) =>
+          last && keepsLeading(last.state, highBallot)
+            ? `it is a ${last.state.role} with ballot ${ballotText(last.state.ballot)}; expected a follower`
+            : undefined,
+        because: 'A candidate must give up its ballot when it sees a higher one, even during an await.',
+      },
     ],
-  }));
+  });
+  await simulate({ scenario: candidateCrashes, checkers: ['BALLOT-UNIQUE'], seeds: 1 });
+});
 
 // Phase 1 at the acceptor.
 
@@ -316,9 +348,10 @@ function rejectionRow(
     check: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: Ballot; readonly promised?: Ballot }
+        | null
         | undefined;
       if (result === undefined) return undefined;
-      if (result.type !== 'nack') return `it replied ${canonicalText(result)}; expected a nack or no reply`;
+      if (result?.type !== 'nack') return `it replied ${canonicalText(result)}; expected a nack or no reply`;
       return canonicalText([result.n, result.promised]) === canonicalText([n, promised])
         ? undefined
         : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;
@@ -331,8 +364,8 @@ const mixedVotes: Partial<ReplicaState> = {
   accepted: { 2: vote(ballot1, a), 4: vote(ballot2, b), 5: vote(ballot1, noop), 7: vote(ballot2, c) },
 };
 
-test('reports its vote in every slot that the prepare covers', () =>
-  table<ReplicaState>({
+test('reports its vote in every slot that the prepare covers', async () => {
+  await table<ReplicaState>({
     rule: multiPaxosRules.promiseAll,
     rows: [
       promiseRow({
@@ -409,6 +442,17 @@ test('reports its vote in every slot that the prepare covers', () =>
         reportedSlots: [],
         because: 'Compare rounds as numbers: 10 is higher than 9.',
       }),
+      {
+        ...threeServerDefaults,
+        name: 'an accept request and a higher prepare arrive at once',
+        calls: [overlapping(accept(ballot1, 1, a)), prepare(ballot2)],
+        check: ([, last]) =>
+          last?.state.accepted[1] && (last.result as Partial<PromiseSlots> | undefined)?.accepted?.length === 0
+            ? 'it voted in slot 1 under the lower ballot, but its promise reports no vote'
+            : undefined,
+        because:
+          'The acceptor must either report the vote or reject the request, even if the prepare arrives during an await.',
+      },
       rejectionRow({
         name: 'the acceptor has promised a higher ballot',
         state: { promised: ballot2, accepted: { 1: vote(ballot2, a) } },
@@ -425,7 +469,9 @@ test('reports its vote in every slot that the prepare covers', () =>
         because: 'An acceptor keeps a single promised ballot, which applies to all slots.',
       }),
     ],
-  }));
+  });
+  await sample(acceptorTarget, 8);
+});
 
 // Proposals of a new leader.
 
@@ -433,6 +479,16 @@ test('reports its vote in every slot that the prepare covers', () =>
  * Makes the new ballot higher than the ballots that the rows report, because a promise can only report lower ballots.
  */
 const highPromise: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
+
+const slotNotProposed = (slot: Slot): CheckResult => ({
+  kind: 'slot-not-proposed',
+  message: `it did not send accept requests for slot ${slot} to a majority`,
+});
+
+const wrongBallot = (slot: Slot, actual: Ballot, own: Ballot): CheckResult => ({
+  kind: 'wrong-ballot',
+  message: `it has proposed in slot ${slot} under ballot ${ballotText(actual)}; expected its own ballot, ${ballotText(own)}`,
+});
 
 interface TakeoverExample {
   readonly name: string;
@@ -460,11 +516,7 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
       const sent = acceptsOf(outcomes);
       for (const [slot, v] of expected) {
         const matching = sent.filter(({ message }) => message.slot === slot);
-        if (2 * (new Set(matching.map(({ to }) => to)).size + 1) <= servers.length)
-          return {
-            kind: 'slot-not-proposed',
-            message: `it did not send accept requests for slot ${slot} to a majority`,
-          };
+        if (2 * (new Set(matching.map(({ to }) => to)).size + 1) <= servers.length) return slotNotProposed(slot);
         const other = matching.find(({ message }) => canonicalText(message.v) !== canonicalText(v));
         if (other)
           return {
@@ -473,11 +525,7 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
           };
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
-      if (wrong)
-        return {
-          kind: 'wrong-ballot',
-          message: `it has proposed in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}; expected its own ballot, ${ballotText(n)}`,
-        };
+      if (wrong) return wrongBallot(wrong.message.slot, wrong.message.n, n);
       const [beyond] = sent.filter(({ message }) => !expected.has(message.slot));
       return (
         beyond &&
@@ -489,7 +537,65 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
   };
 }
 
-test("proposes the highest reported ballot's value in each open slot", async () => {
+const newCommands = [write('d', 'c4'), write('e', 'c5')];
+
+/**
+ * Builds a row in which a new leader gets two commands, and no peer has voted yet. It may wait for one slot before
+ * proposing the next, so only the first proposal is required. A no-op in `values` marks a gap, which is left to step 7.
+ */
+function firstProposalsRow({ name, attempt, votes, values, because }: TakeoverExample): ReplicaRow {
+  const { n, servers, firstOpenSlot } = attempt;
+  const election = electionCalls(attempt, votes);
+  const expected = [...values, ...newCommands];
+  const isNew = (v: Command | undefined): boolean => newCommands.some((command) => isEqual(command, v));
+  return {
+    ...setupOf(attempt),
+    name,
+    calls: [...election, ...newCommands.map(propose)],
+    check: (outcomes) => {
+      // The node passes commands only to a leader.
+      const sent = acceptsOf(
+        outcomes[election.length - 1]?.state.role === 'leader' ? outcomes : outcomes.slice(0, election.length),
+      );
+      const recipients = new Set(sent.filter(({ message }) => message.slot === firstOpenSlot).map(({ to }) => to));
+      for (const {
+        message: { slot, v, n: ballot },
+      } of sent) {
+        const required = expected[slot - firstOpenSlot];
+        if (required === noop && !isNew(v)) continue;
+        if (!isEqual(ballot, n)) return wrongBallot(slot, ballot, n);
+        if (isEqual(v, required)) continue;
+        const proposed = `it has proposed ${canonicalText(v)} in slot ${slot}`;
+        if (!isNew(v))
+          return {
+            kind: 'wrong-proposal',
+            message: `${proposed}; expected ${required ? canonicalText(required) : 'no proposal there'}`,
+          };
+        const skipsReported =
+          required !== noop &&
+          values.some((value) => value === required) &&
+          !sent.some(({ message }) => isEqual(message.v, required));
+        return {
+          kind: skipsReported ? 'slot-not-proposed' : 'wrong-slot',
+          message: `${proposed}; expected this new command in slot ${firstOpenSlot + expected.findIndex((value) => isEqual(value, v))}`,
+        };
+      }
+      if (preparesOf(outcomes).some(({ message }) => !isEqual(message.n, n)))
+        return 'it started another ballot; expected it to skip phase 1';
+      return expected[0] === noop || 2 * (recipients.size + 1) > servers.length
+        ? undefined
+        : slotNotProposed(firstOpenSlot);
+    },
+    because,
+    explains: [
+      'slot-not-proposed',
+      'wrong-proposal',
+      ...(values.length === 0 || values.includes(noop) ? ['wrong-slot'] : []),
+    ],
+  };
+}
+
+async function takeoverRows(rowOf: (example: TakeoverExample) => ReplicaRow): Promise<readonly ReplicaRow[]> {
   const firstAttempt = await startBallot(highPromise);
   const fiveServerAttempt = await startBallot(highPromise, fiveServers);
   const withOwnVote = await startBallot({ ...highPromise, accepted: { 1: vote(ballot2, b) } });
@@ -504,121 +610,145 @@ test("proposes the highest reported ballot's value in each open slot", async () 
     threeServers,
     learnSlots(...firstEightSlots),
   );
-  // S1 proposed "a" in slot 1, but another leader has since had "b" chosen there.
-  const deposed = await startBallot(highPromise, threeServers, [
-    ...electionCalls(firstAttempt),
-    propose(a),
-    prepare(highBallot),
-    learn(1, b),
-  ]);
   const [low, mid, top] = [roundOf(1, 'S4'), roundOf(2, 'S5'), roundOf(10, 'S5')];
-  await table<ReplicaState>({
-    rule: multiPaxosRules.slotChoice,
-    rows: [
-      tagged(
-        'one-reported-slot',
-        takeoverRow({
-          name: 'S2 has accepted a value in slot 1',
-          attempt: firstAttempt,
-          votes: { S2: [slotVote(1, ballot1, a)] },
-          values: [a],
-          because: 'A reported value may already be chosen, so the new leader proposes it again under its own ballot.',
-        }),
-      ),
-      tagged(
-        'two-reported-slots',
-        takeoverRow({
-          name: 'S2 has accepted values in slots 1 and 2',
-          attempt: firstAttempt,
-          votes: { S2: [slotVote(2, ballot1, b), slotVote(1, ballot1, a)] },
-          values: [a, b],
-          because: 'Each slot has its own value.',
-        }),
-      ),
-      takeoverRow({
-        name: 'S2 and S3 have accepted different values, S3 under the higher ballot',
-        attempt: fiveServerAttempt,
-        votes: { S2: [slotVote(1, low, a)], S3: [slotVote(1, mid, b)] },
-        values: [b],
-        because:
-          'Use the value with the highest ballot. If "a" had been chosen, the leader of ballot 2 would have proposed "a" too.',
-      }),
-      takeoverRow({
-        name: 'S2 and S3 have accepted different values, S2 under the higher ballot',
-        attempt: fiveServerAttempt,
-        votes: { S2: [slotVote(1, mid, b)], S3: [slotVote(1, low, a)] },
-        values: [b],
-        because: 'The order of the promises doesn’t matter.',
-      }),
-      takeoverRow({
-        name: 'S2 reports the higher ballot in slot 1, and S3 in slot 2',
-        attempt: fiveServerAttempt,
-        votes: { S2: [slotVote(1, mid, a), slotVote(2, low, c)], S3: [slotVote(1, low, c), slotVote(2, mid, b)] },
-        values: [a, b],
-        because: 'Ballots are compared slot by slot.',
-      }),
-      takeoverRow({
-        name: 'the promises report rounds 2 and 10 for the same slot',
-        attempt: fiveServerAttempt,
-        votes: { S2: [slotVote(1, mid, a)], S3: [slotVote(1, top, b)] },
-        values: [b],
-        because: 'Compare ballots numerically: 10 is higher than 2.',
-      }),
-      takeoverRow({
-        name: 'the new leader has accepted a value itself, and S2 reports none',
-        attempt: withOwnVote,
-        votes: {},
-        values: [b],
-        because: 'The leader is part of its own majority, so the values that it accepted count too.',
-      }),
-      takeoverRow({
-        name: 'the new leader’s own accepted value has a higher ballot than S2’s',
-        attempt: withOwnVote,
+  return [
+    tagged(
+      'one-reported-slot',
+      rowOf({
+        name: 'S2 has accepted a value in slot 1',
+        attempt: firstAttempt,
         votes: { S2: [slotVote(1, ballot1, a)] },
-        values: [b],
-        because: 'The leader’s own promise counts like any other.',
-      }),
-      takeoverRow({
-        name: 'S2’s accepted value has a higher ballot than the new leader’s own',
-        attempt: withOwnVote,
-        votes: { S2: [slotVote(1, roundOf(3, 'S3'), a)] },
         values: [a],
-        because: 'The leader’s own accepted value has no priority. The value with the highest ballot wins.',
+        because: 'A reported value may already be chosen, so the new leader proposes it again under its own ballot.',
       }),
-      takeoverRow({
-        name: 'slots 1 to 3 are known to be chosen, and S2 reports slots 4 and 5',
+    ),
+    tagged(
+      'two-reported-slots',
+      rowOf({
+        name: 'S2 has accepted values in slots 1 and 2',
+        attempt: firstAttempt,
+        votes: { S2: [slotVote(2, ballot1, b), slotVote(1, ballot1, a)] },
+        values: [a, b],
+        because: 'Each slot has its own value.',
+      }),
+    ),
+    rowOf({
+      name: 'S2 and S3 have accepted different values, S3 under the higher ballot',
+      attempt: fiveServerAttempt,
+      votes: { S2: [slotVote(1, low, a)], S3: [slotVote(1, mid, b)] },
+      values: [b],
+      because:
+        'Use the value with the highest ballot. If "a" had been chosen, the leader of ballot 2 would have proposed "a" too.',
+    }),
+    rowOf({
+      name: 'S2 and S3 have accepted different values, S2 under the higher ballot',
+      attempt: fiveServerAttempt,
+      votes: { S2: [slotVote(1, mid, b)], S3: [slotVote(1, low, a)] },
+      values: [b],
+      because: 'The order of the promises doesn’t matter.',
+    }),
+    rowOf({
+      name: 'S2 reports the higher ballot in slot 1, and S3 in slot 2',
+      attempt: fiveServerAttempt,
+      votes: { S2: [slotVote(1, mid, a), slotVote(2, low, c)], S3: [slotVote(1, low, c), slotVote(2, mid, b)] },
+      values: [a, b],
+      because: 'Ballots are compared slot by slot.',
+    }),
+    rowOf({
+      name: 'the promises report rounds 2 and 10 for the same slot',
+      attempt: fiveServerAttempt,
+      votes: { S2: [slotVote(1, mid, a)], S3: [slotVote(1, top, b)] },
+      values: [b],
+      because: 'Compare ballots numerically: 10 is higher than 2.',
+    }),
+    rowOf({
+      name: 'the new leader has accepted a value itself, and S2 reports none',
+      attempt: withOwnVote,
+      votes: {},
+      values: [b],
+      because: 'The leader is part of its own majority, so the values that it accepted count too.',
+    }),
+    rowOf({
+      name: 'the new leader’s own accepted value has a higher ballot than S2’s',
+      attempt: withOwnVote,
+      votes: { S2: [slotVote(1, ballot1, a)] },
+      values: [b],
+      because: 'The leader’s own promise counts like any other.',
+    }),
+    rowOf({
+      name: 'S2’s accepted value has a higher ballot than the new leader’s own',
+      attempt: withOwnVote,
+      votes: { S2: [slotVote(1, roundOf(3, 'S3'), a)] },
+      values: [a],
+      because: 'The leader’s own accepted value has no priority. The value with the highest ballot wins.',
+    }),
+    rowOf({
+      name: 'slots 1 to 3 are known to be chosen, and S2 reports slots 4 and 5',
+      attempt: threeChosen,
+      votes: { S2: [slotVote(4, ballot1, a), slotVote(5, ballot1, b)] },
+      values: [a, b],
+      because: 'Slots 4 and 5 are open, and their values may be chosen.',
+    }),
+    rowOf({
+      name: 'slots 1 to 8 are known to be chosen, and S2 reports slots 9 and 10',
+      attempt: eightChosen,
+      votes: { S2: [slotVote(9, ballot1, a), slotVote(10, ballot1, b)] },
+      values: [a, b],
+      because: 'Slots 9 and 10 are open, so the leader must propose the reported value in each.',
+    }),
+  ];
+}
+
+test("proposes the highest reported ballot's value in each open slot", async () => {
+  await table({ rule: multiPaxosRules.slotChoice, rows: await takeoverRows(firstProposalsRow) });
+  const attempt = await startBallot(highPromise);
+  const threeChosen = await startBallot(
+    { ...acceptedState([1, 2, 3]), ...highPromise },
+    threeServers,
+    learnSlots(1, 2, 3),
+  );
+  const because = 'New commands take the slots right after the last reported or executed one, without another prepare.';
+  const proposesOnlyA: Check = (outcomes) => {
+    const wrong = acceptsOf(outcomes).find(({ message }) => !isEqual([message.n, message.v], [attempt.n, a]))?.message;
+    return (
+      wrong && `it has proposed ${canonicalText(wrong.v)} in slot ${wrong.slot} under ballot ${ballotText(wrong.n)}`
+    );
+  };
+  await table({
+    rule: multiPaxosRules.phase1Once,
+    rows: [
+      firstProposalsRow({ name: 'no vote is reported', attempt, votes: {}, values: [], because }),
+      firstProposalsRow({
+        name: 'slots 1 to 3 are executed, and no later vote is reported',
         attempt: threeChosen,
-        votes: { S2: [slotVote(4, ballot1, a), slotVote(5, ballot1, b)] },
-        values: [a, b],
-        because: 'Slots 4 and 5 are open, and their values may be chosen.',
+        votes: {},
+        values: [],
+        because,
       }),
-      takeoverRow({
-        name: 'slots 1 to 8 are known to be chosen, and S2 reports slots 9 and 10',
-        attempt: eightChosen,
-        votes: { S2: [slotVote(9, ballot1, a), slotVote(10, ballot1, b)] },
-        values: [a, b],
-        because: 'Slots 9 and 10 are open, so the leader must propose the reported value in each.',
+      firstProposalsRow({
+        name: 'the last reported slot is 3',
+        attempt,
+        votes: { S2: [slotVote(1, ballot1, a), slotVote(3, ballot1, b)] },
+        values: [a, noop, b],
+        because,
       }),
       {
-        ...setupOf(deposed),
-        name: 'the server becomes leader again, and a different value was chosen in the slot that it left open',
-        calls: [...electionCalls(deposed, { S2: [slotVote(1, highBallot, b)] }), heartbeat],
-        check: (outcomes) => {
-          const stale = acceptsOf(outcomes).find(
-            ({ message }) =>
-              orderOf(message.n, deposed.n) === 0 &&
-              message.slot === 1 &&
-              canonicalText(message.v) !== canonicalText(b),
-          );
-          return (
-            stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`
-          );
-        },
-        because:
-          '"b" is chosen in slot 1. The leader must propose no other value there, even one that it proposed under its old ballot.',
+        ...setupOf(attempt),
+        name: 'a late promise reports a vote in a slot where the leader has already proposed',
+        calls: [...electionCalls(attempt), propose(a), ...promises(attempt, 'S3', [slotVote(1, ballot1, b)])],
+        check: proposesOnlyA,
+        because: 'A leader takes over only once. A slot must not get two values under one ballot.',
+      },
+      {
+        ...setupOf(attempt),
+        name: 'right after a command arrives, the leader sees a higher ballot and starts another election',
+        calls: [...electionCalls(attempt), ...[propose(a), seeBallot(highBallot)].map(overlapping), startPrepare],
+        check: proposesOnlyA,
+        because: 'No majority has promised the new ballot. state.ballot may change during an await.',
       },
     ],
   });
+  await simulate({ scenario: leaderCrashes, checkers: ['SLOT-ONE-VALUE'], seeds: 1 });
 });
 
 test('fills gaps in the log with no-ops', async () => {
@@ -668,6 +798,19 @@ test('fills gaps in the log with no-ops', async () => {
         }),
         leaves: { lastApplied: 3 },
       },
+    ],
+  });
+  await table({
+    rule: multiPaxosRules.phase1Once,
+    rows: [
+      await skipPhase1Row({
+        name: 'S2’s promise reported slot 2, and slot 1 is a gap',
+        attempt: firstAttempt,
+        votes: { S2: [slotVote(2, ballot1, b)] },
+        open: [noop, b],
+        commands: [c],
+        because: 'Slots 1 and 2 are taken: a new command goes after them.',
+      }),
     ],
   });
 });
@@ -732,55 +875,44 @@ async function skipPhase1Row({
   };
 }
 
-test('skips phase 1 for new commands while it is the leader', async () => {
+async function skipPhase1Rows(): Promise<readonly ReplicaRow[]> {
   const firstAttempt = await startBallot(highPromise);
   const threeChosen = await startBallot(
     { ...acceptedState([1, 2, 3]), ...highPromise },
     threeServers,
     learnSlots(1, 2, 3),
   );
-  await table<ReplicaState>({
-    rule: multiPaxosRules.phase1Once,
-    rows: await Promise.all([
-      skipPhase1Row({
-        name: 'a new leader gets its first command',
-        attempt: firstAttempt,
-        commands: [a],
-        because: 'The promises already cover slot 1, so the leader can propose the command there immediately.',
-      }),
-      skipPhase1Row({
-        name: 'three commands, one after the other',
-        attempt: firstAttempt,
-        commands: [a, b, c],
-        because:
-          'The promises cover all slots. Each command takes the next slot and needs only one round of accept ' +
-          'requests.',
-      }),
-      skipPhase1Row({
-        name: 'S2’s promise reported slots 1 and 2',
-        attempt: firstAttempt,
-        votes: { S2: [slotVote(1, ballot1, a), slotVote(2, ballot1, b)] },
-        open: [a, b],
-        commands: [c],
-        because: 'Slots 1 and 2 are taken: a new command goes after them.',
-      }),
-      skipPhase1Row({
-        name: 'S2’s promise reported slot 2, and slot 1 is a gap',
-        attempt: firstAttempt,
-        votes: { S2: [slotVote(2, ballot1, b)] },
-        open: [noop, b],
-        commands: [c],
-        because: 'Slots 1 and 2 are taken: a new command goes after them.',
-      }),
-      skipPhase1Row({
-        name: 'slots 1 to 3 are known to be chosen',
-        attempt: threeChosen,
-        commands: [b, c],
-        because: 'The first free slot is 4.',
-      }),
-    ]),
-  });
-});
+  return Promise.all([
+    skipPhase1Row({
+      name: 'a new leader gets its first command',
+      attempt: firstAttempt,
+      commands: [a],
+      because: 'The promises already cover slot 1, so the leader can propose the command there immediately.',
+    }),
+    skipPhase1Row({
+      name: 'three commands, one after the other',
+      attempt: firstAttempt,
+      commands: [a, b, c],
+      because:
+        'The promises cover all slots. Each command takes the next slot and needs only one round of accept ' +
+        'requests.',
+    }),
+    skipPhase1Row({
+      name: 'S2’s promise reported slots 1 and 2',
+      attempt: firstAttempt,
+      votes: { S2: [slotVote(1, ballot1, a), slotVote(2, ballot1, b)] },
+      open: [a, b],
+      commands: [c],
+      because: 'Slots 1 and 2 are taken: a new command goes after them.',
+    }),
+    skipPhase1Row({
+      name: 'slots 1 to 3 are known to be chosen',
+      attempt: threeChosen,
+      commands: [b, c],
+      because: 'The first free slot is 4.',
+    }),
+  ]);
+}
 
 // Leadership.
 
@@ -812,6 +944,7 @@ const isLeader: Check = (outcomes) =>
  */
 async function decisionsOf(
   attempt: BallotAttempt,
+  lastCalls: readonly Call[],
   chosen: readonly Command[],
   open: readonly Command[] = [],
 ): Promise<readonly Decide[]> {
@@ -819,7 +952,7 @@ async function decisionsOf(
     ...electionCalls(attempt),
     ...[...chosen, ...open].map(propose),
     ...chosen.map((v, i) => accepted('S2', attempt.n, i + 1, v)),
-    heartbeat,
+    ...lastCalls,
   ];
   const outcomes = await results<ReplicaState>({ ...setupOf(attempt), calls, rule: multiPaxosRules.phase1Once });
   const texts = new Set(decidesOf(outcomes).map(({ message }) => canonicalText(message)));
@@ -836,7 +969,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
     await startBallot({ promised: roundOf(4, 'S1') }, fiveServers),
   ];
   const earlier = { prepares: secondAttempt.prepares, n: roundOf(4, 'S1') };
-  const decisions = (await decisionsOf(firstAttempt, [a])).slice(0, 1);
+  const retryOfFive = await startBallot({}, fiveServers, [startPrepare, ...promises(fiveServerAttempt, 'S2')]);
   const deposedRow = (name: string, call: Call): ReplicaRow => ({
     ...setupOf(firstAttempt),
     name,
@@ -883,6 +1016,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
           {
             ...setupOf(attempt),
             name: `${needed - 1} of the ${others.length} peers promise`,
+            tags: ['too-few-promises'],
             calls: [startPrepare, ...others.slice(1, needed).flatMap((from) => promises(attempt, from))],
             check: isNotLeader,
             because: `The server needs promises from a majority of the ${attempt.servers.length} servers. It has too few, even with its own promise.`,
@@ -926,6 +1060,19 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
         because: 'Only S3 and this server have promised the current ballot.',
       },
       {
+        ...setupOf(fiveServerAttempt),
+        name: 'one of the four peers promises just before the next election, and another promises the new ballot',
+        tags: ['stale-promise'],
+        calls: [
+          startPrepare,
+          ...promises(fiveServerAttempt, 'S2').map(overlapping),
+          startPrepare,
+          ...promises(retryOfFive, 'S3'),
+        ],
+        check: isNotLeader,
+        because: 'Each ballot needs its own promises. Only S3 and this server have promised the current one.',
+      },
+      {
         ...setupOf(firstAttempt),
         name: 'the candidate sees a higher ballot before the promises arrive',
         tags: ['candidate-saw-higher'],
@@ -950,16 +1097,6 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
       tagged(
         'higher-accept',
         deposedRow('a leader gets an accept request with a higher ballot', accept(highBallot, 1, a)),
-      ),
-      ...decisions.map((decide) =>
-        tagged(
-          'higher-decide',
-          deposedRow('a leader gets a decide message with a higher ballot', {
-            call: 'onDecide',
-            with: { ...decide, n: highBallot },
-            mayWait: true,
-          }),
-        ),
       ),
       staysLeaderRow('onBallot reports the leader’s own ballot', seeBallot(firstAttempt.n)),
       staysLeaderRow('a leader gets a prepare with a lower ballot', prepare(roundOf(0, 'S2'))),
@@ -996,8 +1133,32 @@ const acceptanceRow = (
   explains: ['result', 'state', 'wrong-vote'],
 });
 
-test('keeps one accepted value per slot and one promise for all slots', () =>
-  table<ReplicaState>({
+/** Builds rows in which a leader and a candidate with ballot 5.S1 see the ballot `n`. */
+function seenBallotRows(tag: string, event: string, n: Ballot, callWith: (n: Ballot) => Call): readonly ReplicaRow[] {
+  const own = roundOf(5, 'S1');
+  const isHigher = orderOf(n, own) > 0;
+  return (['leader', 'candidate'] as const).map((role) => ({
+    ...threeServerDefaults,
+    name: `a ${role} with ballot ${ballotText(own)} ${event} ballot ${ballotText(n)}`,
+    tags: [tag],
+    state: { role, ballot: own, promised: own },
+    // A design may throw here, because it misses the private data that its startPrepare creates. Step 4 tests it then.
+    calls: [{ ...callWith(n), refused: true }],
+    ...(!isHigher && { leaves: { role, ballot: own, promised: own } }),
+    check: ([outcome]) => {
+      if (!isHigher || !outcome || outcome.result === 'refused') return undefined;
+      return keepsLeading(outcome.state, n)
+        ? { kind: 'still-leader', message: `its role is ${outcome.state.role}; expected follower` }
+        : undefined;
+    },
+    because: isHigher
+      ? 'A candidate or leader that sees a higher ballot must become a follower.'
+      : 'Only a higher ballot changes the promise or the role.',
+  }));
+}
+
+test('keeps one vote per slot, and steps down for a higher ballot', async () => {
+  await table<ReplicaState>({
     rule: multiPaxosRules.acceptance,
     rows: [
       acceptanceRow(
@@ -1029,6 +1190,13 @@ test('keeps one accepted value per slot and one promise for all slots', () =>
         'A higher ballot replaces a lower one.',
       ),
       acceptanceRow(
+        'the acceptor has accepted the same value under a lower ballot',
+        { promised: ballot2, accepted: { 1: vote(ballot1, a) } },
+        [],
+        [ballot2, 1, a],
+        'The vote gets the new ballot, even if its value is the same.',
+      ),
+      acceptanceRow(
         'an accept request with a higher ballot arrives for a later slot',
         { promised: ballot1, accepted: { 1: vote(ballot1, a) } },
         [],
@@ -1058,7 +1226,24 @@ test('keeps one accepted value per slot and one promise for all slots', () =>
         because: 'An acceptor keeps a single promised ballot, which applies to all slots.',
       }),
     ],
-  }));
+  });
+  await table({
+    rule: multiPaxosRules.leadership,
+    rows: [
+      ...[highBallot, roundOf(5, 'S1'), ballot1].flatMap((n) =>
+        seenBallotRows(n === highBallot ? 'higher-ballot-seen' : 'no-higher-ballot', 'sees', n, seeBallot),
+      ),
+      ...seenBallotRows('higher-prepare', 'gets a prepare for', highBallot, prepare),
+      ...seenBallotRows('higher-accept', 'gets an accept request for', highBallot, (n) => accept(n, 1, a)),
+    ],
+  });
+  await simulateAll({
+    scenarios: [acceptorCrashes, prepareDuringWrite],
+    checkers: ['SLOT-DUR', 'SLOT-PROMISE-MONO'],
+    seeds: 1,
+  });
+  await sample(executionTarget(ordinaryClients, 1), 8);
+});
 
 // Executing.
 
@@ -1193,6 +1378,12 @@ test('executes a request once, even if it is chosen in several slots', async () 
         because: 'Sequence numbers are per client.',
       }),
       executedRow({
+        name: 'two commands have no clientId and no seq',
+        calls: [learn(1, { op: 'put', key: 'x', value: 'a' }), learn(2, { op: 'get', key: 'x' })],
+        results: [ok(), ok('a')],
+        because: 'A command without clientId and seq is never a duplicate.',
+      }),
+      executedRow({
         name: 'request 11 of c1, and request 1 of c11',
         calls: [learn(1, write('a', 'c1', 11)), learn(2, write('b', 'c11', 1)), learn(3, read('c3'))],
         results: [ok(), ok(), ok('b')],
@@ -1211,7 +1402,7 @@ test('executes a request once, even if it is chosen in several slots', async () 
       }),
     ],
   });
-  await sample(executionTarget(ordinaryClients, 1), 8);
+  await sample(executionTarget(ordinaryClients, 1, { seesBallots: false }), 8);
 });
 
 // Acceptances and decisions are tied to their ballot.
@@ -1256,15 +1447,17 @@ const announcesOnly =
     return undefined;
   };
 
-test('learns a value only when a majority accepts it under one ballot', async () => {
+/** `lastCalls` end the leader's work in each row. They hold a heartbeat from step 6 on. */
+async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
   const firstAttempt = await startBallot();
   const fourServerAttempt = await startBallot({}, [...threeServers, 'S4']);
   const fiveServerAttempt = await startBallot({}, fiveServers);
   const largeClusterAttempts = await startInLargeClusters();
-  const decidesUpTo9 = (await decisionsOf(firstAttempt, tenCommands.slice(0, 9), tenCommands.slice(9))).map(
+  const decidesUpTo9 = (await decisionsOf(firstAttempt, lastCalls, tenCommands.slice(0, 9), tenCommands.slice(9))).map(
     deliverDecide,
   );
-  const decideCalls = (await decisionsOf(firstAttempt, [a])).map(deliverDecide);
+  const decisions = await decisionsOf(firstAttempt, lastCalls, [a]);
+  const decideCalls = decisions.map(deliverDecide);
   const followerRow = (
     name: string,
     storedVote: Vote,
@@ -1308,7 +1501,7 @@ test('learns a value only when a majority accepts it under one ballot', async ()
   ): ReplicaRow => ({
     ...setupOf(fiveServerAttempt),
     name,
-    calls: [...before, ...votes, heartbeat],
+    calls: [...before, ...votes, ...lastCalls],
     check: (outcomes) => {
       if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
         return isChosen
@@ -1452,6 +1645,19 @@ test('learns a value only when a majority accepts it under one ballot', async ()
                 twoCommands,
               ),
             ),
+            {
+              ...setupOf(fiveServerAttempt),
+              name: 'a leader learns that a different value was chosen in slot 1, and then gets a majority in slot 2',
+              tags: ['chosen-elsewhere'],
+              calls: [
+                ...twoCommands,
+                learn(1, c),
+                ...['S2', 'S3'].map((from) => accepted(from, fiveServerAttempt.n, 2, b)),
+              ],
+              check: announcesOnly(fiveServerAttempt.n, a, c),
+              because:
+                'Slot 1 was chosen under another ballot, so this leader must not announce its own proposal there.',
+            },
           ]
         : []),
       tagged(
@@ -1478,11 +1684,76 @@ test('learns a value only when a majority accepts it under one ballot', async ()
         ...setupOf(firstAttempt),
         name: 'a leader learns that a different value was chosen in a slot where it has a pending proposal',
         tags: ['chosen-elsewhere'],
-        calls: [...electionCalls(firstAttempt), propose(a), learn(1, b), heartbeat],
+        calls: [...electionCalls(firstAttempt), propose(a), learn(1, b), ...lastCalls],
         check: announcesOnly(firstAttempt.n, a, b),
         because:
           'That value was chosen under another ballot. If this leader announced the slot under its own ballot, ' +
           'its followers would treat the pending proposal as chosen.',
+      },
+    ],
+  });
+  if (decisions.length === 0) return;
+  await table({
+    rule: multiPaxosRules.leadership,
+    rows: decisions.slice(0, 1).map((decide): ReplicaRow => ({
+      ...setupOf(firstAttempt),
+      name: 'a leader gets a decide message with a higher ballot',
+      tags: ['higher-decide'],
+      calls: [...electionCalls(firstAttempt), deliverDecide({ ...decide, n: highBallot })],
+      check: hasSteppedDown,
+      because: 'The ballot of an announcement counts as seen, so the leader must step down.',
+    })),
+  });
+}
+
+test('learns a value only when a majority accepts it under one ballot', async () => {
+  await checkLearning([]);
+  await table({ rule: multiPaxosRules.slotChoice, rows: await takeoverRows(takeoverRow) });
+  await table({ rule: multiPaxosRules.phase1Once, rows: await skipPhase1Rows() });
+});
+
+test('resends and announces only safe values with a heartbeat', async () => {
+  await checkLearning([heartbeat]);
+  const firstAttempt = await startBallot(highPromise);
+  // S1 proposed "a" in slot 1, but another leader has since had "b" chosen there.
+  const deposed = await startBallot(highPromise, threeServers, [
+    ...electionCalls(firstAttempt),
+    propose(a),
+    prepare(highBallot),
+    learn(1, b),
+  ]);
+  await table<ReplicaState>({
+    rule: multiPaxosRules.slotChoice,
+    rows: [
+      {
+        ...setupOf(deposed),
+        name: 'the server becomes leader again, and a different value was chosen in the slot that it left open',
+        calls: [...electionCalls(deposed, { S2: [slotVote(1, highBallot, b)] }), heartbeat],
+        check: (outcomes) => {
+          const stale = acceptsOf(outcomes).find(
+            ({ message }) =>
+              orderOf(message.n, deposed.n) === 0 &&
+              message.slot === 1 &&
+              canonicalText(message.v) !== canonicalText(b),
+          );
+          return (
+            stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`
+          );
+        },
+        because:
+          '"b" is chosen in slot 1. The leader must propose no other value there, even one that it proposed under its old ballot.',
+      },
+      {
+        ...setupOf(firstAttempt),
+        name: 'a proposal has no vote from a peer after three heartbeats',
+        calls: [...electionCalls(firstAttempt), propose(a), heartbeat, heartbeat, heartbeat],
+        check: (outcomes) =>
+          acceptsOf(outcomes)
+            .map(({ message: { n, slot, v } }) =>
+              describeDifferences('request', { n, slot, v }, { n: firstAttempt.n, slot: 1, v: a }),
+            )
+            .find((difference) => difference !== ''),
+        because: 'A resent accept request has the same ballot, slot and value as the first.',
       },
     ],
   });

@@ -26,6 +26,7 @@ export const mistake: Mistake = {
       'state.lastApplied. Don’t delete from state.accepted when you learn a slot.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c), §3',
+  step: 2,
   affects: ['onPrepare', 'learn'],
   signals: [
     {

@@ -15,6 +15,7 @@ export const mistake: Mistake = {
     'When you collect the accepted values for a promise, skip only the slots below fromSlot or above toSlot. Use the same limits for the candidate’s own values.',
   ],
   source: 'Paxos Made Simple §3',
+  step: 2,
   affects: ['onPrepare'],
   signals: [
     {

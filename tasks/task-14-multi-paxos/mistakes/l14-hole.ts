@@ -6,10 +6,10 @@ const holeFillingTest = 'fills holes with no-ops';
  * Whether a new leader re-proposes reported slots correctly, but not the gaps between them. A TypeError counts too,
  * since the code may throw on an empty slot or on the replies for it.
  */
-const leavesHoles = ({ rows, failed }: Evidence): boolean =>
+const leavesHoles = ({ rows }: Evidence): boolean =>
   rows({ test: holeFillingTest }).some(
     ({ kind, details }) => kind === 'slot-not-proposed' || (kind === 'error' && details['name'] === 'TypeError'),
-  ) && !failed('proposes the highest ballot’s value in each slot, under its own');
+  );
 
 export const mistake: Mistake = {
   id: 'L14-HOLE',
@@ -30,6 +30,7 @@ export const mistake: Mistake = {
     'Go from fromSlot through the highest slot that the promises report. Where no promise reports a value, propose a command whose op is "noop".',
   ],
   source: 'Paxos Made Simple §3',
+  step: 7,
   affects: ['startPrepare', 'onPromise'],
   signals: [
     {

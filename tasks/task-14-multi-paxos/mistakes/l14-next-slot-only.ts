@@ -2,15 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 const prepareTest = 'prepares every open slot at once';
 const promiseTest = 'promises for all slots, and tells of each';
-const proposalTest = 'proposes the highest ballot’s value in each slot, under its own';
 
-/**
- * Whether the prepare omits open slots, although the replica tracks chosen slots correctly. `rows` returns the failed
- * test cases.
- */
-const preparesTooFewSlots = ({ rows, failed }: Evidence): boolean =>
-  rows({ test: prepareTest, kind: 'slot-not-prepared' }).length > 0 &&
-  !failed('executes what is chosen in the order of the slots');
+/** Whether the prepare omits open slots. */
+const preparesTooFewSlots = ({ rows }: Evidence): boolean =>
+  rows({ test: prepareTest, kind: 'slot-not-prepared' }).length > 0;
 
 /** Whether a promise reports the first requested slot, but no later ones. */
 const reportsOnlyFirstSlot = ({ rows }: Evidence): boolean =>
@@ -19,8 +14,8 @@ const reportsOnlyFirstSlot = ({ rows }: Evidence): boolean =>
 
 /** Whether a new leader re-proposes a single reported slot, but misses one when two are reported. */
 const reproposesOnlyOneSlot = ({ rows }: Evidence): boolean =>
-  rows({ test: proposalTest, tag: 'two-reported-slots', kind: 'slot-not-proposed' }).length > 0 &&
-  rows({ test: proposalTest, tag: 'one-reported-slot' }).length === 0;
+  rows({ tag: 'two-reported-slots', kind: 'slot-not-proposed' }).length > 0 &&
+  rows({ tag: 'one-reported-slot' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-NEXT-SLOT-ONLY',
@@ -44,6 +39,7 @@ export const mistake: Mistake = {
       'report.',
   ],
   source: 'Paxos Made Simple §3',
+  step: 2,
   affects: ['startPrepare', 'onPrepare', 'onPromise'],
   signals: [
     { kind: 'test', weight: 4, says: 'the prepare doesn’t cover every open slot', seen: preparesTooFewSlots },

@@ -1,9 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const proposalTest = 'proposes the highest ballot’s value in each slot, under its own';
-
 /** Whether a test case failed because a new leader re-proposed a value under a ballot other than its own. */
-const reusesOldBallot = ({ rows }: Evidence): boolean => rows({ test: proposalTest, kind: 'wrong-ballot' }).length > 0;
+const reusesOldBallot = ({ rows }: Evidence): boolean => rows({ kind: 'wrong-ballot' }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L14-OLD-BALLOT',
@@ -22,6 +20,7 @@ export const mistake: Mistake = {
     'For the accept request, take only slot and v from what a promise reports. The n in every accept request is state.ballot.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 2 (a)), §3',
+  step: 4,
   affects: ['startPrepare', 'onPromise', 'propose'],
   signals: [
     {

@@ -1,24 +1,15 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const leadershipTest = 'leads by a majority for this very ballot, until it hears of a higher one';
-
-/**
- * Whether a leader fails to step down on a message with a higher ballot. A prepare or accept counts only if its own
- * test did not fail, because the acceptor may have wrongly rejected it.
- */
-const ignoresHigherBallot = ({ rows, failed }: Evidence): boolean => {
-  const staysLeader = (tag: string): boolean => rows({ test: leadershipTest, tag, kind: 'still-leader' }).length > 0;
-  if (staysLeader('higher-ballot-seen') || staysLeader('higher-decide')) return true;
-  if (staysLeader('higher-prepare') && !failed('promises for all slots, and tells of each')) return true;
-  return staysLeader('higher-accept') && !failed('accepts slot by slot, under one promise');
-};
+/** Whether a server fails to step down. A prepare counts only if the acceptor hasn't wrongly rejected others. */
+const ignoresHigherBallot = ({ rows, failed }: Evidence): boolean =>
+  rows({ kind: 'still-leader' }).some(
+    ({ tags }) => !tags.includes('higher-prepare') || !failed('promises for all slots, and tells of each'),
+  );
 
 /** Whether a candidate becomes leader with promises for another ballot, or after it has seen a higher one. */
-const winsWithStalePromises = ({ rows, failed }: Evidence): boolean => {
-  const wins = (tag: string): boolean => rows({ test: leadershipTest, tag, kind: 'acts-as-leader' }).length > 0;
-  if (wins('stale-promise') || wins('candidate-saw-higher')) return true;
-  return wins('candidate-promised-higher') && !failed('promises for all slots, and tells of each');
-};
+const winsWithStalePromises = ({ rows }: Evidence): boolean =>
+  rows({ tag: ['stale-promise', 'candidate-saw-higher', 'candidate-promised-higher'], kind: 'acts-as-leader' }).length >
+    0 && rows({ tag: 'too-few-promises' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-STALE-SKIP',
@@ -43,6 +34,7 @@ export const mistake: Mistake = {
       'with state.ballot before you count.',
   ],
   source: 'Paxos Made Simple §2.4, §3',
+  step: 2,
   signals: [
     {
       kind: 'test',

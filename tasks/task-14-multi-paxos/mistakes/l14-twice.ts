@@ -32,6 +32,7 @@ export const mistake: Mistake = {
       'executed log is the same on all replicas.',
   ],
   source: 'Raft §8; Paxos Made Moderately Complex §2',
+  step: 1,
   affects: ['learn'],
   signals: [
     {

@@ -1,18 +1,15 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const otherBallotTest = 'takes nothing for chosen that was accepted under another ballot';
-
 /**
  * Whether a follower, on learning that a slot is chosen, uses a value that it accepted under another ballot. `rows`
  * returns the failed test cases.
  */
 const learnsStaleValue = ({ rows }: Evidence): boolean =>
-  rows({ test: otherBallotTest, tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
+  rows({ tag: 'other-value-accepted', kind: 'wrong-value-learned' }).length > 0;
 
 /** Whether a leader counts votes correctly, but its `chosenUpTo` covers slots that were chosen under another ballot. */
 const announcesOtherBallotsSlots = ({ rows }: Evidence): boolean =>
-  rows({ test: otherBallotTest, tag: 'chosen-elsewhere' }).length > 0 &&
-  rows({ test: otherBallotTest, tag: 'counts-five-servers' }).length === 0;
+  rows({ tag: 'chosen-elsewhere' }).length > 0 && rows({ tag: 'counts-five-servers' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L14-WATERMARK',
@@ -35,6 +32,7 @@ export const mistake: Mistake = {
       'they are equal. When you compute chosenUpTo as the leader, count only votes for state.ballot.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
+  step: 5,
   affects: ['onDecide', 'onAccepted', 'onHeartbeat'],
   signals: [
     {

@@ -1,0 +1,69 @@
+// A table can't see what a write contains. These runs crash S1 to find out, and lose the messages that would reach the
+// functions of later steps.
+
+import {
+  asksFor,
+  crash,
+  multiPaxosRules,
+  restart,
+  roundOf,
+  stepsWithin,
+  wait,
+  write,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { AcceptSlot, PrepareSlots } from '#tasks/task-14-multi-paxos';
+
+const { until } = stepsWithin(3000);
+
+const scenario = (name: string, script: readonly ScriptStep[]): Scenario => ({
+  name,
+  servers: 3,
+  manualTimers: ['election', 'heartbeat'],
+  script,
+});
+
+const muteS1: ScriptStep = { do: 'cut', links: ['S2', 'S3'].map((to) => ['S1', to] as const) };
+const startElection: ScriptStep = { do: 'timeout', node: 'S1', timer: 'election' };
+const reboot: readonly ScriptStep[] = [wait(100), crash('S1'), restart('S1')];
+const deliver = (message: PrepareSlots | AcceptSlot): ScriptStep => ({ do: 'inject', from: 'S2', to: 'S1', message });
+const prepare = (round: number): ScriptStep => deliver({ type: 'prepare', n: roundOf(round, 'S2'), fromSlot: 1 });
+const accept = (round: number): ScriptStep =>
+  deliver({ type: 'accept', n: roundOf(round, 'S2'), slot: 1, v: write(`v${round}`) });
+
+export const acceptorCrashes = scenario(
+  'S1 gets a prepare for round 1 and an accept request for round 3, crashes, and then gets one for round 2',
+  [muteS1, prepare(1), wait(30), accept(3), ...reboot, accept(2), wait(100)],
+);
+
+export const prepareDuringWrite = scenario('S1 has a slow disk, and gets an accept request and then a higher prepare', [
+  muteS1,
+  { do: 'slow-disk', node: 'S1', byMs: 50 },
+  accept(1),
+  wait(15),
+  prepare(2),
+  wait(500),
+]);
+
+export const candidateCrashes = scenario('S1 starts an election that reaches no peer, crashes, and starts another', [
+  muteS1,
+  startElection,
+  ...reboot,
+  startElection,
+  wait(100),
+]);
+
+export const leaderCrashes = scenario('S1 is elected, gets a command, and crashes before any peer hears of it', [
+  startElection,
+  until([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 must become the leader', multiPaxosRules.leadership),
+  muteS1,
+  asksFor('S1', write('a')),
+  ...reboot,
+  {
+    do: 'expect',
+    all: [{ node: 'S1', field: 'accepted.1.v.value', is: 'a' }],
+    otherwise: 'The leader must vote for its own proposal, and that vote must survive a crash',
+    rule: multiPaxosRules.acceptance,
+  },
+]);
