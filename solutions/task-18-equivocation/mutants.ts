@@ -36,6 +36,7 @@ export const mutants = [
   },
   {
     mistake: 'L18-CROSS-VIEW',
+    step: 5,
     edits: [
       {
         find: '= keyOf(first) === keyOf(second) && first.digest',
@@ -74,6 +75,7 @@ export const mutants = [
   },
   {
     mistake: 'L18-HEARSAY',
+    step: 5,
     edits: [{ find: ' && ctx.verify(first) && ctx.verify(second);', replace: ' && ctx.verify(first);' }],
   },
   {
@@ -87,6 +89,7 @@ export const mutants = [
   },
   {
     mistake: 'L18-HEARSAY',
+    step: 5,
     edits: [
       {
         find: '  for (const ballot of ballotsIn(message)) {\n',
@@ -111,6 +114,7 @@ export const mutants = [
   },
   {
     mistake: 'L18-HEARSAY',
+    step: 5,
     design: 'gossip',
     second: true,
     edits: [
@@ -356,6 +360,7 @@ export const mutants = [
   // L18-NO-GOSSIP
   {
     mistake: 'L18-NO-GOSSIP',
+    step: 4,
     edits: [
       {
         find: "return ballot.type === 'prepare' ? [accepted] : [];",
@@ -400,6 +405,7 @@ export const mutants = [
   },
   {
     mistake: 'L18-NO-GOSSIP',
+    step: 4,
     design: 'audit',
     second: true,
     edits: [{ find: "ballot.type === 'pre-prepare' ? [ballot] : []));", replace: '[]));' }],
@@ -424,6 +430,12 @@ export const mutants = [
           "    if (evidence === null) continue;\n    if (message.type === 'evidence') (storeOf(state).found ??= {})[ballot.signer] ??= evidence;\n    else accuse(state, evidence, ctx);\n",
       },
     ],
+    checkpointEdits: [
+      {
+        find: 'accuse(state, message.evidence, ctx);',
+        replace: '(storeOf(state).found ??= {})[message.evidence.first.signer] ??= message.evidence;',
+      },
+    ],
   },
   {
     mistake: 'L18-NO-GOSSIP',
@@ -440,6 +452,7 @@ export const mutants = [
   // Shared mistakes.
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       { find: 'function storeOf(', replace: 'const stores: Record<string, EvidenceStore> = {};\n\nfunction storeOf(' },
       {
@@ -450,6 +463,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     design: 'audit',
     second: true,
     edits: [
@@ -464,6 +478,7 @@ export const mutants = [
   // Bugs that match no named mistake.
   {
     about: 'sets the gossip timer only once',
+    step: 2,
     design: 'gossip',
     edits: [
       {
@@ -475,10 +490,12 @@ export const mutants = [
   },
   {
     about: 'embeds only the first pre-prepare',
+    step: 4,
     edits: [{ find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && ballot.seq === 1 ?" }],
   },
   {
     about: 'spreads only the evidence against the first accused replica',
+    step: 2,
     edits: [
       {
         find: 'for (const peer of ctx.peers)',
@@ -488,6 +505,7 @@ export const mutants = [
   },
   {
     about: 'accepts evidence from peers without comparing its types and views',
+    step: 5,
     edits: [
       {
         find: '  for (const ballot of ballotsIn(message)) {',
@@ -498,6 +516,7 @@ export const mutants = [
   },
   {
     about: 'rejects evidence whose second vote names a replica other than its signer',
+    step: 5,
     edits: [
       {
         find: '&& ctx.verify(second);',
@@ -507,6 +526,7 @@ export const mutants = [
   },
   {
     about: 'doesn’t forward a pre-prepare that arrived as gossip',
+    step: 4,
     design: 'gossip',
     edits: [
       {
@@ -517,6 +537,7 @@ export const mutants = [
   },
   {
     about: 'ignores a vote that names a replica other than its signer',
+    step: 1,
     edits: [
       {
         find: '  if (!ctx.verify(ballot)) return null;',
@@ -526,6 +547,7 @@ export const mutants = [
   },
   {
     about: 'gossips each digest only once, even if it has several sequence numbers',
+    step: 4,
     design: 'gossip',
     edits: [
       {
@@ -537,6 +559,7 @@ export const mutants = [
   },
   {
     about: 'ignores the votes of the replica that the evidence names, instead of its signer',
+    step: 3,
     design: 'timed-audit',
     edits: [
       {
@@ -547,6 +570,7 @@ export const mutants = [
   },
   {
     about: 'observe ignores ballots for executed sequence numbers',
+    step: 1,
     edits: [
       {
         find: '  if (!ctx.verify(ballot)) return null;',
@@ -556,6 +580,7 @@ export const mutants = [
   },
   {
     about: 'keeps one ballot per sequence number, from the first view that it sees',
+    step: 1,
     edits: [
       {
         find: '(firstBallots[keyOf(ballot)] ??= ballot);\n  return first.digest === ballot.digest ?',
@@ -566,6 +591,7 @@ export const mutants = [
   },
   {
     about: 'records a pre-prepare as forwarded before it verifies it',
+    step: 4,
     design: 'gossip',
     edits: [
       {
@@ -578,6 +604,7 @@ export const mutants = [
   },
   {
     about: 'onMessage skips ballots for executed sequence numbers',
+    step: 2,
     edits: [
       {
         find: '    const evidence = observe(state, ballot, ctx);',
@@ -587,6 +614,7 @@ export const mutants = [
   },
   {
     about: 'forgets all ballots once it has more than 40',
+    step: 1,
     edits: [
       {
         find: '  const firstBallots = (storeOf',
@@ -597,17 +625,20 @@ export const mutants = [
   },
   {
     about: 'embeds only the pre-prepares of S1',
+    step: 4,
     edits: [
       { find: "ballot.type === 'prepare' ?", replace: "ballot.type === 'prepare' && accepted.signer === 'S1' ?" },
     ],
   },
   {
     about: 'stops reading a message at the first ballot of an accused replica',
+    step: 2,
     design: 'shunning',
     edits: [{ find: 'if (ballot.signer in culprits) continue;', replace: 'if (ballot.signer in culprits) break;' }],
   },
   {
     about: 'does not verify the ballots of an accused replica',
+    step: 2,
     edits: [
       {
         find: 'if (!ctx.verify(ballot)) return null;',
@@ -617,6 +648,7 @@ export const mutants = [
   },
   {
     about: 'does not verify the ballots of a replica that has signed two digests',
+    step: 1,
     design: 'shunning',
     edits: [
       {

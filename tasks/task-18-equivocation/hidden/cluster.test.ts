@@ -17,7 +17,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
-import { checkers, detectionTarget, reportTarget, until } from './fuzz.ts';
+import { checkers, detectionTarget, until } from './fuzz.ts';
 
 type Behaviour = NonNullable<Scenario['adversaries']>[NodeId];
 
@@ -76,9 +76,15 @@ const puppetScenario = (
   ...overrides,
 });
 
+/** Ends the tests that a replica could otherwise pass by never accusing anyone. */
+const realEquivocation = puppetScenario('S4', 'S4 sends two conflicting prepares to all other replicas', [
+  ...say('S4', ['S1', 'S2', 'S3'], x.prepare('S4'), y.prepare('S4')),
+  untilEvidence(['S1', 'S2', 'S3'], 'S4'),
+]);
+
 // No faulty replicas.
 
-test('accuses no replica when all replicas are correct', () =>
+test('accuses no replica unless one equivocates', () =>
   runScenarios(
     [
       { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
@@ -88,6 +94,7 @@ test('accuses no replica when all replicas are correct', () =>
         clients: 1,
         script: [1, 2, 3].flatMap((n) => [invokes('C1', putOp('x', n)), wait(100)]),
       },
+      realEquivocation,
     ],
     2,
   ));
@@ -236,8 +243,8 @@ const secondCulprit: Scenario = {
   ],
 };
 
-test('spreads evidence to all correct replicas', async () => {
-  await runScenarios(
+test('spreads evidence to all correct replicas', () =>
+  runScenarios(
     [
       evidenceSpreads('S4', 'S4 sends S2 two conflicting prepares', ['S2'], x.prepare('S4'), y.prepare('S4')),
       evidenceSpreads(
@@ -259,9 +266,7 @@ test('spreads evidence to all correct replicas', async () => {
       secondCulprit,
     ],
     2,
-  );
-  await sample(reportTarget, 6);
-});
+  ));
 
 // Attempts to frame correct replicas.
 
@@ -325,6 +330,7 @@ test('never accuses a correct replica, even if messages are forged', () =>
       ),
       faultyScenario('S4 flips a bit in every message', { S4: { do: 'bit-flip' } }),
       faultyScenario('S4 replays its own and other replicas’ messages', { S4: { do: 'replay' } }),
+      realEquivocation,
     ],
     1,
   ));
@@ -372,6 +378,7 @@ test('keeps agreement and makes progress while a replica equivocates', () =>
         script: [invokes('C1', opX), wait(100), invokes('C1', opY), wait(100)],
         ...mustComplete,
       },
+      realEquivocation,
     ],
     1,
   ));
@@ -413,6 +420,7 @@ test('keeps agreement when one replica is accused and another is slow', () =>
         wait(100),
         release,
       ]),
+      realEquivocation,
     ],
     2,
   ));

@@ -119,7 +119,7 @@ function conflictsIn(received: readonly Ballot[]): ReadonlyMap<string, number> {
   return conflicts;
 }
 
-const culpritsIn = (received: readonly Ballot[]): readonly NodeId[] =>
+export const culpritsIn = (received: readonly Ballot[]): readonly NodeId[] =>
   [...conflictsIn(received).values()].map((i) => (received[i] as Ballot).signer);
 
 function drawObserveRow(random: Random): Row<EvidenceState> {
@@ -170,10 +170,10 @@ const deliverAndReport = (message: unknown): readonly Call[] => [deliver(message
  * Builds a row that delivers random ballots, some directly and some relayed. Only conflicts between direct ballots must
  * be reported, because a design may ignore the relay formats that it doesn't use.
  */
-function drawReportRow(random: Random): Row<EvidenceState> {
+function drawReportRow(random: Random, relayedMax = 3): Row<EvidenceState> {
   const replica = drawReplica(random);
   const direct = drawBallots(random, replica, 20);
-  const relayed = drawList(random, 3, () => {
+  const relayed = drawList(random, relayedMax, () => {
     const [first, second] = drawPair(random, replica);
     const byzantineId = random.pick(replica.byzantineIds);
     const carrier = signedBy(byzantineId, {
@@ -330,6 +330,8 @@ function simulateDetection(random: Random): Promise<void> {
 export const observeTarget = property({ rule: pbftRules.evidence, row: drawObserveRow });
 export const verifyTarget = property({ rule: pbftRules.evidence, row: drawVerifyRow });
 export const reportTarget = property({ rule: pbftRules.evidence, row: drawReportRow, weight: 6 });
+/** Has no notices, because a replica may believe false ones until step 5. */
+export const directReportTarget = property({ rule: pbftRules.evidence, row: (random) => drawReportRow(random, 0) });
 export const certificateTarget = property({ rule: pbftRules.certificate, row: drawCertificateRow });
 export const detectionTarget: FuzzTarget = { weight: 3, check: simulateDetection };
 

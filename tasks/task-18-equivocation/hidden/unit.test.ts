@@ -1,8 +1,10 @@
 import {
   ballots,
+  ballotsIn,
   canonicalText,
   pbftRules,
   requestOf,
+  results,
   sample,
   signedBy,
   table,
@@ -12,9 +14,24 @@ import {
   type CallOutcome,
   type Row,
 } from '#harness/suite';
-import type { Candidate, Evidence, EvidenceState, NodeId, PbftBallot, Signed } from '#tasks/task-18-equivocation';
+import type {
+  Candidate,
+  Evidence,
+  EvidenceState,
+  Gossip,
+  NodeId,
+  PbftBallot,
+  Signed,
+} from '#tasks/task-18-equivocation';
 import { checkEvidence, deliver, reordered } from './evidence.ts';
-import { certificateTarget, observeTarget, verifyTarget } from './fuzz.ts';
+import {
+  certificateTarget,
+  culpritsIn,
+  directReportTarget,
+  observeTarget,
+  reportTarget,
+  verifyTarget,
+} from './fuzz.ts';
 
 type Outcome = CallOutcome<EvidenceState>;
 type ReplicaRow = Row<EvidenceState>;
@@ -31,7 +48,7 @@ const requestBAt = (position: { readonly view?: number; readonly seq?: number })
 
 const observeCall = (ballot: unknown): Call => ({ call: 'observe', with: ballot });
 
-const results = (outcomes: readonly Outcome[]): readonly unknown[] => outcomes.map(({ result }) => result);
+const resultsOf = (outcomes: readonly Outcome[]): readonly unknown[] => outcomes.map(({ result }) => result);
 
 const row = (
   name: string,
@@ -43,12 +60,12 @@ const row = (
 
 /** Requires the last `observe` call to return evidence against `culprit`. */
 const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
-  row(name, received.map(observeCall), because, (outcomes) => checkEvidence(results(outcomes).at(-1), culprit));
+  row(name, received.map(observeCall), because, (outcomes) => checkEvidence(resultsOf(outcomes).at(-1), culprit));
 
 /** Requires that no `observe` call returns evidence. */
 const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>
   row(name, received.map(observeCall), because, (outcomes) => {
-    const found = results(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
+    const found = resultsOf(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
     return found && { kind: 'false-accusation', message: `it returned ${canonicalText(found)}; expected no evidence` };
   });
 
@@ -64,7 +81,10 @@ const reportRow = (
     [...messages.map(deliver), { call: 'report' }],
     because,
     (outcomes) => {
-      const list = results(outcomes).at(-1) as readonly Evidence[];
+      const list = resultsOf(outcomes).at(-1);
+      if (!Array.isArray(list)) return `report returned ${canonicalText(list)}; expected a list`;
+      if (culprits.length === 0 && list.length > 0)
+        return `report returned ${canonicalText(list)}; expected an empty list`;
       const missing = culprits.find(
         (culprit) => !list.some((evidence) => checkEvidence(evidence, culprit) === undefined),
       );
@@ -84,7 +104,7 @@ const forgedAfterConflictRows = (situation: string, exposing: readonly Call[]): 
       [...exposing, ...received.map(observeCall)],
       'Verify every ballot, even if its signer has equivocated. Other replicas reject evidence with a forged ballot.',
       (outcomes) =>
-        results(outcomes)
+        resultsOf(outcomes)
           .slice(exposing.length)
           // The earlier evidence against S4 is still valid.
           .map((result) => (result === null || result === undefined ? undefined : checkEvidence(result, 'S4')))
@@ -92,49 +112,106 @@ const forgedAfterConflictRows = (situation: string, exposing: readonly Call[]): 
     ),
   );
 
-test('detects two digests signed for the same view and sequence number', () =>
-  table({
+const messagesTo = (peer: NodeId, outcomes: readonly Outcome[]): readonly unknown[] =>
+  outcomes.flatMap(({ effects }) =>
+    effects.flatMap((effect) => (effect.kind === 'send' && effect.to === peer ? [effect.message] : [])),
+  );
+
+const hasSentEvidence = (peer: NodeId, culprit: NodeId, outcomes: readonly Outcome[]): boolean =>
+  culpritsIn(messagesTo(peer, outcomes).flatMap((message) => ballotsIn(message as Gossip))).includes(culprit);
+
+/** A design may wait for one timer to find a conflict, and for others to send it. */
+const waitForTimers: Call = { call: 'report', thenMs: 15_000 };
+
+/** Requires evidence against `culprit` to go to every peer that can't have it yet. */
+const forwardsRow = (
+  name: string,
+  messages: readonly unknown[],
+  culprit: NodeId,
+  peers: readonly NodeId[],
+): ReplicaRow =>
+  row(
+    name,
+    [...messages.map(deliver), waitForTimers],
+    'A replica passes evidence on to all peers, whether it has found or adopted it.',
+    (outcomes) => {
+      const missed = peers.find((peer) => !hasSentEvidence(peer, culprit, outcomes));
+      return missed && { kind: 'not-forwarded', message: `it has not sent ${missed} the evidence against ${culprit}` };
+    },
+    sevenReplicas,
+  );
+
+/** Relays the solution's own messages, because a design may use notices or gossip. */
+async function spreadingRows(): Promise<readonly ReplicaRow[]> {
+  const conflict = [a.prepare('S6'), b.prepare('S6')];
+  const atS3 = await results<EvidenceState>({
+    rule: pbftRules.detection,
+    self: 'S3',
+    servers: sevenReplicas,
+    state: {},
+    calls: [...conflict.map(deliver), waitForTimers],
+  });
+  const relayed = [...new Map(messagesTo('S2', atS3).map((message) => [canonicalText(message), message])).values()];
+  const copies = Array.from({ length: 10 }, () => relayed).flat();
+  return [
+    forwardsRow('S6 sends this replica two conflicting prepares', conflict, 'S6', ['S1', 'S3', 'S4', 'S5', 'S7']),
+    forwardsRow('S6 equivocates, and then S7 does', [...conflict, a.commit('S7'), b.commit('S7')], 'S7', [
+      'S1',
+      'S3',
+      'S4',
+      'S5',
+    ]),
+    reportRow(
+      'S3 has found evidence against S6, and its messages arrive',
+      relayed,
+      ['S6'],
+      'A replica keeps the evidence that a peer sends it.',
+    ),
+    forwardsRow('S3’s evidence against S6 reaches only this replica', relayed, 'S6', ['S1', 'S4', 'S5', 'S7']),
+    row(
+      'the same evidence arrives again and again',
+      [
+        ...conflict.map(deliver),
+        ...copies.map((message) => ({ call: 'onMessage', with: message, mayWait: true as const, timers: 0 })),
+      ],
+      'If each copy of a notice causes new ones, the notices circulate forever.',
+      (outcomes) =>
+        copies.length > 0 && outcomes.slice(conflict.length).every((outcome) => hasSentEvidence('S1', 'S6', [outcome]))
+          ? 'it sends the evidence again for every copy that arrives'
+          : undefined,
+      sevenReplicas,
+    ),
+  ];
+}
+
+test('reports evidence and passes it on to all peers', async () => {
+  await table({
     rule: pbftRules.evidence,
     rows: [
-      detectsRow(
-        'two conflicting pre-prepares from the primary',
-        [a.prePrepare(), b.prePrepare()],
-        'S1',
-        'S1 assigned sequence number 1 to two different requests.',
-      ),
-      detectsRow(
-        'two conflicting prepares',
-        [a.prepare('S4'), b.prepare('S4')],
-        'S4',
-        'S4 signed prepares for two requests with the same view and sequence number.',
-      ),
-      detectsRow(
-        'two conflicting commits',
-        [a.commit('S4'), b.commit('S4')],
-        'S4',
-        'S4 signed commits for two requests with the same view and sequence number.',
-      ),
-      detectsRow(
-        'a conflict at sequence number 7',
-        [ballots(requestA, { seq: 7 }).prepare('S4'), requestBAt({ seq: 7 }).prepare('S4')],
-        'S4',
-        'Equivocation must be detected at every sequence number.',
-      ),
-      detectsRow(
-        'two conflicting prepares, one with an embedded pre-prepare',
-        [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')],
-        'S4',
-        'Only the signer, type, view, sequence number and digest decide whether two messages conflict.',
-      ),
-      {
-        ...detectsRow(
-          'a conflict at a sequence number that this replica has executed',
-          [a.prePrepare(), b.prePrepare()],
-          'S1',
-          'A conflicting message is evidence even if it arrives after the request was executed.',
+      tagged(
+        'direct-conflict',
+        reportRow(
+          'one replica equivocates',
+          [a.prepare('S6'), b.prepare('S6')],
+          ['S6'],
+          'onMessage must observe each ballot, and report must return the evidence.',
         ),
-        state: { lastExecuted: 1 },
-      },
+      ),
+      reportRow(
+        'no replica equivocates',
+        [requestA, a.prePrepare(), a.prepare('S6'), b.prepare('S7')],
+        [],
+        'Without evidence, the report is an empty list.',
+      ),
+      tagged(
+        'embedded-in-prepare',
+        reportRow(
+          'a prepare embeds the primary’s conflicting pre-prepare',
+          [a.prePrepare(), signedBy('S7', { ...b.prepare('S7'), embeds: [b.prePrepare()] })],
+          ['S1'],
+          'onMessage must observe every ballot that ballotsIn lists.',
+        ),
+      ),
       reportRow(
         'two replicas equivocate',
         [a.prepare('S6'), b.prepare('S6'), a.commit('S7'), b.commit('S7')],
@@ -170,12 +247,56 @@ test('detects two digests signed for the same view and sequence number', () =>
         returns: true,
       },
     ],
-  }));
+  });
+  await table({ rule: pbftRules.detection, rows: await spreadingRows() });
+  await sample(directReportTarget, 6);
+});
 
-test('does not accuse a replica whose votes do not conflict', () =>
+test('returns evidence only for two digests of one signer, type and slot', () =>
   table({
     rule: pbftRules.evidence,
     rows: [
+      ...[
+        detectsRow(
+          'two conflicting pre-prepares from the primary',
+          [a.prePrepare(), b.prePrepare()],
+          'S1',
+          'S1 assigned sequence number 1 to two different requests.',
+        ),
+        detectsRow(
+          'two conflicting prepares',
+          [a.prepare('S4'), b.prepare('S4')],
+          'S4',
+          'S4 signed prepares for two requests with the same view and sequence number.',
+        ),
+        detectsRow(
+          'two conflicting commits',
+          [a.commit('S4'), b.commit('S4')],
+          'S4',
+          'S4 signed commits for two requests with the same view and sequence number.',
+        ),
+        detectsRow(
+          'a conflict at sequence number 7',
+          [ballots(requestA, { seq: 7 }).prepare('S4'), requestBAt({ seq: 7 }).prepare('S4')],
+          'S4',
+          'Equivocation must be detected at every sequence number.',
+        ),
+        detectsRow(
+          'two conflicting prepares, one with an embedded pre-prepare',
+          [signedBy('S4', { ...a.prepare('S4'), embeds: [a.prePrepare()] }), b.prepare('S4')],
+          'S4',
+          'Only the signer, type, view, sequence number and digest decide whether two messages conflict.',
+        ),
+        {
+          ...detectsRow(
+            'a conflict at a sequence number that this replica has executed',
+            [a.prePrepare(), b.prePrepare()],
+            'S1',
+            'A conflicting message is evidence even if it arrives after the request was executed.',
+          ),
+          state: { lastExecuted: 1 },
+        },
+      ].map((conflict) => tagged('consecutive', conflict)),
       tagged(
         'no-signed-conflict',
         noEvidenceRow(
@@ -496,6 +617,7 @@ test('accepts valid evidence and rejects invalid evidence', async () => {
     ],
   });
   await sample(verifyTarget, 40);
+  await sample(reportTarget, 6);
 });
 
 // Certificates.
@@ -519,7 +641,7 @@ const certificateRow = (
     [...before, { call: 'isCertified', with: { phase, view: 0, seq: 1, digest: a.digest, votes } satisfies Candidate }],
     because,
     (outcomes) => {
-      const actual = results(outcomes).at(-1);
+      const actual = resultsOf(outcomes).at(-1);
       return actual === expected
         ? undefined
         : typeof actual === 'boolean'

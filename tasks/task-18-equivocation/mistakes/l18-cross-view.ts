@@ -23,6 +23,7 @@ export const mistake: Mistake = {
     'Build a key from signer, type, view and seq, with a separator between them. Use this one function wherever you compare two votes.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 1,
   signals: [
     {
       kind: 'test',

@@ -25,6 +25,7 @@ export const mistake: Mistake = {
     'Call ctx.verify on every single vote before you compare or store it, also on those inside evidence and those embedded in other messages. Then compare the two digests.',
   ],
   source: 'Castro & Liskov 1999, §2',
+  step: 1,
   affects: ['observe', 'verifyEvidence', 'onMessage', 'report'],
   signals: [
     {

@@ -20,6 +20,7 @@ export const mistake: Mistake = {
     'Put the signers of the votes for candidate.digest into a Set, and compare its size with state.config.quorum. Ignore all other digests.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 3,
   affects: ['isCertified'],
   signals: [
     {
@@ -29,10 +30,10 @@ export const mistake: Mistake = {
       seen: acceptsTooFewVotes,
     },
     {
-      kind: 'rule',
-      weight: 1,
-      says: 'two digests were prepared for one view and sequence number',
-      seen: ({ broke }) => broke('PREP-AGREE'),
+      kind: 'test',
+      weight: 0,
+      says: 'isCertified accepts too few votes',
+      seen: ({ rows }) => rows({ kind: 'false-certificate' }).length > 0,
     },
   ],
 };

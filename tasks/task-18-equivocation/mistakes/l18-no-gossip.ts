@@ -1,22 +1,13 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const unitTests = [
-  'takes two digests for one place as evidence',
-  'keeps the first ballot, whatever comes after it',
-  'believes signatures, and nothing else',
-  'judges evidence by itself',
-] as const;
-
 const gossipTest = 'tells everybody what one replica has found out';
 
 /**
- * Whether some replica never obtains the evidence, although the unit tests pass and a replica that receives both
+ * Whether some replica never obtains the evidence, although a replica that receives both
  * conflicting votes does accuse their signer.
  */
-const failsToSpreadEvidence = ({ broke, passed, pbft, rows }: Evidence): boolean =>
-  broke('DETECTION') &&
-  unitTests.every((test) => rows({ test }).length === 0) &&
-  (passed(gossipTest) || pbft.accusations.some(({ test }) => test === gossipTest));
+const failsToSpreadEvidence = ({ broke, passed, pbft }: Evidence): boolean =>
+  broke('DETECTION') && (passed(gossipTest) || pbft.accusations.some(({ test }) => test === gossipTest));
 
 export const mistake: Mistake = {
   id: 'L18-NO-GOSSIP',
@@ -31,6 +22,7 @@ export const mistake: Mistake = {
     "In toEmbed, return [accepted] for a prepare; or send a gossip message in onMessage. In onMessage, check everything in ballotsIn(message). When you have evidence, send {type: 'evidence', evidence} to all peers, once.",
   ],
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
+  step: 2,
   affects: ['toEmbed', 'onMessage'],
   signals: [
     {
@@ -38,6 +30,19 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'correct replicas received both conflicting messages, but some of them never get evidence',
       seen: failsToSpreadEvidence,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a replica has evidence, but does not send it to all peers',
+      seen: ({ rows }) => rows({ kind: 'not-forwarded' }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'onMessage ignores the pre-prepare that a prepare embeds',
+      seen: ({ rows }) =>
+        rows({ tag: 'embedded-in-prepare' }).length > 0 && rows({ tag: 'direct-conflict' }).length === 0,
     },
   ],
 };

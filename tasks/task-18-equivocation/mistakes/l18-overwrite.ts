@@ -1,18 +1,17 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const detectionTest = 'takes two digests for one place as evidence';
 const firstVoteTest = 'keeps the first ballot, whatever comes after it';
 
 /**
  * Whether the code detects two consecutive conflicting votes, but misses them if another message arrives in between.
  */
 const forgetsFirstVote = ({ rows }: Evidence): boolean =>
-  rows({ test: detectionTest, kind: 'no-evidence' }).length === 0 &&
+  rows({ tag: 'consecutive', kind: 'no-evidence' }).length === 0 &&
   rows({ test: firstVoteTest, kind: 'no-evidence' }).length > 0;
 
 /** Whether the code misses conflicting votes in several test cases, even when they are consecutive. */
 const missesConsecutiveConflicts = ({ rows }: Evidence): boolean =>
-  rows({ test: detectionTest, kind: 'no-evidence' }).length >= 3 &&
+  rows({ tag: 'consecutive', kind: 'no-evidence' }).length >= 3 &&
   rows({ test: firstVoteTest, kind: 'no-evidence' }).length >= 3;
 
 export const mistake: Mistake = {
@@ -27,6 +26,7 @@ export const mistake: Mistake = {
     'Store a vote only if nothing is stored yet for its signer, kind, view and number (??=). Otherwise compare, and keep the stored one.',
   ],
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
+  step: 1,
   affects: ['observe', 'onMessage', 'toEmbed'],
   signals: [
     {
@@ -48,12 +48,6 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the code keeps data outside the state object',
       seen: ({ found }) => found('G-HIDDEN-STATE'),
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'replicas received both conflicting messages, but reported no evidence',
-      seen: ({ broke }) => broke('DETECTION'),
     },
     {
       kind: 'test',

@@ -18,6 +18,7 @@ export const mistake: Mistake = {
     'Compare with state.config.quorum, and never change it, not even in report.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
+  step: 3,
   affects: ['isCertified', 'onMessage'],
   signals: [
     {
@@ -25,12 +26,6 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'isCertified requires fewer votes once a replica is accused',
       seen: shrinksQuorum,
-    },
-    {
-      kind: 'rule',
-      weight: 1,
-      says: 'two digests were prepared for one view and sequence number',
-      seen: ({ broke }) => broke('PREP-AGREE'),
     },
   ],
 };
