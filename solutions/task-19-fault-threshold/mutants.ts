@@ -7,6 +7,7 @@ export const mutants = [
   },
   {
     mistake: 'L19-2F1-ALWAYS',
+    step: 2,
     design: 'formula',
     edits: [
       { find: 'const safe = 2 * quorum - n >= f + 1;', replace: 'const safe = quorum >= 2 * f + 1;' },
@@ -37,6 +38,7 @@ export const mutants = [
   },
   {
     mistake: 'L19-AVAIL-DIRECTION',
+    step: 2,
     design: 'formula',
     edits: [
       { find: 'const live = n - f >= quorum;', replace: 'const live = quorum > n - f;' },
@@ -57,6 +59,7 @@ export const mutants = [
   },
   {
     mistake: 'L19-OVERLAP-ONE',
+    step: 2,
     edits: [{ find: 'if (faulty.length <= f) return', replace: 'if (faulty.length === 0) return' }],
   },
   {
@@ -162,10 +165,12 @@ export const mutants = [
   },
   {
     about: 'only one of the faulty backups sends prepares',
+    step: 3,
     edits: [{ find: '...backups.map(', replace: '...backups.slice(0, 1).map(' }],
   },
   {
     about: 'finds the replicas in both quorums by comparing names as strings',
+    step: 2,
     design: 'formula',
     edits: [
       {
@@ -176,6 +181,7 @@ export const mutants = [
   },
   {
     about: 'finds the correct replicas by comparing names as strings with the last faulty replica’s',
+    step: 3,
     edits: [
       {
         find: 'splitAttack(replicas.slice(0, f), replicas.slice(f))',
@@ -185,6 +191,7 @@ export const mutants = [
   },
   {
     about: 'sends x to at most f + 1 correct replicas',
+    step: 3,
     edits: [
       { find: 'Math.ceil(correct.length / 2)', replace: 'Math.min(Math.ceil(correct.length / 2), faulty.length + 1)' },
     ],

@@ -95,7 +95,7 @@ test('finds an attack on progress when quorums are too large', () =>
     ],
   }));
 
-test('finds no attack when quorums are safe and live', () =>
+test('finds no attack only when quorums are safe and live', () =>
   attacks({
     rule: thresholdRules.attack,
     rows: [
@@ -111,6 +111,7 @@ test('finds no attack when quorums are safe and live', () =>
         9,
         'Any two quorums of 9 share a correct replica, and the correct replicas alone can form a quorum.',
       ),
+      sizes(5, 1, 5, 'If one replica is silent, the other four are not a quorum.'),
     ],
   }));
 

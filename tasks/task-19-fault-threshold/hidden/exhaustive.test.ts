@@ -84,4 +84,9 @@ test('chooses a quorum that is safe against every attack by the primary', async 
     checkers: ['PREP-AGREE', 'BFT-AGREE'],
     statesMax: 100_000,
   });
+  // A constant would be right for four replicas.
+  await table({
+    rule: thresholdRules.overlap,
+    rows: [rangeRow({ n: 7, f: 2, because: 'Two quorums of 5 share at least three of the seven replicas.' })],
+  });
 });

@@ -65,7 +65,7 @@ test('computes the range of safe and live quorum sizes', () =>
     ],
   }));
 
-test('returns null when no quorum size is both safe and live', () =>
+test('returns null only when no quorum size is both safe and live', () =>
   table({
     rule: thresholdRules.threshold,
     rows: [
@@ -95,6 +95,7 @@ test('returns null when no quorum size is both safe and live', () =>
         4,
         'Eight replicas remain if four are silent, but two quorums of 8 may share only the four Byzantine replicas.',
       ),
+      quorumRangeRow(4, 1, 'With one replica more than 3f, quorums of 3 are both safe and live.'),
     ],
   }));
 

@@ -33,6 +33,7 @@ export const mistake: Mistake = {
     'The smallest size depends on n, too: it is the smallest Q for which 2Q - n is above f.',
   ],
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
+  step: 1,
   affects: ['quorumRange', 'verify', 'findAttack'],
   signals: [
     {

@@ -28,6 +28,7 @@ export const mistake: Mistake = {
     'A quorum has at most n - f replicas. Check each comparison of the quorum with n - f, and the upper end of the range.',
   ],
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',
+  step: 1,
   affects: ['quorumRange', 'verify', 'findAttack'],
   signals: [
     {

@@ -38,6 +38,7 @@ export const mistake: Mistake = {
     'Where you check that the overlap is above 0, check that it is above f.',
   ],
   source: 'Malkhi & Reiter 1998',
+  step: 1,
   affects: ['quorumRange', 'verify'],
   signals: [
     {

@@ -55,6 +55,7 @@ export const mistake: Mistake = {
     'Take half of n + f, round it down, and add one. Test it where n + f is even: (5, 1), (7, 1), (8, 2).',
   ],
   source: 'Malkhi & Reiter 1998; Pease, Shostak & Lamport 1980',
+  step: 1,
   affects: ['quorumRange', 'maxFaults', 'verify'],
   signals: [
     {

@@ -1,21 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/**
- * Whether, in a failed test case, the code wrongly gives some quorum size this verdict. That would explain a failed
- * attack by itself.
- */
-const givesWrongVerdict = ({ rows }: Evidence, verdict: string): boolean =>
-  rows().some(({ details }) => Array.isArray(details[verdict]) && details[verdict].length > 0);
-
 /** Whether an attack claims to break agreement where the quorum size is safe but not live. */
-const mistakesStallForDisagreement = (evidence: Evidence): boolean =>
-  evidence.rows({ kind: 'failed-attack', details: { breaks: 'agreement', isSafe: true, isLive: false } }).length > 0 &&
-  !givesWrongVerdict(evidence, 'unsafe');
+const mistakesStallForDisagreement = ({ rows }: Evidence): boolean =>
+  rows({ kind: 'failed-attack', details: { breaks: 'agreement', isSafe: true, isLive: false } }).length > 0;
 
 /** Whether an attack claims to break progress where the quorum size is live but not safe. */
-const mistakesDisagreementForStall = (evidence: Evidence): boolean =>
-  evidence.rows({ kind: 'failed-attack', details: { breaks: 'progress', isSafe: false, isLive: true } }).length > 0 &&
-  !givesWrongVerdict(evidence, 'not live');
+const mistakesDisagreementForStall = ({ rows }: Evidence): boolean =>
+  rows({ kind: 'failed-attack', details: { breaks: 'progress', isSafe: false, isLive: true } }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L19-STALL-IS-SPLIT',
@@ -30,6 +21,7 @@ export const mistake: Mistake = {
     'If two quorums may share f replicas or fewer, let the faulty replicas, including the primary, send two groups different requests. Report “agreement”. If Q > n - f, let f backups stay silent, and report “progress”.',
   ],
   source: 'Castro & Liskov 1999, §3',
+  step: 3,
   affects: ['findAttack'],
   signals: [
     {

@@ -20,6 +20,7 @@ export const mistake: Mistake = {
     'The bound fails in just one of the four combinations: the one with both signatures and bounded delays.',
   ],
   source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983',
+  step: 4,
   affects: ['needsThirds'],
   signals: [
     {
