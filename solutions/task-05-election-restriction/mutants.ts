@@ -99,6 +99,8 @@ export const mutants = [
   },
   {
     mistake: 'L5-TERM-ONLY',
+    // Step 1 compares no terms.
+    checkpointEdits: [],
     edits: [
       {
         find: 'isUpToDate(message, logEnd(state, ctx));',
@@ -217,6 +219,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-VOLATILE',
+    step: 2,
     edits: [
       { find: '  void ctx.persist();\n  for (const peer', replace: '  for (const peer' },
       {
@@ -227,6 +230,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-VOLATILE',
+    step: 2,
     edits: [{ find: '  void ctx.persist();\n  for (const peer', replace: '  for (const peer' }],
   },
   {
@@ -328,6 +332,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-NO-ADOPT',
+    step: 3,
     edits: [
       {
         find: `  if (reply.term > state.currentTerm) {
@@ -505,6 +510,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
+    step: 3,
     edits: [
       {
         find: '  if (reply.term > state.currentTerm) {',
@@ -524,6 +530,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
+    step: 3,
     edits: [
       {
         find: "clusterSize) state.role = 'leader';",
@@ -533,6 +540,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
+    step: 3,
     edits: [
       {
         find: "  if (state.role !== 'candidate' || request.term",
@@ -565,6 +573,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-VOTE-FORGOTTEN',
+    step: 3,
     design: 'asked-by-rpc',
     second: true,
     edits: [
@@ -696,6 +705,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 3,
     edits: [
       {
         find: 'function winIfMajority(',
@@ -713,6 +723,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     design: 'sticky',
     second: true,
     edits: [
@@ -747,6 +758,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-HALF',
+    step: 3,
     design: 'sticky',
     second: true,
     edits: [{ find: 'Math.floor((ctx.peers.length + 1) / 2) + 1', replace: 'Math.ceil((ctx.peers.length + 1) / 2)' }],
@@ -881,6 +893,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-LEADER-KEPT',
+    step: 2,
     edits: [
       { find: "  state.role = 'candidate';\n  state.leaderId = null;\n", replace: "  state.role = 'candidate';\n" },
     ],
@@ -928,6 +941,7 @@ export const mutants = [
   },
   {
     mistake: 'L5-NO-ADOPT',
+    step: 3,
     design: 'votes-by-term',
     second: true,
     edits: [
@@ -983,6 +997,7 @@ export const mutants = [
   },
   {
     about: 'awaits the write of a higher term, and then votes without checking the term again',
+    step: 1,
     design: 'async-persist',
     edits: [
       { find: '  if (message.term < state.currentTerm) return false;\n', replace: '' },
@@ -1006,6 +1021,7 @@ export const mutants = [
     },
   ].map(({ about, ...edit }) => ({
     about: `handles only RPC replies, and ${about}`,
+    step: 3,
     design: 'asked-by-rpc',
     edits: [
       { find: '(reply) => onVoteReply(', replace: '(reply) => handleReply(' },
@@ -1018,6 +1034,7 @@ export const mutants = [
   })),
   {
     about: 'checks a reply’s term before a write, and adopts the term afterwards',
+    step: 3,
     edits: [
       { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
       { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
@@ -1025,6 +1042,7 @@ export const mutants = [
   },
   {
     about: 'counts the votes after a write without checking the term again',
+    step: 3,
     edits: [
       { find: 'export function onVoteReply(', replace: 'export async function onVoteReply(' },
       { find: '[...state.votesGranted, from];', replace: '[...state.votesGranted, from]; await ctx.persist();' },
@@ -1032,6 +1050,7 @@ export const mutants = [
   },
   {
     about: 'compares the logs before a write, and adopts the term afterwards',
+    step: 3,
     design: 'awaited-polls',
     edits: [
       { find: 'export function onRequestVote(', replace: 'export async function onRequestVote(' },
@@ -1043,6 +1062,7 @@ export const mutants = [
   },
   {
     about: 'becomes a candidate before a write, and raises its term afterwards',
+    step: 2,
     design: 'sticky',
     edits: [
       { find: 'export function startElection(', replace: 'export async function startElection(' },
@@ -1051,16 +1071,19 @@ export const mutants = [
   },
   {
     about: 'starts an election in the term of its pre-votes, although it has since voted in that term',
+    step: 3,
     design: 'pre-vote',
     edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term < state.currentTerm' }],
   },
   {
     about: 'starts an election in the term of its pre-votes, although it has since adopted a higher term',
+    step: 3,
     design: 'pre-vote',
     edits: [{ find: 'term !== state.currentTerm + 1', replace: 'term === state.currentTerm' }],
   },
   {
     about: 'counts a pre-vote as a vote once the election has started',
+    step: 3,
     design: 'pre-vote',
     edits: [
       {
@@ -1071,6 +1094,7 @@ export const mutants = [
   },
   {
     about: 'resets the timer only for a vote that comes with a new term',
+    step: 5,
     edits: [
       {
         find: '    resetElectionTimer(ctx);',
@@ -1080,6 +1104,7 @@ export const mutants = [
   },
   {
     about: 'gives up after three rejections, even if they are duplicates',
+    step: 3,
     edits: [
       {
         find: "  if (state.role !== 'candidate'",
@@ -1090,6 +1115,7 @@ export const mutants = [
   },
   {
     about: 'packs term and index into one number',
+    step: 4,
     edits: [
       {
         find: '  if (candidate.lastLogTerm !== voter.lastLogTerm) return candidate.lastLogTerm > voter.lastLogTerm;\n  return candidate.lastLogIndex >= voter.lastLogIndex;',
@@ -1100,15 +1126,18 @@ export const mutants = [
   },
   {
     about: 'stays sticky for the longest election timeout',
+    step: 1,
     design: 'sticky',
     edits: [{ find: 'heardAtMs < ELECTION_TIMEOUT_MS_MIN', replace: 'heardAtMs < 2 * ELECTION_TIMEOUT_MS_MIN' }],
   },
   {
     about: 'waits a fixed time after a vote',
+    step: 5,
     edits: [{ find: '    resetElectionTimer(ctx);', replace: "    ctx.setTimer('election', 200);" }],
   },
   {
     about: 'resets the timer when it rejects a stale request',
+    step: 5,
     edits: [
       {
         find: '  if (voteGranted) {',
@@ -1118,10 +1147,12 @@ export const mutants = [
   },
   {
     about: 'does not persist its term when it has no peers',
+    step: 2,
     edits: [{ find: '[ctx.id];\n  void', replace: '[ctx.id];\n  if (ctx.peers.length > 0) void' }],
   },
   {
     about: 'skips the log comparison for the candidate that it last voted for',
+    step: 1,
     edits: [
       {
         find: 'const voteGranted = isCurrentTerm && canVote && isUpToDate(message, logEnd(state, ctx));',
@@ -1129,5 +1160,10 @@ export const mutants = [
           'const voteGranted = isCurrentTerm && canVote && (before.vote === message.candidateId || isUpToDate(message, logEnd(state, ctx)));',
       },
     ],
+  },
+  {
+    about: 'rejects a repeated request from the candidate that it voted for',
+    step: 1,
+    edits: [{ find: ' || state.votedFor === message.candidateId', replace: '' }],
   },
 ];

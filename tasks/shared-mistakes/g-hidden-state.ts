@@ -20,5 +20,11 @@ export const mistake: Mistake = {
       says: 'the same call or the same seed gave different results in separately loaded copies of the code',
       seen: ({ found }) => found('G-HIDDEN-STATE'),
     },
+    {
+      kind: 'rule',
+      weight: 0,
+      says: 'two servers won the same term, as candidates that share their votes would',
+      seen: ({ broke }) => broke('ES'),
+    },
   ],
 };

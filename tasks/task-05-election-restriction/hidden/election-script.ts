@@ -47,7 +47,11 @@ export function drawLogEnd(random: Random, other: LogEnd, termMax: Term = Infini
 }
 
 /** Requires the candidate to send `request` to every peer, and only after it has written to disk. */
-function checkRequests({ effects }: StepOutcome, peers: readonly NodeId[], request: RequestVote): string | undefined {
+export function checkRequests(
+  { effects }: Pick<StepOutcome, 'effects'>,
+  peers: readonly NodeId[],
+  request: RequestVote,
+): string | undefined {
   const sends = effects
     .filter((effect) => effect.kind === 'send')
     .filter(({ message }) => !(message as RequestVote).preVote);

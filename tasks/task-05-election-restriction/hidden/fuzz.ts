@@ -24,7 +24,7 @@ import { asksForPreVotes, campaign, compareRow, deliverPreVoteReply, requirePreV
 
 const rule = raftRules.elections;
 
-async function usesPreVote(): Promise<boolean> {
+export async function usesPreVote(): Promise<boolean> {
   return (await results({ rule, state: {}, calls: [campaign] })).some(asksForPreVotes);
 }
 
@@ -32,7 +32,7 @@ async function usesPreVote(): Promise<boolean> {
  * Returns whether the solution can win an election in a unit test. Timers fire immediately there, so a correct
  * candidate that sets its own deadline can win only in a simulated cluster.
  */
-async function winsInUnitTest(hasPreVote: boolean): Promise<boolean> {
+export async function winsInUnitTest(hasPreVote: boolean): Promise<boolean> {
   const request = voteRequest('S1', 1, []);
   const peers = ['S2', 'S3'];
   const reply = { term: 1, voteGranted: true };

@@ -5,6 +5,8 @@ import {
   raftRules,
   results,
   sample,
+  simulate,
+  simulateAll,
   table,
   tagged,
   test,
@@ -21,7 +23,6 @@ import type {
   Term,
 } from '#tasks/task-05-election-restriction';
 import {
-  asksForPreVotes,
   campaign,
   compareRow,
   deliverPreVoteReply,
@@ -34,7 +35,9 @@ import {
   voteRequest,
   type Log,
 } from './votes.ts';
-import { logComparisons } from './fuzz.ts';
+import { candidateCrashes, voterCrashes } from './durability.ts';
+import { checkRequests } from './election-script.ts';
+import { logComparisons, usesPreVote, winsInUnitTest } from './fuzz.ts';
 
 type Call = Row['calls'][number];
 
@@ -43,8 +46,8 @@ function deliverReply(from: NodeId, requestTerm: Term, reply: RequestVoteReply, 
   return { call: 'onVoteReply', with: { from, request: voteRequest('S1', requestTerm, log), reply } };
 }
 
-// Rows start each candidacy by calling the solution's `startElection`, because that function may initialise
-// `state.own`.
+// From step 3 on, rows start each candidacy by calling the solution's `startElection`, because that function may
+// initialise `state.own`.
 
 /** Returns the term in which the row's server campaigned, if any. */
 function candidacyTermOf({ state, calls }: Row): Term | undefined {
@@ -52,6 +55,8 @@ function candidacyTermOf({ state, calls }: Row): Term | undefined {
   const args = calls.find(({ call }) => call === 'onVoteReply')?.with as { readonly request: RequestVote } | undefined;
   return args?.request.term;
 }
+
+const hasCandidacy = (one: Row): boolean => candidacyTermOf(one) !== undefined;
 
 /** Returns calls that grant the row's server just enough pre-votes for a majority in `term`. */
 function preVotes({ self = 'S1', servers = ['S1', 'S2', 'S3', 'S4', 'S5'], state }: Row, term: Term): readonly Call[] {
@@ -81,8 +86,7 @@ interface CandidacyTable {
 }
 
 async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: CandidacyTable): Promise<void> {
-  const [campaignOutcome] = await results({ rule, state: {}, calls: [campaign] });
-  const hasPreVote = campaignOutcome !== undefined && asksForPreVotes(campaignOutcome);
+  const hasPreVote = await usesPreVote();
   await table({
     rule,
     rows: [
@@ -90,6 +94,25 @@ async function tableWithCandidacies({ rule, rows, preVoteRows = [] }: CandidacyT
       ...(hasPreVote ? preVoteRows.map(requirePreVotes) : []),
     ],
   });
+}
+
+/**
+ * Step 1 has no `startElection`, so its rows preset the role. If the code throws in such a row, it may need its own data
+ * from that function. The row is then left to step 3.
+ */
+async function tableWithPresetRoles({ rule, rows }: CandidacyTable): Promise<void> {
+  const runnable: Row[] = [];
+  for (const one of rows) {
+    const { self = 'S1', state = {}, calls } = one;
+    const canRun =
+      !hasCandidacy(one) ||
+      (await results({ rule, self, state, calls }).then(
+        () => true,
+        () => false,
+      ));
+    if (canRun) runnable.push(one);
+  }
+  await table({ rule, rows: runnable });
 }
 
 // Log comparison.
@@ -107,10 +130,14 @@ const logEnds: readonly LogEnd[] = [
   { lastLogTerm: 10, lastLogIndex: 10 },
 ];
 
+const comparisonRows = logEnds.flatMap((candidate) =>
+  logEnds.map((voter) => tagged('comparison', compareRow(candidate, voter))),
+);
+
 test('compares logs by last term first, then by length', async () => {
   await table({
     rule: raftRules.upToDate,
-    rows: logEnds.flatMap((candidate) => logEnds.map((voter) => compareRow(candidate, voter))),
+    rows: comparisonRows,
   });
   await sample(logComparisons, 80);
 });
@@ -244,6 +271,7 @@ const commonLog = logOf(1, 2);
 function alreadyVotedRow(name: string, state: Partial<RaftState>, replies: readonly Call[]): Row {
   return {
     name,
+    tags: ['after-replies'],
     state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...state },
     calls: [...replies, deliverRequest(voteRequest('S3', 5, commonLog))],
     returns: { voteGranted: false },
@@ -322,137 +350,194 @@ const votedDuringPreVote: Row = {
     'This server voted in term 5 while its pre-votes were in flight, so it can’t also vote for itself in that term.',
 };
 
-test('votes for at most one candidate per term', () =>
-  tableWithCandidacies({
-    rule: raftRules.oneVote,
-    rows: [
-      tagged(
-        'second-candidate',
-        row({
-          name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5',
-          initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
-          message: voteRequest('S1', 5, commonLog),
-          voteGranted: false,
-          leaves: { currentTerm: 5, votedFor: 'S3' },
-          because: 'A server votes at most once per term, and this server has already voted in term 5.',
-        }),
-      ),
-      row({
-        name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5 with a longer log',
-        initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
-        message: voteRequest('S1', 5, logOf(1, 2, 3, 4)),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: 'S3' },
-        because: 'A server never changes its vote within a term, even for a candidate with a more up-to-date log.',
-      }),
-      row({
-        name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5 with a shorter log',
-        initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
-        message: voteRequest('S1', 5, logOf(1)),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: 'S3' },
-        because: 'This server must keep its vote for S3 in term 5. S1’s log is also too short to get a vote.',
-      }),
-      tagged(
-        'vote-initially-available',
-        row({
-          name: 'this server voted for S1 in term 5, and S1 repeats its request',
-          initialState: { currentTerm: 5, votedFor: 'S1', log: commonLog },
-          message: voteRequest('S1', 5, commonLog),
-          voteGranted: true,
-          leaves: { currentTerm: 5, votedFor: 'S1' },
-          because: 'This server has already voted for S1 in this term, so it grants S1’s repeated request too.',
-        }),
-      ),
-      tagged(
-        'vote-initially-available',
-        row({
-          name: 'this server voted for S3 in term 4, and S1 requests a vote in term 5',
-          initialState: { currentTerm: 4, votedFor: 'S3', log: commonLog },
-          message: voteRequest('S1', 5, commonLog),
-          voteGranted: true,
-          leaves: { currentTerm: 5, votedFor: 'S1' },
-          because: 'A server can vote again in each new term, so this server must adopt term 5 and vote for S1.',
-        }),
-      ),
-      tagged(
-        'old-term-request',
-        row({
-          name: 'this server voted for S3 in term 5, and S1 requests a vote in term 4',
-          initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
-          message: voteRequest('S1', 4, commonLog),
-          voteGranted: false,
-          leaves: { currentTerm: 5, votedFor: 'S3' },
-          because: 'Term 4 is stale, so this server must reject the request and keep its vote.',
-        }),
-      ),
-      tagged(
-        ['vote-initially-available', 'old-term-request'],
-        row({
-          name: 'this server has not voted in term 5, and S1 requests a vote in term 4',
-          initialState: { currentTerm: 5, log: commonLog },
-          message: voteRequest('S1', 4, commonLog),
-          voteGranted: false,
-          leaves: { currentTerm: 5, votedFor: null },
-          because: 'S1’s request is from the stale term 4, so it must not get this server’s vote for term 5.',
-        }),
-      ),
-      row({
-        name: 'a candidate in term 5 gets a RequestVote from another candidate in term 5',
-        initialState: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
-        message: voteRequest('S1', 5, commonLog),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: 'S2' },
-        because: 'A candidate has already voted for itself, so it must reject other candidates in the same term.',
-      }),
-      row({
-        name: 'a server that lost the election in term 5 gets a RequestVote for term 5',
-        initialState: { currentTerm: 5, role: 'follower', votedFor: 'S2', log: commonLog },
-        message: voteRequest('S1', 5, commonLog),
-        voteGranted: false,
-        leaves: { currentTerm: 5, votedFor: 'S2' },
-        because:
-          'This server voted for itself in term 5. Becoming a follower in the same term does not clear that vote.',
-      }),
-      row({
-        name: 'the leader of term 5 gets a RequestVote for term 5',
-        initialState: {
-          currentTerm: 5,
-          role: 'leader',
-          votedFor: 'S2',
-          votesGranted: ['S2', 'S3', 'S4'],
-          log: commonLog,
-        },
-        message: voteRequest('S1', 5, commonLog),
-        voteGranted: false,
-        leaves: { currentTerm: 5, role: 'leader', votedFor: 'S2' },
-        because: 'The leader voted for itself in term 5. S1 may not know yet that the election is over.',
-      }),
-      {
-        name: 'S1 and then S3 request a vote in term 5',
-        tags: ['vote-initially-available'],
-        self: 'S2',
-        state: { currentTerm: 4, log: commonLog },
-        calls: [deliverRequest(voteRequest('S1', 5, commonLog)), deliverRequest(voteRequest('S3', 5, commonLog))],
-        returns: { term: 5, voteGranted: false },
-        leaves: { currentTerm: 5, votedFor: 'S1' },
-        because: 'S1 asks first, so it must get this term’s only vote. The server must then reject S3.',
-      },
-      {
-        name: 'in term 5, S1 requests a vote with an outdated log, and then S3 with an up-to-date log',
-        tags: ['vote-initially-available'],
-        self: 'S2',
-        state: { currentTerm: 4, log: commonLog },
-        calls: [deliverRequest(voteRequest('S1', 5, logOf(1))), deliverRequest(voteRequest('S3', 5, commonLog))],
-        returns: { term: 5, voteGranted: true },
-        leaves: { currentTerm: 5, votedFor: 'S3' },
-        because:
-          'This server must reject S1 for its outdated log. Its vote for term 5 is then still free, and must go to S3.',
-      },
-      ...alreadyVotedRows,
-    ],
-    preVoteRows: [votedDuringPreVote],
-  }));
+const oneVoteRows: readonly Row[] = [
+  tagged(
+    'second-candidate',
+    row({
+      name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5',
+      initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+      message: voteRequest('S1', 5, commonLog),
+      voteGranted: false,
+      leaves: { currentTerm: 5, votedFor: 'S3' },
+      because: 'A server votes at most once per term, and this server has already voted in term 5.',
+    }),
+  ),
+  row({
+    name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5 with a longer log',
+    initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+    message: voteRequest('S1', 5, logOf(1, 2, 3, 4)),
+    voteGranted: false,
+    leaves: { currentTerm: 5, votedFor: 'S3' },
+    because: 'A server never changes its vote within a term, even for a candidate with a more up-to-date log.',
+  }),
+  row({
+    name: 'this server voted for S3 in term 5, and S1 requests a vote in term 5 with a shorter log',
+    initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+    message: voteRequest('S1', 5, logOf(1)),
+    voteGranted: false,
+    leaves: { currentTerm: 5, votedFor: 'S3' },
+    because: 'This server must keep its vote for S3 in term 5. S1’s log is also too short to get a vote.',
+  }),
+  tagged(
+    'vote-initially-available',
+    row({
+      name: 'this server voted for S1 in term 5, and S1 repeats its request',
+      initialState: { currentTerm: 5, votedFor: 'S1', log: commonLog },
+      message: voteRequest('S1', 5, commonLog),
+      voteGranted: true,
+      leaves: { currentTerm: 5, votedFor: 'S1' },
+      because: 'This server has already voted for S1 in this term, so it grants S1’s repeated request too.',
+    }),
+  ),
+  tagged(
+    'vote-initially-available',
+    row({
+      name: 'this server voted for S3 in term 4, and S1 requests a vote in term 5',
+      initialState: { currentTerm: 4, votedFor: 'S3', log: commonLog },
+      message: voteRequest('S1', 5, commonLog),
+      voteGranted: true,
+      leaves: { currentTerm: 5, votedFor: 'S1' },
+      because: 'A server can vote again in each new term, so this server must adopt term 5 and vote for S1.',
+    }),
+  ),
+  tagged(
+    'old-term-request',
+    row({
+      name: 'this server voted for S3 in term 5, and S1 requests a vote in term 4',
+      initialState: { currentTerm: 5, votedFor: 'S3', log: commonLog },
+      message: voteRequest('S1', 4, commonLog),
+      voteGranted: false,
+      leaves: { currentTerm: 5, votedFor: 'S3' },
+      because: 'Term 4 is stale, so this server must reject the request and keep its vote.',
+    }),
+  ),
+  tagged(
+    ['vote-initially-available', 'old-term-request'],
+    row({
+      name: 'this server has not voted in term 5, and S1 requests a vote in term 4',
+      initialState: { currentTerm: 5, log: commonLog },
+      message: voteRequest('S1', 4, commonLog),
+      voteGranted: false,
+      leaves: { currentTerm: 5, votedFor: null },
+      because: 'S1’s request is from the stale term 4, so it must not get this server’s vote for term 5.',
+    }),
+  ),
+  row({
+    name: 'a candidate in term 5 gets a RequestVote from another candidate in term 5',
+    initialState: { currentTerm: 5, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+    message: voteRequest('S1', 5, commonLog),
+    voteGranted: false,
+    leaves: { currentTerm: 5, votedFor: 'S2' },
+    because: 'A candidate has already voted for itself, so it must reject other candidates in the same term.',
+  }),
+  row({
+    name: 'a server that lost the election in term 5 gets a RequestVote for term 5',
+    initialState: { currentTerm: 5, role: 'follower', votedFor: 'S2', log: commonLog },
+    message: voteRequest('S1', 5, commonLog),
+    voteGranted: false,
+    leaves: { currentTerm: 5, votedFor: 'S2' },
+    because: 'This server voted for itself in term 5. Becoming a follower in the same term does not clear that vote.',
+  }),
+  row({
+    name: 'the leader of term 5 gets a RequestVote for term 5',
+    initialState: {
+      currentTerm: 5,
+      role: 'leader',
+      votedFor: 'S2',
+      votesGranted: ['S2', 'S3', 'S4'],
+      log: commonLog,
+    },
+    message: voteRequest('S1', 5, commonLog),
+    voteGranted: false,
+    leaves: { currentTerm: 5, role: 'leader', votedFor: 'S2' },
+    because: 'The leader voted for itself in term 5. S1 may not know yet that the election is over.',
+  }),
+  {
+    name: 'S1 and then S3 request a vote in term 5',
+    tags: ['vote-initially-available'],
+    self: 'S2',
+    state: { currentTerm: 4, log: commonLog },
+    calls: [deliverRequest(voteRequest('S1', 5, commonLog)), deliverRequest(voteRequest('S3', 5, commonLog))],
+    returns: { term: 5, voteGranted: false },
+    leaves: { currentTerm: 5, votedFor: 'S1' },
+    because: 'S1 asks first, so it must get this term’s only vote. The server must then reject S3.',
+  },
+  {
+    name: 'in term 5, S1 requests a vote with an outdated log, and then S3 with an up-to-date log',
+    tags: ['vote-initially-available'],
+    self: 'S2',
+    state: { currentTerm: 4, log: commonLog },
+    calls: [deliverRequest(voteRequest('S1', 5, logOf(1))), deliverRequest(voteRequest('S3', 5, commonLog))],
+    returns: { term: 5, voteGranted: true },
+    leaves: { currentTerm: 5, votedFor: 'S3' },
+    because:
+      'This server must reject S1 for its outdated log. Its vote for term 5 is then still free, and must go to S3.',
+  },
+  tagged(
+    'vote-initially-available',
+    row({
+      name: 'this server voted for S1 in term 4, and S1 requests a vote in term 5 with a shorter log',
+      initialState: { currentTerm: 4, votedFor: 'S1', log: commonLog },
+      message: voteRequest('S1', 5, logOf(1)),
+      voteGranted: false,
+      because: 'A vote from an earlier term does not carry over, and S1’s log is now too short to get one.',
+    }),
+  ),
+];
+
+/** Whether step 1's comparison of lengths and step 4's comparison agree on these logs, in both directions. */
+function isDecidedByLength({ inputs }: Row): boolean {
+  const [byTerm, byLength] = [Number(inputs?.['byTerm']), Number(inputs?.['byLength'])];
+  return byTerm === 0 || byTerm * byLength > 0;
+}
+
+const shortLogs: readonly Log[] = [logOf(1, 2), logOf(1, 2, 2), logOf(1), []];
+const lengthRule = 'A candidate’s log is accepted here only if it is at least as long as the voter’s.';
+
+function lengthRow(candidate: Log, voter: Log, currentTerm: Term, term: Term): Row {
+  return {
+    ...row({
+      name: `a candidate whose log has length ${candidate.length} requests a vote in term ${term}; the voter’s log has length ${voter.length}`,
+      initialState: { currentTerm, log: [...voter] },
+      message: voteRequest('S1', term, candidate),
+      voteGranted: candidate.length >= voter.length,
+      because: `This server has not voted in term ${term}, so the logs decide. ${lengthRule}`,
+    }),
+    inputs: logDifference(logEndOf(candidate), logEndOf(voter)),
+  };
+}
+
+const lengthRows: readonly Row[] = [
+  ...comparisonRows.filter(isDecidedByLength).map((one) => ({ ...one, because: lengthRule })),
+  ...shortLogs.flatMap((candidate) => shortLogs.map((voter) => lengthRow(candidate, voter, 3, 4))),
+  tagged('term-already-led', lengthRow(logOf(1), commonLog, 2, 2)),
+];
+
+/** Builds a row in which S3's request arrives while the write for S1's request of term 5 is pending. */
+const requestDuringWriteRow = (term: Term): Row => ({
+  name: `S1 requests a vote in term 5; during the write, S3 requests one in term ${term}`,
+  tags: ['during-write'],
+  self: 'S2',
+  state: { currentTerm: 4, log: commonLog },
+  calls: [
+    { ...deliverRequest(voteRequest('S1', 5, commonLog)), mayWait: true, defersWrites: true },
+    deliverRequest(voteRequest('S3', term, commonLog)),
+  ],
+  ...(term > 5 && { leaves: { currentTerm: term, votedFor: 'S3' } }),
+  check: (outcomes) => {
+    const replies = outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'answer'));
+    const votes = replies.filter(({ reply }) => (reply as RequestVoteReply | undefined)?.voteGranted);
+    return term === 5 && new Set(votes.map(({ id }) => id)).size > 1
+      ? { kind: 'vote-during-write', message: 'it granted both requests' }
+      : undefined;
+  },
+  because: 'Each term’s vote goes to one candidate of that term. Other requests are handled during an await.',
+});
+
+test('votes only for the first acceptable candidate of each term', async () => {
+  await table({ rule: raftRules.upToDate, rows: lengthRows });
+  await tableWithPresetRoles({ rule: raftRules.oneVote, rows: oneVoteRows });
+});
 
 // Higher terms.
 
@@ -552,105 +637,254 @@ function requestToLeaderRow(hasStickiness: boolean): Row {
   });
 }
 
-test('adopts a higher term even when it rejects the candidate', async () =>
-  tableWithCandidacies({
-    rule: raftRules.terms,
+const requestTermRows = (hasStickiness: boolean): readonly Row[] => [
+  adoptsTermRow(
+    'a follower in term 9 gets a RequestVote for term 10 with an outdated log',
+    { currentTerm: 9, log: commonLog },
+    10,
+    logOf(1),
+    'The server must adopt term 10, even though it rejects the candidate for its outdated log.',
+  ),
+  adoptsTermRow(
+    'a follower that voted in term 3 gets a RequestVote for term 5 with an outdated log',
+    { currentTerm: 3, votedFor: 'S3', log: commonLog },
+    5,
+    logOf(1),
+    'The server must adopt term 5, clear its vote from term 3, and reject the candidate for its outdated log.',
+  ),
+  adoptsTermRow(
+    'a candidate in term 3 gets a RequestVote for term 4 with an outdated log',
+    { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+    4,
+    logOf(1),
+    'A request from term 4 makes the candidate in term 3 step down and clear votedFor.',
+  ),
+  requestToLeaderRow(hasStickiness),
+  row({
+    name: 'a follower in term 3 gets a RequestVote for term 5 with an equal log',
+    initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+    message: voteRequest('S1', 5, commonLog),
+    voteGranted: true,
+    leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
+    check: repliesWithTerm(5),
+    because: 'The server must adopt term 5, vote for S1, and reply with term 5.',
+  }),
+  row({
+    name: 'a candidate in term 3 gets a RequestVote for term 4 with an equal log',
+    initialState: { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
+    message: voteRequest('S1', 4, commonLog),
+    voteGranted: true,
+    leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
+    check: repliesWithTerm(4),
+    because: 'The candidate voted for itself in term 3. In a higher term, the same server may vote again.',
+  }),
+  row({
+    name: 'a follower in term 10 gets a RequestVote for term 9',
+    initialState: { currentTerm: 10, log: commonLog },
+    message: voteRequest('S1', 9, commonLog),
+    voteGranted: false,
+    leaves: { currentTerm: 10 },
+    check: repliesWithTerm(10),
+    because: 'Term 9 is stale. The rejection must carry the current term, so that the candidate can adopt it.',
+  }),
+  {
+    name: 'S3 led term 3; a candidate with an outdated log requests a vote in term 5',
+    self: 'S2',
+    state: followerOfS3,
+    calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
+    check: clearsOldLeader,
+    because:
+      'S3 led term 3, and the leader of term 5 is unknown. Clear leaderId so that clients aren’t redirected to S3.',
+  },
+  {
+    name: 'the last message from S3, the leader of term 3, was 160 ms ago; a candidate with an equal log requests a vote in term 4',
+    self: 'S2',
+    state: { ...followerOfS3, heardAtMs: AFTER_STICKINESS_MS - 160 },
+    calls: [{ ...deliverRequest(voteRequest('S1', 4, commonLog)), atMs: AFTER_STICKINESS_MS }],
+    returns: { term: 4, voteGranted: true },
+    because:
+      'Leader stickiness lasts only for the minimum election timeout, 150 ms. After that, the leader may really have failed.',
+  },
+];
+
+const replyTermRows: readonly Row[] = [
+  {
+    name: 'a candidate in term 5 gets a rejection with term 7',
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+    calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
+    leaves: { currentTerm: 7, role: 'follower', votedFor: null },
+    because: 'The reply carries the higher term 7, so the candidate must adopt it, step down and clear votedFor.',
+  },
+  {
+    name: 'a follower in term 9 gets a rejection with term 10 for its old request from term 5',
+    state: { currentTerm: 9, votedFor: 'S3', log: commonLog },
+    calls: [deliverReply('S2', 5, { term: 10, voteGranted: false }, commonLog)],
+    leaves: { currentTerm: 10, role: 'follower', votedFor: null },
+    because: 'A server must adopt a higher term from any message, even from a reply to an old request.',
+  },
+  {
+    name: 'the leader of term 5 gets a late rejection with term 7',
+    state: { currentTerm: 5, role: 'leader', votedFor: 'S1', votesGranted: ['S1', 'S2', 'S4'], log: commonLog },
+    calls: [deliverReply('S5', 5, { term: 7, voteGranted: false }, commonLog)],
+    leaves: { currentTerm: 7, role: 'follower', votedFor: null },
+    because: 'A reply with a higher term makes a leader step down, even after the leader has won its election.',
+  },
+  {
+    name: 'S3 led term 3; a reply carries term 7',
+    state: followerOfS3,
+    calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
+    check: clearsOldLeader,
+    because: 'S3 led term 3, and the leader of term 7 is unknown, so leaderId must be cleared.',
+  },
+];
+
+const higherTermDuringPreVote: Row = {
+  name: 'S1 requests pre-votes for term 5; S4 rejects with term 7, and then two other servers grant them',
+  state: { currentTerm: 4, log: commonLog },
+  calls: [
+    campaign,
+    deliverPreVoteReply('S4', voteRequest('S1', 5, commonLog), { term: 7, voteGranted: false }),
+    ...preVotesForTerm5('S2', 'S3'),
+  ],
+  check: termNeverDecreases,
+  because: 'currentTerm never decreases. After adopting term 7, ignore pre-votes for term 5.',
+};
+
+// Persistence.
+
+const persistenceRows: readonly Row[] = [
+  tagged(
+    'vote-in-later-term',
+    row({
+      name: 'a vote in a higher term',
+      initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+      message: voteRequest('S1', 4, commonLog),
+      voteGranted: true,
+      check: persistsBeforeReply,
+      because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
+    }),
+  ),
+  tagged(
+    'vote-in-current-term',
+    row({
+      name: 'a vote in the current term',
+      initialState: { currentTerm: 4, log: commonLog },
+      message: voteRequest('S1', 4, commonLog),
+      voteGranted: true,
+      check: persistsBeforeReply,
+      because:
+        'The server must grant its vote and persist votedFor before replying, even though currentTerm stays the same.',
+    }),
+  ),
+  tagged(
+    'refusal-in-later-term',
+    row({
+      name: 'a rejection in a higher term',
+      initialState: { currentTerm: 3, log: commonLog },
+      message: voteRequest('S1', 4, logOf(1)),
+      voteGranted: false,
+      check: persistsBeforeReply,
+      because: 'The server must reject the candidate, but adopt term 4 and persist it before replying.',
+    }),
+  ),
+];
+
+const replyPersistenceRow: Row = {
+  name: 'a candidate in term 5 learns of term 7 from a reply',
+  state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+  calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
+  check: (outcomes) =>
+    outcomes.at(-1)?.effects.some(({ kind }) => kind === 'persist') ? undefined : 'it did not write term 7 to disk',
+  because: 'A crash must not undo a new term, whichever message brought it.',
+};
+
+test('adopts a higher term, and persists its term and vote before it replies', async () => {
+  await tableWithPresetRoles({ rule: raftRules.terms, rows: requestTermRows(await isSticky()) });
+  await table({ rule: raftRules.beforeResponding, rows: persistenceRows });
+  await simulateAll({ scenarios: voterCrashes, checkers: ['DUR'], seeds: 1 });
+  await table({ rule: raftRules.oneVote, rows: [5, 6].map(requestDuringWriteRow) });
+});
+
+// Starting an election.
+
+const lateCampaign: Call = { ...campaign, atMs: AFTER_STICKINESS_MS };
+
+function persistsOwnVote([outcome]: readonly CallOutcome[]): CheckResult {
+  const first = outcome?.effects.find(({ kind }) => kind === 'persist' || kind === 'send');
+  if (first?.kind === 'persist') return undefined;
+  return {
+    kind: 'own-vote-unwritten',
+    message: first
+      ? 'it asked for votes before it wrote its own vote to disk'
+      : 'it did not write its own vote to disk',
+  };
+}
+
+function candidacyRow(name: string, state: Partial<RaftState>, peers: readonly NodeId[], elections = 1): Row {
+  const term = (state.currentTerm ?? 0) + elections;
+  return {
+    name,
+    servers: ['S1', ...peers],
+    state,
+    calls: Array.from({ length: elections }, (_, i) => ({ ...campaign, atMs: AFTER_STICKINESS_MS + 200 * i })),
+    leaves: { currentTerm: term, role: 'candidate', votedFor: 'S1' },
+    // A later election's effects may include retries of the earlier one's requests.
+    check: (outcomes) =>
+      persistsOwnVote(outcomes) ??
+      checkRequests(outcomes[0] as CallOutcome, peers, voteRequest('S1', term - elections + 1, state.log ?? [])),
+    because:
+      'A server that times out becomes a candidate in the next term, persists its own vote, and asks every peer. It leads only with votes from more than half of all servers.',
+  };
+}
+
+const requestDuringCandidacy: Row = {
+  name: 'S1 starts an election in term 5; during its write, S3 requests a vote in term 6',
+  state: { currentTerm: 4, log: commonLog },
+  calls: [
+    { ...lateCampaign, defersWrites: true },
+    { ...deliverRequest(voteRequest('S3', 6, commonLog)), atMs: AFTER_STICKINESS_MS },
+  ],
+  check: (outcomes) => {
+    const { state, effects } = outcomes.at(-1) as CallOutcome;
+    const asks = effects.some(
+      (effect) => effect.kind === 'send' && (effect.message as RequestVote).term === state.currentTerm,
+    );
+    return asks && state.role === 'follower'
+      ? {
+          kind: 'request-as-follower',
+          message: `it requested votes for term ${state.currentTerm}, in which it is a follower`,
+          details: { votedFor: state.votedFor },
+        }
+      : undefined;
+  },
+  because: 'Only a candidate requests votes. The term and the role may change during an await.',
+};
+
+/** With PreVote, a candidacy begins only when replies arrive, so these rows don't apply. */
+const candidacyRows: readonly Row[] = [
+  candidacyRow('a follower in term 4 times out', { currentTerm: 4, votedFor: 'S3', log: logOf(1, 1, 2) }, [
+    'S2',
+    'S3',
+    'S4',
+    'S5',
+  ]),
+  candidacyRow('a new server with an empty log times out', {}, ['S2', 'S3']),
+  candidacyRow(
+    'an election gets no replies, and the timer fires again',
+    { currentTerm: 8, log: commonLog },
+    ['S2', 'S3'],
+    2,
+  ),
+  tagged('two-servers', candidacyRow('one of two servers times out', { currentTerm: 4, log: commonLog }, ['S2'])),
+  requestDuringCandidacy,
+];
+
+test('becomes a candidate, persists its own vote, and asks every peer', async () => {
+  const hasPreVote = await usesPreVote();
+  await table({
+    rule: raftRules.elections,
     rows: [
-      adoptsTermRow(
-        'a follower in term 9 gets a RequestVote for term 10 with an outdated log',
-        { currentTerm: 9, log: commonLog },
-        10,
-        logOf(1),
-        'The server must adopt term 10, even though it rejects the candidate for its outdated log.',
-      ),
-      adoptsTermRow(
-        'a follower that voted in term 3 gets a RequestVote for term 5 with an outdated log',
-        { currentTerm: 3, votedFor: 'S3', log: commonLog },
-        5,
-        logOf(1),
-        'The server must adopt term 5, clear its vote from term 3, and reject the candidate for its outdated log.',
-      ),
-      adoptsTermRow(
-        'a candidate in term 3 gets a RequestVote for term 4 with an outdated log',
-        { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
-        4,
-        logOf(1),
-        'A request from term 4 makes the candidate in term 3 step down and clear votedFor.',
-      ),
-      requestToLeaderRow(await isSticky()),
-      row({
-        name: 'a follower in term 3 gets a RequestVote for term 5 with an equal log',
-        initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
-        message: voteRequest('S1', 5, commonLog),
-        voteGranted: true,
-        leaves: { currentTerm: 5, role: 'follower', votedFor: 'S1' },
-        check: repliesWithTerm(5),
-        because: 'The server must adopt term 5, vote for S1, and reply with term 5.',
-      }),
-      row({
-        name: 'a candidate in term 3 gets a RequestVote for term 4 with an equal log',
-        initialState: { currentTerm: 3, role: 'candidate', votedFor: 'S2', votesGranted: ['S2'], log: commonLog },
-        message: voteRequest('S1', 4, commonLog),
-        voteGranted: true,
-        leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
-        check: repliesWithTerm(4),
-        because: 'The candidate voted for itself in term 3. In a higher term, the same server may vote again.',
-      }),
-      row({
-        name: 'a follower in term 10 gets a RequestVote for term 9',
-        initialState: { currentTerm: 10, log: commonLog },
-        message: voteRequest('S1', 9, commonLog),
-        voteGranted: false,
-        leaves: { currentTerm: 10 },
-        check: repliesWithTerm(10),
-        because: 'Term 9 is stale. The rejection must carry the current term, so that the candidate can adopt it.',
-      }),
-      {
-        name: 'a candidate in term 5 gets a rejection with term 7',
-        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
-        calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
-        leaves: { currentTerm: 7, role: 'follower', votedFor: null },
-        because: 'The reply carries the higher term 7, so the candidate must adopt it, step down and clear votedFor.',
-      },
-      {
-        name: 'a follower in term 9 gets a rejection with term 10 for its old request from term 5',
-        state: { currentTerm: 9, votedFor: 'S3', log: commonLog },
-        calls: [deliverReply('S2', 5, { term: 10, voteGranted: false }, commonLog)],
-        leaves: { currentTerm: 10, role: 'follower', votedFor: null },
-        because: 'A server must adopt a higher term from any message, even from a reply to an old request.',
-      },
-      {
-        name: 'the leader of term 5 gets a late rejection with term 7',
-        state: { currentTerm: 5, role: 'leader', votedFor: 'S1', votesGranted: ['S1', 'S2', 'S4'], log: commonLog },
-        calls: [deliverReply('S5', 5, { term: 7, voteGranted: false }, commonLog)],
-        leaves: { currentTerm: 7, role: 'follower', votedFor: null },
-        because: 'A reply with a higher term makes a leader step down, even after the leader has won its election.',
-      },
-      {
-        name: 'S3 led term 3; a candidate with an outdated log requests a vote in term 5',
-        self: 'S2',
-        state: followerOfS3,
-        calls: [{ ...deliverRequest(voteRequest('S1', 5, logOf(1))), atMs: AFTER_STICKINESS_MS }],
-        check: clearsOldLeader,
-        because:
-          'S3 led term 3, and the leader of term 5 is unknown. Clear leaderId so that clients aren’t redirected to S3.',
-      },
-      {
-        name: 'the last message from S3, the leader of term 3, was 160 ms ago; a candidate with an equal log requests a vote in term 4',
-        self: 'S2',
-        state: { ...followerOfS3, heardAtMs: AFTER_STICKINESS_MS - 160 },
-        calls: [{ ...deliverRequest(voteRequest('S1', 4, commonLog)), atMs: AFTER_STICKINESS_MS }],
-        returns: { term: 4, voteGranted: true },
-        because:
-          'Leader stickiness lasts only for the minimum election timeout, 150 ms. After that, the leader may really have failed.',
-      },
-      {
-        name: 'S3 led term 3; a reply carries term 7',
-        state: followerOfS3,
-        calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
-        check: clearsOldLeader,
-        because: 'S3 led term 3, and the leader of term 7 is unknown, so leaderId must be cleared.',
-      },
+      ...(hasPreVote ? [] : candidacyRows),
       {
         name: 'S3 led term 3; this server starts an election',
         state: followerOfS3,
@@ -658,64 +892,22 @@ test('adopts a higher term even when it rejects the candidate', async () =>
         check: clearsOldLeader,
         because: 'An election starts a new term that has no leader yet, so leaderId must be cleared.',
       },
-    ],
-    preVoteRows: [
       {
-        name: 'S1 requests pre-votes for term 5; S4 rejects with term 7, and then two other servers grant them',
+        name: 'the only server in a cluster starts an election',
+        tags: ['single-server'],
+        servers: ['S1'],
         state: { currentTerm: 4, log: commonLog },
-        calls: [
-          campaign,
-          deliverPreVoteReply('S4', voteRequest('S1', 5, commonLog), { term: 7, voteGranted: false }),
-          ...preVotesForTerm5('S2', 'S3'),
-        ],
-        check: termNeverDecreases,
-        because: 'currentTerm never decreases. After adopting term 7, ignore pre-votes for term 5.',
+        calls: [{ call: 'startElection' }],
+        leaves: { currentTerm: 5, role: 'leader' },
+        check: persistsOwnVote,
+        explains: ['role'],
+        because:
+          'In a cluster of one, the candidate’s own vote is a majority. It must become leader without waiting for a reply.',
       },
     ],
-  }));
-
-// Persistence.
-
-test('persists its vote before it replies', () =>
-  table({
-    rule: raftRules.beforeResponding,
-    rows: [
-      tagged(
-        'vote-in-later-term',
-        row({
-          name: 'a vote in a higher term',
-          initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
-          message: voteRequest('S1', 4, commonLog),
-          voteGranted: true,
-          check: persistsBeforeReply,
-          because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
-        }),
-      ),
-      tagged(
-        'vote-in-current-term',
-        row({
-          name: 'a vote in the current term',
-          initialState: { currentTerm: 4, log: commonLog },
-          message: voteRequest('S1', 4, commonLog),
-          voteGranted: true,
-          check: persistsBeforeReply,
-          because:
-            'The server must grant its vote and persist votedFor before replying, even though currentTerm stays the same.',
-        }),
-      ),
-      tagged(
-        'refusal-in-later-term',
-        row({
-          name: 'a rejection in a higher term',
-          initialState: { currentTerm: 3, log: commonLog },
-          message: voteRequest('S1', 4, logOf(1)),
-          voteGranted: false,
-          check: persistsBeforeReply,
-          because: 'The server must reject the candidate, but adopt term 4 and persist it before replying.',
-        }),
-      ),
-    ],
-  }));
+  });
+  if (!hasPreVote) await simulate({ scenario: candidateCrashes, checkers: ['DUR'], seeds: 1 });
+});
 
 // Vote counting.
 
@@ -740,122 +932,137 @@ function noMajorityRow(name: string, replies: readonly Call[], because: string, 
   };
 }
 
-test("counts each server's vote once, and only in the current term", () =>
-  tableWithCandidacies({
+/** Builds a row in which the smallest majority votes for the candidate. */
+function majorityRow(size: number): Row {
+  const servers = Array.from({ length: size }, (_, i) => `S${i + 1}`);
+  const majority = Math.floor(size / 2) + 1;
+  return {
+    name: `${majority} of ${size} servers vote for the candidate, itself included`,
+    servers,
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, role: 'candidate' },
+    calls: servers.slice(1, majority).map((from) => deliverReply(from, 5, voteInTerm5, commonLog)),
+    leaves: { currentTerm: 5, role: 'leader' },
+    because: 'A candidate becomes the leader as soon as more than half of all servers have voted for it.',
+  };
+}
+
+const countingRows: readonly Row[] = [
+  tagged(
+    ['five-servers', 'one-vote-short'],
+    noMajorityRow(
+      'five servers; only S2 grants its vote',
+      [deliverReply('S2', 5, voteInTerm5, commonLog)],
+      'The candidate has two of five votes, including its own vote. A majority is three.',
+    ),
+  ),
+  tagged(
+    'five-servers',
+    noMajorityRow(
+      'five servers; S2 grants its vote, and its reply arrives three times',
+      [1, 2, 3].map(() => deliverReply('S2', 5, voteInTerm5, commonLog)),
+      'Duplicate replies count as one vote. The candidate has only two of five votes, including its own vote.',
+    ),
+  ),
+  tagged(
+    'five-servers',
+    noMajorityRow(
+      'five servers; S2 grants its vote, and three others reject the request',
+      [
+        deliverReply('S2', 5, voteInTerm5, commonLog),
+        ...['S3', 'S4', 'S5'].map((from) => deliverReply(from, 5, rejectionInTerm5, commonLog)),
+      ],
+      'A reply is a vote only if voteGranted is true.',
+    ),
+  ),
+  tagged(
+    'five-servers',
+    noMajorityRow(
+      'five servers; two stale votes from term 4 arrive in term 5',
+      ['S2', 'S3'].map((from) => deliverReply(from, 4, { term: 4, voteGranted: true }, commonLog)),
+      'Votes from term 4 don’t count in term 5, where the same servers may vote for another candidate.',
+    ),
+  ),
+  tagged(
+    'five-servers',
+    noMajorityRow(
+      'five servers; S2’s vote is from term 5, and S3’s vote is from term 4',
+      [deliverReply('S2', 5, voteInTerm5, commonLog), deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog)],
+      'The vote from term 4 doesn’t count. In term 5, the candidate has only two of five votes, including its own vote.',
+    ),
+  ),
+  tagged(
+    'five-servers',
+    noMajorityRow(
+      'five servers; S2 votes in term 5, the election times out, and S3 votes in term 6',
+      [
+        deliverReply('S2', 5, voteInTerm5, commonLog),
+        campaign,
+        deliverReply('S3', 6, { term: 6, voteGranted: true }, commonLog),
+      ],
+      'Each election starts a new count. S2’s vote was for term 5, so the candidate has only two votes in term 6.',
+    ),
+  ),
+  tagged(
+    ['one-vote-short', 'even-cluster'],
+    noMajorityRow(
+      'four servers; only S2 grants its vote',
+      [deliverReply('S2', 5, voteInTerm5, commonLog)],
+      'Two of four is only half, not a majority. The other two servers could elect a second leader.',
+      ['S1', 'S2', 'S3', 'S4'],
+    ),
+  ),
+  tagged(
+    ['one-vote-short', 'even-cluster'],
+    noMajorityRow(
+      'six servers; only S2 and S3 grant their votes',
+      ['S2', 'S3'].map((from) => deliverReply(from, 5, voteInTerm5, commonLog)),
+      'Three of six is only half, not a majority.',
+      ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'],
+    ),
+  ),
+  {
+    name: 'S2 rejects the request, and three others have not replied yet',
+    tags: ['one-refusal'],
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+    calls: [deliverReply('S2', 5, rejectionInTerm5, commonLog)],
+    leaves: { currentTerm: 5, role: 'candidate' },
+    because:
+      'The candidate needs two more votes, and three servers can still grant them. A rejection in the same term doesn’t end the election.',
+  },
+  {
+    name: 'S2 rejects the request, and its reply arrives three times',
+    state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
+    calls: [1, 2, 3].map(() => deliverReply('S2', 5, rejectionInTerm5, commonLog)),
+    leaves: { currentTerm: 5, role: 'candidate' },
+    because: 'Duplicate rejections count as one. Three other servers may still grant their votes.',
+  },
+];
+
+const onlyPreVotes: Row = {
+  name: 'five servers; all peers grant pre-votes, but none has granted a real vote',
+  tags: ['five-servers'],
+  state: { currentTerm: 4, log: commonLog },
+  calls: [campaign, ...preVotesForTerm5('S2', 'S3', 'S4', 'S5')],
+  check: doesNotLead,
+  because:
+    'A pre-vote is not a vote, even if it arrives after the election has started. The server that granted the pre-vote may still vote for another candidate.',
+};
+
+test("counts each server's vote once per term, and adopts a reply's higher term", async () => {
+  const majorityRows = (await winsInUnitTest(await usesPreVote())) ? [5, 4, 2].map(majorityRow) : [];
+  await tableWithCandidacies({
+    rule: raftRules.terms,
+    rows: [...replyTermRows, ...requestTermRows(await isSticky()).filter(hasCandidacy), replyPersistenceRow],
+    preVoteRows: [higherTermDuringPreVote],
+  });
+  await tableWithCandidacies({
+    rule: raftRules.oneVote,
+    rows: [...oneVoteRows.filter(hasCandidacy), ...alreadyVotedRows],
+    preVoteRows: [votedDuringPreVote],
+  });
+  await tableWithCandidacies({
     rule: raftRules.votesCounted,
-    rows: [
-      tagged(
-        ['five-servers', 'one-vote-short'],
-        noMajorityRow(
-          'five servers; only S2 grants its vote',
-          [deliverReply('S2', 5, voteInTerm5, commonLog)],
-          'The candidate has two of five votes, including its own vote. A majority is three.',
-        ),
-      ),
-      tagged(
-        'five-servers',
-        noMajorityRow(
-          'five servers; S2 grants its vote, and its reply arrives three times',
-          [1, 2, 3].map(() => deliverReply('S2', 5, voteInTerm5, commonLog)),
-          'Duplicate replies count as one vote. The candidate has only two of five votes, including its own vote.',
-        ),
-      ),
-      tagged(
-        'five-servers',
-        noMajorityRow(
-          'five servers; S2 grants its vote, and three others reject the request',
-          [
-            deliverReply('S2', 5, voteInTerm5, commonLog),
-            ...['S3', 'S4', 'S5'].map((from) => deliverReply(from, 5, rejectionInTerm5, commonLog)),
-          ],
-          'A reply is a vote only if voteGranted is true.',
-        ),
-      ),
-      tagged(
-        'five-servers',
-        noMajorityRow(
-          'five servers; two stale votes from term 4 arrive in term 5',
-          ['S2', 'S3'].map((from) => deliverReply(from, 4, { term: 4, voteGranted: true }, commonLog)),
-          'Votes from term 4 don’t count in term 5, where the same servers may vote for another candidate.',
-        ),
-      ),
-      tagged(
-        'five-servers',
-        noMajorityRow(
-          'five servers; S2’s vote is from term 5, and S3’s vote is from term 4',
-          [
-            deliverReply('S2', 5, voteInTerm5, commonLog),
-            deliverReply('S3', 4, { term: 4, voteGranted: true }, commonLog),
-          ],
-          'The vote from term 4 doesn’t count. In term 5, the candidate has only two of five votes, including its own vote.',
-        ),
-      ),
-      tagged(
-        'five-servers',
-        noMajorityRow(
-          'five servers; S2 votes in term 5, the election times out, and S3 votes in term 6',
-          [
-            deliverReply('S2', 5, voteInTerm5, commonLog),
-            campaign,
-            deliverReply('S3', 6, { term: 6, voteGranted: true }, commonLog),
-          ],
-          'Each election starts a new count. S2’s vote was for term 5, so the candidate has only two votes in term 6.',
-        ),
-      ),
-      tagged(
-        ['one-vote-short', 'even-cluster'],
-        noMajorityRow(
-          'four servers; only S2 grants its vote',
-          [deliverReply('S2', 5, voteInTerm5, commonLog)],
-          'Two of four is only half, not a majority. The other two servers could elect a second leader.',
-          ['S1', 'S2', 'S3', 'S4'],
-        ),
-      ),
-      tagged(
-        ['one-vote-short', 'even-cluster'],
-        noMajorityRow(
-          'six servers; only S2 and S3 grant their votes',
-          ['S2', 'S3'].map((from) => deliverReply(from, 5, voteInTerm5, commonLog)),
-          'Three of six is only half, not a majority.',
-          ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'],
-        ),
-      ),
-      {
-        name: 'S2 rejects the request, and three others have not replied yet',
-        tags: ['one-refusal'],
-        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
-        calls: [deliverReply('S2', 5, rejectionInTerm5, commonLog)],
-        leaves: { currentTerm: 5, role: 'candidate' },
-        because:
-          'The candidate needs two more votes, and three servers can still grant them. A rejection in the same term doesn’t end the election.',
-      },
-      {
-        name: 'S2 rejects the request, and its reply arrives three times',
-        state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
-        calls: [1, 2, 3].map(() => deliverReply('S2', 5, rejectionInTerm5, commonLog)),
-        leaves: { currentTerm: 5, role: 'candidate' },
-        because: 'Duplicate rejections count as one. Three other servers may still grant their votes.',
-      },
-      {
-        name: 'the only server in a cluster starts an election',
-        tags: ['single-server'],
-        servers: ['S1'],
-        state: { currentTerm: 4, log: commonLog },
-        calls: [{ call: 'startElection' }],
-        leaves: { currentTerm: 5, role: 'leader' },
-        because:
-          'In a cluster of one, the candidate’s own vote is a majority. It must become leader without waiting for a reply.',
-      },
-    ],
-    preVoteRows: [
-      {
-        name: 'five servers; all peers grant pre-votes, but none has granted a real vote',
-        tags: ['five-servers'],
-        state: { currentTerm: 4, log: commonLog },
-        calls: [campaign, ...preVotesForTerm5('S2', 'S3', 'S4', 'S5')],
-        check: doesNotLead,
-        because:
-          'A pre-vote is not a vote, even if it arrives after the election has started. The server that granted the pre-vote may still vote for another candidate.',
-      },
-    ],
-  }));
+    rows: [...countingRows, ...majorityRows],
+    preVoteRows: [onlyPreVotes],
+  });
+});

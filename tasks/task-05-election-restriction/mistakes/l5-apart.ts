@@ -34,6 +34,7 @@ export const mistake: Mistake = {
     'First check whether lastLogTerm differs; if so, the higher one wins and nothing else counts. Compare lastLogIndex only for equal terms.',
   ],
   source: 'Raft §5.4.1',
+  step: 4,
   affects: ['isUpToDate'],
   signals: [
     {
@@ -47,6 +48,12 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a candidate gets the vote if its log is longer or its last term is higher',
       seen: acceptsTermOrLength,
+    },
+    {
+      kind: 'rule',
+      weight: 0,
+      says: 'a server that lacks a committed entry was elected',
+      seen: ({ broke }) => broke('LC'),
     },
   ],
 };

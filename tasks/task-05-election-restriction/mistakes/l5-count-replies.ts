@@ -4,7 +4,7 @@ const voteCountTest = 'counts servers, not answers';
 
 export const mistake: Mistake = {
   id: 'L5-COUNT-REPLIES',
-  title: 'the candidate counts replies instead of distinct voters in the current term',
+  title: 'the candidate counts votes from an earlier election, duplicate votes or rejections',
   symptom:
     'A candidate becomes leader without a majority: it counts one vote twice, votes from an earlier term, or rejections.',
   why: 'A counter that goes up with each reply is the shortest code, and it works as long as the network neither duplicates nor delays a vote.',
@@ -15,6 +15,7 @@ export const mistake: Mistake = {
     'In onVoteReply, count a vote only if voteGranted is true and request.term equals currentTerm. Add `from` to the voters unless it is already there. Become leader when the voters are more than half of all servers. In startElection, reset the voters to just yourself.',
   ],
   source: 'Raft §5.2',
+  step: 3,
   affects: ['onVoteReply', 'startElection'],
   signals: [
     {

@@ -14,8 +14,17 @@ export const mistake: Mistake = {
     'The cluster has ctx.peers.length + 1 servers. Your votes, including your own, must be strictly more than half of that: three of four, four of six.',
   ],
   source: 'Raft §5.2',
+  step: 2,
   affects: ['startElection', 'onVoteReply'],
   signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'a candidate’s own vote elects it with two servers, but not with three',
+      seen: ({ rows }) =>
+        rows({ tag: 'two-servers', field: 'role' }).some(({ value }) => value === 'leader') &&
+        rows({ withoutTag: 'two-servers', field: 'role' }).length === 0,
+    },
     {
       kind: 'test',
       weight: 4,

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Move the majority check into its own function. Call it at the end of startElection and in onVoteReply.',
   ],
   source: 'Raft §5.2',
+  step: 2,
   affects: ['startElection'],
   signals: [
     {
@@ -19,12 +20,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'the only server in a cluster starts an election and stays a candidate',
       seen: ({ rows }) => rows({ tag: 'single-server' }).some(({ value }) => value === 'candidate'),
-    },
-    {
-      kind: 'test',
-      weight: -3,
-      says: 'larger clusters also fail to elect a leader',
-      seen: ({ failed }) => failed('elects a leader where all logs are equal'),
     },
   ],
 };

@@ -1,7 +1,5 @@
 import type { Mistake } from '#mistake';
 
-const persistenceTest = 'writes its vote to disk before it answers';
-
 export const mistake: Mistake = {
   id: 'L5-NEW-TERM-ONLY',
   title: 'a server votes only if the request has a higher term than its own',
@@ -15,6 +13,7 @@ export const mistake: Mistake = {
     'Use < instead of <= in the check for a stale term, and adopt the term only if it is higher. Then decide by votedFor and the logs.',
   ],
   source: 'Raft §5.2, Fig. 2 (RequestVote RPC, receiver 1 and 2)',
+  step: 1,
   affects: ['onRequestVote'],
   signals: [
     {
@@ -22,9 +21,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the server grants votes for a higher term, but not for its current term even when votedFor is null',
       seen: ({ rows }) =>
-        rows({ test: persistenceTest, tag: 'vote-in-current-term', field: 'voteGranted' }).some(
-          ({ value }) => value === false,
-        ) && rows({ test: persistenceTest, tag: 'vote-in-later-term' }).length === 0,
+        rows({ tag: 'vote-in-current-term', field: 'voteGranted' }).some(({ value }) => value === false) &&
+        rows({ tag: 'vote-in-later-term' }).length === 0,
     },
     {
       kind: 'test',

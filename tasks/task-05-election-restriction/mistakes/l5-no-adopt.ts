@@ -1,13 +1,14 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
 const higherTermTest = 'adopts a later term, whatever becomes of the vote';
+const replyTest = 'counts servers, not answers';
 
 /** Whether a failed test case left currentTerm (`value`) lower than expected (`should`). */
 const hasStaleTerm = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'currentTerm' && Number(value) < Number(should);
 
 const staleTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
-  rows({ test: higherTermTest }).filter(hasStaleTerm);
+  [...rows({ test: higherTermTest }), ...rows({ test: replyTest, withoutTag: 'after-replies' })].filter(hasStaleTerm);
 
 export const mistake: Mistake = {
   id: 'L5-NO-ADOPT',
@@ -22,6 +23,7 @@ export const mistake: Mistake = {
     'Compare the terms first, in onRequestVote and in onVoteReply. On a higher term, update currentTerm, clear votedFor and become a follower. Reply with the new term.',
   ],
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
+  step: 1,
   affects: ['onRequestVote', 'onVoteReply'],
   signals: [
     {

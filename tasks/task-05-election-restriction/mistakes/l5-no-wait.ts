@@ -15,6 +15,7 @@ export const mistake: Mistake = {
     'In onRequestVote, call resetElectionTimer(ctx) on the path that grants the vote, and only there.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for followers)',
+  step: 5,
   affects: ['onRequestVote'],
   signals: [
     {
@@ -22,12 +23,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a server started an election right after it voted for another server',
       seen: ({ broke, failed }) => broke('TIMER') && failed(timerResetTest),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'some unit tests for elections also fail',
-      seen: ({ rows }) => rows().length > 0,
     },
   ],
 };

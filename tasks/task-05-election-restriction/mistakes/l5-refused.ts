@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In onVoteReply, become a follower only if reply.term is above currentTerm. If voteGranted is false and the term is not higher, change nothing.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
+  step: 3,
   affects: ['onVoteReply'],
   signals: [
     {
@@ -20,12 +21,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a candidate becomes a follower after a rejection in its own term',
       seen: ({ rows }) => rows({ tag: 'one-refusal' }).some(({ value }) => value === 'follower'),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the unit tests for one vote per term also fail',
-      seen: ({ rows }) => rows({ test: 'gives one vote a term' }).length > 0,
     },
   ],
 };

@@ -23,6 +23,7 @@ export const mistake: Mistake = {
     'If the last terms and the last indices are both equal, return true. Compare the indices with >= instead of >.',
   ],
   source: 'Raft §5.4.1, Fig. 2 (RequestVote RPC, receiver 2)',
+  step: 1,
   affects: ['isUpToDate', 'onRequestVote'],
   signals: [
     {

@@ -13,15 +13,22 @@ export const mistake: Mistake = {
     'In startElection, save the new term in a constant before the first await. After the await, return if currentTerm has changed or the role is no longer candidate.',
   ],
   source: 'Raft §5.2',
+  step: 2,
   affects: ['startElection'],
   signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'after its write, the server requested votes for the term of another candidate',
+      seen: ({ rows }) => rows({ kind: 'request-as-follower', details: { votedFor: 'S3' } }).length > 0,
+    },
     {
       kind: 'rule',
       weight: 3,
       says: 'a server requested votes in a term in which it had voted for another server',
       seen: ({ broke, failed, passed }) =>
         broke('VOTE') &&
-        passed('gives one vote a term') &&
+        passed('counts servers, not answers') &&
         failed('keeps its vote through a crash and through a slow write'),
     },
   ],

@@ -1,8 +1,5 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const logComparisonTest = 'compares the last terms first, and then the lengths';
-const votingTest = 'votes as the servers of Figures 7 and 8 would';
-
 /**
  * Whether every wrong vote is granted to a shorter log with the same last term. `byTerm` and `byLength` are the
  * candidate's last term and last index minus the voter's.
@@ -18,18 +15,10 @@ function ignoresLength({ wrongVotes }: Evidence): boolean {
  * Whether the code uses the request's term in place of lastLogTerm. Any log then gets the vote, unless the request's
  * term equals the voter's last log term, in which case only the length counts.
  */
-function usesRequestTerm(evidence: Evidence): boolean {
-  const sameTermFailures = evidence.rows({ test: votingTest, tag: 'term-already-led' });
-  const [onlyFailure] = sameTermFailures;
-  const { wrongVotes } = evidence;
+function usesRequestTerm({ rows, wrongVotes }: Evidence): boolean {
   const grantsAnyLog =
     wrongVotes.every(({ granted }) => granted) && wrongVotes.some(({ byTerm, byLength }) => byTerm < 0 && byLength < 0);
-  return (
-    grantsAnyLog &&
-    evidence.passed(logComparisonTest) &&
-    sameTermFailures.length === 1 &&
-    onlyFailure?.tags.includes('longer-stale-log') === true
-  );
+  return grantsAnyLog && rows({ tag: ['comparison', 'term-already-led'], withoutTag: 'longer-stale-log' }).length === 0;
 }
 
 export const mistake: Mistake = {
@@ -44,6 +33,7 @@ export const mistake: Mistake = {
     'You need two comparisons: lastLogTerm against the term of your last entry and, if these are equal, lastLogIndex against your last index. Don’t use the request’s term here.',
   ],
   source: 'Raft §5.4.1',
+  step: 1,
   affects: ['isUpToDate', 'onRequestVote'],
   signals: [
     {

@@ -1,13 +1,5 @@
 import type { Mistake } from '#mistake';
 
-const otherElectionTests = [
-  'elects a leader where all logs are equal',
-  'never elects a second leader in a term',
-  'keeps its vote through a crash and through a slow write',
-  'elects nobody who lacks a committed entry',
-  'elects one leader a term, in every order of messages',
-];
-
 export const mistake: Mistake = {
   id: 'L5-TIMER',
   title: 'rejecting a RequestVote resets the election timer',
@@ -21,6 +13,7 @@ export const mistake: Mistake = {
     'In onRequestVote, call resetElectionTimer only on the path that grants the vote: not before the decision, and not where a higher term is adopted.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for followers)',
+  step: 5,
   affects: ['onRequestVote'],
   signals: [
     {
@@ -28,18 +21,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'rejected vote requests kept a server from starting its own election',
       seen: ({ broke, failed }) => broke('TIMER') && failed('stands for election though another keeps asking in vain'),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'some unit tests for elections also fail',
-      seen: ({ rows }) => rows().length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'elections also fail when no server keeps requesting votes',
-      seen: ({ failed }) => otherElectionTests.some(failed),
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Set votedFor to message.candidateId when you grant the vote. Do so after you adopt a higher term, which clears votedFor, and before you persist.',
   ],
   source: 'Raft §5.2, Fig. 2 (votedFor)',
+  step: 1,
   affects: ['onRequestVote'],
   signals: [
     {

@@ -4,6 +4,7 @@ const oneVoteTest = 'gives one vote a term';
 
 const isWronglyGranted = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'result' && field === 'voteGranted' && value === true && should === false;
+const comparesLogs = ({ inputs }: WrongRow): boolean => 'byLength' in inputs;
 const clearsVote = ({ kind, field, value }: WrongRow): boolean =>
   kind === 'state' && field === 'votedFor' && value === null;
 
@@ -12,7 +13,10 @@ const clearsVote = ({ kind, field, value }: WrongRow): boolean =>
  * different mistake.
  */
 function forgetsVote({ rows }: Evidence): boolean {
-  const failures = rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' });
+  const failures = [
+    ...rows({ test: oneVoteTest, withoutTag: 'vote-initially-available' }),
+    ...rows({ tag: 'after-replies' }),
+  ].filter((row) => !comparesLogs(row));
   const ignoresVotedFor = failures.some((row) => isWronglyGranted(row) && row.tags.includes('second-candidate'));
   return (
     failures.some(clearsVote) ||
@@ -33,6 +37,7 @@ export const mistake: Mistake = {
     'Clear votedFor only when currentTerm rises. Leave it unchanged when a candidate loses or wins, when a reply grants no vote, and when a second request of the same term arrives.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state, RequestVote RPC)',
+  step: 1,
   affects: ['onRequestVote', 'onVoteReply', 'startElection'],
   signals: [
     {

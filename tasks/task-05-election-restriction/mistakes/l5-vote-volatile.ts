@@ -1,13 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const persistenceTest = 'writes its vote to disk before it answers';
+const persistenceKinds = ['reply-before-write', 'own-vote-unwritten'];
 
 /** Whether a test case failed because a vote, and not just a new term, was not on disk before the reply. */
 const repliesBeforePersistingVote = ({ rows }: Evidence): boolean =>
   rows({ kind: 'reply-before-write', withoutTag: 'refusal-in-later-term' }).length > 0;
 
 /** Whether all unit test cases pass, apart from those about persistence. */
-const votesCorrectly = ({ rows }: Evidence): boolean => rows().every(({ test }) => test === persistenceTest);
+const votesCorrectly = ({ rows }: Evidence): boolean =>
+  rows({ withoutTag: 'during-write' }).every(({ kind }) => persistenceKinds.includes(kind));
 
 export const mistake: Mistake = {
   id: 'L5-VOTE-VOLATILE',
@@ -22,8 +23,28 @@ export const mistake: Mistake = {
     'On each path that sets votedFor, check and assign it with no await in between. Then call ctx.persist(). Only then send the reply or the vote requests.',
   ],
   source: 'Raft §5.2, Fig. 2 (persistent state)',
+  step: 1,
   affects: ['onRequestVote', 'startElection'],
   signals: [
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'the server awaits a write before it records its vote, and grants a second vote meanwhile',
+      seen: ({ rows }) => rows({ kind: 'vote-during-write' }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'the candidate requests votes before it persists its own, or never persists it',
+      seen: ({ rows }) => rows({ kind: 'own-vote-unwritten' }).length > 0,
+    },
+    {
+      kind: 'rule',
+      weight: 3,
+      says: 'a server forgot its vote in a crash',
+      seen: ({ broke, rows, failedScenario }) =>
+        broke('PERSIST-FIRST') && rows().length === 0 && !failedScenario('no-vote'),
+    },
     {
       kind: 'test',
       weight: 3,

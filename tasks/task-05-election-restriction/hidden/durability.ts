@@ -1,0 +1,64 @@
+import {
+  connect,
+  crash,
+  logOf,
+  raftRules,
+  restart,
+  stepsWithin,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { NodeId, Term } from '#tasks/task-05-election-restriction';
+import { voteRequest } from './votes.ts';
+
+// A table row sees that a write happens, but not what it contains. These runs isolate S2, so they need no vote counting.
+
+const { until } = stepsWithin(1500);
+const log = logOf(1);
+
+const request = (from: NodeId, term: Term, candidateLog = log): ScriptStep => ({
+  do: 'inject',
+  from,
+  to: 'S2',
+  message: voteRequest(from, term, candidateLog),
+});
+
+function keepsVote(name: string, events: readonly ScriptStep[], candidate: NodeId | null, term: Term): Scenario {
+  const expected = `in term ${term}, with ${candidate ? `its vote for ${candidate}` : 'no vote'}`;
+  const termAndVote = [
+    { node: 'S2', field: 'currentTerm', is: term },
+    { node: 'S2', field: 'votedFor', is: candidate },
+  ];
+  return {
+    name: `${name}; later it crashes`,
+    tags: candidate ? [] : ['no-vote'],
+    servers: 3,
+    manualTimers: ['election'],
+    start: { S2: { currentTerm: 2, log } },
+    script: [
+      connect(['S2']),
+      // With leader stickiness, a server may reject all vote requests just after startup.
+      wait(300),
+      ...events,
+      until(termAndVote, `S2 must be ${expected}`, raftRules.oneVote),
+      wait(100),
+      crash('S2'),
+      restart('S2'),
+      until(termAndVote, `after its restart, S2 must still be ${expected}`, raftRules.beforeResponding),
+    ],
+  };
+}
+
+export const voterCrashes: readonly Scenario[] = [
+  keepsVote('S2 gets a RequestVote for a higher term', [request('S1', 3)], 'S1', 3),
+  keepsVote('S2 gets a RequestVote for its current term', [request('S1', 2)], 'S1', 2),
+  keepsVote('S2 gets a RequestVote for a higher term with an empty log', [request('S1', 3, [])], null, 3),
+];
+
+export const candidateCrashes = keepsVote(
+  'S2 starts an election',
+  [{ do: 'timeout', node: 'S2', timer: 'election' }],
+  'S2',
+  3,
+);
