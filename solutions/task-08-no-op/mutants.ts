@@ -212,7 +212,11 @@ export const mutants = [
     second: true,
     edits: [{ find: 'first < state.lastApplied;', replace: 'first < state.log.length;' }],
   },
-  { mistake: 'L8-FOLLOWER-READ', edits: [{ find: "state.role === 'leader' && ctx", replace: 'ctx' }] },
+  {
+    mistake: 'L8-FOLLOWER-READ',
+    checkpointEdits: [{ find: "state.role === 'leader'", replace: 'state.leaderId !== null' }],
+    edits: [{ find: "state.role === 'leader' && ctx", replace: 'ctx' }],
+  },
   {
     mistake: 'L8-FOLLOWER-READ',
     edits: [{ find: "state.role === 'leader' &&", replace: "state.role !== 'candidate' &&" }],
@@ -295,6 +299,7 @@ export const mutants = [
   },
   {
     mistake: 'G-TOCTOU',
+    step: 1,
     design: 'zero-delay',
     edits: [
       {
@@ -305,12 +310,14 @@ export const mutants = [
   },
   {
     mistake: 'G-TOCTOU',
+    step: 1,
     design: 'after-applying',
     second: true,
     edits: [{ find: '  state.log.push(entry);\n', replace: '  await ctx.persist();\n  state.log.push(entry);\n' }],
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     edits: [
       {
         find: "import type { RaftContext, RaftState } from '#harness';\n",
@@ -321,6 +328,7 @@ export const mutants = [
   },
   {
     mistake: 'G-HIDDEN-STATE',
+    step: 1,
     design: 'own-record',
     second: true,
     edits: [
@@ -338,6 +346,7 @@ export const mutants = [
   },
   {
     about: 'records the no-op after the write, under a term that may have changed',
+    step: 1,
     design: 'own-record',
     edits: [
       {
@@ -348,11 +357,13 @@ export const mutants = [
   },
   {
     about: 'appends after a zero delay without checking that it is still the leader',
+    step: 1,
     design: 'zero-delay',
     edits: [{ find: "  if (state.role !== 'leader' || state.currentTerm !== term) return;\n", replace: '' }],
   },
   {
     about: 'serves reads only while its whole log is committed',
+    step: 3,
     edits: [
       {
         find: "return state.role === 'leader' && ctx.log.termAt(",
@@ -362,6 +373,7 @@ export const mutants = [
   },
   {
     about: 'uses the no-op index from an earlier term until it has appended the new no-op',
+    step: 3,
     design: 'zero-delay',
     edits: [
       {
@@ -378,6 +390,7 @@ export const mutants = [
   },
   {
     about: 'leaves a flag set if it steps down while it waits',
+    step: 1,
     edits: [
       {
         find: 'export function onElected(state: RaftState, ctx: RaftContext): void {',
@@ -388,6 +401,7 @@ export const mutants = [
   },
   {
     about: 'serves reads before its no-op is committed if it has no peers',
+    step: 3,
     edits: [
       {
         find: 'ctx.log.termAt(state, state.commitIndex) === state.currentTerm',
@@ -397,11 +411,19 @@ export const mutants = [
   },
   {
     about: 'serves reads only while the no-op is the last committed entry',
+    step: 3,
     edits: [
       {
         find: "state.role === 'leader' &&",
         replace: "state.role === 'leader' && state.log[state.commitIndex - 1]?.command.op === 'noop' &&",
       },
+    ],
+  },
+  {
+    about: 'compares commitIndex with its last index instead of checking a term',
+    step: 3,
+    edits: [
+      { find: read, replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state);" },
     ],
   },
 ];

@@ -179,6 +179,12 @@ export const raftRules = {
     name: "A new leader's first entry",
     source: 'Raft §5.4.2, §8',
   },
+  /** The part of `readAfterCommit` that doesn't answer the lesson's question. */
+  leaderReads: {
+    id: 'READ-LEADER',
+    name: 'Only the leader serves reads',
+    source: 'Raft §8, thesis §6.4',
+  },
   readAfterCommit: {
     id: 'READ-READY',
     name: 'A leader serves reads once it has committed an entry of its own term',

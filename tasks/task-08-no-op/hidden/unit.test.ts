@@ -22,6 +22,16 @@ function newLeaderState(currentTerm: Term, log: Log, overrides: Partial<RaftStat
 
 const callOnElected = { call: 'onElected' } as const;
 
+/** A dummy call, which changes the state and lets a waiting `onElected` continue. */
+const stepDown = {
+  call: 'parts.machine.newMachine',
+  sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null },
+} as const;
+const shownStepDown = [
+  'onElected in term 3, with the log [1 2]',
+  'S1 becomes a follower in term 4, before any timer fires',
+];
+
 function winRow(name: string, term: Term, log: Log, because: string, overrides: Partial<RaftState> = {}): Row {
   return {
     name,
@@ -79,11 +89,9 @@ test("appends and persists one entry with the leader's current term", () =>
       },
       {
         name: 'S1 wins term 3, and immediately steps down in term 4',
+        shown: shownStepDown,
         state: newLeaderState(3, logOf(1, 2)),
-        calls: [
-          { ...callOnElected, mayWait: true, timers: 0 },
-          { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
-        ],
+        calls: [{ ...callOnElected, mayWait: true, timers: 0 }, stepDown],
         check: (outcomes) =>
           appendedEntries(outcomes[0]?.state.log ?? [], outcomes).length === 0
             ? undefined
@@ -93,10 +101,11 @@ test("appends and persists one entry with the leader's current term", () =>
       },
       {
         name: 'S1 wins term 3, immediately steps down in term 4, and wins term 5',
+        shown: [...shownStepDown, 'onElected in term 5, with the log [1 2 4]'],
         state: newLeaderState(3, logOf(1, 2)),
         calls: [
           { ...callOnElected, mayWait: true, timers: 0 },
-          { call: 'canServeRead', sets: { role: 'follower', leaderId: 'S2', currentTerm: 4, votedFor: null } },
+          stepDown,
           { ...callOnElected, sets: newLeaderState(5, logOf(1, 2, 4)) },
         ],
         check: appendsOneEntry(5, logOf(1, 2, 4)),
@@ -172,17 +181,18 @@ function commitUnchangedRow(name: string, term: Term, log: Log, commitIndex: num
   return {
     name,
     state: newLeaderState(term, log, { commitIndex, lastApplied: commitIndex }),
-    calls: [callOnElected, { call: 'canServeRead' }],
+    calls: [callOnElected],
     leaves: { commitIndex, lastApplied: commitIndex },
     check: (outcomes) =>
       outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'))
-        ? 'it applied an entry, although nothing new is committed'
-        : undefined,
+        ? { kind: 'applied', message: 'it applied an entry, although nothing new is committed' }
+        : appendsOneEntry(term, log)(outcomes),
+    explains: ['state', 'applied'],
     because,
   };
 }
 
-test('leaves commitIndex unchanged when it wins an election', () =>
+test('appends its no-op without committing or applying anything', () =>
   table({
     rule: raftRules.commitment,
     rows: [
@@ -223,7 +233,16 @@ function readAfterWinRow(
   returns: boolean,
   because: string,
 ): Row {
-  return { name, state, calls: [callOnElected, { call: 'canServeRead', sets }], returns, because };
+  const { commitIndex = 0, lastApplied = 0 } = { ...state, ...sets };
+  return {
+    name,
+    state,
+    calls: [callOnElected, { call: 'canServeRead', sets }],
+    returns,
+    leaves: { commitIndex, lastApplied },
+    explains: ['result'],
+    because,
+  };
 }
 
 /**
@@ -243,10 +262,13 @@ function immediateReadRow(name: string, state: Partial<RaftState>, because: stri
 /** A log of `length` entries of term 2. */
 const logOfLength = (length: number): Log => logOf(...Array<Term>(length).fill(2));
 
+const whyReadIsSafe =
+  'An entry from the current term 3 is committed, so commitIndex covers all earlier commits and the leader may serve reads.';
+
 const whyReadIsUnsafe =
   'A leader can’t serve reads until it commits an entry from its own term. Until then, its commitIndex may miss entries that an earlier leader committed.';
 
-test('serves no reads until an entry from its own term is committed', () =>
+test('serves reads exactly when its commitIndex is known to be complete', () =>
   table({
     rule: raftRules.readAfterCommit,
     rows: [
@@ -313,43 +335,6 @@ test('serves no reads until an entry from its own term is committed', () =>
         because:
           'The leader of term 4 may have committed entry 4. This server must commit an entry in term 5 before it serves reads again.',
       },
-      tagged(
-        'not-leader',
-        readRow(
-          'a follower in term 3, with an entry of term 3 committed',
-          { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
-          false,
-          'Only a leader may serve reads, because a follower’s commitIndex may be behind.',
-        ),
-      ),
-      tagged(
-        'not-leader',
-        readRow(
-          'a candidate in term 4, with an entry of term 3 committed',
-          { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
-          false,
-          'Only a leader may serve reads, and this server is a candidate.',
-        ),
-      ),
-      tagged(
-        'not-leader',
-        readRow(
-          'a new server with an empty state',
-          {},
-          false,
-          'Only a leader may serve reads, and a new server is a follower.',
-        ),
-      ),
-    ],
-  }));
-
-const whyReadIsSafe =
-  'An entry from the current term 3 is committed, so commitIndex covers all earlier commits and the leader may serve reads.';
-
-test('serves reads once its no-op is committed', () =>
-  table({
-    rule: raftRules.readAfterCommit,
-    rows: [
       readAfterWinRow(
         'the no-op is committed',
         newLeaderState(3, logOfLength(9), { commitIndex: 1, lastApplied: 1 }),
@@ -393,5 +378,53 @@ test('serves reads once its no-op is committed', () =>
         returns: true,
         because: 'The no-op of term 6 is committed, so the leader may serve reads.',
       },
+      readAfterWinRow(
+        'the no-op and a later client command are committed',
+        newLeaderState(3, logOf(1, 2)),
+        { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 4, lastApplied: 4 },
+        true,
+        whyReadIsSafe,
+      ),
+    ],
+  }));
+
+test('serves reads only as the leader', () =>
+  table({
+    rule: raftRules.leaderReads,
+    rows: [
+      readAfterWinRow(
+        'the leader has committed and applied its whole log',
+        newLeaderState(3, logOf(1, 2)),
+        { commitIndex: 3, lastApplied: 3 },
+        true,
+        'This server is the leader, so it serves the read.',
+      ),
+      tagged(
+        'not-leader',
+        readRow(
+          'a follower in term 3, with an entry of term 3 committed',
+          { role: 'follower', leaderId: 'S2', currentTerm: 3, log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
+          false,
+          'Only a leader may serve reads, because a follower’s commitIndex may be behind.',
+        ),
+      ),
+      tagged(
+        'not-leader',
+        readRow(
+          'a candidate in term 4, with an entry of term 3 committed',
+          { role: 'candidate', currentTerm: 4, votedFor: 'S1', log: logOf(1, 2, 3), commitIndex: 3, lastApplied: 3 },
+          false,
+          'Only a leader may serve reads, and this server is a candidate.',
+        ),
+      ),
+      tagged(
+        'not-leader',
+        readRow(
+          'a new server with an empty state',
+          {},
+          false,
+          'Only a leader may serve reads, and a new server is a follower.',
+        ),
+      ),
     ],
   }));

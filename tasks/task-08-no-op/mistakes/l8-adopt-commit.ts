@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'onElected should only append and persist. Remove the code that sets commitIndex there.',
   ],
   source: 'Raft §5.4.2, Fig. 2 (leaders)',
+  step: 1,
   affects: ['onElected'],
   signals: [
     {

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'The command’s op is noop. Leave out clientId and seq: together they open a session. You may add other fields.',
   ],
   source: 'Raft §8',
+  step: 1,
   affects: ['onElected'],
   signals: [
     {

@@ -15,6 +15,7 @@ export const mistake: Mistake = {
     'In onElected, append a noop command with the current term after every election win. Do this even if the server has led before, the log ends with an older no-op, or everything is committed.',
   ],
   source: 'Raft §5.4.2, §8',
+  step: 1,
   affects: ['onElected'],
   signals: [
     {

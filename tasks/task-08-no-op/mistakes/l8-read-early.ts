@@ -1,10 +1,6 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-/**
- * Whether a leader wrongly allows a read in a failed test case. Serving reads at a non-leader is a different mistake.
- */
-const servesReadEarly = ({ tags, value, should }: WrongRow): boolean =>
-  value === true && should === false && !tags.includes('not-leader');
+const servesReadEarly = ({ value, should }: WrongRow): boolean => value === true && should === false;
 
 export const mistake: Mistake = {
   id: 'L8-READ-EARLY',
@@ -19,6 +15,7 @@ export const mistake: Mistake = {
     'In canServeRead, check that this server is the leader and that the entry at commitIndex has currentTerm. An uncommitted entry from this term is not enough.',
   ],
   source: 'Raft §8, thesis §6.4',
+  step: 3,
   affects: ['canServeRead', 'onElected'],
   signals: [
     {
@@ -27,15 +24,6 @@ export const mistake: Mistake = {
       says: 'canServeRead returns true before an entry from the leader’s term is committed',
       seen: ({ rows }) =>
         rows({ test: 'serves no read before it has committed an entry of its own term' }).some(servesReadEarly),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'winning an election raises commitIndex',
-      seen: ({ rows }) =>
-        rows({ test: 'commits nothing by winning' }).some(
-          ({ kind, field }) => kind === 'state' && field === 'commitIndex',
-        ),
     },
     {
       kind: 'rule',

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In onElected, use state.currentTerm as the entry’s term. Don’t use the last entry’s term, and don’t add or subtract 1.',
   ],
   source: 'Raft §5.3, §5.4.2',
+  step: 1,
   affects: ['onElected'],
   signals: [
     {
