@@ -128,6 +128,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-OFFSET',
+    step: 4,
     edits: [
       {
         find: '  if (prevLogIndex >= lastDiscarded) return message;',
@@ -137,6 +138,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-OFFSET',
+    step: 5,
     edits: [
       {
         find: 'nextIndex > state.lastDiscardedIndex) return undefined;',
@@ -146,6 +148,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-OFFSET',
+    step: 4,
     edits: [
       {
         find: 'entries: entries.slice(lastDiscarded - prevLogIndex) };',
@@ -191,6 +194,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-OFFSET',
+    step: 4,
     design: 'serialised-text',
     second: true,
     edits: [
@@ -204,6 +208,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-OFFSET',
+    step: 3,
     design: 'trailing-entries',
     second: true,
     edits: [
@@ -360,6 +365,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-CAPTURE-RACE',
+    step: 3,
     edits: [
       {
         find: 'export function compact(state: RaftState, ctx: RaftContext): void {',
@@ -381,6 +387,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-CAPTURE-RACE',
+    step: 3,
     edits: [
       {
         find: 'export function compact(state: RaftState, ctx: RaftContext): void {',
@@ -411,6 +418,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-CAPTURE-RACE',
+    step: 3,
     design: 'two-writes',
     second: true,
     edits: [
@@ -586,6 +594,7 @@ export const mutants = [
   },
   {
     mistake: 'L9-LASTAPPLIED',
+    step: 6,
     edits: [
       {
         find: `    restore(state, ctx);
@@ -595,7 +604,7 @@ export const mutants = [
     ],
   },
   {
-    mistake: 'G-ALIAS',
+    mistake: 'L9-CAPTURE-RACE',
     second: true,
     edits: [
       {
@@ -696,6 +705,7 @@ export const mutants = [
   },
   {
     about: 'stays leader until the higher term from a reply is persisted',
+    step: 5,
     edits: [
       {
         find: '    adoptTerm(state, reply.term);\n    void ctx.persist();',
@@ -706,6 +716,7 @@ export const mutants = [
   },
   {
     about: 'checks that a snapshot is new before awaiting the write of a higher term, and installs it afterwards',
+    step: 7,
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
       {
@@ -724,6 +735,7 @@ export const mutants = [
   },
   {
     about: 'compares a reply’s term before a write, and adopts it afterwards',
+    step: 7,
     edits: [
       { find: 'export function onInstallSnapshotReply(', replace: 'export async function onInstallSnapshotReply(' },
       { find: 'adoptTerm(state, reply.term);', replace: 'await ctx.persist(); adoptTerm(state, reply.term);' },
@@ -731,6 +743,7 @@ export const mutants = [
   },
   {
     about: 'compares an InstallSnapshot’s term before a write, and adopts it afterwards',
+    step: 7,
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
       { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },
@@ -738,6 +751,7 @@ export const mutants = [
   },
   {
     about: 'sets matchIndex to a value that it computed before a write',
+    step: 7,
     design: 'cut-later',
     edits: [
       { find: 'state.matchIndex[from] = match;', replace: 'await ctx.persist(); state.matchIndex[from] = match;' },
@@ -745,6 +759,7 @@ export const mutants = [
   },
   {
     about: 'compacts to its own snapshot after the write, although a newer snapshot was installed meanwhile',
+    step: 7,
     design: 'two-writes',
     edits: [
       {
@@ -765,6 +780,7 @@ export const mutants = [
   },
   {
     about: 'copies the state machine on restore, but shares the sessions with the snapshot',
+    step: 2,
     design: 'two-writes',
     edits: [
       {
@@ -775,6 +791,7 @@ export const mutants = [
   },
   {
     about: 'restores a snapshot only after a write, and treats an older snapshot as new meanwhile',
+    step: 7,
     design: 'trailing-entries',
     edits: [
       {
@@ -787,6 +804,7 @@ export const mutants = [
   },
   {
     about: 'treats the rejection of an earlier term’s InstallSnapshot as an acknowledgement',
+    step: 5,
     edits: [
       {
         find: "state.role !== 'leader' || request.term !== state.currentTerm",
@@ -796,6 +814,7 @@ export const mutants = [
   },
   {
     about: 'compacts to its own snapshot’s index, although the leader’s snapshot arrived during the write',
+    step: 7,
     design: 'two-writes',
     edits: [
       {
@@ -807,6 +826,7 @@ export const mutants = [
   },
   {
     about: 'sends entries although it doesn’t know their prevLogTerm',
+    step: 5,
     design: 'cut-later',
     edits: [
       {
@@ -817,6 +837,7 @@ export const mutants = [
   },
   {
     about: 'compares its entry’s term with the leader’s term instead of lastIncludedTerm',
+    step: 7,
     edits: [
       {
         find: 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
@@ -826,6 +847,7 @@ export const mutants = [
   },
   {
     about: 'clears votedFor on every chunk of a snapshot',
+    step: 6,
     design: 'chunks',
     edits: [
       {
@@ -836,6 +858,7 @@ export const mutants = [
   },
   {
     about: 'caches the term of an InstallSnapshot per snapshot, so it sends a stale term',
+    step: 5,
     edits: [
       {
         find: "  return { type: 'InstallSnapshot', term: state.currentTerm,",
@@ -846,12 +869,14 @@ export const mutants = [
   },
   {
     about: 'drops the waiting clients when it restores a snapshot',
+    step: 6,
     edits: [
       { find: '  state.sessions = sessions;\n', replace: '  state.sessions = sessions;\n  state.waiting = [];\n' },
     ],
   },
   {
     about: 'never compacts again after the leader’s snapshot has superseded its own',
+    step: 7,
     design: 'two-writes',
     edits: [
       {
@@ -863,15 +888,18 @@ export const mutants = [
   },
   {
     about: 'serialises Maps but not Sets',
+    step: 2,
     design: 'serialised-text',
     edits: [{ find: '    if (item instanceof Set) return { $set: [...item] };\n', replace: '' }],
   },
   {
     about: 'copies the sessions through JSON, which loses a Map',
+    step: 2,
     edits: [{ find: 'sessions: state.sessions }', replace: 'sessions: JSON.parse(JSON.stringify(state.sessions)) }' }],
   },
   {
     about: 'never compacts its log as a candidate',
+    step: 3,
     edits: [
       {
         find: '  saveSnapshot(state, takeS',
@@ -881,6 +909,7 @@ export const mutants = [
   },
   {
     about: 'returns at most 64 entries from entriesFrom',
+    step: 1,
     edits: [
       {
         find: 'state.log.slice(index - state.lastDiscardedIndex - 1);',

@@ -7,6 +7,7 @@ import {
   raftRules,
   results,
   sample,
+  simulate,
   table,
   tagged,
   test,
@@ -21,8 +22,10 @@ import type {
   LogEntry,
   Machine,
   RaftState,
+  Snapshot,
   Term,
 } from '#tasks/task-09-snapshots';
+import { compactsAlone, installsOnce } from './durability.ts';
 import { anyCompaction, anyLogAccess, anyReceiver, anyReply, anyTrim } from './fuzz.ts';
 import {
   appliedUpTo,
@@ -354,7 +357,7 @@ const termAfterCompactRow: Row = {
 test('finds log entries by index before and after compaction', async () => {
   await table({
     rule: raftRules.logWithOffset,
-    rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows, termAfterCompactRow],
+    rows: [...lastIndexRows, ...termRows, ...entriesRows, ...changeRows],
   });
   await sample(anyLogAccess, 10);
 });
@@ -415,19 +418,57 @@ const rollsBackSessions: Check = (outcomes) => {
     : undefined;
 };
 
-/**
- * Returns the persistent state after the solution has compacted its log. Rows that start from this state call only the
- * solution's `restore`, so the grader can't attribute their failure to another function.
- */
-async function buildPersistedState(): Promise<Partial<RaftState>> {
-  const outcomes = await results({
-    rule: raftRules.snapshotContents,
-    state: beforeRequests,
-    calls: [{ call: 'parts.channel.onCommitAdvanced' }, ...compactTwice],
-  });
-  const { currentTerm, log, lastDiscardedIndex, snapshot } = last(outcomes).state;
-  return { currentTerm, log, lastDiscardedIndex, snapshot };
+/** Returns the persistent state that compaction would leave, with the snapshot that the last of `calls` takes. */
+async function persistedAfter(state: Partial<RaftState>, calls: Row['calls']): Promise<Partial<RaftState>> {
+  const outcome = last(await results({ rule: raftRules.snapshotContents, state, calls }));
+  const { currentTerm, log, lastApplied, lastDiscardedIndex } = outcome.state;
+  return {
+    currentTerm,
+    log: log.slice(lastApplied - lastDiscardedIndex),
+    lastDiscardedIndex: lastApplied,
+    snapshot: outcome.result as Snapshot,
+  };
 }
+
+const take = { call: 'takeSnapshot' } as const;
+
+/** Builds a row that takes a snapshot at entry 22 of 26, and restores it in the state `before`. */
+async function restoreRow(name: string, source: History, before: Partial<RaftState>): Promise<Row> {
+  const state = stateAfterApplying(22, { commitIndex: 24, length: 26, sessions: source.sessionsAt(22) });
+  return {
+    name,
+    state,
+    calls: [take, { call: 'restore', sets: { ...before, ...(await persistedAfter(state, [take])) } }],
+    check: allOf(appliedUpTo(source, 22), commitIndexIs(22), logEndsAt(source, 26)),
+    because:
+      'A restored server must continue exactly as the original would have after entry 22, the last one that it had applied.',
+  };
+}
+
+const sessionsInMap: History = {
+  ...history,
+  sessionsAt: (index) => ({ clients: new Map(Object.entries(sessionsAt(index))) }),
+};
+
+/**
+ * The grader modifies the returned snapshot, so that shared objects show in the state. A single session may be
+ * shared, because task 7 may replace it instead of changing it.
+ */
+const sharesNothingRow: Row = {
+  name: 'the snapshot is independent of the server’s state',
+  state: stateAfterApplying(24),
+  calls: [{ ...take, spoiled: true }],
+  check: (outcomes) => {
+    const { machine, sessions } = last(outcomes).state;
+    const shares = (field: string) => ({
+      kind: 'shared-state',
+      message: `the snapshot shares an object with state.${field}`,
+    });
+    if (!isEqual(machine, machineAt(24))) return shares('machine');
+    return isEqual(Object.keys(sessions).sort(), Object.keys(sessionsAt(24))) ? undefined : shares('sessions');
+  },
+  because: 'Later commands must never change the snapshot.',
+};
 
 const restoreApplyRestore: Row['calls'] = [
   { call: 'restore' },
@@ -468,55 +509,30 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         returns: { lastIncludedIndex: 23, lastIncludedTerm: 2 },
         because: 'Entry 23 is the third element of state.log, and has term 2.',
       },
-      {
-        name: 'the snapshot is restored after a restart',
-        tags: ['restored-after-restart'],
-        state: stateAfterApplying(24),
-        calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
-        check: allOf(appliedUpTo(history, 24), commitIndexIs(24)),
-        because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
-      },
-      {
-        name: 'the snapshot is restored after a restart, and the log has later entries',
-        tags: ['restored-after-restart'],
-        state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
-        calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
-        check: allOf(appliedUpTo(history, 22), commitIndexIs(22), logEndsAt(history, 26)),
-        because:
-          'Restoring must bring back the state after entry 22. Entries 23 to 26 stay in the log until the leader says which of ' +
-          'them are committed.',
-      },
-      {
-        name: 'more entries are applied after the snapshot is taken',
-        tags: ['applied-after-snapshot', 'changed-after-capture'],
-        state: beforeApplying,
-        calls: [
-          { call: 'parts.machine.applyCommitted' },
-          ...compactTwice,
-          { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
-          { call: 'restore', sets: afterRestart },
-        ],
-        check: machineAsAfterCall(0, 24),
-        because:
-          'Restoring must bring back exactly the state after entry 24, whatever has happened to the state machine since.',
-      },
-      {
-        name: 'more client requests are executed after the snapshot is taken',
-        tags: ['changed-after-capture'],
-        state: beforeRequests,
-        calls: [
-          { call: 'parts.channel.onCommitAdvanced' },
-          ...compactTwice,
-          { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
-          { call: 'restore', sets: afterRestart },
-        ],
-        check: rollsBackSessions,
-        because:
-          'Restoring must bring back the sessions as of entry 24. Otherwise the server skips requests 25 and 26 as duplicates.',
-      },
+      sharesNothingRow,
     ],
   });
-  const state = await buildPersistedState();
+  await table({
+    rule: raftRules.snapshotContents,
+    rows: [
+      tagged(
+        'restored-after-restart',
+        await restoreRow('a restarted server restores the snapshot', history, afterRestart),
+      ),
+      tagged(
+        'sessions-in-map',
+        await restoreRow('a restarted server restores sessions that contain a Map', sessionsInMap, afterRestart),
+      ),
+      await restoreRow('a server that has applied two entries restores the snapshot', history, {
+        commitIndex: 2,
+        lastApplied: 2,
+        machine: { ...machineAt(2), deletedLater: true },
+        sessions: sessionsAt(2),
+      }),
+    ],
+  });
+  // These rows call only the solution's `restore`, so the grader can't attribute their failure to another function.
+  const state = await persistedAfter(beforeRequests, [{ call: 'parts.channel.onCommitAdvanced' }, take]);
   await table({
     rule: raftRules.snapshotContents,
     rows: [
@@ -539,11 +555,61 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
       },
     ],
   });
-  await sample(anyCompaction, 5);
 });
 
-test('discards only the entries that the snapshot covers', () =>
-  table({
+// Compaction.
+
+const restartAfterCompactRows: readonly Row[] = [
+  {
+    name: 'the snapshot is restored after a restart',
+    tags: ['restored-after-restart'],
+    state: stateAfterApplying(24),
+    calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
+    check: allOf(appliedUpTo(history, 24), commitIndexIs(24)),
+    because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
+  },
+  {
+    name: 'the snapshot is restored after a restart, and the log has later entries',
+    tags: ['restored-after-restart'],
+    state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
+    calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
+    check: allOf(appliedUpTo(history, 22), commitIndexIs(22), logEndsAt(history, 26)),
+    because:
+      'Restoring must bring back the state after entry 22. Entries 23 to 26 stay in the log until the leader says which of ' +
+      'them are committed.',
+  },
+  {
+    name: 'more entries are applied after the snapshot is taken',
+    tags: ['applied-after-snapshot', 'changed-after-capture'],
+    state: beforeApplying,
+    calls: [
+      { call: 'parts.machine.applyCommitted' },
+      ...compactTwice,
+      { call: 'parts.machine.applyCommitted', sets: { commitIndex: 26 } },
+      { call: 'restore', sets: afterRestart },
+    ],
+    check: machineAsAfterCall(0, 24),
+    because:
+      'Restoring must bring back exactly the state after entry 24, whatever has happened to the state machine since.',
+  },
+  {
+    name: 'more client requests are executed after the snapshot is taken',
+    tags: ['changed-after-capture'],
+    state: beforeRequests,
+    calls: [
+      { call: 'parts.channel.onCommitAdvanced' },
+      ...compactTwice,
+      { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
+      { call: 'restore', sets: afterRestart },
+    ],
+    check: rollsBackSessions,
+    because:
+      'Restoring must bring back the sessions as of entry 24. Otherwise the server skips requests 25 and 26 as duplicates.',
+  },
+];
+
+test('replaces applied entries with a snapshot, and loses none in a crash', async () => {
+  await table({
     rule: raftRules.compaction,
     rows: [
       {
@@ -601,7 +667,12 @@ test('discards only the entries that the snapshot covers', () =>
           'The log and the snapshot are persistent state. Without a write, a restart would bring back the old log.',
       },
     ],
-  }));
+  });
+  await table({ rule: raftRules.logWithOffset, rows: [termAfterCompactRow] });
+  await table({ rule: raftRules.snapshotContents, rows: restartAfterCompactRows });
+  await sample(anyCompaction, 5);
+  await simulate({ scenario: compactsAlone, checkers: ['SNAPSHOT', 'APPLY-ORDER', 'REPLICAS'], seeds: 2 });
+});
 
 // Sending snapshots.
 
@@ -615,11 +686,11 @@ const leaderFields = {
 } as const;
 
 const sendsSnapshot: Check = (outcomes) => {
-  const message = last(outcomes).result as Partial<InstallSnapshot> | undefined;
-  if (message === undefined)
+  const message = last(outcomes).result as Partial<InstallSnapshot> | null | undefined;
+  if (message === undefined || message === null)
     return {
       kind: 'no-snapshot-sent',
-      message: 'result of makeInstallSnapshot: undefined; expected an InstallSnapshot message',
+      message: `result of makeInstallSnapshot: ${String(message)}; expected an InstallSnapshot message`,
     };
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const actual = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
@@ -945,8 +1016,8 @@ const unchangedChecks = (lastApplied: Index, length: number): readonly Check[] =
   snapshotIs(0),
 ];
 
-test("installs a snapshot unless the leader's term is stale", () =>
-  table({
+test("installs a snapshot unless the leader's term is stale", async () => {
+  await table({
     rule: raftRules.installSnapshot,
     rows: [
       installRow({
@@ -969,16 +1040,6 @@ test("installs a snapshot unless the leader's term is stale", () =>
         checks: [persistsBeforeReply],
         because:
           'Persist the snapshot before replying: the leader will count this server as having all entries up to 24.',
-      }),
-      installRow({
-        name: 'the log has a conflicting entry at index 24',
-        receiverState: stateAfterApplying(2, {
-          log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)],
-        }),
-        checks: installedChecks,
-        because:
-          'This server’s entry 24 has term 2, so its log conflicts with the snapshot. The server must discard its whole ' +
-          'log.',
       }),
       installRow({
         name: 'the snapshot comes from a leader with a stale term',
@@ -1033,16 +1094,11 @@ test("installs a snapshot unless the leader's term is stale", () =>
         because:
           'Installing a snapshot must not drop waiting clients. After the server steps down, task 7 replies that their outcome is unknown.',
       }),
-      installRow({
-        name: 'the snapshot has a higher term but no new entries',
-        receiverState: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
-        term: 5,
-        roleCheck: roleIs('follower', 5, null),
-        checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 24), persistsBeforeReply],
-        because: 'The server already has these entries, but must still persist the new term.',
-      }),
     ],
-  }));
+  });
+  await sample(anyReply, 2);
+  await simulate({ scenario: installsOnce, checkers: ['DUR', 'SNAPSHOT'], seeds: 1 });
+});
 
 test('keeps entries and state that are newer than a received snapshot', async () => {
   await table({
@@ -1117,6 +1173,24 @@ test('keeps entries and state that are newer than a received snapshot', async ()
           because: 'The server must keep its newer snapshot. The older one does not cover all the discarded entries.',
         }),
       ),
+      installRow({
+        name: 'the log has a conflicting entry at index 24',
+        receiverState: stateAfterApplying(2, {
+          log: [...entries(1, 2), ...logOf(...Array<Term>(26).fill(2)).slice(2)],
+        }),
+        checks: installedChecks,
+        because:
+          'This server’s entry 24 has term 2, so its log conflicts with the snapshot. The server must discard its whole ' +
+          'log.',
+      }),
+      installRow({
+        name: 'the snapshot has a higher term but no new entries',
+        receiverState: stateAfterApplying(24, { currentTerm: 3, votedFor: 'S3' }),
+        term: 5,
+        roleCheck: roleIs('follower', 5, null),
+        checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 24), persistsBeforeReply],
+        because: 'The server already has these entries, but must still persist the new term.',
+      }),
     ],
   });
   await sample(anyReceiver, 8);
@@ -1134,28 +1208,47 @@ const leaderState = (overrides: Partial<RaftState> = {}): Partial<RaftState> =>
   });
 
 /**
- * S1 builds an InstallSnapshot up to entry 24, handles it as S2 would, and then receives the result (or `reply`) in the
- * state `leader`. The solution creates the request and snapshots because it may read their data.
+ * Returns a follower's acknowledgement of the snapshot. It has only the term until step 6 is written. After that, it
+ * also has any fields that the solution adds, such as `nextOffset`.
  */
-const replySetup = (leader: Partial<RaftState>, reply?: InstallSnapshotReply): Pick<Row, 'state' | 'calls'> => ({
+async function buildAcknowledgement(): Promise<InstallSnapshotReply> {
+  const outcomes = await results({
+    rule: raftRules.installSnapshot,
+    state: stateAfterApplying(24, leaderFields),
+    calls: [
+      ...buildMessageCalls,
+      { call: 'onInstallSnapshot', resultOf: 2, sets: { ...stateAfterApplying(0), role: 'follower' } },
+    ],
+  }).catch(() => []);
+  return { ...(outcomes.at(-1)?.result as object | undefined), term: 3 };
+}
+
+/**
+ * S1 builds an InstallSnapshot up to entry 24, and then receives `reply` in the state `leader`. The solution creates the
+ * request and snapshots because it may read their data.
+ */
+const replySetup = (leader: Partial<RaftState>, reply: InstallSnapshotReply): Pick<Row, 'state' | 'calls'> => ({
   state: stateAfterApplying(24, leaderFields),
   calls: [
     ...buildMessageCalls,
-    { call: 'onInstallSnapshot', resultOf: 2, sets: { ...stateAfterApplying(0), role: 'follower' } },
     { call: 'compact', sets: leader },
     { call: 'compact' },
-    {
-      call: 'onInstallSnapshotReply',
-      with: { from: 'S2', ...(reply && { reply }) },
-      resultOf: reply ? { request: 2 } : { request: 2, reply: 3 },
-    },
+    { call: 'onInstallSnapshotReply', with: { from: 'S2', reply }, resultOf: { request: 2 } },
   ],
+});
+
+/** Leaves the write that the row's last call starts unfinished. */
+const duringLastWrite = (row: Row): Row => ({
+  ...row,
+  calls: row.calls.map((call, i) =>
+    i === row.calls.length - 1 ? { ...call, mayWait: true, defersWrites: true } : call,
+  ),
 });
 
 const replyRow = (
   name: string,
   leader: Partial<RaftState>,
-  { reply }: { readonly reply?: InstallSnapshotReply },
+  reply: InstallSnapshotReply,
   leaves: Partial<RaftState>,
   because: string,
 ): Row => ({
@@ -1165,9 +1258,9 @@ const replyRow = (
   because,
 });
 
-const acceptedRow = (name: string, leader: Partial<RaftState>, because: string): Row => ({
+const acceptedRow = (name: string, leader: Partial<RaftState>, reply: InstallSnapshotReply, because: string): Row => ({
   name,
-  ...replySetup(leader),
+  ...replySetup(leader, reply),
   check: (outcomes) => {
     const { matchIndex, nextIndex } = last(outcomes).state;
     const { done } = outcomes[2]?.result as InstallSnapshot;
@@ -1180,37 +1273,40 @@ const acceptedRow = (name: string, leader: Partial<RaftState>, because: string):
 });
 
 test('updates matchIndex and the term from InstallSnapshot replies', async () => {
+  const acknowledgement = await buildAcknowledgement();
   await table({
     rule: raftRules.installSnapshot,
     rows: [
       acceptedRow(
         'the peer has installed the snapshot',
         stateAfterApplying(24, { ...leaderFields, length: 26 }),
+        acknowledgement,
         'The peer now has everything up to entry 24 and needs entry 25. (With chunks, only after the last chunk.)',
       ),
       acceptedRow(
         'the peer has installed the snapshot, and meanwhile the leader has taken a newer one',
         stateAfterApplying(48, leaderFields),
+        acknowledgement,
         'The snapshot that was sent goes up to entry 24. The peer has confirmed nothing after that.',
       ),
       replyRow(
         'the reply arrives late, after the peer has acknowledged later entries',
         leaderState({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
-        {},
+        acknowledgement,
         { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
         'The peer has already confirmed entries 25 and 26, and matchIndex never decreases.',
       ),
       replyRow(
         'the reply carries a higher term',
         leaderState(),
-        { reply: { term: 5 } },
+        { term: 5 },
         { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
         'The reply carries a higher term, so the peer rejected the snapshot and the leader must step down.',
       ),
       replyRow(
         'the reply carries term 10, and the leader is in term 9',
         leaderState({ currentTerm: 9 }),
-        { reply: { term: 10 } },
+        { term: 10 },
         { role: 'follower', currentTerm: 10, votedFor: null },
         'Term 10 is higher than term 9, so the leader must step down.',
       ),
@@ -1223,10 +1319,21 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
             : 'the higher term was not written to disk',
         because: 'Persist the new currentTerm, or the server would return to term 3 after a crash.',
       },
+      duringLastWrite({
+        name: 'the higher term from a reply is still being written',
+        ...replySetup(leaderState(), { term: 5 }),
+        check: (outcomes) => {
+          const { role, currentTerm } = last(outcomes).state;
+          return role === 'leader' && currentTerm === 5
+            ? 'it is the leader of term 5, which it has not won'
+            : undefined;
+        },
+        because: 'Other handlers run during a write, so the role must change together with the term.',
+      }),
       replyRow(
         'the reply is for a request from an earlier term',
         leaderState({ currentTerm: 5 }),
-        {},
+        acknowledgement,
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
         'This server sent the request in term 3, and now leads term 5. The peer’s log may have changed since ' +
           'then, so ignore the reply.',
@@ -1234,18 +1341,17 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
       replyRow(
         'the peer is in the current term and rejects a request from an earlier term',
         leaderState({ currentTerm: 5 }),
-        { reply: { term: 5 } },
+        { term: 5 },
         { role: 'leader', currentTerm: 5, matchIndex: { S2: 0, S3: 26 } },
         'The leader must ignore this reply: the peer was in term 5, and so rejected the request from ' + 'term 3.',
       ),
       replyRow(
         'the reply arrives after the server has stepped down',
         leaderState({ currentTerm: 3, role: 'follower' }),
-        {},
+        acknowledgement,
         { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } },
         'Only a leader updates matchIndex.',
       ),
     ],
   });
-  await sample(anyReply, 2);
 });

@@ -24,8 +24,15 @@ export const mistake: Mistake = {
     'Read state.lastApplied, its term, state.machine and state.sessions with no await between them, and make a deep copy. If you have to await something, do it before or after. In restore, copy again, or the machine will change the snapshot.',
   ],
   source: 'Raft §7, Fig. 12',
-  affects: ['takeSnapshot', 'compact'],
+  step: 2,
+  affects: ['takeSnapshot', 'restore', 'compact'],
   signals: [
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'the snapshot shares objects with the state that later commands change',
+      seen: ({ rows }) => rows({ kind: 'shared-state' }).length > 0,
+    },
     {
       kind: 'test',
       weight: 4,

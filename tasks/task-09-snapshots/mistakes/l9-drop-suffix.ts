@@ -22,6 +22,7 @@ export const mistake: Mistake = {
       'empty.',
   ],
   source: 'Raft §7, Fig. 13 (receiver 6)',
+  step: 7,
   signals: [
     {
       kind: 'test',
@@ -35,12 +36,6 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a server’s log matched a snapshot’s last entry, but the server dropped the entries after it',
       seen: ({ installs }) => installs.some(({ lostSuffix }) => lostSuffix),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the log functions already fail to find entries by index',
-      seen: ({ rows }) => rows({ test: 'finds every entry by its index, whatever was cut off' }).length > 0,
     },
     {
       kind: 'rule',

@@ -23,6 +23,7 @@ export const mistake: Mistake = {
     'In restore, besides machine and sessions, set lastApplied to the snapshot’s last included index and raise commitIndex to it. Call restore where you install a snapshot, too.',
   ],
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
+  step: 2,
   signals: [
     {
       kind: 'test',
@@ -38,16 +39,6 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ test: 'takes over the snapshot of the current leader', kind: progressKinds }).some(
           ({ details: { index } }) => index === 0 || index === 2,
-        ),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the code took or sent no snapshot, so there was nothing to restore',
-      seen: ({ rows }) =>
-        rows({ kind: ['not-compacted', 'no-snapshot-sent'] }).length > 0 ||
-        rows({ kind: 'result', field: '', details: { call: 'makeInstallSnapshot' } }).some(
-          ({ value }) => value === undefined,
         ),
     },
   ],

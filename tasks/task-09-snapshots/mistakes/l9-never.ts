@@ -20,6 +20,7 @@ export const mistake: Mistake = {
       'lastDiscardedIndex to the snapshot’s last index, and persist. Do this in every role, and every time.',
   ],
   source: 'Raft §7, Fig. 12',
+  step: 3,
   affects: ['compact'],
   signals: [
     {

@@ -18,12 +18,15 @@ export const mistake: Mistake = {
     'Put state.sessions into the snapshot’s data next to state.machine, copied at the same moment. In restore, replace state.sessions with the copy.',
   ],
   source: 'Raft §7, §8; thesis §6.3',
+  step: 2,
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'after a restore, the state machine is correct but the sessions are wrong',
-      seen: ({ rows }) => rows({ kind: 'wrong-sessions' }).length > 0 && rows({ kind: 'wrong-machine' }).length === 0,
+      seen: ({ rows }) =>
+        rows({ kind: 'wrong-sessions', withoutTag: 'sessions-in-map' }).length > 0 &&
+        rows({ kind: 'wrong-machine' }).length === 0,
     },
   ],
 };

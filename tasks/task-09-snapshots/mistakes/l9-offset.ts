@@ -5,13 +5,10 @@ const TRIM_TEST = 'sees of AppendEntries what its log can be compared with';
 const SEND_TEST = 'sends its snapshot to whom the log no longer reaches';
 const COMPACT_TEST = 'cuts off what a snapshot includes, and nothing else';
 
-/**
- * Whether the log accessors fail only on compacted logs. Ignores the test case in which the solution compacts the log
- * itself, because a wrong term for the last discarded entry is enough to fail it.
- */
+/** Whether the log accessors fail only on compacted logs. */
 function failsOnlyAfterCompaction({ rows }: Evidence): boolean {
   return (
-    rows({ test: ACCESSORS_TEST, withoutTag: 'own-compaction' }).length > 0 &&
+    rows({ test: ACCESSORS_TEST }).length > 0 &&
     rows({ test: ACCESSORS_TEST, tag: ['uncompacted', 'empty-log'] }).length === 0
   );
 }
@@ -56,6 +53,7 @@ export const mistake: Mistake = {
       'skipped entries from the front of the message.',
   ],
   source: 'Raft §7, Fig. 12',
+  step: 1,
   signals: [
     {
       kind: 'test',
@@ -85,12 +83,6 @@ export const mistake: Mistake = {
         'the leader chooses wrongly between InstallSnapshot and AppendEntries when nextIndex is near ' +
         'lastDiscardedIndex',
       seen: isOffByOne,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the log functions fail even on a log that was never compacted',
-      seen: ({ rows }) => rows({ test: ACCESSORS_TEST, tag: 'uncompacted' }).length > 0,
     },
     {
       kind: 'test',

@@ -17,6 +17,7 @@ export const mistake: Mistake = {
       'return {term}.',
   ],
   source: 'Raft §7, Fig. 2 (volatile state)',
+  step: 7,
   signals: [
     {
       kind: 'test',
@@ -41,13 +42,6 @@ export const mistake: Mistake = {
       says: 'installing a snapshot lowers commitIndex to lastIncludedIndex',
       seen: ({ rows }) =>
         rows({ tag: 'commit-beyond-snapshot', kind: 'commit-index', details: { index: 24 } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'the server does not store a snapshot that it should install',
-      seen: ({ rows }) =>
-        rows({ test: 'takes over the snapshot of the current leader', kind: 'wrong-snapshot' }).length > 0,
     },
     {
       kind: 'rule',

@@ -22,6 +22,7 @@ export const mistake: Mistake = {
       'write, then write the log.',
   ],
   source: 'Raft §7, Fig. 2 (persistent state)',
+  step: 3,
   affects: ['compact', 'onInstallSnapshot'],
   signals: [
     {
@@ -29,12 +30,6 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a server’s disk had a gap between the end of the snapshot and the start of the log',
       seen: ({ broke }) => broke('SNAPSHOT'),
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'even in memory, the code discards entries that no snapshot covers',
-      seen: ({ rows }) => rows({ kind: 'cut-beyond-snapshot' }).length > 0,
     },
   ],
 };
