@@ -1,7 +1,32 @@
+/** Edits that make the reference serve a read without the log, once `confirm` has run without returning. */
+const readsWithoutLog = (confirm: string, declarations = '') => [
+  { find: '  RpcTimeout,\n', replace: '  nextMessageFor,\n  RpcTimeout,\n' },
+  {
+    find: '  await ctx.propose(',
+    replace: `  if (request.type === 'read' && _parts.noop?.canServeRead(_state, ctx)) {
+    const { commitIndex, currentTerm } = _state;
+    const hearsMajority = (counts: (term: number) => boolean) => new Promise<boolean>((resolve) => {
+      let missing = (ctx.peers.length + 1) >> 1;
+      const replies = ctx.peers.map(async (peer) => {
+        const { term } = await ctx.rpc(peer, nextMessageFor(_state, peer, ctx, _parts), 150);
+        if (counts(term) && --missing === 0) resolve(true);
+      });
+      void Promise.allSettled(replies).then(() => resolve(missing <= 0));
+    });
+    ${confirm}
+    while (_state.lastApplied < commitIndex) await ctx.after(2);
+    return toReply(request, ctx.query(_state, { op: 'get', key: request.key }));
+  }
+  await ctx.propose(`,
+  },
+  { find: 'export function toReply(', replace: `${declarations}\nexport function toReply(` },
+];
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
     mistake: 'L10-LOCAL-READ',
+    step: 3,
     puzzle: {
       name: 'stale-read',
       wrong: 'A server serves reads from its local state, without contacting other servers.',
@@ -50,6 +75,7 @@ export const mutants = [
   },
   {
     mistake: 'L10-LOCAL-READ',
+    step: 3,
     design: 'forwarding',
     second: true,
     edits: [
@@ -86,6 +112,7 @@ export const mutants = [
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
+    step: 4,
     design: 'forwarding',
     second: true,
     edits: [
@@ -94,6 +121,7 @@ export const mutants = [
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
+    step: 4,
     design: 'forwarding',
     second: true,
     edits: [{ find: 'reply !== undefined && wasExecuted(reply) ? reply', replace: 'reply !== undefined ? reply' }],
@@ -331,6 +359,7 @@ export const mutants = [
   },
   {
     about: 'the client keeps retrying a leader that doesn’t reply',
+    step: 4,
     edits: [
       {
         find: 'state.leaderId = error?.leaderId ?? null;',
@@ -340,6 +369,7 @@ export const mutants = [
   },
   {
     about: 'the client keeps retrying a leader that doesn’t reply',
+    step: 4,
     design: 'event-client',
     edits: [
       {
@@ -350,6 +380,7 @@ export const mutants = [
   },
   {
     about: 'the client tries another server after an error, but not after a timeout',
+    step: 4,
     design: 'forwarding',
     edits: [
       {
@@ -360,16 +391,19 @@ export const mutants = [
   },
   {
     about: 'a new leader serves reads before it has committed an entry of its own term',
+    step: 5,
     design: 'read-index',
     edits: [{ find: 'parts.noop?.canServeRead(state, ctx) !== true', replace: "state.role !== 'leader'" }],
   },
   {
     about: 'a new leader serves reads before it has committed an entry of its own term',
+    step: 5,
     design: 'lease-reads',
     edits: [{ find: 'parts.noop?.canServeRead(state, ctx) === true', replace: "state.role === 'leader'" }],
   },
   {
     about: 'serves a read before the state machine has applied the committed entries',
+    step: 5,
     design: 'lease-reads',
     edits: [
       { find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' },
@@ -378,21 +412,25 @@ export const mutants = [
   },
   {
     about: 'a former leader starts another confirmation round, and sends its entries in the new leader’s term',
+    step: 5,
     design: 'read-index',
     edits: [{ find: "  if (state.role !== 'leader') return Promise.resolve(false);\n", replace: '' }],
   },
   {
     about: 'compares rounds as strings, so round 9 confirms a read that needs round 10',
+    step: 5,
     design: 'read-index',
     edits: [{ find: '(read) => read.round <= round', replace: '(read) => String(read.round) <= String(round)' }],
   },
   {
     about: 'treats a late reply to an earlier operation as the reply to the pending operation',
+    step: 4,
     design: 'event-client',
     edits: [{ find: 'if (!pending || request.seq !== pending.request.seq) return;', replace: 'if (!pending) return;' }],
   },
   {
     about: 'awaits between a reply and the end of its operation, so it finishes the operation twice',
+    step: 4,
     design: 'event-client',
     edits: [
       { find: 'export function onReply(', replace: 'export async function onReply(' },
@@ -402,6 +440,7 @@ export const mutants = [
   },
   {
     about: 'retries with a new seq after an indefinite error',
+    step: 4,
     design: 'event-client',
     edits: [
       { find: 'const RETRY_PAUSE_MS = 20;', replace: 'const RETRY_PAUSE_MS = 100;' },
@@ -414,6 +453,7 @@ export const mutants = [
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
+    step: 4,
     design: 'forwarding',
     second: true,
     edits: [
@@ -426,6 +466,7 @@ export const mutants = [
   },
   {
     mistake: 'L10-DEFINITE-FAIL',
+    step: 4,
     design: 'forwarding',
     second: true,
     edits: [
@@ -435,6 +476,7 @@ export const mutants = [
   },
   {
     about: 'acknowledges a write without the log if its own state machine already has that value',
+    step: 2,
     edits: [
       { find: 'onRequest(_state: RaftState', replace: 'onRequest(state: RaftState' },
       {
@@ -446,6 +488,7 @@ export const mutants = [
   },
   {
     about: 'picks the server after the one that timed out, so a stale hint makes it loop',
+    step: 4,
     edits: [
       {
         find: '    state.leaderId = error?.leaderId ?? null;',
@@ -456,6 +499,7 @@ export const mutants = [
   },
   {
     about: 'rejects the empty key',
+    step: 2,
     edits: [
       {
         find: '  await ctx.propose(',
@@ -465,15 +509,32 @@ export const mutants = [
   },
   {
     about: 'a cas to a falsy value keeps the old value',
+    step: 1,
     edits: [{ find: '{ value: operation.to,', replace: '{ value: operation.to || value,' }],
   },
   {
     about: 'turns a cas from a value to itself into a read',
+    step: 2,
     edits: [
       {
         find: "{ op: 'cas', key,",
         replace: "request.from === request.to ? { op: 'get', key, clientId, seq } : { op: 'cas', key,",
       },
     ],
+  },
+  {
+    mistake: 'L10-READINDEX-STALE-ACK',
+    edits: readsWithoutLog("if (!(await hearsMajority(() => true))) return { type: 'error', code: NOT_LEADER };"),
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    edits: readsWithoutLog(
+      `const now = ctx.now();
+    if (now >= Number(_state.own['leaseEnd'] ?? 0)) {
+      if (!(await hearsMajority((term) => term === currentTerm))) return { type: 'error', code: NOT_LEADER };
+      _state.own['leaseEnd'] = now + 150;
+    }`,
+      'export const admitsVote = (state: RaftState, _: unknown, ctx: StoreContext) => ctx.now() - state.heardAtMs >= 150;',
+    ),
   },
 ];

@@ -361,6 +361,9 @@ test("serves no stale read when the servers' clocks run at different speeds", as
 
 // Definite and indefinite failures.
 
+/** In step 4 the leader still reads locally, so a client's bug needs a rule that doesn't depend on reads. */
+const clientCheckers = [...checkers, 'OUTCOME'] as const;
+
 /** S1 and S3 hold the command. S2 deposes S1 but cannot win the election. Later S3 becomes leader. */
 const deposedWithPendingCommand = (operation: KvOperation, leaderlessMs = LEADERLESS_MS): Scenario => ({
   ...threeServers,
@@ -506,7 +509,7 @@ test('does not report failure for a command that may still commit', async () => 
     forwardedTwice,
     duplicateAfterRejection,
   ])
-    await simulate({ scenario, checkers, seeds: 2 });
+    await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
 });
 
 /** The operation executes but its reply is lost. Another client writes before a reply gets through. */
@@ -571,11 +574,37 @@ const simultaneousReplies: Scenario = {
   ],
 };
 
+/** S1's delayed reply to an earlier read arrives after C1 has completed that read elsewhere and started another. */
+const lateReply = (loseLeader: ScriptStep): Scenario => ({
+  ...threeServers,
+  network: fixedDelay,
+  name: 'the reply to an earlier read arrives after the client has started its next read',
+  script: [
+    ...startWithBothClients,
+    note('what S1 answers to C1 is held back'),
+    ...hold(['S1'], ['C1']),
+    submit('C1', read('x')),
+    wait(OPERATION_MS),
+    loseLeader,
+    ...takeOver('S2'),
+    submit('C2', write('x', 1)),
+    wait(FAILOVER_MS),
+    note('C1 reads again, and the old answers arrive'),
+    submit('C1', read('x')),
+    wait(1),
+    release,
+    wait(OPERATION_MS),
+    ...healAll,
+  ],
+});
+
 test('executes an operation once, even if the client retries', async () => {
   for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost])
-    await simulate({ scenario, checkers, seeds: 4 });
-  await simulate({ scenario: deposedWithPendingCommand(cas('x', 0, 1), 50), checkers, seeds: 2 });
-  await simulate({ scenario: simultaneousReplies, checkers, seeds: 2 });
+    await simulate({ scenario, checkers: clientCheckers, seeds: 4 });
+  await simulate({ scenario: deposedWithPendingCommand(cas('x', 0, 1), 50), checkers: clientCheckers, seeds: 2 });
+  await simulate({ scenario: simultaneousReplies, checkers: clientCheckers, seeds: 2 });
+  // A crashed leader can't serve the stale reads that step 5 is about.
+  await simulate({ scenario: lateReply({ do: 'crash', node: 'S1' }), checkers: clientCheckers, seeds: 1 });
 });
 
 /** The leader commits the operation and crashes before a reply gets through. A long period without a leader follows. */
@@ -600,7 +629,7 @@ const leaderCrashesAfterCommit: Scenario = {
 };
 
 test('does not report failure when an earlier attempt got no reply', () =>
-  simulate({ scenario: leaderCrashesAfterCommit, checkers, seeds: 3 }));
+  simulate({ scenario: leaderCrashesAfterCommit, checkers: clientCheckers, seeds: 3 }));
 
 const allRepliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
@@ -634,7 +663,7 @@ const neverArrives = (operation: KvOperation): Scenario => ({
 
 test('reports an operation as unknown when no reply arrives', async () => {
   for (const scenario of [allRepliesLost(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
-    await simulate({ scenario, checkers, seeds: 2 });
+    await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
 });
 
 // Progress.
@@ -721,13 +750,13 @@ const staleLeaderHint: Scenario = {
 };
 
 test('makes progress with a majority and catches up after a partition', async () => {
-  await simulate({ scenario: leaderInMinority, checkers, seeds: 3 });
+  await simulate({ scenario: leaderInMinority, checkers: clientCheckers, seeds: 3 });
   await simulate({
     scenario: leaderLost('the leader crashes and stays down; its client keeps sending writes', {
       do: 'crash',
       node: 'S1',
     }),
-    checkers,
+    checkers: clientCheckers,
     seeds: 2,
   });
   await simulate({
@@ -735,10 +764,10 @@ test('makes progress with a majority and catches up after a partition', async ()
       'the leader is partitioned from the other servers, but its client can still reach it',
       partition([['S1'], ['S2', 'S3']]),
     ),
-    checkers,
+    checkers: clientCheckers,
     seeds: 2,
   });
-  await simulate({ scenario: staleLeaderHint, checkers, seeds: 1 });
+  await simulate({ scenario: staleLeaderHint, checkers: clientCheckers, seeds: 1 });
 });
 
 // Combined faults.
@@ -795,32 +824,8 @@ const driftingClocks: Scenario = {
   clockRates: { S1: 0.8, S2: 1.2, S3: 1, S4: 0.9, S5: 1.1 },
 };
 
-/** S1's delayed reply to an earlier read arrives after C1 has completed that read elsewhere and started another. */
-const lateReply: Scenario = {
-  ...threeServers,
-  network: fixedDelay,
-  name: 'the reply to an earlier read arrives after the client has started its next read',
-  script: [
-    ...startWithBothClients,
-    note('what S1 answers to C1 is held back'),
-    ...hold(['S1'], ['C1']),
-    submit('C1', read('x')),
-    wait(OPERATION_MS),
-    partition([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] }),
-    ...takeOver('S2'),
-    submit('C2', write('x', 1)),
-    wait(FAILOVER_MS),
-    note('C1 reads again, and the old answers arrive'),
-    submit('C1', read('x')),
-    wait(1),
-    release,
-    wait(OPERATION_MS),
-    ...healAll,
-  ],
-};
-
 test('stays linearizable despite crashes, partitions and message loss', async () => {
-  await simulate({ scenario: lateReply, checkers, seeds: 1 });
+  await simulate({ scenario: lateReply(partition([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] })), checkers, seeds: 1 });
   await simulate({ scenario: randomFaults, checkers, seeds: 6 });
   await simulate({ scenario: driftingClocks, checkers, seeds: 6 });
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));

@@ -1,12 +1,13 @@
-import { explore, logOf, raftRules, staleFields, test } from '#harness/suite';
+import { explore, logOf, raftRules, staleFields, table, test } from '#harness/suite';
+import { writeAtLeaderRow } from './rows.ts';
 
 const initialState = { currentTerm: 1, log: logOf(1) };
 
 /**
  * S1 was elected long ago. Messages may now be lost, and S2 may start an election unless it has recently heard from S1.
  */
-test('stays linearizable in every order of events', () =>
-  explore({
+test('stays linearizable in every order of events', async () => {
+  await explore({
     name: 'one client writes and another reads, while S2 may replace S1 as leader without S1 noticing',
     servers: 3,
     clients: 2,
@@ -37,4 +38,7 @@ test('stays linearizable in every order of events', () =>
     anyTimerBut: ['election', 'heartbeat'],
     stale: staleFields,
     statesMax: 100_000,
-  }));
+  });
+  // A history without results is linearizable too. No goal can require a result, because a client may try any server.
+  await table({ rule: raftRules.requests, rows: [writeAtLeaderRow] });
+});

@@ -1,4 +1,4 @@
-import { canonicalText, logOf, type CallOutcome, type Row } from '#harness/suite';
+import { allOf, canonicalText, logOf, type CallOutcome, type Row } from '#harness/suite';
 import type {
   Command,
   KvOperation,
@@ -117,6 +117,26 @@ export const requestRow = ({ name, state, requests, check, because }: RequestExa
   check,
   because,
 });
+
+/** Also the good case of tests that a store could pass by doing nothing. */
+export const writeAtLeaderRow = requestRow({
+  name: 'a write at the leader',
+  state: leaderState,
+  requests: [fromClient('C1', 4, write('x', { a: [1, 2] }))],
+  check: allOf(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), noEarlyResult),
+  because: 'A write is appended as a put with its clientId and seq. The client gets a reply only after it is applied.',
+});
+
+/** The value of the key k1 in `leaderState`. */
+export const storedValue = (logOf(1)[0]?.command as Extract<Command, { op: 'put' }>).value;
+
+/** A read may get its reply later, or an error that isn't a result. But a result must be the key's value. */
+export const readsStoredValue: Check = (outcomes) => {
+  const reply = asReply(last(outcomes).result);
+  return reply && noEarlyResult(outcomes) && !isReadOf(storedValue)(reply)
+    ? `it replied ${stringify(reply)}, but the key holds ${stringify(storedValue)}`
+    : undefined;
+};
 
 // Replies to clients.
 

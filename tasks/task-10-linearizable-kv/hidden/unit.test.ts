@@ -17,27 +17,23 @@ import {
   notLeaderRow,
   ok,
   read,
+  readsStoredValue,
   replyRow,
   requestRow,
   specRow,
+  storedValue,
   stringify,
   successRow,
   unknownOutcome,
   write,
+  writeAtLeaderRow,
 } from './rows.ts';
 
 test('appends each write and cas with its clientId and seq', async () => {
   await table({
     rule: raftRules.requests,
     rows: [
-      requestRow({
-        name: 'a write at the leader',
-        state: leaderState,
-        requests: [fromClient('C1', 4, write('x', { a: [1, 2] }))],
-        check: allOf(appends({ op: 'put', key: 'x', value: { a: [1, 2] }, clientId: 'C1', seq: 4 }), noEarlyResult),
-        because:
-          'A write is appended as a put with its clientId and seq. The client gets a reply only after it is applied.',
-      }),
+      writeAtLeaderRow,
       requestRow({
         name: 'a cas at the leader',
         state: leaderState,
@@ -53,35 +49,22 @@ test('appends each write and cas with its clientId and seq', async () => {
         because: 'Keys and values can be any JSON value, including 0.',
       }),
       requestRow({
-        name: 'a write at a follower',
-        state: followerState,
-        requests: [fromClient('C1', 4, write('x', 1))],
-        check: allOf(appends(), noEarlyResult),
-        because: 'Only the leader appends. A follower redirects the client to the leader or forwards the request.',
-      }),
-      requestRow({
-        name: 'a write at a server that knows of no leader',
-        state: { ...followerState, leaderId: null },
-        requests: [fromClient('C1', 4, write('x', 1))],
-        check: allOf(appends(), noEarlyResult),
-        because: 'This server knows of no leader, so it must not append the command or return a result.',
+        name: 'a write of the value that the key already holds',
+        state: leaderState,
+        requests: [fromClient('C1', 4, write('k1', storedValue))],
+        check: allOf(appends({ op: 'put', key: 'k1', value: storedValue, clientId: 'C1', seq: 4 }), noEarlyResult),
+        because: 'Every write must be proposed, even if it seems to change nothing.',
       }),
     ],
   });
   await sample(anyUpdates, 20);
 });
 
-test('does not serve a read from local state alone', () =>
+test('answers no request from local state alone', () =>
   table({
     rule: raftRules.freshReads,
     rows: [
-      requestRow({
-        name: 'a read at a follower',
-        state: followerState,
-        requests: [fromClient('C1', 1, read('k1'))],
-        check: noEarlyResult,
-        because: 'A follower must not serve a read from its own state, which may be stale.',
-      }),
+      writeAtLeaderRow,
       requestRow({
         name: 'a read at a leader that has received no messages for ten seconds',
         state: leaderState,
@@ -160,6 +143,43 @@ test("converts a command's outcome into the client's reply", async () => {
     ],
   });
   await sample(anyOutcome, 25);
+  // These requests of step 2 may be answered at once, which takes `toReply`.
+  await table({
+    rule: raftRules.replies,
+    rows: [
+      requestRow({
+        name: 'a write at a follower',
+        state: followerState,
+        requests: [fromClient('C1', 4, write('x', 1))],
+        check: allOf(appends(), noEarlyResult),
+        because: 'Only the leader appends. A follower redirects the client to the leader or forwards the request.',
+      }),
+      requestRow({
+        name: 'a write at a server that knows of no leader',
+        state: { ...followerState, leaderId: null },
+        requests: [fromClient('C1', 4, write('x', 1))],
+        check: allOf(appends(), noEarlyResult),
+        because: 'This server knows of no leader, so it must not append the command or return a result.',
+      }),
+      tagged(
+        'follower-read',
+        requestRow({
+          name: 'a read at a follower',
+          state: followerState,
+          requests: [fromClient('C1', 1, read('k1'))],
+          check: noEarlyResult,
+          because: 'A follower must not serve a read from its own state, which may be stale.',
+        }),
+      ),
+      requestRow({
+        name: 'a read at the leader',
+        state: leaderState,
+        requests: [fromClient('C1', 1, read('k1'))],
+        check: readsStoredValue,
+        because: 'The result of a read is the value of its key.',
+      }),
+    ],
+  });
 });
 
 const operations: readonly (readonly [name: string, operation: KvOperation])[] = [
@@ -191,6 +211,14 @@ test('returns a definite error only when the outcome is certain', () =>
       ...operations.map(([name, operation]) => notLeaderRow(`${name} at a server that does not lead`, operation, 'S2')),
       ...operations.map(([name, operation]) =>
         notLeaderRow(`${name} at a server that knows of no leader`, operation, null),
+      ),
+      replyRow(
+        'the state machine rejected a cas',
+        cas('x', 1, 2),
+        failed('another value'),
+        isErrorCode(20, 22),
+        'error 22',
+        'This cas was executed and changed nothing, so its error is definite.',
       ),
     ],
   }));

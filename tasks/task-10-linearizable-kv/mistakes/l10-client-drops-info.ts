@@ -31,6 +31,7 @@ export const mistake: Mistake = {
       'definite errors. In every other case, including timeouts, return info.',
   ],
   source: 'Herlihy & Wing 1990, §2',
+  step: 4,
   affects: ['perform'],
   signals: [
     {
@@ -47,6 +48,12 @@ export const mistake: Mistake = {
         clients.operations.some(
           ({ attempts, outcome }) => outcome?.type === 'fail' && attempts.some(({ reply }) => reply === undefined),
         ),
+    },
+    {
+      kind: 'rule',
+      weight: 0,
+      says: 'the client reported an outcome that it could not know',
+      seen: ({ broke }) => broke('OUTCOME'),
     },
   ],
 };

@@ -23,6 +23,7 @@ export const mistake: Mistake = {
       'because the forwarded message may be duplicated.',
   ],
   source: 'Raft §8; Maelstrom, protocol.md',
+  step: 3,
   affects: ['toReply', 'onRequest'],
   signals: [
     {

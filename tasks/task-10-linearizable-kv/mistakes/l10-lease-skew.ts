@@ -34,6 +34,7 @@ export const mistake: Mistake = {
       'ctx.now() - state.heardAtMs is below electionTimeoutMsMin.',
   ],
   source: 'Thesis §4.2.3, §6.4.1',
+  step: 5,
   affects: ['onRequest'],
   signals: [
     {

@@ -36,6 +36,7 @@ export const mistake: Mistake = {
       'a majority has replied in your term.',
   ],
   source: 'Raft §8; thesis §6.4',
+  step: 5,
   affects: ['onRequest'],
   signals: [
     {
@@ -43,7 +44,8 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a server replies to a read without hearing from any other server',
       seen: ({ rows }) =>
-        rows({ test: 'answers no read from one server’s memory alone', kind: 'premature-reply' }).length > 0,
+        rows({ test: 'answers no read from one server’s memory alone', kind: 'premature-reply' }).length > 0 ||
+        rows({ tag: 'follower-read', kind: 'premature-reply' }).length > 0,
     },
     {
       kind: 'trace',

@@ -20,6 +20,7 @@ export const mistake: Mistake = {
       'those two fields to detect duplicates.',
   ],
   source: 'Raft §8; thesis §6.3',
+  step: 2,
   affects: ['onRequest'],
   signals: [
     {

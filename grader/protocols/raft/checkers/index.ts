@@ -4,6 +4,7 @@ import { applyOrder } from './apply-order.ts';
 import { commitMonotonic } from './commit-monotonic.ts';
 import { isRaftStep } from './committed-history.ts';
 import { compactionMonotonic } from './compaction-monotonic.ts';
+import { clientOutcomes } from './client-outcomes.ts';
 import { definiteErrors } from './definite-errors.ts';
 import { durability } from './durability.ts';
 import { electionSafety } from './election-safety.ts';
@@ -64,7 +65,7 @@ const invariants = {
 } as const satisfies Record<string, Checker>;
 
 /** Checkers of client-visible behaviour, for clusters with client nodes. */
-const clientCheckers = { DEFINITE: definiteErrors, LIN: linearizability() };
+const clientCheckers = { DEFINITE: definiteErrors, OUTCOME: clientOutcomes, LIN: linearizability() };
 
 /** All Raft checkers. The server invariants are wrapped to ignore client nodes. */
 export const raftCheckers: Readonly<Record<keyof typeof invariants | keyof typeof clientCheckers, Checker>> = {

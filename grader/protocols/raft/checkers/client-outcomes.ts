@@ -1,0 +1,91 @@
+import { isKvRequest, requestIdOf, type KvOutcome, type KvReply } from '../../../harness/node/kv.ts';
+import { isClient, type NodeId } from '../../../harness/node/node.ts';
+import { Broken } from '../../../harness/trace/checker.ts';
+import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import type { ApplyResult } from '../parts.ts';
+import type { Index } from '../state.ts';
+import type { RaftTypes } from '../trace-types.ts';
+
+interface Operation {
+  readonly client: NodeId;
+  /** The ids of the writes and cas requests that the client sent for it. */
+  readonly requests: readonly string[];
+  readonly hasSuccessReply?: true;
+  readonly hasFailed?: true;
+  readonly executed?: { readonly node: NodeId; readonly index: Index };
+}
+
+type Operations = readonly Operation[];
+
+/**
+ * Checks a client's report against its replies and the log. Unlike linearizability, this needs no read, so shrinking
+ * can't turn a client's bug into a server's stale read.
+ */
+export const clientOutcomes = defineChecker<RaftTypes, Operations>({
+  id: 'OUTCOME',
+  name: 'A client reports only what it knows',
+  source: 'Raft §8; Herlihy & Wing 1990 §2',
+  initial: [],
+  onStep(operations, { node, event }) {
+    if (!isClient(node)) return operations;
+    if (event.kind === 'client') return [...operations, { client: node, requests: [] }];
+    return event.kind === 'reply' && isSuccess(event.reply)
+      ? updateLatest(operations, ofClient(node), () => ({ hasSuccessReply: true }))
+      : operations;
+  },
+  onSend: (operations, { message }, node) =>
+    isKvRequest(message) && message.type !== 'read'
+      ? updateLatest(operations, ofClient(node), ({ requests }) => ({
+          requests: [...new Set([...requests, requestIdOf(message)])],
+        }))
+      : operations,
+  onApply(operations, { index, entry, result }, node) {
+    if ((result as ApplyResult | undefined)?.ok !== true || entry.command.op === 'get') return operations;
+    // A client may reuse the id of a request that definitely failed, so the id belongs to its latest operation.
+    const id = requestIdOf(entry.command);
+    return updateLatest(
+      operations,
+      ({ requests }) => requests.includes(id),
+      ({ executed = { node, index } }) => ({ executed }),
+    );
+  },
+  onClientReply(operations, { reply }, node) {
+    if (!isClient(node)) return operations;
+    const outcome = reply as KvOutcome | null | undefined;
+    if (outcome?.type === 'fail') return updateLatest(operations, ofClient(node), () => ({ hasFailed: true }));
+    if (outcome?.type !== 'ok' || !isSuccess(outcome.result) || operations.findLast(ofClient(node))?.hasSuccessReply)
+      return operations;
+    return new Broken({
+      summary: `${node} reports that its operation succeeded, but no server has told it so`,
+      got: 'ok',
+      expected: 'a retry, or a report that the outcome is unknown',
+      nodes: [node],
+    });
+  },
+});
+
+const ofClient =
+  (node: NodeId) =>
+  ({ client }: Operation): boolean =>
+    client === node;
+
+const isSuccess = (reply: unknown): boolean => ((reply as KvReply | null | undefined)?.type ?? 'error') !== 'error';
+
+function updateLatest(
+  operations: Operations,
+  matches: (operation: Operation) => boolean,
+  change: (operation: Operation) => Partial<Operation>,
+): Operations | Broken {
+  const at = operations.findLastIndex(matches);
+  const before = operations[at];
+  if (!before) return operations;
+  const operation = { ...before, ...change(before) };
+  const { client, hasFailed, executed } = operation;
+  if (!hasFailed || !executed) return operations.with(at, operation);
+  return new Broken({
+    summary: `${client} reports that its operation failed, but ${executed.node} executes it as entry ${executed.index}`,
+    got: 'fail',
+    expected: 'the result, or a report that the outcome is unknown',
+    nodes: [client, executed.node],
+  });
+}
