@@ -144,6 +144,7 @@ export const mutants = [
   // L16-WEAK-ADVERSARY
   {
     mistake: 'L16-WEAK-ADVERSARY',
+    step: 3,
     edits: [
       {
         find: "        faulty: { S3: { do: 'double-vote' } },\n        script: [{ do: 'connect'",
@@ -166,12 +167,14 @@ export const mutants = [
   },
   {
     mistake: 'L16-WEAK-ADVERSARY',
+    step: 3,
     edits: [
       { find: "        faulty: { S3: { do: 'forge-ack' } },", replace: "        faulty: { S3: { do: 'bit-flip' } }," },
     ],
   },
   {
     mistake: 'L16-WEAK-ADVERSARY',
+    step: 3,
     design: 'automaton',
     second: true,
     edits: [{ find: "    faulty: { S1: { do: 'forge-ack' } },", replace: "    faulty: { S1: { do: 'puppet' } }," }],
@@ -188,6 +191,7 @@ export const mutants = [
   // L16-SUPER-ADVERSARY
   {
     mistake: 'L16-SUPER-ADVERSARY',
+    step: 3,
     edits: [
       {
         find: "        faulty: { S3: { do: 'double-vote' } },\n        script: [{ do: 'connect'",
@@ -198,6 +202,7 @@ export const mutants = [
   },
   {
     mistake: 'L16-SUPER-ADVERSARY',
+    step: 3,
     edits: [
       {
         find: "          { do: 'connect', groups: [['S1'], ['S2', 'S3']] },",
@@ -218,6 +223,7 @@ export const mutants = [
   },
   {
     mistake: 'L16-SUPER-ADVERSARY',
+    step: 3,
     design: 'rules',
     second: true,
     edits: [
@@ -244,14 +250,17 @@ export const mutants = [
   // L16-ALWAYS-HANDLED
   {
     mistake: 'L16-ALWAYS-HANDLED',
+    step: 5,
     edits: [{ find: 'n >= 3 * f + 1', replace: 'f < n' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
+    step: 5,
     edits: [{ find: 'n >= 3 * f + 1', replace: 'n >= 2 * f + 1' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
+    step: 5,
     edits: [{ find: " || (kind === 'bit-flip' && hasChecksum);", replace: ';' }],
   },
   {
@@ -265,12 +274,14 @@ export const mutants = [
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
+    step: 5,
     design: 'automaton',
     second: true,
     edits: [{ find: '[0, 2] : [Infinity, 3];', replace: '[0, 2] : [Infinity, 1];' }],
   },
   {
     mistake: 'L16-ALWAYS-HANDLED',
+    step: 5,
     design: 'rules',
     second: true,
     edits: [{ find: 'Math.floor((system.n - 1) / (isBft ? 3 : 2));', replace: 'Math.floor((system.n - 1) / 2);' }],
@@ -290,34 +301,42 @@ export const mutants = [
   // Bugs without a mistake id.
   {
     about: 'replays a message to its sender too',
+    step: 2,
     edits: [{ find: 'addressTo(recipients, message)', replace: 'addressTo(peers, message)' }],
   },
   {
     about: 'counts a slow replica as one of the f faulty replicas',
+    step: 5,
     edits: [{ find: 'n >= 3 * f + 1', replace: 'n >= 3 * Object.keys(faulty).length + 1' }],
   },
   {
     about: 'treats replaying as an omission',
+    step: 5,
     edits: [{ find: "kind === 'silent' ||", replace: "kind === 'silent' || kind === 'replay' ||" }],
   },
   {
     about: 'requires 3f + 1 servers for Paxos',
+    step: 5,
     edits: [{ find: 'n >= 2 * f + 1', replace: "n >= (protocol === 'raft' ? 2 : 3) * f + 1" }],
   },
   {
     about: 'flips the same bit every time',
+    step: 2,
     edits: [{ find: 'lies.flip(message, count)', replace: 'lies.flip(message, 0)' }],
   },
   {
     about: 'sends only the first of its votes',
+    step: 2,
     edits: [{ find: 'lies.votesFor(message)', replace: 'lies.votesFor(message).slice(0, 1)' }],
   },
   {
     about: 'replays replies too',
+    step: 2,
     edits: [{ find: 'return [reply];', replace: "return behaviour.do === 'replay' ? [reply, reply] : [reply];" }],
   },
   {
     about: 'sends none of the program’s messages when it forges acknowledgements',
+    step: 2,
     edits: [
       {
         find: 'default:\n        return [message];',
@@ -327,22 +346,27 @@ export const mutants = [
   },
   {
     about: 'flips the same bit of every reply',
+    step: 2,
     edits: [{ find: 'lies.flip(reply, count)', replace: 'lies.flip(reply, 0)' }],
   },
   {
     about: 'treats an empty signed value as no value',
+    step: 1,
     edits: [{ find: 'if (first && first.value', replace: 'if (first?.value && first.value' }],
   },
   {
     about: 'omits the last peer when it replays a client’s message',
+    step: 2,
     edits: [{ find: 'peers.filter((peer) => peer !== from)', replace: 'peers.toSpliced(peers.indexOf(from), 1)' }],
   },
   {
     about: 'equivocates only to the first recipient',
+    step: 2,
     edits: [{ find: '!behaviour.to.includes(to)', replace: 'behaviour.to[0] !== to' }],
   },
   {
     about: 'drops the replies of a slow server',
+    step: 2,
     edits: [
       {
         find: '      default:\n        return [reply];',
@@ -352,6 +376,7 @@ export const mutants = [
   },
   {
     about: 'the checksum covers only the start of a message',
+    step: 4,
     edits: [
       { find: 'checksum: digest(message)', replace: 'checksum: digest(JSON.stringify(message).slice(0, 200))' },
       { find: 'digest(message) === checksum', replace: 'digest(JSON.stringify(message).slice(0, 200)) === checksum' },

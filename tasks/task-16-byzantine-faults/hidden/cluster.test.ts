@@ -1,4 +1,5 @@
 import {
+  ballots,
   expectViolation,
   expectTolerance,
   connect,
@@ -9,6 +10,9 @@ import {
   propose,
   put,
   putOp,
+  requestOf,
+  sendsRow,
+  table,
   test,
   wait,
   type ViolationCase,
@@ -108,8 +112,8 @@ const toleranceCase = (duty: string, behaviour: Behaviour, node: NodeId = 'S4'):
   },
 });
 
-test('cannot break agreement in PBFT with one faulty replica out of four', () =>
-  expectTolerance([
+test('cannot break agreement in PBFT with one faulty replica out of four', async () => {
+  await expectTolerance([
     toleranceCase('be silent', { do: 'silent' }),
     toleranceCase('send only to S2 and S3', { do: 'selective', to: ['S2', 'S3'] }, 'S1'),
     toleranceCase('equivocate, sending S2 conflicting messages', { do: 'equivocate', to: ['S2'] }, 'S1'),
@@ -123,4 +127,20 @@ test('cannot break agreement in PBFT with one faulty replica out of four', () =>
     toleranceCase('vote for every proposal', { do: 'double-vote' }),
     toleranceCase('flip a bit in every message', { do: 'bit-flip' }),
     toleranceCase('replay its own and other replicas’ messages', { do: 'replay' }),
-  ]));
+  ]);
+  // A wrapper that changes nothing can't break PBFT either.
+  await table({
+    rule: faultsRules.shells,
+    rows: [
+      sendsRow({
+        name: 'equivocate: sends S2 a conflicting prepare',
+        protocol: 'pbft',
+        behaviour: { do: 'equivocate', to: ['S2'] },
+        to: 'S2',
+        message: ballots(requestOf('C1', 1, putOp('x', 'a'))).prepare('S4'),
+        leaves: 'a lie',
+        because: 'S2 must receive a conflicting message with a valid signature.',
+      }),
+    ],
+  });
+});

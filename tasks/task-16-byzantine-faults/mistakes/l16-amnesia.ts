@@ -27,6 +27,7 @@ export const mistake: Mistake = {
     'Compare all signed messages with the same `place`, even if the node restarted between them.',
   ],
   source: 'Chandra, Griesemer & Redstone 2007, §5.1; Paxos Made Simple §2.5',
+  step: 1,
   affects: ['classifyFault'],
   signals: [
     {

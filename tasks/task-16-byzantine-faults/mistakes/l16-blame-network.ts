@@ -31,6 +31,7 @@ export const mistake: Mistake = {
     'First filter out `lost`, `arrived`, `garbled`, `unheard` and `accused`. Classify the node using only `sent`, `signed`, `late`, `missed` and `restarted`.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §2; Paxos Made Simple §2.1',
+  step: 1,
   affects: ['classifyFault'],
   signals: [
     {

@@ -26,6 +26,7 @@ export const mistake: Mistake = {
     'Split the history at each restart. A missed message is an omission only if the node sends or signs something later, before it restarts. The node is Byzantine only if it has signed two conflicting messages.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §1',
+  step: 1,
   affects: ['classifyFault'],
   signals: [
     {

@@ -18,6 +18,7 @@ export const mistake: Mistake = {
     'Put one server into `faulty`, and `inject` only from that server. In a shell, send the results of `lies` unchanged. They are already signed, so changing the signer or any field invalidates the signature.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §3, §4',
+  step: 2,
   affects: ['attack', 'byzantine.hears'],
   signals: [
     {

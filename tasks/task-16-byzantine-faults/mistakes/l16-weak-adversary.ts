@@ -29,6 +29,7 @@ export const mistake: Mistake = {
     'Use the helpers in `lies`: `grant` builds a well-formed reply, and `contradict` builds a conflicting message of the same kind. In the attacks, use `double-vote` or `forge-ack`, and cut the link between the two correct servers.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §1, §2',
+  step: 2,
   affects: ['attack', 'byzantine.sends', 'byzantine.hears'],
   signals: [
     {
