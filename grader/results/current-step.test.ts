@@ -29,3 +29,10 @@ test('a course’s test holds a step back if it fails, but not if it stops at a 
   };
   expect(['+- + . -', '+. + . -'].map(stepWithAdded)).toEqual([1, 3]);
 });
+
+test('hidden state is shown before the wrong rows that it causes in the same step', () => {
+  const result = steppedResult('--');
+  const failures = [{ rows: [{ name: 'a row', got: '1' }] }, { finding: 'G-HIDDEN-STATE' }];
+  const tests = result.tests.map((one, i) => ({ ...one, failure: { summary: '', ...failures[i] } }));
+  expect(counterexampleOf({ ...result, tests })?.name).toBe('1.2');
+});

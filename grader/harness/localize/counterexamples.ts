@@ -31,6 +31,8 @@ export function simplestFailure<Test extends Candidate>(task: string, tests: rea
     // A test that also runs the learner's solutions to earlier tasks may fail because of one of those.
     Number(failure.culprits?.includes(task) === false),
     step,
+    // Data outside the state also spoils the step's other tests.
+    Number(failure.finding !== 'G-HIDDEN-STATE'),
     Number(!isExample),
     Number(!failure.rows),
     Number(!failure.cause),
