@@ -14,7 +14,13 @@ const FILE = 'task-01-log-replication/log-replication.ts';
 const reference = read(`solutions/${FILE}`);
 const twoWritten = withStubs(reference, ['makeAppendEntries', 'onAppendEntriesReply']);
 
-beforeAll(() => copyTask(book, 'task-01-log-replication', /^starts each leadership|^stamps a client/));
+/** Only a task without checkpoints gets early checks. */
+function copyWithoutCheckpoints(id: string, only?: RegExp): void {
+  copyTask(book, id, only);
+  book.write(`tasks/${id}/task.json`, read(`tasks/${id}/task.json`).replace(/"checkpoints": ?true,/, ''));
+}
+
+beforeAll(() => copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client/));
 
 async function gradeSource(source: string, ...flags: readonly string[]): Promise<string> {
   book.write(`tasks/${FILE}`, source);
@@ -22,11 +28,11 @@ async function gradeSource(source: string, ...flags: readonly string[]): Promise
 }
 
 test.each([[[]], [['--isolated', '--unsafe']]])(
-  'names the correct functions, without points, with %j',
+  'names the correct functions, also one that earns no points yet, with %j',
   async (flags) => {
     const out = await gradeSource(`// return notWritten("becomeLeader");\n${twoWritten}`, ...flags);
     expect(out).toMatch(
-      / 0 of \d+ points Step 2 of 6: .* Right so far: becomeLeader, onClientCommand\. Next, write makeAppendEntries:/,
+      / 2 of 4 points Step 2 of 6: .* Right so far: becomeLeader, onClientCommand\. Next, write makeAppendEntries:/,
     );
     expect(out).not.toContain('introduction');
   },
@@ -53,14 +59,14 @@ test('names a missing field instead of calling its function right so far', async
 
 test('credits a function that only exhaustive tests call', async () => {
   const file = 'task-13-paxos-safety/paxos-safety.ts';
-  copyTask(book, 'task-13-paxos-safety', /^sees where a promise|^tells which|^finds what two ballots/);
+  copyWithoutCheckpoints('task-13-paxos-safety', /^sees where a promise|^tells which|^finds what two ballots/);
   book.write(`tasks/${file}`, withStubs(read(`solutions/${file}`), ['explain']));
   expect((await grade('13', '--seeds', '1')).out).toContain('Right so far: checkTrace, explore.');
 });
 
 test('does not mix the reference with functions that share private data', async () => {
   const file = 'task-04-state-machine/state-machine.ts';
-  copyTask(book, 'task-04-state-machine');
+  copyWithoutCheckpoints('task-04-state-machine');
   book.write(`tasks/${file}`, read(`tasks/${file}`).replace("notWritten('newMachine')", '{ mine: [] }'));
   expect((await grade('4')).out).toContain('Not testable yet: newMachine. Next, write applyCommand:');
 });

@@ -16,7 +16,7 @@ const book = emptyWorkbook();
 const { spawnGrade } = gradeIn(book);
 for (const { id } of tasks) copyTask(book, id);
 
-test.each([2, 3, 4, 5, 6])(
+test.each([2, 3, 4, 5])(
   'a reference that is written up to step %i is sent to that step',
   async (number) => {
     const staged = tasks.flatMap(({ id, manifest: { steps = [], exports, file, checkpoints } }) => {

@@ -27,7 +27,7 @@ function describeToDo(test: FailedTestResult): string {
   const { rows: [row] = [], violation, summary } = test.failure;
   const { got = violation ?? summary, expected } = row ? describeDifference(row) : {};
   const outcome = expected === undefined ? got.replace(/\.$/, '') : `${got}; expected ${expected}`;
-  return `Still to do: “${row?.name ?? titleOf(test)}”. So far, ${outcome}.`;
+  return `Still to do: “${row?.name ?? titleOf(test)}”. So far: ${outcome}.`;
 }
 
 /** Leaves the mistake and the suspect code of a planned failure to the hints. */

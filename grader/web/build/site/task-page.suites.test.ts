@@ -125,10 +125,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
       state.matchIndex[peer] = 0;
     }`;
     await grade(page, starter.replace("return notWritten('becomeLeader');", firstStep));
-    expect(await text(page, '.result')).toMatch(
-      /^0 of 20 points[^]*Step 1 is right so far[^]*Next, write makeAppendEntries/,
-    );
-    expect(await stepLabel(page, 1)).toBe('Step 1: Start as leader (right so far)');
+    expect(await text(page, '.result')).toMatch(/^2 of 20 points[^]*Step 1 passes[^]*Next, write makeAppendEntries/);
+    expect(await stepLabel(page, 1)).toBe('Step 1: Start as leader (passed)');
     expect(await page.locator('.counterexample').count()).toBe(0);
     await page.getByRole('link', { name: 'Read step 2' }).click();
     expect((await page.getByRole('heading', { name: 'Step 2:' }).boundingBox())?.y).toBeLessThan(viewport.height / 2);
