@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
@@ -7,6 +8,7 @@ import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { releasedTasks } from './released-tasks.ts';
+import { gradeCode } from '../../testing/grade-code.ts';
 
 const book = emptyWorkbook();
 const environment = diskEnvironment();
@@ -23,4 +25,12 @@ test.for(tasks)('%s: every checkpoint is formatted, and has no type error', asyn
     expect.soft(source, file).toBe(formatted.code);
     expect.soft(findTypeErrors(join(book.root, file), environment), file).toEqual([]);
   }
+});
+
+test('task 9’s step 2 accepts a finished file that copies its snapshot only in compact', async () => {
+  const source = readFileSync(join(book.root, 'solutions/task-09-snapshots/snapshots.ts'), 'utf8')
+    .replace('data: structuredClone(', 'data: (')
+    .replace('takeSnapshot(state, ctx), ctx', 'structuredClone(takeSnapshot(state, ctx)), ctx');
+  expect(source).toContain('data: ({');
+  expect((await gradeCode('task-09-snapshots', source)).failure).toBeUndefined();
 });

@@ -470,6 +470,16 @@ const sharesNothingRow: Row = {
   because: 'Later commands must never change the snapshot.',
 };
 
+/** A finished solution may leave the copying to `compact`, which is the only caller of `takeSnapshot`. */
+async function isCopiedByCompact(): Promise<boolean> {
+  for (const row of restartAfterCompactRows) {
+    const { state = {}, calls } = row;
+    const outcomes = await results({ rule: raftRules.snapshotContents, state, calls }).catch(() => undefined);
+    if (!outcomes || row.check?.(outcomes) !== undefined) return false;
+  }
+  return true;
+}
+
 const restoreApplyRestore: Row['calls'] = [
   { call: 'restore' },
   { call: 'parts.channel.onCommitAdvanced', sets: { commitIndex: 26 } },
@@ -509,7 +519,7 @@ test('saves exactly the applied state in a snapshot, and restores it', async () 
         returns: { lastIncludedIndex: 23, lastIncludedTerm: 2 },
         because: 'Entry 23 is the third element of state.log, and has term 2.',
       },
-      sharesNothingRow,
+      ...((await isCopiedByCompact()) ? [] : [sharesNothingRow]),
     ],
   });
   await table({
