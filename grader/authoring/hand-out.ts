@@ -123,10 +123,11 @@ function workbookPoints(tasks: readonly Task[], publishedTasks: readonly Task[])
 
 export function withPublicTests(task: Task): Task {
   const tests = task.manifest.tests.filter(({ suite }) => publicSuitesOf(task.manifest).includes(suite));
-  // A step's example would reveal the name of a withheld test.
-  const steps = task.manifest.steps?.map(({ example, ...step }) =>
-    example !== undefined && tests.some(({ name }) => name === example) ? { ...step, example } : step,
-  );
+  // A step's example would reveal the name of a withheld test, and its question is about that test's run.
+  const steps = task.manifest.steps?.map((step) => {
+    const { example, question: _question, ...withoutExample } = step;
+    return tests.some(({ name }) => name === example) ? step : withoutExample;
+  });
   const published = { ...task, manifest: { ...task.manifest, ...(steps && { steps }), tests } };
   return withPointsWithheld(published, maxPointsOf([task]) - maxPointsOf([published]));
 }

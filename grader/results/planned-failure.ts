@@ -17,9 +17,7 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
   const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));
   if (introduced.length === step.functions.length || (introduced.length > 0 && !hasStub)) return false;
-  // An edition may withhold a trap's example.
-  const example = step.question === undefined ? undefined : tests.find(({ name }) => name === step.example);
-  return shown.verdict === 'fail' && shown === (example ?? shown);
+  return shown.verdict === 'fail' && (step.question === undefined || shown.name === step.example);
 }
 
 /** Whether the most likely mistake is one that the lesson leaves in the code until the current step. */
