@@ -1,5 +1,5 @@
 import { counterexampleOf, failedTestsOf, type FailedTestResult } from './counterexample.ts';
-import type { TaskResult } from './model.ts';
+import type { TaskResult, TestResult } from './model.ts';
 import { testsSoFar } from './current-step.ts';
 
 /** A run that was not shrunk can be too long to follow, however few servers it has. */
@@ -31,7 +31,9 @@ export function featuredRun(result: TaskResult): FeaturedRun | undefined {
   return (isExample ? undefined : runs.find(isSmallerTwin)) ?? { test: shown, hasOtherCause: false };
 }
 
-function isClusterRun({ failure: { rows, servers, events } }: FailedTestResult): boolean {
+/** Whether a test failed in a simulated run. A unit test may have one too, because a row can't see the disk. */
+export function isClusterRun({ failure }: TestResult): boolean {
+  const { rows, servers, events } = failure ?? {};
   return rows === undefined && servers !== undefined && events !== undefined;
 }
 

@@ -11,6 +11,8 @@ import { printMessage } from '../terminal/print-message.ts';
 import type { Session } from '../session.ts';
 import { rerunTests } from './rerun-tests.ts';
 import { titleOf } from '../../results/test-title.ts';
+import { isClusterRun } from '../../results/featured-run.ts';
+import { testsSoFar } from '../../results/current-step.ts';
 
 /**
  * Reproduces a failing run from the task's last grading, for `grade play`. If there is none, prints the reason and
@@ -21,11 +23,16 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
   const last = (await readLastRunOf(session.root, task))?.result;
   const lastResults = last?.tests ?? [];
   const runs = lastResults.filter(
-    (test) => test.suite !== 'unit' && test.failure && test.verdict !== 'grader-error' && !isNotWritten(test),
+    (test) =>
+      (test.suite !== 'unit' || isClusterRun(test)) &&
+      test.failure &&
+      test.verdict !== 'grader-error' &&
+      !isNotWritten(test),
   );
   // Pick the shortest run, as the report does. A whole node's summary has a line per change, so it is no measure.
   const reported = last && isWholeNodeTask(task.id) ? counterexampleOf(last) : undefined;
-  const failed = reported ?? runs.sort((a, b) => scheduleLength(a) - scheduleLength(b))[0];
+  const soFar = runs.filter((test) => last && testsSoFar(last).includes(test) && isClusterRun(test));
+  const failed = reported ?? (soFar.length > 0 ? soFar : runs).sort((a, b) => scheduleLength(a) - scheduleLength(b))[0];
   if (!failed) {
     printMessage(
       session,

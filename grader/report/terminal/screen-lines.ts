@@ -120,7 +120,9 @@ function replayCommands({ rerunArguments, results, featuredRun }: TaskView, show
   );
   if (!run) return [];
   const command = `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`;
-  if (run === shown) return [{ command, does: 'this run, event by event' }];
+  // Without --test, a replay leaves out the unit tests, and includes the later steps.
+  const needsTest = run.isUnitTest || results.some(({ status }) => status === STILL_TO_DO.status);
+  if (run === shown) return [{ command: needsTest ? run.replay : command, does: 'this run, event by event' }];
   const isOnlyRun = results.every((other) => other === run || (other.replay === '' && other.sameAs === null));
-  return [{ command: isOnlyRun ? command : run.replay, does: 'a cluster run that also fails' }];
+  return [{ command: isOnlyRun && !needsTest ? command : run.replay, does: 'a cluster run that also fails' }];
 }

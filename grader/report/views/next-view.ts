@@ -11,6 +11,7 @@ import { taskFolder } from '../../workbook/task-folders.ts';
 import { firstOpenStep, hasCheckpoints, testsSoFar } from '../../results/current-step.ts';
 import type { PlannedView } from './planned-view.ts';
 import { stepsView } from './steps-view.ts';
+import { isClusterRun } from '../../results/featured-run.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
@@ -35,7 +36,8 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   const replay = { command: `npx grade replay ${rerunArgumentsOf(result)} --seed ${seed}`, does: 'the same run again' };
   const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'play it by hand, or another way' };
   const canPlay =
-    playableTasks().includes(task) && failed.some(({ suite, failure }) => suite !== 'unit' && !failure?.rows);
+    playableTasks().includes(task) &&
+    failed.some((test) => isClusterRun(test) || (test.suite !== 'unit' && !test.failure?.rows));
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
   const replays = seed === undefined ? [] : [replay];
   return {

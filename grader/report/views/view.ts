@@ -113,6 +113,7 @@ export interface TestView {
   /** The command that replays the failing run; empty if there is no run. */
   readonly replay: string;
   readonly seed: number | null;
+  readonly isUnitTest: boolean;
   /** The earlier test that shows the same failure in full. */
   readonly sameAs: { readonly name: string; readonly anchor: string } | null;
 }
@@ -324,6 +325,7 @@ function testView(test: TestResult, anchor: string): TestView {
     failure: null,
     replay: '',
     seed: test.failure?.seed ?? null,
+    isUnitTest: test.suite === 'unit',
     sameAs: null,
   };
 }
