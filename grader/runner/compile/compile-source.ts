@@ -65,7 +65,7 @@ export async function compileSource(target: CompileTarget, source: string): Prom
       form === 'script'
         ? JSON.stringify(await toScript(module.code, module.map, displayPath))
         : withSourceMap(module, task.submission);
-    const partlyWritten = task.manifest.checkpoints ? undefined : findPartlyWritten(compiled.code, task.manifest);
+    const partlyWritten = findPartlyWritten(compiled.code, task.manifest);
     const found = program && findPortabilityProblem(program, compiled.map);
     const remark = found && `${displayPath}:${found.line}:${found.column}: ${found.description}.`;
     return {

@@ -58,7 +58,8 @@ export async function prepareUnits(
       isReference,
       submission: url,
       own,
-      partlyWritten,
+      // With checkpoints, no test needs the reference in place of a stub.
+      partlyWritten: manifest.checkpoints ? undefined : partlyWritten,
       suites: [],
     })),
     problems: new Map(compiled.flatMap(({ problem }, unit) => (problem ? [[unit, problem] as const] : []))),
