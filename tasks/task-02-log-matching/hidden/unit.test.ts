@@ -452,6 +452,11 @@ test('stores the entries of an accepted message', () =>
     rows: [
       { ...firstEntryRow, because: 'A follower must store the entries of a message that it accepts.' },
       row({
+        ...deposedLeader,
+        leaves: { log: logOf(1, 2) },
+        because: 'The old leader must replace its own conflicting entry.',
+      }),
+      row({
         name: 'log (f) of Raft Fig. 7; the message carries only entries 4 and 5',
         initialState: { currentTerm: 7, log: [...figure7.f] },
         message: appendFromLog(figure7.leader, { term: 8, prevLogIndex: 3, count: 2 }),
@@ -496,11 +501,6 @@ test('stores the entries of an accepted message', () =>
         .filter((example) => !hasKnownEntries(example))
         .map(aboutLog('Only an accepted message stores its entries. They replace everything after prevLogIndex.')),
       ...heartbeatRows.map(aboutLog('An empty heartbeat must not add or delete any entries after prevLogIndex.')),
-      row({
-        ...deposedLeader,
-        leaves: { log: logOf(1, 2) },
-        because: 'The old leader must replace its own conflicting entry.',
-      }),
       {
         ...row({
           name: 'a message carries 100 entries',
