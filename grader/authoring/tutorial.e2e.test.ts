@@ -69,6 +69,7 @@ test('the tutorial adds a test and a mistake to a shipped task', async () => {
     JSON.stringify({
       ...manifest,
       reaches: [],
+      checkpoints: false,
       tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)),
     }),
   );

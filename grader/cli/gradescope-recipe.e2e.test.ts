@@ -50,6 +50,12 @@ test('the recipe grades a download, and shows nothing of the withheld tests', ()
 });
 
 test('diagnoses the submitted file, not the workbook’s starter', async () => {
+  // Without the passing rows of the earlier steps, a change in quorumMatch would look like a repair.
+  copyTask(
+    book,
+    'task-03-commitment',
+    /^finds the highest|^compares|^counts|^never takes|^commits earlier|by counting/,
+  );
   const { out } = await grade('3', '--submission', 'submission', '--isolated', '--unsafe', '--seeds', '1', '--json');
   const { tasks } = JSON.parse(out) as { tasks: [TaskResult] };
   expect(faulty.split('\n')[(tasks[0].cause?.line ?? 0) - 1]).toContain('function nextCommitIndex');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { copyTask } from '../testing/copy-task.ts';
 import { withStubs } from '../testing/partly-written.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
@@ -20,7 +20,10 @@ function copyWithoutCheckpoints(id: string, only?: RegExp): void {
   book.write(`tasks/${id}/task.json`, read(`tasks/${id}/task.json`).replace(/"checkpoints": ?true,/, ''));
 }
 
-beforeAll(() => copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client/));
+const copyTwoTests = () =>
+  copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client/);
+
+beforeAll(copyTwoTests);
 
 async function gradeSource(source: string, ...flags: readonly string[]): Promise<string> {
   book.write(`tasks/${FILE}`, source);
@@ -50,6 +53,8 @@ test('warns about a mistake in a function that calls a stub', async () => {
 });
 
 test('names a missing field instead of calling its function right so far', async () => {
+  copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client|^heeds/);
+  onTestFinished(copyTwoTests);
   const source = withStubs(reference, ['onAppendEntriesReply']).replace(/leaderCommit: [^,]*,/, '');
   const out = await gradeSource(source);
   expect(out).toMatch(/! log-replication\.ts:\d+: your AppendEntries has no leaderCommit\./);

@@ -6,6 +6,7 @@ import type { TaskResult } from '../../../../results/model.ts';
 import { emptyWorkbook } from '../../../../testing/workbook.ts';
 import { discover } from '../../../../workbook/discover.ts';
 import type { Sources } from '../../../site/book.ts';
+import { withoutPlaceInLesson } from '../../../../cli/actions/place-in-lesson.ts';
 
 /** Grades tasks in one command, and returns their stored results. `seeds` is as in `--seeds`. */
 export type GradeTasks = (ids: readonly string[], sources: Sources, seeds?: number) => Promise<readonly TaskResult[]>;
@@ -26,7 +27,8 @@ export async function gradeInTerminal(repository: string): Promise<GradeTasks> {
       ids.map(async (id) => {
         const last = await readLastRun(book.root, id);
         if (!last) throw new Error(`No result was stored:\n${out}${err}`);
-        return JSON.parse(JSON.stringify(last.result).replaceAll(book.root, '/workbook')) as TaskResult;
+        const [result] = withoutPlaceInLesson({ tasks: [last.result] }).tasks;
+        return JSON.parse(JSON.stringify(result).replaceAll(book.root, '/workbook')) as TaskResult;
       }),
     );
   };
