@@ -305,7 +305,7 @@ const heartbeatRows: readonly Row[] = [
 ];
 
 /** Step 1 stores nothing, so its tests check only the reply. Steps 2 and 3 run the same rows, and check the log. */
-const onlyReply = ({ leaves: _leaves, check: _check, ...example }: Row): Row => example;
+const onlyReply = (example: Row): Row => ({ ...example, leaves: {}, check: () => undefined });
 
 /** Replaces the reason for a row's reply with the reason for its log. */
 const aboutLog =
