@@ -3,6 +3,7 @@ import type { TaskResult, TestResult } from '../results/model.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
 import type { GradedVariant, Variant } from './variant.ts';
+import { isFailed } from '../results/current-step.ts';
 
 /** Names of the workbook's built-in test suites. */
 export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
@@ -265,10 +266,6 @@ function failingSuites({ tests }: TaskResult): readonly string[] {
 
 function isDiagnosedCorrectly({ mistake, withCode }: MutantCheck): boolean {
   return mistake === withCode;
-}
-
-function isFailed({ verdict }: TestResult): boolean {
-  return verdict !== 'pass' && verdict !== 'not-run' && verdict !== 'grader-error';
 }
 
 function countReached(

@@ -29,9 +29,12 @@ export function isAfterCurrentStep(test: string, previous: SteppedResult | undef
   );
 }
 
-function isOpen(test: TestResult): boolean {
-  const { verdict, added } = test;
-  // A course's own test may need a later step's function.
-  if (added && isNotWritten(test)) return false;
+/** Whether the submission made a test fail, also by reaching a stub. */
+export function isFailed({ verdict }: TestResult): boolean {
   return verdict !== 'pass' && verdict !== 'not-run' && verdict !== 'grader-error';
+}
+
+function isOpen(test: TestResult): boolean {
+  // A course's own test may need a later step's function.
+  return isFailed(test) && !(test.added && isNotWritten(test));
 }

@@ -1,6 +1,6 @@
 import { counterexampleOf } from './counterexample.ts';
 import { firstOpenStep } from './current-step.ts';
-import type { TaskResult } from './model.ts';
+import type { TaskResult, TaskStep } from './model.ts';
 import { firstStepOf } from './step-of-failure.ts';
 
 /**
@@ -21,12 +21,16 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
 }
 
 /** Whether the most likely mistake is one that the lesson leaves in the code until the current step. */
-export function hasPlannedMistake(result: Pick<TaskResult, 'steps' | 'tests' | 'diagnoses'>): boolean {
-  const planned = result.steps?.[(firstOpenStep(result) ?? 0) - 1]?.plannedMistakes ?? [];
+export function hasPlannedMistake(result: TaskResult): boolean {
+  const planned = openStepOf(result)?.plannedMistakes ?? [];
   return planned.includes(result.diagnoses?.[0]?.mistake ?? '');
 }
 
 /** Returns the lesson's question if the current step is a trap. */
 export function trapQuestionOf(result: TaskResult): string | undefined {
-  return result.steps?.[(firstOpenStep(result) ?? 0) - 1]?.question;
+  return openStepOf(result)?.question;
+}
+
+function openStepOf(result: TaskResult): TaskStep | undefined {
+  return result.steps?.[(firstOpenStep(result) ?? 0) - 1];
 }

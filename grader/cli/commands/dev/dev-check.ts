@@ -202,7 +202,7 @@ async function gradeVariants(
     if (run.graderError !== undefined) return { interrupted: false, graderError: run.graderError };
     const { diagnoseVariants, pairVariants } = await import('../../../authoring/diagnose-variants.ts');
     graded.push(
-      ...(options.untilFailure
+      ...(mode === 'killOnly' || mode === 'verdictsOnly'
         ? pairVariants(group, run)
         : await diagnoseVariants(session.root, group, run, prepared.mistakes, options)),
     );
