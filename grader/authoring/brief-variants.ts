@@ -24,7 +24,7 @@ export function briefVariants(variants: readonly Variant[]): readonly Variant[] 
   ];
 }
 
-/** A mutant with a step runs only that step. The other suites still follow `firstSuite`, so an outdated one only costs time. */
+/** A mutant with a step runs only that step's tests. `firstSuite` only orders them, so a wrong one only costs time. */
 function asKillOnly(variant: Variant): Variant {
   const { task, firstSuite, step } = variant;
   const tests = task.manifest.tests.toSorted((a, b) => Number(b.suite === firstSuite) - Number(a.suite === firstSuite));

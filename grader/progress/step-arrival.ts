@@ -6,8 +6,8 @@ import { hasPlannedMistake, mayBePlannedFailure, trapQuestionOf } from '../resul
 import { isNotWritten } from '../results/is-not-written.ts';
 
 /**
- * A file can't tell a step that is not begun from one that is wrong. So its failure counts as planned in the first
- * grading that reaches the step, and until the learner works on it.
+ * Test results alone can't distinguish a step that is not begun from one that is wrong. A failure therefore counts as
+ * planned from the first grading that reaches its step until the learner works on that step.
  */
 export function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   if (!mayBePlannedFailure(result)) return result;
@@ -25,7 +25,7 @@ export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProg
 function hasArrived(result: TaskResult, stored: TaskProgress | undefined): boolean {
   const [previous, current] = [stored?.step?.number, stepOf(result)];
   if (previous === current - 1) return true;
-  // Earlier versions stored no step. There, only a gain in points suggests a new one.
+  // Earlier versions stored no step. Without one, a gain in points counts as reaching a new step.
   const isFurther = previous === undefined ? (stored?.last ?? 0) < result.points : previous < current;
   // A learner who has written several steps at once may have written this one too.
   const passesNone = result.tests.every(({ step, verdict }) => step !== current || verdict !== 'pass');
@@ -36,7 +36,10 @@ function stepOf(result: TaskResult): number {
   return firstOpenStep(result) ?? (result.steps?.length ?? 0) + 1;
 }
 
-/** Any edit begins an ordinary step. A trap keeps its answer while the run stays the same, so that adding a print is safe. */
+/**
+ * Returns a key that changes once the learner works on the step: normally the file's hash. A trap uses its failure
+ * instead, so that adding a print doesn't reveal the mistake.
+ */
 function identifyFailure(result: TaskResult, sourceHash: string): string {
   if (trapQuestionOf(result) === undefined) return sourceHash;
   const { during, summary, got } = counterexampleOf(result)?.failure ?? {};

@@ -20,7 +20,7 @@ export function testsSoFar(result: SteppedResult): readonly TestResult[] {
   return result.tests.filter(({ step = Infinity }) => step <= current);
 }
 
-/** Whether a test comes after the step that the previous grading reached, so that its failure may be no news. */
+/** Whether a test comes after the step that the previous grading reached, so that its failure may be expected. */
 export function isAfterCurrentStep(test: string, previous: SteppedResult | undefined): boolean {
   return (
     previous !== undefined &&

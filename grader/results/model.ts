@@ -203,7 +203,7 @@ export interface TaskResult {
   readonly counterexample?: string;
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
   readonly isPlannedFailure?: true;
-  /** Likewise: the line of the lesson at which the current step begins. */
+  /** For a learner's own reports: the line of the lesson at which the current step begins. */
   readonly lessonLine?: number;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
@@ -290,7 +290,10 @@ export interface TaskProgress {
   readonly last: number;
   /** The SHA-256 of the file that earned `last`, if recorded. */
   readonly sourceHash?: string;
-  /** The step that the last run reached, or one more than the last step. `plannedFailure` identifies an unbegun one's failure. */
+  /**
+   * The current step after the last run; one more than the last step if all pass. `plannedFailure` is set while the
+   * step is not begun, and identifies its failure.
+   */
   readonly step?: { readonly number: number; readonly plannedFailure?: string };
   /** Marks the learner's current task. */
   readonly here?: true;

@@ -17,6 +17,8 @@ const HEADER = /^(?:\/\/.*\n)+\n/;
 const EDIT_MARKER = '<<edit>>';
 const MARKER_UNDER_COMMENTS = new RegExp(String.raw`(?:^ *(?://|/\*\*|\*).*\n)+(?= *${EDIT_MARKER})`, 'm');
 const MARKER_LINE = new RegExp(String.raw`^ *${EDIT_MARKER}\n`, 'm');
+/** Blank lines that a deletion leaves: repeated ones, and those at the start or end of a block. */
+const EXTRA_BLANK_LINES = /(?<=\n\n|\{\n)\n+|\n(?=\n *\})/g;
 
 export interface Checkpoints {
   /** The file after each step: only stubs at index 0, and the reference's code at the end. */
@@ -68,5 +70,5 @@ async function applyEdit(source: string, { find, replace }: Edit, place: string)
   const code = marked.code.replace(MARKER_UNDER_COMMENTS, '');
   return (replace === '' ? code.replace(MARKER_LINE, '') : code)
     .replace(EDIT_MARKER, () => replace)
-    .replaceAll(/(?<=\n\n|\{\n)\n+|\n(?=\n *\})/g, '');
+    .replaceAll(EXTRA_BLANK_LINES, '');
 }

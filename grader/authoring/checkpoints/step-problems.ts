@@ -86,7 +86,7 @@ export function mistakeStepProblems(
       .filter((mistake) => mistake.task === id && mistake.step !== undefined && !isTested(mistake))
       .map(
         ({ file, step }) =>
-          `${file}: none of its mutants fits checkpoint ${step}. Give one of the reference's \`checkpointEdits\`.`,
+          `${file}: none of its mutants fits checkpoint ${step}. Add \`checkpointEdits\` to one of its mutants of the reference.`,
       ),
     ...(manifest.steps ?? [])
       .flatMap(({ plannedMistakes = [] }) => plannedMistakes)

@@ -4,7 +4,7 @@ import type { Checkpoints } from './load-checkpoints.ts';
 import { withBodies } from './rewrite-source.ts';
 import type { Variant } from '../variant.ts';
 
-/** A variant whose file is not written yet. */
+/** A variant whose code is not yet saved in a file. */
 export type DraftVariant = Omit<Variant, 'task'> & { readonly code: string };
 
 const CONSTANTS = ['0', 'true', 'false', 'null', '[]', '{}', 'arguments[0]', 'arguments[1]'];

@@ -6,7 +6,7 @@ import type { Results, RunResult, TaskResult } from '../../results/model.ts';
 import type { Session } from '../session.ts';
 import { readLesson } from './read-walkthrough.ts';
 
-/** Adds what only the learner's own reports use. Call it before the result is saved, because it reads the previous one. */
+/** Adds `isPlannedFailure` and `lessonLine`. Call it before saving the result, because it reads the stored progress. */
 export async function withPlaceInLesson(
   { root, loadTasks }: Session,
   run: RunResult,
@@ -27,7 +27,7 @@ export async function withPlaceInLesson(
   return { ...run, tasks: run.tasks.map(place) };
 }
 
-/** For output that depends only on the code, and hides nothing. */
+/** Removes both fields, because result formats must not depend on earlier gradings or hide a diagnosis. */
 export function withoutPlaceInLesson<Run extends Results>(run: Run): Run {
   return { ...run, tasks: run.tasks.map(({ isPlannedFailure: _planned, lessonLine: _line, ...result }) => result) };
 }

@@ -15,7 +15,7 @@ export interface StepObserver {
   onEffect(effect: Effect): void;
   /** Called if `ctx.reply` has no request to answer. */
   onLostReply?(): void;
-  /** Called when `ctx.rpc` or `ctx.execute` starts. The result is called if its promise is rejected. */
+  /** Called when `ctx.rpc` or `ctx.execute` starts. Returns a callback to run if that call fails. */
   onAsyncCall?(): () => void;
 }
 

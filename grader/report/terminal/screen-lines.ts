@@ -35,7 +35,7 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
   ];
 }
 
-/** A step that is not begun is good news. A trap also shows its run, and ends with the lesson's question. */
+/** Formats the report of a step that is not begun. A trap also shows its run, and ends with the lesson's question. */
 function plannedBlocks(
   task: TaskView,
   { notice, question }: PlannedView,
@@ -48,7 +48,7 @@ function plannedBlocks(
   const shown = counterexample && results[counterexample.testIndex];
   const all = [...next.commands, ...(shown ? replayCommands(task, shown) : [])];
   const commands = nextLines({ sentence: '', commands: hasKeys ? all.slice(0, 1) : all }, options);
-  const news = [...wrapAfter('  ', steps.goodNews, width).map(paint.good), ...wrapAfter('  ', notice, width)];
+  const news = [...wrapAfter('  ', steps.passingSentence, width).map(paint.good), ...wrapAfter('  ', notice, width)];
   if (!counterexample) return reportParagraphs([...stepListLines(steps, options), '', ...news, ...commands]);
   return [
     { kind: 'step', section: 'the step', lines: wrapAfter('', steps.heading, width) },

@@ -103,7 +103,7 @@ export function watchFooterLines(
   const count = (change: VerdictChange): number =>
     tests.filter((test) => classifyChange(before.get(test.name), test) === change).length;
   const [fixed, passing] = [count('fixed'), count('passes')];
-  // A later step's test may pass by chance until a correct step exposes it.
+  // A later step's test may have passed by chance, and fail now although the new code is correct.
   const broken = result.isPlannedFailure || hasNoFailure(result) ? 0 : count('broken');
   const changes = [
     ...(fixed > 0 ? [`${plural(fixed, 'test')} fixed`] : []),

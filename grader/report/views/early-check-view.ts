@@ -26,7 +26,7 @@ export function earlyCheckView(result: TaskResult): EarlyCheckView {
   return { status: escapeText(statusOf(tests, typeSlips)), warning: [] };
 }
 
-/** With checkpoints, the list of steps already says what is right. */
+/** For a task with checkpoints, returns the remark before “Next, write …”, which may be empty. */
 function stubStatusOf(result: TaskResult): string {
   const { tests, steps = [], typeSlips = [] } = result;
   const faulty = [...new Set(typeSlips.flatMap(({ functions = [] }) => functions))];

@@ -60,10 +60,10 @@ export function nextStub(result: TaskResult): { readonly name: string; readonly 
 function unwrittenView(result: TaskResult): NextView {
   const { name, line } = nextStub(result);
   const { status, warning } = earlyCheckView(result);
-  const goodNews = hasCheckpoints(result.steps) ? stepsView(result)?.goodNews : '';
+  const passingSentence = hasCheckpoints(result.steps) ? stepsView(result)?.passingSentence : '';
   return {
     ...(warning.length > 0 && { warning }),
-    sentence: [goodNews, status, `Next, write ${name}:`].filter(Boolean).join(' '),
+    sentence: [passingSentence, status, `Next, write ${name}:`].filter(Boolean).join(' '),
     commands: [{ command: escapeText(withLineNumber(result.file, line)), does: 'your file' }, lessonPointer(result)],
   };
 }

@@ -9,8 +9,8 @@ export interface StepsView {
   readonly heading: string;
   /** Such as `steps 1 and 3 pass`, or empty. */
   readonly passing: string;
-  /** The same as a sentence. */
-  readonly goodNews: string;
+  /** Such as `Steps 1 and 3 pass.`, or empty. */
+  readonly passingSentence: string;
   readonly rows: readonly StepRow[];
 }
 
@@ -46,7 +46,7 @@ export function stepsView(result: StepEvidence): StepsView | null {
   return {
     heading: escapeText(`Step ${current.number} of ${steps.length}: ${current.title}`),
     passing,
-    goodNews: passing === '' ? '' : `S${passing.slice(1)}.`,
+    passingSentence: passing === '' ? '' : `S${passing.slice(1)}.`,
     rows: steps.map(({ number, title, status }) => ({
       ...APPEARANCE[status],
       ...(number === current.number && { mark: '>' }),
