@@ -72,7 +72,17 @@ export const mutants = [
       },
     ],
   },
-  { mistake: 'VC-TRUSTED', second: true, edits: [{ find: ' && isValidNewView(state, message, ctx))', replace: ')' }] },
+  {
+    mistake: 'VC-TRUSTED',
+    second: true,
+    edits: [
+      {
+        find: 'ctx.digest(planNewView(viewChanges))',
+        replace: 'ctx.digest(planNewView(viewChanges).slice(0, proposed.length))',
+      },
+    ],
+  },
+  { mistake: 'VC-QUORUM', second: true, edits: [{ find: ' && isValidNewView(state, message, ctx))', replace: ')' }] },
   { mistake: 'VC-QUORUM', edits: [{ find: 'countSigners(viewChanges)', replace: 'viewChanges.length' }] },
   {
     mistake: 'VC-QUORUM',
@@ -122,22 +132,30 @@ export const mutants = [
     second: true,
     edits: [{ find: 'state.timeoutMs *= 2;', replace: 'state.timeoutMs = 400;' }],
   },
-  { about: 'stays in normal status after a move', edits: [{ find: "state.status = 'changing';", replace: '' }] },
+  {
+    about: 'stays in normal status after a move',
+    step: 4,
+    edits: [{ find: "state.status = 'changing';", replace: '' }],
+  },
   {
     about: 'starts its view again for a late message',
+    step: 5,
     edits: [{ find: "if (state.status !== 'changing') return;", replace: '' }],
   },
   {
     about: 'stores invalid messages',
+    step: 4,
     edits: [{ find: 'if (!isValidViewChange(state, message, ctx)) return;', replace: '' }],
   },
-  { about: 'trusts checkpoints', edits: [{ find: ' || !ctx.isStable(message.checkpoint)', replace: '' }] },
+  { about: 'trusts checkpoints', step: 2, edits: [{ find: ' || !ctx.isStable(message.checkpoint)', replace: '' }] },
   {
     about: 'restarts a running timer',
+    step: 4,
     edits: [{ find: 'ctx.startTimer();', replace: '{ ctx.stopTimer(); ctx.startTimer(); }' }],
   },
   {
     about: 'skips the prepares of a certificate if it has accepted one with the same view, number and digest',
+    step: 2,
     edits: [
       {
         find: 'return isValidPrePrepare(prePrepare, ctx) && countSigners(votes) >= 2 * state.config.f;',

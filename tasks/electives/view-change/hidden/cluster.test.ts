@@ -156,6 +156,11 @@ test('does not let one faulty replica force or forge a view change', () => {
           rule: viewChangeRules.leaving,
         },
       ]),
+      scripted('S1 proposes nothing, and demands the next view in which it is the primary', 'S1', [
+        ...say('S1', ['S2', 'S3', 'S4'], four.viewChange('S1', 4)),
+        ...timeout('S4'),
+        untilExecuted('S2', 2),
+      ]),
     ],
   });
 });
@@ -169,4 +174,17 @@ const configurations: readonly Configuration[] = [
 test('keeps agreement despite random delays and Byzantine replicas', async () => {
   for (const configuration of configurations)
     await simulate({ ...simulationOf(viewChangeSpace, configuration), seeds: 3 });
+  // The runs above may finish without any view change.
+  await simulate({
+    checkers,
+    seeds: 1,
+    scenario: {
+      name: 'the primary is silent, and delays vary widely',
+      servers: 4,
+      clients: 1,
+      adversaries: { S1: silent },
+      network: { delayMsMin: 1, delayMsMax: 60 },
+      ...mustComplete,
+    },
+  });
 });

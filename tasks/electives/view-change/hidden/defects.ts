@@ -136,10 +136,10 @@ function changeLastPrePrepare(
 }
 
 /**
- * Apply these defects only to a NEW-VIEW that has a pre-prepare and exactly 2f + 1 VIEW-CHANGEs. The last VIEW-CHANGE
- * must have a certificate.
+ * Defects in a NEW-VIEW's signature or quorum. Apply them only to a NEW-VIEW that has exactly 2f + 1 VIEW-CHANGEs. The
+ * last VIEW-CHANGE must have a certificate.
  */
-export const newViewDefects: readonly Defect<NewView>[] = [
+export const proofDefects: readonly Defect<NewView>[] = [
   ['sender', 'the NEW-VIEW’s signature is forged', forged],
   [
     'sender',
@@ -170,6 +170,11 @@ export const newViewDefects: readonly Defect<NewView>[] = [
       replaceLast(all, (last) => changeLastCertificate(() => ({ prepares: [] }))(last, cluster)),
     ),
   ],
+];
+
+/** Defects in what a NEW-VIEW proposes. It must have a pre-prepare and exactly 2f + 1 VIEW-CHANGEs. */
+export const proposalDefects: readonly Defect<NewView>[] = [
+  // A design may ignore the extra message, and then rejects only the pre-prepare that follows from it.
   [
     'contents',
     'the NEW-VIEW uses an extra VIEW-CHANGE whose certificate has no prepares',

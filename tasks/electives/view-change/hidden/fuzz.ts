@@ -7,10 +7,9 @@ import {
   viewChangeSpace,
   type FuzzTarget,
   type Random,
-  type Row,
 } from '#harness/suite';
-import type { Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
-import { newViewDefects, viewChangeDefects } from './defects.ts';
+import type { Signed, ViewChange } from '#tasks/electives/view-change';
+import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
 import { planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
 import { Cluster } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
@@ -61,12 +60,12 @@ export const anyNewView = property({
     return validityRow(
       cluster,
       cluster.newView(view, viewChanges),
-      random.chance(0.6) ? random.pick(newViewDefects) : undefined,
+      random.chance(0.6) ? random.pick([...proofDefects, ...proposalDefects]) : undefined,
     );
   },
 });
 
-function drawHistory(random: Random): Row<ViewChangeState> {
+function drawHistory(random: Random, { hasNewViews }: { readonly hasNewViews: boolean }): ReplicaHistory {
   const cluster = drawReplicas(random);
   const self = cluster.primary(random.between(0, 3));
   const others = cluster.servers.filter((id) => id !== self);
@@ -75,20 +74,38 @@ function drawHistory(random: Random): Row<ViewChangeState> {
     const { view: current, status, hasTimer } = history.expected;
     const view = Math.max(1, current + random.pick([status === 'normal' ? 1 : 0, 0, 0, 1, 1, 2, -1, 9]));
     if (random.chance(0.15) && (hasTimer || status === 'normal')) return history.timeout();
-    if (random.chance(0.15) && cluster.primary(view) !== self)
+    if (hasNewViews && random.chance(0.15) && cluster.primary(view) !== self)
       return history.newView(view, random.pick(['valid', 'second', 'invalid'] as const));
     if (random.chance(0.15))
       return history.invalidViewChange(view, random.pick(others), random.pick(['signature', 'certificate'] as const));
     return history.viewChanges(view, random.pick(others));
   });
-  return history.row(
-    'generated',
-    'a generated series of events',
-    'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer or the view after 2f + 1 VIEW-CHANGEs, including its own. It enters each view at most once, and only with a valid NEW-VIEW.',
-  );
+  return history;
 }
 
-export const anyEvents = property({ rule: viewChangeRules.leaving, weight: 6, row: drawHistory });
+export const anyEvents = property({
+  rule: viewChangeRules.leaving,
+  weight: 6,
+  row: (random) =>
+    drawHistory(random, { hasNewViews: true }).row(
+      'generated',
+      'a generated series of events',
+      'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer or the view after 2f + 1 VIEW-CHANGEs, including its own. It enters each view at most once, and only with a valid NEW-VIEW.',
+    ),
+});
+
+/** The part of `anyEvents` that needs only step 4. */
+export const anyMoves = property({
+  rule: viewChangeRules.leaving,
+  row: (random) =>
+    drawHistory(random, { hasNewViews: false })
+      .untilEntry()
+      .row(
+        'generated',
+        'a generated series of events',
+        'A replica joins a view change after VIEW-CHANGEs from f + 1 others. It starts the timer after 2f + 1 VIEW-CHANGEs, including its own.',
+      ),
+});
 
 export const targets: readonly FuzzTarget[] = [
   swarm(viewChangeSpace),

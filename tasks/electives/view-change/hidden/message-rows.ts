@@ -35,17 +35,17 @@ export function makeViewChangeRow(
   name: string,
   cluster: Cluster,
   expected: Signed<ViewChange>,
-  lastExecuted = expected.checkpoint.seq,
+  { lastExecuted = expected.checkpoint.seq, currentView = expected.view - 1 } = {},
 ): Row<ViewChangeState> {
   const { view, checkpoint, prepared, signer: self } = expected;
   return {
     name,
     self,
     servers: cluster.servers,
-    state: { view: view - 1, checkpoint, prepared, lastExecuted },
+    state: { view: currentView, checkpoint, prepared, lastExecuted },
     calls: [{ call: 'makeViewChange', with: view }],
     shown: [
-      `${self} in view ${view - 1}: checkpoint ${checkpoint.seq}, lastExecuted ${lastExecuted}, prepared ${formatCertificates(prepared)}`,
+      `${self} in view ${currentView}: checkpoint ${checkpoint.seq}, lastExecuted ${lastExecuted}, prepared ${formatCertificates(prepared)}`,
       `makeViewChange(state, ${view}, ctx)`,
     ],
     check: ([outcome]) => checkOwnViewChange(cluster, self, outcome?.result, expected),

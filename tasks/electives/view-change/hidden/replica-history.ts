@@ -114,6 +114,13 @@ export class ReplicaHistory {
     return this.#record({ call: 'onNewView', with: message }, text, undefined, enters ? 'as backup' : undefined);
   }
 
+  /** Ends the row before the replica first enters a view. */
+  untilEntry(): this {
+    const entry = this.#steps.findIndex(({ enters }) => enters !== undefined);
+    if (entry >= 0) this.#stepsMax = Math.min(this.#stepsMax, entry);
+    return this;
+  }
+
   row(tag: string, name: string, because: string): Row<ViewChangeState> {
     const steps = this.#steps.slice(0, this.#stepsMax);
     return {

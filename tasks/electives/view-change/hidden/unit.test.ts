@@ -1,7 +1,7 @@
 import { sample, table, test, viewChangeRules } from '#harness/suite';
 import type { NodeId, PreparedCertificate } from '#tasks/electives/view-change';
-import { newViewDefects, viewChangeDefects } from './defects.ts';
-import { anyEvents, anyNewView, anyPlan, anyViewChange } from './fuzz.ts';
+import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
+import { anyEvents, anyMoves, anyNewView, anyPlan, anyViewChange } from './fuzz.ts';
 import { defectAfterValidRow, planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
 import { A, B, C, four, seven } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
@@ -17,6 +17,12 @@ const replica = (self: NodeId, cluster = four): ReplicaHistory => new ReplicaHis
 /** The state of a receiver whose view and checkpoint are later than the message's. */
 const laterState = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };
 
+const newView = four.newView(2, quorumWith([[], [certificate(0, 1, A)], [certificate(1, 2, B)]]));
+const newViewWithGap = four.newView(2, quorumWith([[], [], [certificate(0, 2, A)]]));
+
+const joinReason =
+  'Any f + 1 replicas include a correct one, so this replica moves to the highest view that all f + 1 have reached.';
+
 test('includes its checkpoint and every certificate in a VIEW-CHANGE', () =>
   table({
     rule: viewChangeRules.report,
@@ -31,8 +37,11 @@ test('includes its checkpoint and every certificate in a VIEW-CHANGE', () =>
         'a request that the replica has already executed',
         four,
         four.viewChange('S3', 1, [certificate(0, 5, A)], 4),
-        5,
+        { lastExecuted: 5 },
       ),
+      makeViewChangeRow('the replica skips two views', four, four.viewChange('S3', 3, [certificate(0, 1, A)]), {
+        currentView: 0,
+      }),
       makeViewChangeRow(
         'certificates from several views',
         four,
@@ -90,33 +99,26 @@ test('proposes the latest prepared requests, and null requests for gaps', async 
   await sample(anyPlan, 12);
 });
 
-test('accepts a NEW-VIEW only if it matches 2f + 1 valid VIEW-CHANGEs', async () => {
-  const viewChanges = quorumWith([[], [certificate(0, 1, A)], [certificate(1, 2, B)]]);
-  const valid = four.newView(2, viewChanges);
-  const withGap = four.newView(2, quorumWith([[], [], [certificate(0, 2, A)]]));
+test('accepts a NEW-VIEW only if a correct primary could have sent it', async () => {
   await table({
     rule: viewChangeRules.verification,
     rows: [
-      validityRow(four, valid),
-      validityRow(four, withGap),
-      validityRow(four, valid, undefined, laterState),
-      validityRow(four, four.newView(2, quorumWith([]))),
-      validityRow(four, four.newView(2, [...viewChanges, four.viewChange('S2', 2, [certificate(0, 3, C)])])),
-      ...newViewDefects.map((defect) => validityRow(four, valid, defect)),
-      validityRow(four, valid, [
+      validityRow(four, newView),
+      ...proposalDefects.map((defect) => validityRow(four, newView, defect)),
+      validityRow(four, newView, [
         'proposals',
         'the NEW-VIEW replaces a prepared request with a null request',
         () =>
-          four.newView(2, viewChanges, [
+          four.newView(2, newView.viewChanges, [
             { seq: 1, request: null },
             { seq: 2, request: B },
           ]),
       ]),
-      validityRow(four, withGap, [
+      validityRow(four, newViewWithGap, [
         'proposals',
         'the NEW-VIEW fills a gap with a client’s request',
         () =>
-          four.newView(2, withGap.viewChanges, [
+          four.newView(2, newViewWithGap.viewChanges, [
             { seq: 1, request: C },
             { seq: 2, request: A },
           ]),
@@ -128,8 +130,6 @@ test('accepts a NEW-VIEW only if it matches 2f + 1 valid VIEW-CHANGEs', async ()
 
 test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
   const tooFewReason = 'Up to f replicas may be faulty, and must not be able to depose a correct primary.';
-  const joinReason =
-    'Any f + 1 replicas include a correct one, so this replica moves to the highest view that all f + 1 have reached.';
   await table({
     rule: viewChangeRules.leaving,
     rows: [
@@ -172,19 +172,26 @@ test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
       replica('S3')
         .viewChanges(3, 'S4')
         .timeout()
-        .newView(1)
         .viewChanges(3, 'S1')
-        .row('kept', 'a message for a future view arrives early', joinReason),
+        .row('kept', 'a message for a future view arrives before a timeout', joinReason),
+      replica('S1')
+        .viewChanges(10, 'S4')
+        .viewChanges(9, 'S2')
+        .row('two-digits', 'VIEW-CHANGEs for views 10 and 9', joinReason),
     ],
   });
-  await sample(anyEvents, 20);
+  await sample(anyMoves, 10);
 });
 
-test('starts or enters each view only once', () => {
+test('starts or enters each view once, with 2f + 1 valid VIEW-CHANGEs', async () => {
   const primaryReason =
     'The primary starts its view only once. It needs VIEW-CHANGEs for exactly that view from 2f + 1 replicas, including itself.';
   const backupReason = 'A backup accepts a valid NEW-VIEW for the view that it is changing to, or for a later view.';
-  return table({
+  const newViewInSeven = seven.newView(
+    2,
+    seven.quorumOf(2).map((id) => seven.viewChange(id, 2)),
+  );
+  await table({
     rule: viewChangeRules.entering,
     rows: [
       replica('S2')
@@ -209,6 +216,14 @@ test('starts or enters each view only once', () => {
       replica('S2', seven)
         .viewChanges(8, 'S1', 'S3', 'S4', 'S5', 'S6')
         .row('primary', 'the new primary in a cluster of seven', primaryReason),
+      validityRow(four, newView),
+      validityRow(four, newViewWithGap),
+      validityRow(four, newView, undefined, laterState),
+      validityRow(four, four.newView(2, quorumWith([]))),
+      validityRow(four, four.newView(2, [...newView.viewChanges, four.viewChange('S2', 2, [certificate(0, 3, C)])])),
+      validityRow(seven, newViewInSeven),
+      ...proofDefects.map((defect) => validityRow(four, newView, defect)),
+      ...proofDefects.filter(([tag]) => tag === 'quorum').map((defect) => validityRow(seven, newViewInSeven, defect)),
       replica('S3')
         .timeout()
         .newView(1)
@@ -240,6 +255,32 @@ test('starts or enters each view only once', () => {
         ),
     ],
   });
+  await table({
+    rule: viewChangeRules.timer,
+    rows: [
+      replica('S3')
+        .timeout()
+        .newView(1)
+        .viewChanges(1, 'S1', 'S2', 'S4')
+        .row(
+          'timer',
+          'the quorum arrives after the NEW-VIEW',
+          'The replica must enter the view. No request is waiting there, so a timer would depose a correct primary.',
+        ),
+    ],
+  });
+  await table({
+    rule: viewChangeRules.leaving,
+    rows: [
+      replica('S3')
+        .viewChanges(3, 'S4')
+        .timeout()
+        .newView(1)
+        .viewChanges(3, 'S1')
+        .row('kept', 'a message for a future view arrives early', joinReason),
+    ],
+  });
+  await sample(anyEvents, 20);
 });
 
 test('starts its timer after 2f + 1 VIEW-CHANGEs and doubles the timeout', () => {
@@ -256,15 +297,6 @@ test('starts its timer after 2f + 1 VIEW-CHANGEs and doubles the timeout', () =>
         .viewChanges(1, 'S4')
         .viewChanges(3, 'S1')
         .row('timer', 'a replica has skipped the view', because),
-      replica('S3')
-        .timeout()
-        .newView(1)
-        .viewChanges(1, 'S1', 'S2', 'S4')
-        .row(
-          'timer',
-          'the quorum arrives after the NEW-VIEW',
-          'The replica must enter the view. No request is waiting there, so a timer would depose a correct primary.',
-        ),
       replica('S1')
         .timeout()
         .viewChanges(1, 'S3', 'S4')

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Take the numeric maximum of the checkpoints, and ignore certificates up to it.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 3,
   signals: [
     {
       kind: 'test',

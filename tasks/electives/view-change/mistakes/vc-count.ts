@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Collect the signers in a set, remove that view’s primary, and require 2f.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 2,
   signals: [
     {
       kind: 'test',

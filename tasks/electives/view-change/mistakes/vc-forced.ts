@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Take each replica’s highest view, sort these views in descending order, and use the one at index f.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',
+  step: 4,
   affects: ['onTimeout', 'onViewChange', 'onNewView'],
   signals: [
     {

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Loop from the highest checkpoint plus one, and use null where there is no certificate.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 3,
   signals: [
     {
       kind: 'test',

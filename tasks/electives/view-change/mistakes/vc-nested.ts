@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Call ctx.verify on every nested message too.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 2,
   signals: [
     {
       kind: 'test',

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Compare the views of the certificates’ pre-prepares, also if the request is null. Order and frequency don’t matter.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 3,
   signals: [
     {
       kind: 'test',

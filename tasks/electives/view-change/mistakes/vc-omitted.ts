@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Send state.prepared as it is, without filtering by view or by lastExecuted.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 1,
   signals: [
     {
       kind: 'test',

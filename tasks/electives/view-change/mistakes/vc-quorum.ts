@@ -6,13 +6,14 @@ export const mistake: Mistake = {
   symptom:
     'A faulty primary builds its view from duplicates or old messages, none of which reports the committed request.',
   why: 'Each VIEW-CHANGE is valid on its own.',
-  fix: 'Count distinct signers of VIEW-CHANGEs for exactly this view.',
+  fix: 'Before you enter a view, count distinct signers of VIEW-CHANGEs for exactly this view.',
   hints: [
     'The primary includes its own message three times, or three from an earlier view. What could they fail to report?',
     'A NEW-VIEW needs valid VIEW-CHANGEs for the new view from 2f + 1 replicas (the set V in §4.4, §4.5.1).',
-    'Check each message’s view, and count the signers in a set.',
+    'Check each message’s view, and count the signers in a set. Call isValidNewView before entering.',
   ],
   source: 'Castro & Liskov 1999, §4.4, §4.5.1',
+  step: 5,
   signals: [
     {
       kind: 'test',
@@ -22,10 +23,10 @@ export const mistake: Mistake = {
         rows({ tag: 'quorum' }).length > 0 && rows({ tag: 'new-view', withoutTag: 'quorum' }).length === 0,
     },
     {
-      kind: 'rule',
-      weight: 0,
-      says: 'a committed request lost its sequence number in a later view',
-      seen: ({ broke }) => broke('COMMIT-KEPT'),
+      kind: 'test',
+      weight: 4,
+      says: 'the replica enters a view on a NEW-VIEW without any VIEW-CHANGEs',
+      seen: ({ rows }) => rows({ tag: 'unverified', kind: 'status-normal', details: { call: 'onNewView' } }).length > 0,
     },
   ],
 };

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Enter only a higher view, or your own view while the status is changing.',
   ],
   source: 'Castro & Liskov 1999, §4.2, §4.4',
+  step: 5,
   affects: ['onTimeout', 'onViewChange', 'onNewView'],
   signals: [
     {
@@ -27,13 +28,6 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the replica also mishandles the first NEW-VIEW for a view',
       seen: ({ rows }) => rows({ tag: 'backup' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a NEW-VIEW makes the replica enter a view again, or return to an earlier one',
-      seen: ({ rows }) =>
-        rows({ tag: 'generated', kind: ['entered-again', 'view-too-low'], details: { call: 'onNewView' } }).length > 0,
     },
   ],
 };

@@ -9,31 +9,16 @@ export const mistake: Mistake = {
   hints: [
     'The VIEW-CHANGEs are genuine. What stops the primary from attaching other pre-prepares?',
     'A backup checks the pre-prepares by repeating the primary’s computation (the set O in §4.4).',
-    'Compare the length, and each number and request, with your own plan. Call isValidNewView before entering.',
+    'Compare the length, and each number and request, with your own plan.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
+  step: 6,
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'the replica accepts a NEW-VIEW with wrong pre-prepares',
-      seen: ({ rows }) =>
-        rows({ tag: 'proposals' }).length > 0 ||
-        rows({ tag: 'unverified', kind: ['status-normal', 'view-too-high'], details: { call: 'onNewView' } }).length >
-          0,
-    },
-    {
-      kind: 'test',
-      weight: -4,
-      says: 'planNewView itself returns a wrong plan',
-      seen: ({ rows }) => rows({ tag: 'plan' }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the replica enters a view on a NEW-VIEW that it should reject',
-      seen: ({ rows }) =>
-        rows({ tag: 'generated', kind: ['status-normal', 'view-too-high'], details: { call: 'onNewView' } }).length > 0,
+      seen: ({ rows }) => rows({ tag: 'proposals' }).length > 0,
     },
     {
       kind: 'rule',
