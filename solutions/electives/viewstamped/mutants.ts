@@ -20,9 +20,15 @@ export const mutants = [
     mistake: 'VR-LAST-NORMAL',
     edits: [{ find: 'state.view = view;', replace: 'state.lastNormalView = state.view;\nstate.view = view;' }],
   },
-  { mistake: 'VR-LAST-NORMAL', second: true, edits: [{ find: 'state.lastNormalView = source.view;', replace: '' }] },
+  {
+    mistake: 'VR-LAST-NORMAL',
+    step: 2,
+    second: true,
+    edits: [{ find: 'state.lastNormalView = source.view;', replace: '' }],
+  },
   {
     mistake: 'VR-TRUNCATED',
+    step: 3,
     edits: [
       {
         find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
@@ -51,6 +57,7 @@ export const mutants = [
     mistake: 'VR-OLD-START-VIEW',
     second: true,
     edits: [{ find: ' || message.view < state.view) return;', replace: ') return;' }],
+    checkpointEdits: [{ find: 'if (message.view < state.view) return;', replace: '' }],
   },
   { mistake: 'VR-OLD-VOTES', edits: [{ find: "delete state.own['collected'];", replace: '' }] },
   {
@@ -64,6 +71,7 @@ export const mutants = [
   },
   {
     mistake: 'VR-DUPLICATE',
+    step: 2,
     second: true,
     edits: [
       {
@@ -74,6 +82,7 @@ export const mutants = [
   },
   {
     mistake: 'VR-PARTICIPATES',
+    step: 6,
     puzzle: {
       name: 'amnesiac-replica',
       wrong: 'A restarted replica joins a view change before it has finished recovery.',
@@ -92,10 +101,16 @@ export const mutants = [
   },
   {
     mistake: 'VR-PARTICIPATES',
+    step: 6,
     second: true,
     edits: [
       { find: "state.status === 'recovering' || message.view < state.view", replace: 'message.view < state.view' },
     ],
+  },
+  {
+    mistake: 'VR-PARTICIPATES',
+    second: true,
+    edits: [{ find: "state.status !== 'normal'", replace: "state.status === 'view-change'" }],
   },
   { mistake: 'VR-NONCE', edits: [{ find: ' || message.nonce !== state.nonce', replace: '' }] },
   {
@@ -122,6 +137,7 @@ export const mutants = [
   },
   {
     about: 'adopts the view and truncates before a state transfer, as the paper does',
+    step: 3,
     edits: [
       {
         find: "ctx.send(ctx.primaryOf(view), { type: 'GetState', view });",
@@ -132,22 +148,27 @@ export const mutants = [
   },
   {
     about: 'responds to a Recovery during a view change',
+    step: 4,
     edits: [{ find: "state.status !== 'normal'", replace: "state.status === 'recovering'" }],
   },
   {
     about: 'ignores its own log',
+    step: 2,
     edits: [{ find: '[makeDoViewChange(state), ...logs.values()]', replace: '[...logs.values()]' }],
   },
   {
     about: 'lowers its commit number',
+    step: 3,
     edits: [{ find: 'Math.max(state.commitNumber, source.commitNumber)', replace: 'source.commitNumber' }],
   },
   {
     about: 'compares the number of responses as text',
+    step: 4,
     edits: [{ find: 'responses.size <= ctx.f', replace: 'String(responses.size) <= String(ctx.f)' }],
   },
   {
     about: 'awaits between checking the view and starting it',
+    step: 2,
     design: 'per-peer',
     edits: [
       { find: 'export function onDoViewChange', replace: 'export async function onDoViewChange' },

@@ -1,18 +1,19 @@
-import { sample, table, test, vrRules, type Row } from '#harness/suite';
+import { sample, simulateAll, table, test, vrRules, type Row } from '#harness/suite';
 import type { NodeId, VrState } from '#tasks/electives/viewstamped';
 import { anyBackup, anyPrimary, anyRecovery } from './fuzz.ts';
 import { ReplicaHistory, type LogShape } from './replica-history.ts';
+import { checkers, partitionedViewChanges, unreachablePrimaries } from './scenarios.ts';
 
 const ofThree = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new ReplicaHistory(1, self, log);
 const ofFive = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new ReplicaHistory(2, self, log);
 const recovering = (self: NodeId, f = 1): ReplicaHistory => new ReplicaHistory(f, self, 'recovering');
 
-test('joins a view change and sends its whole log in the DoViewChange', () => {
+test('joins a view change and sends its whole log in the DoViewChange', async () => {
   const moveReason =
     'A replica that moves to a new view broadcasts a StartViewChange, and keeps its log and lastNormalView.';
   const doViewChangeReason =
     'A replica sends its DoViewChange once f other replicas have sent a StartViewChange for this view.';
-  return table({
+  await table({
     rule: vrRules.viewChange,
     rows: [
       ofThree('S3').timeout().timeout().row('move', 'two timeouts', moveReason),
@@ -21,7 +22,13 @@ test('joins a view change and sends its whole log in the DoViewChange', () => {
         .startViewChange(1, 'S2')
         .row('report', 'another replica joins the view change', doViewChangeReason),
       ofThree('S1').startViewChange(4, 'S3').row('report', 'the primary learns of a later view', doViewChangeReason),
-      ofFive('S2').doViewChange(1, 'S3', [0, 2, 1]).row('move', 'a DoViewChange arrives first', moveReason),
+      ofThree('S2')
+        .startViewChange(1, 'S3')
+        .row(
+          'own-view',
+          'the new primary joins the view change',
+          'The new primary moves like any other replica, but sends no DoViewChange to itself.',
+        ),
       ofFive('S4')
         .startViewChange(1, 'S3', 'S3', 'S5')
         .row('duplicate', 'a duplicate StartViewChange', doViewChangeReason),
@@ -41,16 +48,16 @@ test('joins a view change and sends its whole log in the DoViewChange', () => {
         .timeout()
         .startViewChange(2, 'S2')
         .row('report', 'view 1 never starts', moveReason),
-      ofThree('S3')
-        .startView([1, 3, 1])
+      ofThree('S3', [1, 3, 1])
         .startViewChange(1, 'S1')
         .row(
           'late',
-          'a message for a view that has started',
-          'The StartView must make the replica enter this view. It must then ignore a StartViewChange for the view.',
+          'a message for the view that the replica works in',
+          'That view change is over, so the replica must ignore the message.',
         ),
     ],
   });
+  await sample(anyBackup({ step: 1 }), 15);
 });
 
 const overtakenViewChange: Row<VrState> = {
@@ -97,6 +104,11 @@ test('starts the new view with the most recent log', async () => {
         'the shorter log has the higher commit number',
         'The primary takes the highest commit number of all DoViewChanges.',
       ),
+      primaryWithLogs([0, 2, 2], [0, 4, 0]).row(
+        'commit',
+        'the primary’s own commit number is the highest',
+        'The primary belongs to the majority, so its own commit number counts too.',
+      ),
       primaryWithLogs([0, 0, 0], [0, 0, 0]).row('empty', 'empty logs', quorumReason),
       ofThree('S2')
         .timeout()
@@ -121,13 +133,20 @@ test('starts the new view with the most recent log', async () => {
         .doViewChange(6, 'S5', [2, 3, 1])
         .row('old-view', 'DoViewChanges for an earlier view with the same primary', quorumReason),
       ofFive('S2')
+        .doViewChange(1, 'S3', [0, 2, 1])
+        .row(
+          'move',
+          'a DoViewChange arrives first',
+          'A DoViewChange also announces its view. The primary moves to that view, and keeps its log until it has f + 1 logs.',
+        ),
+      ofFive('S2')
         .doViewChange(1, 'S3', [0, 4, 1])
         .startViewChange(1, 'S4', 'S5')
         .doViewChange(1, 'S4', [0, 2, 1])
         .row('first', 'a DoViewChange makes the primary join the view change', quorumReason),
     ],
   });
-  await sample(anyPrimary, 20);
+  await sample(anyPrimary({ step: 2 }), 20);
   await table({ rule: vrRules.viewChange, rows: [overtakenViewChange] });
 });
 
@@ -164,6 +183,14 @@ test('replaces its log only when it enters a later view', async () => {
           'The replica must send a DoViewChange for view 2, which promises to accept nothing more in view 1.',
         ),
       ofThree('S3')
+        .startView([1, 3, 1])
+        .startViewChange(1, 'S1')
+        .row(
+          'late',
+          'a message for a view that has started',
+          'The StartView must make the replica enter this view. It must then ignore a StartViewChange for the view.',
+        ),
+      ofThree('S3')
         .missedView(1)
         .missedView(1)
         .startView([1, 4, 2])
@@ -171,13 +198,17 @@ test('replaces its log only when it enters a later view', async () => {
       ofThree('S3').timeout().missedView(1).row('missed', 'the StartView was lost', keepLogReason),
     ],
   });
-  await sample(anyBackup, 30);
+  await sample(anyBackup({ step: 3 }), 20);
+  await simulateAll({ checkers, seeds: 1, scenarios: [...partitionedViewChanges, unreachablePrimaries] });
 });
 
-test('responds to a Recovery message only in normal status', () => {
+const requestReason =
+  'On a timeout, a recovering replica must broadcast a Recovery message, and must not start a view change.';
+
+test('responds to a Recovery message only in normal status', async () => {
   const because =
     'A replica in normal status returns its view and the request’s nonce. The primary adds its whole log.';
-  return table({
+  await table({
     rule: vrRules.recovery,
     rows: [
       ofThree('S2', [1, 4, 2]).recovery('S3').recovery('S3').row('answer', 'the primary receives a Recovery', because),
@@ -192,20 +223,27 @@ test('responds to a Recovery message only in normal status', () => {
         ),
     ],
   });
-});
-
-test('ignores view changes and Recovery messages while it is recovering', () => {
-  const because = 'This replica has forgotten what it acknowledged, so its empty log must not count towards a quorum.';
-  return table({
+  await table({
     rule: vrRules.abstention,
     rows: [
-      recovering('S3')
-        .timeout()
+      recovering('S3').timeout().row('abstains', 'a timeout', requestReason),
+      recovering('S1')
+        .recovery('S3')
         .row(
           'abstains',
-          'a timeout',
-          'On a timeout, a recovering replica must broadcast a Recovery message, and must not start a view change.',
+          'another replica’s Recovery arrives during recovery',
+          'A recovering replica has forgotten its view and its log, so it must not respond.',
         ),
+    ],
+  });
+  await sample(anyBackup(), 30);
+});
+
+test('ignores view changes while it is recovering', async () => {
+  const because = 'This replica has forgotten what it acknowledged, so its empty log must not count towards a quorum.';
+  await table({
+    rule: vrRules.abstention,
+    rows: [
       recovering('S3').startViewChange(1, 'S2').row('abstains', 'a StartViewChange arrives during recovery', because),
       recovering('S2')
         .doViewChange(1, 'S3', [0, 2, 1])
@@ -217,9 +255,9 @@ test('ignores view changes and Recovery messages while it is recovering', () => 
           'a StartView arrives during recovery',
           'The message may be older than operations that this replica acknowledged before its crash.',
         ),
-      recovering('S1').recovery('S3').row('abstains', 'another replica’s Recovery arrives during recovery', because),
     ],
   });
+  await sample(anyRecovery(), 30);
 });
 
 test('needs f + 1 responses to recover, one of them from the latest primary', async () => {
@@ -231,6 +269,7 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
   await table({
     rule: vrRules.recovery,
     rows: [
+      recovering('S3').row('request', 'a restarted replica broadcasts a Recovery', requestReason),
       recovering('S3').response('S1', 0).response('S2', 0).row('quorum', 'the primary responds first', quorumReason),
       recovering('S3', 10)
         .response('S1', 0)
@@ -286,15 +325,15 @@ test('needs f + 1 responses to recover, one of them from the latest primary', as
         ),
     ],
   });
-  await sample(anyRecovery, 30);
+  await sample(anyRecovery({ step: 4 }), 30);
 });
 
-test('discards earlier messages from a replica that has restarted', () => {
+test('discards earlier messages from a replica that has restarted', async () => {
   const because =
     'The restarted replica has forgotten its message, and may now contradict it. The others’ messages still count.';
   const afterOneDoViewChange = (): ReplicaHistory =>
     ofFive('S2').startViewChange(1, 'S3', 'S4', 'S5').doViewChange(1, 'S3', [0, 5, 1]);
-  return table({
+  await table({
     rule: vrRules.restarts,
     rows: [
       afterOneDoViewChange()
@@ -320,9 +359,16 @@ test('discards earlier messages from a replica that has restarted', () => {
         .response('S2', 0)
         .response('S4', 0)
         .row('restarted', 'the restarted replica’s response had the highest view', because),
+      ofFive('S4')
+        .startViewChange(1, 'S3')
+        .peerRestarted('S1')
+        .startViewChange(1, 'S5')
+        .row('unrelated', 'another replica had sent a StartViewChange', because),
       ofThree('S3')
         .peerRestarted('S2')
         .row('unrelated', 'a peer restarts while this replica is in normal status', because),
     ],
   });
+  await sample(anyPrimary(), 20);
+  await sample(anyRecovery({ step: 5 }), 20);
 });

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Require more than f stored responses, even if a primary has responded.',
   ],
   source: 'VR Revisited §4.3',
+  step: 4,
   signals: [
     {
       kind: 'test',
@@ -19,12 +20,6 @@ export const mistake: Mistake = {
       says: 'in a cluster of three, the replica finishes recovery after only one response',
       seen: ({ rows }) =>
         rows({ tag: 'quorum', kind: 'status-normal', details: { call: 'onRecoveryResponse' } }).length > 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'a response ends the recovery too early',
-      seen: ({ rows }) => rows({ kind: 'status-normal', details: { call: 'onRecoveryResponse' } }).length > 0,
     },
   ],
 };

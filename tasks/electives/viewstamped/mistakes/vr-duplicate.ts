@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Key each collection by message.replica.',
   ],
   source: 'VR Revisited §4.2, §4.3',
+  step: 1,
   signals: [
     {
       kind: 'test',

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Update lastNormalView together with the log, also after a recovery, and send it unchanged.',
   ],
   source: 'VR Revisited §4.2',
+  step: 1,
   signals: [
     {
       kind: 'test',

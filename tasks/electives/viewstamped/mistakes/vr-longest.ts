@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Order the DoViewChanges by lastNormalView, not by view or length alone.',
   ],
   source: 'VR Revisited §4.2',
+  step: 2,
   signals: [
     {
       kind: 'test',

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Compare message.nonce with state.nonce before storing the response.',
   ],
   source: 'VR Revisited §4.3',
+  step: 4,
   signals: [
     {
       kind: 'test',
@@ -19,12 +20,6 @@ export const mistake: Mistake = {
       says: 'a response with an old nonce completes the recovery',
       seen: ({ rows }) =>
         rows({ tag: 'nonce', kind: 'status-normal' }).length > 0 && rows({ tag: 'quorum' }).length === 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'a later view lacks a committed operation',
-      seen: ({ broke }) => broke('OPERATION-KEPT'),
     },
   ],
 };

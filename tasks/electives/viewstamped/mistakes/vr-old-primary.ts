@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Find the highest view, and check both the sender and the view of the response that you use.',
   ],
   source: 'VR Revisited §4.3',
+  step: 4,
   signals: [
     {
       kind: 'test',
@@ -20,12 +21,6 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ tag: 'primary', kind: 'status-normal' }).length > 0 &&
         rows({ tag: ['quorum', 'duplicate'] }).length === 0,
-    },
-    {
-      kind: 'rule',
-      weight: 0,
-      says: 'a later view lacks a committed operation',
-      seen: ({ broke }) => broke('OPERATION-KEPT'),
     },
   ],
 };

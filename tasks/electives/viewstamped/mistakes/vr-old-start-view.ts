@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Accept a StartView for a higher view, or for your own view while the status is view-change.',
   ],
   source: 'VR Revisited §4.1, §4.2',
+  step: 3,
   signals: [
     {
       kind: 'test',

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Clear the collected messages on every move, and ignore messages for lower views.',
   ],
   source: 'VR Revisited §4.2',
+  step: 1,
   signals: [
     {
       kind: 'test',

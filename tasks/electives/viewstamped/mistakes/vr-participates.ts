@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Check for the status recovering in every handler, including those for timeouts, StartView and Recovery.',
   ],
   source: 'VR Revisited §4.3',
+  step: 4,
   signals: [
     {
       kind: 'test',

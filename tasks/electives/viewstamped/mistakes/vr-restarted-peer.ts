@@ -13,21 +13,13 @@ export const mistake: Mistake = {
     'In onPeerRestarted, delete that replica’s stored DoViewChange and RecoveryResponse.',
   ],
   source: 'Michael et al. 2017, §4',
+  step: 5,
   signals: [
     {
       kind: 'test',
       weight: 4,
       says: 'a message sent before its sender restarted counts towards a quorum',
-      seen: ({ rows }) =>
-        rows({ tag: 'restarted', kind: 'status-normal' }).length > 0 &&
-        rows({ tag: ['quorum', 'duplicate'] }).length === 0,
-    },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'the primary starts its view with too few valid DoViewChanges',
-      seen: ({ rows }) =>
-        rows({ tag: 'generated', kind: 'status-normal', details: { call: 'onDoViewChange' } }).length > 0,
+      seen: ({ rows }) => rows({ tag: 'restarted', kind: 'status-normal' }).length > 0,
     },
   ],
 };

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Don’t shorten the log when you move or send GetState, and put all of it into the DoViewChange.',
   ],
   source: 'VR Revisited §4.2, §5.2',
+  step: 1,
   signals: [
     {
       kind: 'test',
