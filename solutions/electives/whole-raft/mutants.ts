@@ -1,3 +1,6 @@
+/** The reference also takes snapshots in step 2's runs, so some bugs of step 5 already fail there. */
+const breaksReplication = { step: 2, checkpointEdits: [] };
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
@@ -47,7 +50,6 @@ export const mutants = [
   { mistake: 'WR-OLD-TERM', edits: [{ find: 'if (termAt(state, index) !== state.currentTerm) return;', replace: '' }] },
   {
     mistake: 'WR-OLD-TERM',
-    firstSuite: 'replication',
     design: 'handlers',
     second: true,
     edits: [
@@ -66,10 +68,15 @@ export const mutants = [
           'if (prevLogIndex >= lastIncludedIndex && firstNew < 0) state.log.length = positionOf(state, prevLogIndex + 1 + entries.length);\n  if (firstNew >= 0) {',
       },
     ],
+    checkpointEdits: [
+      {
+        find: 'if (firstNew >= 0) {',
+        replace: 'if (firstNew < 0) state.log.length = prevLogIndex + entries.length;\n  if (firstNew >= 0) {',
+      },
+    ],
   },
   {
     mistake: 'WR-LATE-TRUNCATION',
-    firstSuite: 'replication',
     design: 'ticks',
     second: true,
     edits: [
@@ -86,7 +93,6 @@ export const mutants = [
   },
   {
     mistake: 'WR-VOTE-NOT-SAVED',
-    firstSuite: 'recovery',
     design: 'ticks',
     second: true,
     edits: [{ find: 'state.votedFor = from;\n  state.dirty = true;', replace: 'state.votedFor = from;' }],
@@ -103,7 +109,6 @@ export const mutants = [
   },
   {
     mistake: 'WR-ENTRY-NOT-SAVED',
-    firstSuite: 'recovery',
     design: 'handlers',
     second: true,
     edits: [
@@ -122,10 +127,14 @@ export const mutants = [
         replace: 'restoreSnapshot(state);\nstate.machine.sessions.clear();\nreturn',
       },
     ],
+    checkpointEdits: [
+      { find: "'log']", replace: "'log', 'machine', 'lastApplied']" },
+      { find: "case 'start':", replace: "case 'start':\n      state.machine.sessions.clear();" },
+    ],
   },
   {
     mistake: 'WR-SNAPSHOT-SESSIONS',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'ticks',
     second: true,
     edits: [
@@ -138,36 +147,44 @@ export const mutants = [
   },
   {
     about: 'draws no random election timeout',
+    step: 1,
     edits: [{ find: 'ELECTION_TIMEOUT_MS_MIN + ctx.random() * rangeMs', replace: 'ELECTION_TIMEOUT_MS_MIN + rangeMs' }],
   },
   {
     about: 'does not restart the election timer as a candidate',
+    step: 1,
     edits: [
       {
         find: 'void ctx.persist();\n  resetElectionTimer(ctx);\n  const request',
         replace: 'void ctx.persist();\n  const request',
       },
     ],
+    checkpointEdits: [{ find: 'resetElectionTimer(ctx);\n  const request', replace: 'const request' }],
   },
   {
     about: 'does not restart the election timer on a heartbeat',
+    step: 1,
     edits: [{ find: 'state.leaderId = from;\n  resetElectionTimer(ctx);', replace: 'state.leaderId = from;' }],
+    checkpointEdits: [{ find: "'follower';\n  resetElectionTimer(ctx);", replace: "'follower';" }],
   },
   {
     about: 'keeps sending heartbeats after stepping down',
+    step: 1,
     edits: [{ find: "ctx.cancelTimer('heartbeat');", replace: '' }],
   },
   {
     about: 'takes half of the servers for a majority',
+    step: 1,
     edits: [{ find: '2 * count > ctx.peers.length + 1', replace: '2 * count >= ctx.peers.length + 1' }],
   },
   {
     about: 'keeps the votes of earlier elections',
+    step: 1,
     edits: [{ find: 'state.votes = new Set([ctx.id]);', replace: 'state.votes.add(ctx.id);' }],
   },
   {
     about: 'counts an acknowledgement from an earlier term',
-    firstSuite: 'replication',
+    step: 2,
     edits: [
       {
         find: 'if (rpc.term !== state.currentTerm) return;',
@@ -177,11 +194,12 @@ export const mutants = [
   },
   {
     about: 'votes twice in a term',
+    step: 1,
     edits: [{ find: 'state.votedFor === null || state.votedFor === candidate', replace: 'state.votedFor !== ctx.id' }],
   },
   {
     about: "accepts entries from an earlier term's leader",
-    firstSuite: 'replication',
+    step: 2,
     edits: [
       {
         find: 'if (rpc.term < state.currentTerm) return',
@@ -191,27 +209,29 @@ export const mutants = [
   },
   {
     about: "compares only the logs' lengths",
-    firstSuite: 'replication',
+    step: 2,
     edits: [{ find: 'if (lastLogTerm !== lastTerm(state)) return lastLogTerm > lastTerm(state);', replace: '' }],
   },
   {
     about: "compares only the logs' last terms",
-    firstSuite: 'replication',
+    step: 2,
     edits: [{ find: 'return lastLogIndex >= lastIndex(state);', replace: 'return true;' }],
   },
   {
     about: 'takes matchIndex from its own log',
-    firstSuite: 'replication',
+    step: 2,
     edits: [{ find: 'rpc.prevLogIndex + rpc.entries.length :', replace: 'lastIndex(state) :' }],
+    checkpointEdits: [{ find: 'rpc.prevLogIndex + rpc.entries.length', replace: 'lastIndex(state)' }],
   },
   {
     about: 'keeps matchIndex from an earlier term',
-    firstSuite: 'replication',
+    step: 2,
     edits: [{ find: 'state.matchIndex[peer] = 0;', replace: 'state.matchIndex[peer] ??= 0;' }],
   },
   {
     about: "commits beyond the message's entries",
-    firstSuite: 'recovery',
+    // Step 2 forbids this, but in this design only a run of step 3 exposes it.
+    step: 3,
     edits: [
       { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 3' },
       {
@@ -222,12 +242,12 @@ export const mutants = [
   },
   {
     about: 'checks only that the previous entry exists',
-    firstSuite: 'replication',
+    step: 2,
     edits: [{ find: 'termAt(state, prevLogIndex) !== prevLogTerm)', replace: 'prevLogIndex > lastIndex(state))' }],
   },
   {
     about: 'sends its vote before saving it',
-    firstSuite: 'recovery',
+    step: 3,
     edits: [
       {
         find: 'state.votedFor = candidate;\n  void ctx.persist();',
@@ -238,12 +258,13 @@ export const mutants = [
   },
   {
     about: 'has no durable term',
-    firstSuite: 'recovery',
+    step: 3,
     edits: [{ find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
+    checkpointEdits: [{ find: "['currentTerm', ", replace: '[' }],
   },
   {
     about: "does not save the leader's new entries",
-    firstSuite: 'recovery',
+    step: 3,
     edits: [
       {
         find: 'state.log.push({ term: state.currentTerm, request });\n  void ctx.persist();',
@@ -253,7 +274,7 @@ export const mutants = [
   },
   {
     about: 'starts no timer after a restart',
-    firstSuite: 'recovery',
+    step: 3,
     edits: [
       {
         find: 'return resetElectionTimer(ctx);',
@@ -263,7 +284,7 @@ export const mutants = [
   },
   {
     about: 'has no sessions',
-    firstSuite: 'requests',
+    step: 4,
     edits: [
       {
         find: 'const session = machine.sessions.get(request.clientId);',
@@ -273,7 +294,7 @@ export const mutants = [
   },
   {
     about: 'executes a request with a lower seq',
-    firstSuite: 'requests',
+    step: 4,
     edits: [
       {
         find: "if (session && request.seq < session.seq) return { type: 'error', code: OUTCOME_UNKNOWN };",
@@ -283,6 +304,7 @@ export const mutants = [
   },
   {
     about: "serves reads from the leader's memory",
+    step: 2,
     firstSuite: 'requests',
     edits: [
       {
@@ -294,6 +316,7 @@ export const mutants = [
   },
   {
     about: 'reports a definite error when it steps down',
+    step: 2,
     firstSuite: 'requests',
     edits: [
       {
@@ -304,6 +327,7 @@ export const mutants = [
   },
   {
     about: "replies with the result of another leader's entry",
+    step: 2,
     firstSuite: 'requests',
     edits: [
       {
@@ -314,22 +338,22 @@ export const mutants = [
   },
   {
     about: 'takes no snapshots',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [{ find: 'const SNAPSHOT_EVERY = 10;', replace: 'const SNAPSHOT_EVERY = Infinity;' }],
   },
   {
     about: 'shares the state machine with its snapshot',
-    firstSuite: 'snapshots',
+    ...breaksReplication,
     edits: [{ find: 'machine: copyOf(state.machine)', replace: 'machine: state.machine' }],
   },
   {
     about: 'installs a late snapshot',
-    firstSuite: 'snapshots',
+    ...breaksReplication,
     edits: [{ find: 'snapshot.lastIncludedIndex > state.commitIndex', replace: 'snapshot.lastIncludedIndex > 0' }],
   },
   {
     about: 'does not save an installed snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [
       {
         find: 'state.snapshot = snapshot;\n  void ctx.persist();',
@@ -339,17 +363,18 @@ export const mutants = [
   },
   {
     about: 'takes 0 for the last term of a compacted log',
-    firstSuite: 'snapshots',
+    ...breaksReplication,
     edits: [{ find: '?? state.snapshot.lastIncludedTerm;', replace: '?? 0;' }],
   },
   {
     about: 'forgets its vote on a heartbeat',
+    step: 1,
     design: 'handlers',
     edits: [{ find: 'state.leaderId = leaderId;', replace: 'state.leaderId = leaderId;\n  state.votedFor = null;' }],
   },
   {
     about: 'discards the entries after a snapshot that it installs',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'rpc-loops',
     edits: [
       {
@@ -360,12 +385,14 @@ export const mutants = [
   },
   {
     about: 'takes its commit index as the read index before its no-op has committed',
+    step: 2,
     firstSuite: 'requests',
     design: 'ticks',
     edits: [{ find: 'Math.max(state.commitIndex, role.noOpIndex)', replace: 'state.commitIndex' }],
   },
   {
     about: 'draws its election timeout once at start, and reuses it for every election',
+    step: 1,
     design: 'ticks',
     edits: [
       {
@@ -376,19 +403,20 @@ export const mutants = [
   },
   {
     about: 'does not save its new term and its vote for itself when it becomes a candidate',
-    firstSuite: 'recovery',
+    step: 3,
     design: 'ticks',
     edits: [{ find: 'adoptTerm(state, state.term + 1);', replace: 'state.term += 1;' }],
   },
   {
     about: 'rejects its unflushed batch when it stops leading, but does not empty the batch',
+    step: 2,
     firstSuite: 'requests',
     design: 'pre-vote',
     edits: [{ find: 'state.batch = [];\n  state.waiting.clear();', replace: 'state.waiting.clear();' }],
   },
   {
     about: 'restarts its election timer only for an append that passes the consistency check',
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [
       {
@@ -403,6 +431,7 @@ export const mutants = [
   },
   {
     about: 'answers a forwarded request with error 11 when it is not the leader, and the forwarder passes that on',
+    step: 2,
     firstSuite: 'requests',
     design: 'handlers',
     edits: [
@@ -414,6 +443,7 @@ export const mutants = [
   },
   {
     about: 'puts its term on a message when it flushes the outbox, not when it creates the message',
+    step: 1,
     design: 'ticks',
     edits: [
       {
@@ -424,6 +454,7 @@ export const mutants = [
   },
   {
     about: "stops its election timer when it grants a vote, and waits for the winner's heartbeat to start it again",
+    step: 1,
     design: 'pre-vote',
     edits: [
       {
@@ -434,7 +465,7 @@ export const mutants = [
   },
   {
     about: 'saves the trimmed log and the new snapshot in two separate writes',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [
       {
@@ -445,7 +476,7 @@ export const mutants = [
   },
   {
     about: 'records a request in the session only if it succeeded',
-    firstSuite: 'requests',
+    step: 4,
     design: 'pre-vote',
     edits: [
       {
@@ -456,11 +487,13 @@ export const mutants = [
   },
   {
     about: 'does not restart the election timer as a candidate',
+    step: 1,
     design: 'pre-vote',
     edits: [{ find: 'restartElectionTimer(ctx);\n  const request', replace: 'const request' }],
   },
   {
     about: 'takes half of the servers for a majority',
+    step: 1,
     design: 'ticks',
     edits: [
       { find: 'Math.floor((state.peers.length + 1) / 2) + 1', replace: 'Math.ceil((state.peers.length + 1) / 2)' },
@@ -468,6 +501,7 @@ export const mutants = [
   },
   {
     about: 'counts the votes only when one arrives',
+    step: 1,
     edits: [
       {
         find: 'for (const peer of ctx.peers) ctx.send(peer, request);\n  if (isMajority(state.votes.size, ctx)) becomeLeader(state, ctx);',
@@ -477,30 +511,36 @@ export const mutants = [
   },
   {
     about: 'counts the votes only when one arrives',
+    step: 1,
     design: 'handlers',
     edits: [{ find: 'countVote(state, ctx.id, ctx);', replace: 'state.votes.add(ctx.id);' }],
   },
   {
     about: 'keeps its election timer as the leader',
+    step: 1,
     edits: [{ find: "ctx.cancelTimer('election');", replace: '' }],
   },
   {
     about: 'keeps its election timer as the leader',
+    step: 1,
     design: 'rpc-loops',
     edits: [{ find: "if (state.role !== 'leader') void campaign(state, ctx);", replace: 'void campaign(state, ctx);' }],
   },
   {
     about: 'sends only one heartbeat',
+    step: 1,
     design: 'handlers',
     edits: [{ find: "ctx.setTimer('heartbeat', HEARTBEAT_MS);", replace: '' }],
   },
   {
     about: 'sends heartbeats less often than its followers time out',
+    step: 1,
     design: 'ticks',
     edits: [{ find: 'HEARTBEAT_TICKS = 5', replace: 'HEARTBEAT_TICKS = 50' }],
   },
   {
     about: 'keeps leading when it adopts a higher term',
+    step: 1,
     edits: [
       { find: "if (state.role === 'leader') stopLeading(state, ctx);", replace: '' },
       {
@@ -508,9 +548,17 @@ export const mutants = [
         replace: "if (state.role !== 'leader') state.role = 'follower';\n  state.leaderId = null;",
       },
     ],
+    checkpointEdits: [
+      { find: "if (state.role === 'leader') stopLeading(ctx);", replace: '' },
+      {
+        find: "null;\n  state.role = 'follower';",
+        replace: "null;\n  if (state.role !== 'leader') state.role = 'follower';",
+      },
+    ],
   },
   {
     about: 'adopts a higher term only from a request for its vote',
+    step: 1,
     design: 'handlers',
     edits: [
       {
@@ -521,17 +569,19 @@ export const mutants = [
   },
   {
     about: 'ignores a higher term in a reply',
+    step: 1,
     design: 'pre-vote',
     edits: [{ find: 'adoptTerm(state, reply.term, ctx);', replace: '' }],
   },
   {
     about: 'keeps sending heartbeats after stepping down',
+    step: 1,
     design: 'handlers',
     edits: [{ find: "ctx.cancelTimer('heartbeat');", replace: '' }],
   },
   {
     about: "accepts entries from an earlier term's leader",
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [
       {
@@ -542,7 +592,7 @@ export const mutants = [
   },
   {
     about: "compares only the logs' lengths",
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [
       { find: 'if (candidate.lastTerm !== lastTerm(state)) return candidate.lastTerm > lastTerm(state);', replace: '' },
@@ -550,13 +600,13 @@ export const mutants = [
   },
   {
     about: "compares only the logs' last terms",
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [{ find: 'return request.lastIndex >= lastIndex(state);', replace: 'return true;' }],
   },
   {
     about: 'checks only that the previous entry exists',
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [
       { find: 'termAt(state, append.prevIndex) !== append.prevTerm', replace: 'append.prevIndex > lastIndex(state)' },
@@ -564,13 +614,13 @@ export const mutants = [
   },
   {
     about: 'takes matchIndex from its own log',
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [{ find: 'Math.max(progress.matchIndex, endOf(sent))', replace: 'lastIndex(state)' }],
   },
   {
     about: 'counts an acknowledgement from an earlier term',
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [
       {
@@ -581,7 +631,7 @@ export const mutants = [
   },
   {
     about: "commits beyond the message's entries",
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [
       { find: 'MAX_ENTRIES_PER_MESSAGE = 64', replace: 'MAX_ENTRIES_PER_MESSAGE = 3' },
@@ -590,7 +640,7 @@ export const mutants = [
   },
   {
     about: 'takes a falsy value for a missing key',
-    firstSuite: 'replication',
+    step: 2,
     edits: [
       {
         find: "if (value === undefined) return { type: 'error', code: KEY_MISSING };",
@@ -600,25 +650,25 @@ export const mutants = [
   },
   {
     about: 'takes a falsy value for a missing key',
-    firstSuite: 'replication',
+    step: 2,
     design: 'ticks',
     edits: [{ find: '!machine.data.has(request.key)', replace: '!machine.data.get(request.key)' }],
   },
   {
     about: 'gives error 22 for a missing key',
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [{ find: 'code: 20', replace: 'code: 22' }],
   },
   {
     about: 'gives error 20 for a different value',
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [{ find: 'code: 22', replace: 'code: 20' }],
   },
   {
     about: 'learns of commits only along with new entries',
-    firstSuite: 'replication',
+    step: 2,
     edits: [
       {
         find: 'commitUpTo(state, Math.min(leaderCommit,',
@@ -628,7 +678,7 @@ export const mutants = [
   },
   {
     about: 'learns of commits only along with new entries',
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [
       {
@@ -639,19 +689,20 @@ export const mutants = [
   },
   {
     about: 'applies an entry as soon as it stores it',
-    firstSuite: 'replication',
+    step: 2,
     edits: [
       { find: 'Math.min(leaderCommit, prevLogIndex + entries.length)', replace: 'prevLogIndex + entries.length' },
     ],
   },
   {
     about: 'applies an entry as soon as it stores it',
-    firstSuite: 'replication',
+    step: 2,
     design: 'ticks',
     edits: [{ find: 'Math.min(append.commitIndex, matchIndex)', replace: 'matchIndex' }],
   },
   {
     about: "replies with the result of another leader's entry",
+    step: 2,
     firstSuite: 'requests',
     design: 'pre-vote',
     edits: [
@@ -664,7 +715,7 @@ export const mutants = [
   },
   {
     about: 'lowers nextIndex for every rejection, even an old one',
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [
       {
@@ -675,32 +726,33 @@ export const mutants = [
   },
   {
     about: 'has no durable term',
-    firstSuite: 'recovery',
+    step: 3,
     design: 'handlers',
     edits: [{ find: "['term', 'votedFor', 'log', 'snapshot']", replace: "['votedFor', 'log', 'snapshot']" }],
   },
   {
     about: 'has no durable log',
-    firstSuite: 'recovery',
+    step: 3,
     design: 'pre-vote',
     edits: [{ find: "['term', 'votedFor', 'snapshot', 'log']", replace: "['term', 'votedFor', 'snapshot']" }],
   },
   {
     about: 'has no durable log',
-    firstSuite: 'recovery',
+    step: 3,
     edits: [
       { find: "['currentTerm', 'votedFor', 'log', 'snapshot']", replace: "['currentTerm', 'votedFor', 'snapshot']" },
     ],
+    checkpointEdits: [{ find: ", 'log']", replace: ']' }],
   },
   {
     about: 'does not save its new term and its vote for itself when it becomes a candidate',
-    firstSuite: 'recovery',
+    step: 3,
     design: 'handlers',
     edits: [{ find: 'state.votes = new Set();\n  void ctx.persist();', replace: 'state.votes = new Set();' }],
   },
   {
     about: "does not save the leader's new entries",
-    firstSuite: 'recovery',
+    step: 3,
     design: 'handlers',
     edits: [
       {
@@ -711,7 +763,7 @@ export const mutants = [
   },
   {
     about: 'starts no timer after a restart',
-    firstSuite: 'recovery',
+    step: 3,
     design: 'handlers',
     edits: [
       {
@@ -722,7 +774,7 @@ export const mutants = [
   },
   {
     about: 'has no sessions',
-    firstSuite: 'requests',
+    step: 4,
     design: 'handlers',
     edits: [
       { find: 'executeOnce(state.machine, entry.request)', replace: 'execute(state.machine.values, entry.request)' },
@@ -730,7 +782,7 @@ export const mutants = [
   },
   {
     about: 'executes a request with a lower seq',
-    firstSuite: 'requests',
+    step: 4,
     design: 'pre-vote',
     edits: [
       {
@@ -741,23 +793,25 @@ export const mutants = [
   },
   {
     about: 'answers a retry with write_ok instead of the original reply',
-    firstSuite: 'requests',
+    step: 4,
     edits: [{ find: 'return session.reply;', replace: "return { type: 'write_ok' };" }],
   },
   {
     about: "refuses a seq that doesn't follow the last one",
-    firstSuite: 'requests',
+    step: 4,
+    // A client also skips numbers in step 2's runs, so this fails there first.
+    checkpointEdits: [],
     edits: [{ find: 'session && request.seq < session.seq', replace: 'session && request.seq !== session.seq + 1' }],
   },
   {
     about: "refuses a seq that doesn't follow the last one",
-    firstSuite: 'requests',
+    step: 4,
     design: 'handlers',
     edits: [{ find: 'request.seq < session.seq', replace: 'request.seq !== session.seq + 1' }],
   },
   {
     about: 'takes a snapshot as the leader only when every follower has the entries',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [
       {
@@ -769,18 +823,18 @@ export const mutants = [
   },
   {
     about: 'shares the state machine with its snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [{ find: 'machine: copyMachine(state.machine)', replace: 'machine: state.machine' }],
   },
   {
     about: 'saves the trimmed log and the new snapshot in two separate writes',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [{ find: 'state.snapshot = snapshot;', replace: 'void ctx.persist();\n  state.snapshot = snapshot;' }],
   },
   {
     about: 'does not restore its snapshot after a restart',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'handlers',
     edits: [
       {
@@ -791,7 +845,7 @@ export const mutants = [
   },
   {
     about: 'does not restore the indices of its snapshot after a restart',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [
       {
@@ -802,24 +856,24 @@ export const mutants = [
   },
   {
     about: 'sends no snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'handlers',
     edits: [{ find: "return send(peer, { type: 'install', term, snapshot }, ctx);", replace: 'return;' }],
   },
   {
     about: 'sends no snapshot',
-    firstSuite: 'snapshots',
+    ...breaksReplication,
     edits: [{ find: 'ctx.send(peer, rpc);', replace: "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);" }],
   },
   {
     about: 'does not save an installed snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [{ find: 'restoreSnapshot(state);\n    void ctx.persist();', replace: 'restoreSnapshot(state);' }],
   },
   {
     about: 'keeps its own values when it installs a snapshot',
-    firstSuite: 'snapshots',
+    ...breaksReplication,
     edits: [
       {
         find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot(state);',
@@ -830,7 +884,7 @@ export const mutants = [
   },
   {
     about: 'keeps its own sessions when it installs a snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'handlers',
     edits: [
       {
@@ -842,7 +896,7 @@ export const mutants = [
   },
   {
     about: 'discards the entries after a snapshot that it installs',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [
       {
         find: 'replaceSnapshot(state, snapshot, ctx);\n    restoreSnapshot',
@@ -852,13 +906,13 @@ export const mutants = [
   },
   {
     about: 'keeps its whole log when it installs a snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'handlers',
     edits: [{ find: '- state.snapshot.index) : [];', replace: '- state.snapshot.index) : state.log;' }],
   },
   {
     about: 'keeps its whole log when it installs a snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [
       {
@@ -869,30 +923,30 @@ export const mutants = [
   },
   {
     about: 'installs a late snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'handlers',
     edits: [{ find: 'snapshot.index > state.lastApplied', replace: 'snapshot.index >= state.snapshot.index' }],
   },
   {
     about: 'rejects entries that begin inside its snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [{ find: 'prevLogIndex > lastIncludedIndex && termAt', replace: 'termAt' }],
   },
   {
     about: 'rejects entries that begin inside its snapshot',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'handlers',
     edits: [{ find: 'prevIndex < state.snapshot.index || termAt', replace: 'termAt' }],
   },
   {
     about: 'takes 0 for the last term of a compacted log',
-    firstSuite: 'snapshots',
+    step: 5,
     design: 'pre-vote',
     edits: [{ find: 'return termAt(state, lastIndex(state)) ?? 0;', replace: 'return state.log.at(-1)?.term ?? 0;' }],
   },
   {
     about: 'acknowledges its whole log instead of the entries in the message',
-    firstSuite: 'replication',
+    step: 2,
     design: 'handlers',
     edits: [
       {
@@ -907,7 +961,7 @@ export const mutants = [
   },
   {
     about: 'does not tell a pre-candidate of its newer term',
-    firstSuite: 'replication',
+    step: 2,
     design: 'pre-vote',
     edits: [
       {
@@ -919,6 +973,7 @@ export const mutants = [
   },
   {
     about: 'takes any one follower for a majority when it confirms a read',
+    step: 2,
     firstSuite: 'requests',
     design: 'ticks',
     edits: [
@@ -931,7 +986,7 @@ export const mutants = [
   },
   {
     about: 'compares a late snapshot with its own snapshot, not with its commit index',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [
       {
         find: 'snapshot.lastIncludedIndex > state.commitIndex',
@@ -941,7 +996,7 @@ export const mutants = [
   },
   {
     about: 'rejects a snapshot that it already has',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [
       {
         find: 'if (snapshot.lastIncludedIndex > state.commitIndex) {',
@@ -952,12 +1007,12 @@ export const mutants = [
   },
   {
     about: 'takes matchIndex from its current snapshot, not from the one that it sent',
-    firstSuite: 'snapshots',
+    step: 5,
     edits: [{ find: ': rpc.snapshot.lastIncludedIndex;', replace: ': state.snapshot.lastIncludedIndex;' }],
   },
   {
     about: 'refuses a retry like an outdated request',
-    firstSuite: 'requests',
+    step: 4,
     edits: [
       {
         find: 'if (session && request.seq === session.seq) return session.reply;',
@@ -967,7 +1022,7 @@ export const mutants = [
   },
   {
     about: 'refuses a retry like an outdated request',
-    firstSuite: 'requests',
+    step: 4,
     design: 'handlers',
     edits: [
       {

@@ -1,4 +1,4 @@
-import { connect, heal, hold, note, raftRules, release, test, wait } from '#harness/suite';
+import { connect, heal, hold, note, raftRules, release, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
 import { runAll, runConfigurations, scripted } from './scenario.ts';
@@ -6,6 +6,13 @@ import { electionSpace } from './spaces.ts';
 import { twoCandidates, waitForWin } from './votes.ts';
 
 const constantDelays = { network: { delayMsMin: 5, delayMsMax: 5 } };
+
+const lateStart = scripted('S1 joins after the others have elected a leader', {}, function* (d) {
+  yield* d.inject('pause', ['S1']);
+  yield* d.requireLeader(d.except('S1'));
+  yield* d.inject('resume', ['S1']);
+  yield* d.requireStableLeader();
+});
 
 test('elects a leader and keeps it while nothing fails', () =>
   runAll(
@@ -19,6 +26,7 @@ test('elects a leader and keeps it while nothing fails', () =>
         },
       ),
     ),
+    lateStart,
   ));
 
 const leaderCutOff = scripted('the leader is cut off and returns, three times', {}, function* (d) {
@@ -123,6 +131,13 @@ const requestsOfTwoTerms = scripted('a paused voter gets the requests of two ter
   yield wait(100);
 });
 
+function bareMajority(running: number, servers: number): Scenario {
+  return scripted(`only ${running} of ${servers} servers run, which is a majority`, { servers }, function* (d) {
+    yield* d.inject('pause', d.servers.slice(0, -running));
+    yield* d.requireLeader(d.servers.slice(-running));
+  });
+}
+
 test('needs one vote each from a majority, in the current term', async () => {
   await runAll(2, halfOfTheVotes, duplicatedVotes, oneVoterAtATime, lateVotes);
   await runAll(
@@ -138,6 +153,14 @@ test('needs one vote each from a majority, in the current term', async () => {
       },
     ),
   );
+  await runAll(1, bareMajority(3, 4), bareMajority(4, 7));
+});
+
+const eachCutOff = scripted('each server is cut off in turn', {}, function* (d) {
+  for (const server of d.servers) {
+    yield connect(d.except(server));
+    yield* d.requireLeader(d.except(server));
+  }
 });
 
 test('has one leader per term under partitions and lost messages', async () => {
@@ -146,4 +169,5 @@ test('has one leader per term under partitions and lost messages', async () => {
     { servers: 3, faults, levels: ['slow links'] },
     { servers: 5, faults, levels: ['very late messages'] },
   ]);
+  await runAll(1, eachCutOff);
 });

@@ -196,6 +196,8 @@ const duplicatedForward = scripted(
   },
 );
 
+// This test belongs to step 2, so it must pass without sessions. A client may retry only a read, or a write that no
+// other write to its key overlaps.
 test('gives no wrong reply when the leader changes', async () => {
   await runAll(
     2,

@@ -42,7 +42,7 @@ export function clientsWith(count: number, settings: ClientSettings): Pick<Scena
 /** Ends a run: all faults heal, a final write must reach every server, and every client must read both keys. */
 export const finalPhase = { settleWithinMs: PROGRESS_MS, mustAnswer: true, stabilizes: true } as const;
 
-/** Before step 4, servers have no sessions, so a client must not resend a request that may have taken effect. */
+/** Before step 4, servers have no sessions, so a client must not resend a request unless that is harmless. */
 export const withoutRetries = { ...clientsWith(2, { retries: false }), ...finalPhase } as const;
 export const withRetries = { clients: 2, ...finalPhase } as const;
 

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Restart the election timer wherever a leader becomes a follower. Don’t leave that to the next heartbeat.',
   ],
   source: 'Raft §5.2',
+  step: 1,
   signals: [
     {
       kind: 'test',

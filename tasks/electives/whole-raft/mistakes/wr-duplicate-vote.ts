@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Keep a set of voters instead of a counter, and empty it for each election.',
   ],
   source: 'Raft §5.2',
+  step: 1,
   signals: [
     {
       kind: 'test',

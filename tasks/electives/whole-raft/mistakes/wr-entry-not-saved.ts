@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Call ctx.persist() after every change to the log, also one that doesn’t lengthen it. Do that before a follower replies, and before the leader counts itself.',
   ],
   source: 'Raft §5.3, Fig. 2',
+  step: 3,
   signals: [
     {
       kind: 'test',
@@ -23,6 +24,15 @@ export const mistake: Mistake = {
         passed('repairs the logs of servers that were cut off') &&
         passed('elects only a server that has every committed entry') &&
         passed('is not misled by late and duplicated messages'),
+    },
+    {
+      kind: 'test',
+      weight: 1,
+      says: 'an applied entry was overwritten after random crashes, although terms and votes survive a restart',
+      seen: ({ broke, failed, passed }) =>
+        failed('applies the same entries everywhere under crashes and partitions') &&
+        broke('SMS') &&
+        passed('remembers its term and its vote'),
     },
   ],
 };

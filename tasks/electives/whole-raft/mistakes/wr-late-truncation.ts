@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Compare the new entries with your log one by one. Truncate at the first different term, and otherwise only append.',
   ],
   source: 'Raft §5.3, Fig. 2',
+  step: 2,
   signals: [
     {
       kind: 'trace',

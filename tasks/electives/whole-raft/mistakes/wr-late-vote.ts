@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Compare the term of the request with your current term before you count the vote. After an await, do that again.',
   ],
   source: 'Raft §5.2',
+  step: 1,
   signals: [
     {
       kind: 'test',

@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'Check the entry’s term before you raise the commit index to it. Earlier entries are then committed with it.',
   ],
   source: 'Raft §5.4.2, Fig. 8',
+  step: 2,
   signals: [
     {
       kind: 'test',

@@ -3,15 +3,16 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'WR-SNAPSHOT-SESSIONS',
   title: 'the sessions do not survive a restart',
-  symptom: 'After a restart from a snapshot, a retried request takes effect a second time.',
+  symptom: 'After a restart, a retried request takes effect a second time.',
   why: 'The sessions look like bookkeeping, but they are part of the state machine.',
-  fix: 'Save the sessions in the snapshot, and restore them with it.',
+  fix: 'Save and restore the sessions together with the values, also in a snapshot.',
   hints: [
-    'A request is applied, a snapshot replaces its entry, and the server restarts. How does it recognize the retry?',
+    'A server applies a request, restarts, and doesn’t apply that entry again. How does it recognize the retry?',
     'The state machine tracks each client’s latest request and its response (Raft §8), and a snapshot holds the whole state machine (§7).',
-    'Copy the sessions into the snapshot along with the values. Restore both after a restart and when you install a snapshot.',
+    'Wherever you save the values, as in a snapshot, save the sessions too. Restore both after a restart and when you install a snapshot.',
   ],
   source: 'Raft §7, §8',
+  step: 4,
   signals: [
     {
       kind: 'test',

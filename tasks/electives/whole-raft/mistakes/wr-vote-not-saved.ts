@@ -12,6 +12,7 @@ export const mistake: Mistake = {
     'List both fields in durableFields. Call ctx.persist() after every vote, also for yourself, and before the message that depends on it.',
   ],
   source: 'Raft §5.2, Fig. 2',
+  step: 3,
   signals: [
     {
       kind: 'test',
