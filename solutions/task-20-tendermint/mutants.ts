@@ -119,6 +119,7 @@ export const mutants = [
   },
   {
     mistake: 'L20-LOCK-RESET',
+    step: 2,
     edits: [{ find: '      state.lockedValue = value;\n      state.lockedRound = round;\n', replace: '' }],
   },
   {
@@ -158,6 +159,7 @@ export const mutants = [
   },
   {
     mistake: 'L20-RESIGN',
+    step: 6,
     edits: [
       {
         find: "  if (state.step === 'propose') startRound(state, state.round, ctx);\n",
@@ -167,6 +169,7 @@ export const mutants = [
   },
   {
     mistake: 'L20-RESIGN',
+    step: 6,
     edits: [
       { find: '  state.step = type satisfies Step;\n  signAndBroadcast(', replace: '  signAndBroadcast(' },
       {
@@ -291,6 +294,7 @@ export const mutants = [
   },
   {
     mistake: 'L20-ARRIVAL-ONLY',
+    step: 3,
     edits: [
       {
         find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n',
@@ -400,7 +404,7 @@ export const mutants = [
     edits: [
       {
         find: '  return validRound === -1 || (validRound < round && isQuorum(roundLogOf(state, validRound).prevote.power[ctx.idOf(value)], ctx));',
-        replace: '  return validRound < round && (validRound < state.lockedRound || ctx.isValid(value));',
+        replace: '  return validRound === -1 || (validRound < round && ctx.isValid(value));',
       },
     ],
   },
@@ -428,10 +432,9 @@ export const mutants = [
     design: 'locked-first',
     second: true,
     edits: [
-      { find: 'Math.max(0, state.validRound + 1, state.lockedRound + 1)', replace: '0' },
       {
-        find: 'state.lockedRound >= 0 && state.lockedRound < round && id',
-        replace: 'state.lockedRound >= 0 && round !== state.round && id',
+        find: 'state.lockedRound >= 0 ? ctx.idOf(state.lockedValue) : proposed,',
+        replace: 'state.lockedRound >= 0 && (found?.validRound ?? -1) < 0 ? ctx.idOf(state.lockedValue) : proposed,',
       },
     ],
   },
@@ -448,6 +451,7 @@ export const mutants = [
   },
   {
     mistake: 'L20-LOCK-RESET',
+    step: 2,
     design: 'replayed-log',
     second: true,
     edits: [{ find: '    lock(state, value, round);\n', replace: '    if (round < 0) lock(state, value, round);\n' }],
@@ -512,7 +516,7 @@ export const mutants = [
       {
         find: "    state.lockedValue = prevoted.value;\n    state.lockedRound = state.round;\n    return vote(state, 'precommit', ctx.idOf(prevoted.value), ctx);",
         replace:
-          "    const { round } = state;\n    await vote(state, 'precommit', ctx.idOf(prevoted.value), ctx);\n    state.lockedValue = prevoted.value;\n    state.lockedRound = round;\n    return;",
+          "    const voted = vote(state, 'precommit', ctx.idOf(prevoted.value), ctx);\n    state.lockedValue = prevoted.value;\n    state.lockedRound = state.round;\n    return voted;",
       },
     ],
   },
@@ -529,6 +533,7 @@ export const mutants = [
   },
   {
     mistake: 'L20-CURRENT-ROUND',
+    step: 3,
     design: 'replayed-log',
     second: true,
     edits: [
@@ -739,10 +744,12 @@ export const mutants = [
   // Bugs that match no named mistake.
   {
     about: 'timeouts don’t grow with the round',
+    step: 3,
     edits: [{ find: 'TIMEOUT_INCREMENT_MS = 60;', replace: 'TIMEOUT_INCREMENT_MS = 0;' }],
   },
   {
     about: 'the prevote and precommit timeouts don’t grow',
+    step: 3,
     edits: [
       {
         find: '  state.own[key] = true;\n  ctx.schedule({ step, height, round }, timeoutMs(round));',
@@ -752,6 +759,7 @@ export const mutants = [
   },
   {
     about: 'a proposal always names the previous round as its validRound',
+    step: 5,
     edits: [
       {
         find: "type: 'proposal', height, round, value, validRound }",
@@ -761,6 +769,7 @@ export const mutants = [
   },
   {
     about: 'looks for the proposal’s quorum of prevotes in the previous round, instead of in its validRound',
+    step: 5,
     edits: [
       {
         find: '!isQuorum(roundOf(state, validRound).prevotes[id], ctx)',
@@ -770,6 +779,7 @@ export const mutants = [
   },
   {
     about: 'a quorum of precommits for nil starts the next round without a timeout',
+    step: 3,
     edits: [
       {
         find: "  startVoteTimeout(state, 'precommit', ctx);\n",
@@ -780,6 +790,7 @@ export const mutants = [
   },
   {
     about: 'starts round 0 after a restart in a later round',
+    step: 6,
     edits: [
       {
         find: "  if (state.step === 'propose') startRound(state, state.round, ctx);\n",
@@ -789,10 +800,12 @@ export const mutants = [
   },
   {
     about: 'skips to a round that exactly a third of the power has reached',
+    step: 3,
     edits: [{ find: 'ctx) > ctx.totalPower);', replace: 'ctx) >= ctx.totalPower);' }],
   },
   {
     about: 'persists that a timeout was started, and so doesn’t start it again after a restart',
+    step: 6,
     edits: [
       { find: 'key in state.own) return;', replace: 'state.signed[`timeout ${key}`]) return;' },
       {
@@ -808,6 +821,7 @@ export const mutants = [
   },
   {
     about: 'starts only the propose timeout again after a restart',
+    step: 6,
     design: 'awaited-writes',
     edits: [
       {
@@ -819,6 +833,7 @@ export const mutants = [
   },
   {
     about: 'decides with its own precommit before it persists that precommit',
+    step: 2,
     edits: [
       {
         find: '  store(state, message, ctx);\n  void ctx.persist();\n',
@@ -829,6 +844,7 @@ export const mutants = [
   },
   {
     about: 'counts its own vote towards a decision while the write is in flight',
+    step: 2,
     design: 'awaited-writes',
     edits: [
       {
@@ -840,6 +856,7 @@ export const mutants = [
   },
   {
     about: 'persists the next height with the round and step of the previous height',
+    step: 6,
     edits: [
       {
         find: '  startRound(state, 0, ctx);\n  void ctx.persist();\n',
@@ -849,6 +866,7 @@ export const mutants = [
   },
   {
     about: 'starts no propose timeout if the round has a proposal, even one that it can’t vote on',
+    step: 5,
     edits: [
       {
         find: '  if (ctx.proposer(height, round) !== ctx.id) return ctx.schedule(',
@@ -859,6 +877,7 @@ export const mutants = [
   },
   {
     about: 'starts round 0 after persisting the next height, even if it has moved on during the write',
+    step: 3,
     design: 'awaited-writes',
     edits: [
       {
@@ -869,6 +888,7 @@ export const mutants = [
   },
   {
     about: 'a restart resets validValue',
+    step: 6,
     edits: [
       {
         find: "  if (state.step === 'propose') startRound(state, state.round, ctx);",
@@ -879,6 +899,7 @@ export const mutants = [
   },
   {
     about: 'a message waits for a mutex, and then counts even if the height has changed',
+    step: 3,
     design: 'awaited-writes',
     edits: [
       { find: '  if (message.height !== state.height) return;\n', replace: '' },
@@ -890,6 +911,7 @@ export const mutants = [
   },
   {
     about: 'keeps the old lockedRound when it locks the same value again',
+    step: 5,
     edits: [
       {
         find: 'state.lockedValue = value;\n      state.lockedRound = round;',
@@ -900,6 +922,7 @@ export const mutants = [
   },
   {
     about: 'locks after its precommit, and persists the lock in a separate write',
+    step: 6,
     edits: [
       {
         find: "      state.lockedValue = value;\n      state.lockedRound = round;\n      vote(state, 'precommit', id, ctx);",
@@ -910,11 +933,13 @@ export const mutants = [
   },
   {
     about: 'sets validValue only after its precommit is persisted, if it is still in that round',
+    step: 5,
     design: 'awaited-writes',
     edits: [{ find: '  if (prevoted) {\n', replace: "  if (prevoted && state.step === 'precommit') {\n" }],
   },
   {
     about: 'records the started timeouts in its persistent state',
+    step: 6,
     edits: [
       { find: 'if (key in state.own) return;', replace: 'if (`started ${key}` in state.signed) return;' },
       { find: '  state.own[key] = true;', replace: '  state.signed[`started ${key}`] = null;' },
@@ -926,6 +951,7 @@ export const mutants = [
   },
   {
     about: 'persists only the last vote of each kind',
+    step: 6,
     edits: [
       {
         find: 'state.signed[`${content.type} ${content.round}`] = message;',
@@ -935,10 +961,14 @@ export const mutants = [
   },
   {
     about: 'keeps the messages that it signed at earlier heights',
+    // Step 5's generated rounds detect this, but only once step 6 has made the proposer read `state.signed`.
+    step: 5,
+    checkpointEdits: [],
     edits: [{ find: '  state.signed = {};\n', replace: '' }],
   },
   {
     about: 'skips rounds by counting validators instead of power',
+    step: 3,
     edits: [
       {
         find: '3 * powerOf(signersIn(roundOf(state, round)), ctx) > ctx.totalPower',
@@ -948,6 +978,7 @@ export const mutants = [
   },
   {
     about: 'does not send its proposal again after a restart',
+    step: 6,
     edits: [
       {
         find: '    store(state, message, ctx);\n    ctx.broadcast(message);',
@@ -957,6 +988,7 @@ export const mutants = [
   },
   {
     about: 'the precommit timeout does not grow',
+    step: 3,
     edits: [
       {
         find: 'ctx.schedule({ step, height, round }, timeoutMs(round));',
@@ -966,6 +998,7 @@ export const mutants = [
   },
   {
     about: 'discards the messages of rounds more than three rounds back',
+    step: 5,
     edits: [
       {
         find: "  state.step = 'propose';",

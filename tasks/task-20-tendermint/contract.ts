@@ -7,18 +7,18 @@
  */
 export interface Exports {
   /**
-   * Steps 1 and 6. Called when the validator starts, and when it restarts after a crash. Starts or resumes the current
-   * round.
+   * Steps 1, 3 and 6. Called when the validator starts, and when it restarts after a crash. Starts or resumes the
+   * current round.
    */
   onStart(state: ValidatorState, ctx: TendermintContext): void | Promise<void>;
 
   /** Steps 1, 4 and 5. Called when a proposal arrives, for any round. It may lead to a prevote, now or later. */
   onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void | Promise<void>;
 
-  /** Steps 2 and 5. Called when a prevote arrives, for any round. It may lead to a precommit, now or later. */
+  /** Steps 2, 3 and 5. Called when a prevote arrives, for any round. It may lead to a precommit, now or later. */
   onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void | Promise<void>;
 
-  /** Step 2. Called when a precommit arrives, for any round. It may lead to a decision, now or later. */
+  /** Steps 2 and 3. Called when a precommit arrives, for any round. It may lead to a decision, now or later. */
   onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void | Promise<void>;
 
   /**

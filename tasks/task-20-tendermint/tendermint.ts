@@ -19,8 +19,8 @@ import {
 } from '#harness';
 
 /**
- * Steps 1 and 6. Called when the validator starts, and when it restarts after a
- * crash. Starts or resumes the current round.
+ * Steps 1, 3 and 6. Called when the validator starts, and when it restarts
+ * after a crash. Starts or resumes the current round.
  */
 export function onStart(state: ValidatorState, ctx: TendermintContext): void {
   return notWritten('onStart'); // Replace this line.
@@ -39,8 +39,8 @@ export function onProposal(
 }
 
 /**
- * Steps 2 and 5. Called when a prevote arrives, for any round. It may lead to a
- * precommit, now or later.
+ * Steps 2, 3 and 5. Called when a prevote arrives, for any round. It may lead
+ * to a precommit, now or later.
  */
 export function onPrevote(
   state: ValidatorState,
@@ -51,8 +51,8 @@ export function onPrevote(
 }
 
 /**
- * Step 2. Called when a precommit arrives, for any round. It may lead to a
- * decision, now or later.
+ * Steps 2 and 3. Called when a precommit arrives, for any round. It may lead to
+ * a decision, now or later.
  */
 export function onPrecommit(
   state: ValidatorState,

@@ -20,6 +20,11 @@ export const tendermintRules = {
     name: 'A locked validator prevotes another value only after a prevote quorum for it, in its locked round or later',
     source: `${paper}, Algorithm 1, line 28`,
   },
+  proof: {
+    id: 'VALID-ROUND',
+    name: 'A validator prevotes on a proposal with a validRound once it has that round’s prevote quorum for the value',
+    source: `${paper}, Algorithm 1, line 28`,
+  },
   locking: {
     id: 'LOCKING',
     name: 'A validator locks and precommits a value that has a prevote quorum in the current round',

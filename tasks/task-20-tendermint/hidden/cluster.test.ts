@@ -28,6 +28,7 @@ const { until } = stepsWithin(5000);
 const { until: untilTimeout } = stepsWithin(600_000);
 
 const checkers = ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] as const satisfies Simulated['checkers'];
+const checkersWithoutLocks = ['TM-NO-EQUIV', 'QUORUM'] as const satisfies Simulated['checkers'];
 
 type Adversaries = NonNullable<Scenario['adversaries']>;
 type Behaviour = Adversaries[NodeId];
@@ -91,6 +92,7 @@ test('decides several heights in a row despite faulty validators', async () => {
   );
   await simulate(simulationOf(tendermintSpace, { servers: 3, levels: ['a second turn for the first proposer'] }));
   await sample(validatorInputs, 10);
+  await runScenarios(misleadingValidRounds, 2);
 });
 
 /** Builds a scenario in which messages may be lost or delayed arbitrarily until the network stabilises. */
@@ -170,18 +172,29 @@ const precommitTimeoutGrows: Scenario = {
   ],
 };
 
+const proposeAndPrevoteTimeoutsGrow: readonly Scenario[] = [
+  timeoutGrows('S6 waits for a proposal in round 0, and S7 in round 21', {
+    waitingStep: 'propose',
+    nextStep: 'prevote',
+  }),
+  timeoutGrows('S6 waits for more prevotes in round 0, and S7 in round 21', {
+    waitingStep: 'prevote',
+    nextStep: 'precommit',
+    setup: [...splitPrevotes('S6', 0), ...timeUp(['S6'], 'propose', 0), ...timeUp(['S7'], 'propose', 21)],
+  }),
+];
+
+const slowNetwork: Scenario = {
+  ...twoHeights(),
+  name: 'message delays are likely to exceed the timeouts of the first rounds',
+  network: { delayMsMin: 150, delayMsMax: 300 },
+  settleWithinMs: 200_000,
+};
+
 test('decides a value after the network becomes stable again', async () => {
   await runScenarios(
     [
-      timeoutGrows('S6 waits for a proposal in round 0, and S7 in round 21', {
-        waitingStep: 'propose',
-        nextStep: 'prevote',
-      }),
-      timeoutGrows('S6 waits for more prevotes in round 0, and S7 in round 21', {
-        waitingStep: 'prevote',
-        nextStep: 'precommit',
-        setup: [...splitPrevotes('S6', 0), ...timeUp(['S6'], 'propose', 0), ...timeUp(['S7'], 'propose', 21)],
-      }),
+      ...proposeAndPrevoteTimeoutsGrow,
       earlyUnjustifiedProposal,
       lastToVote,
       unstableNetwork('links are cut for a while', {}),
@@ -192,12 +205,7 @@ test('decides a value after the network becomes stable again', async () => {
         network: { loss: 0.3, late: 0.3, lateMsMax: 400 },
         faults: { kinds: [], episodes: 0, forMs: 800 },
       }),
-      {
-        ...twoHeights(),
-        name: 'message delays are likely to exceed the timeouts of the first rounds',
-        network: { delayMsMin: 150, delayMsMax: 300 },
-        settleWithinMs: 200_000,
-      },
+      slowNetwork,
     ],
     3,
   );
@@ -528,32 +536,35 @@ const slowDiskScenarios: readonly Scenario[] = [
   }),
 ];
 
-test('keeps its lock when later rounds propose other values', () =>
-  runScenarios(
-    [
-      scripted(
-        'only S4 is given a prevote quorum, and the next proposer proposes a new value',
-        'S2',
-        onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))),
-      ),
-      scripted(
-        'only S4 is given a prevote quorum, and the next proposer proposes another value with an unproven validRound',
-        'S2',
-        onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2'))),
-      ),
-      scripted(
-        'only S4 is given a prevote quorum, and the next proposer backs an unproven validRound with only its own prevote',
-        'S2',
-        onlyS4Locks([
-          ...say('S2', ['S4'], votesOn('B', 0).prevote('S2')),
-          ...say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2')),
-        ]),
-      ),
-      quorumOlderThanLock,
-      nilQuorumWhileLocked,
-    ],
-    2,
-  ));
+const newValueWhileLocked = scripted(
+  'only S4 is given a prevote quorum, and the next proposer proposes a new value',
+  'S2',
+  onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))),
+);
+
+const misleadingValidRounds: readonly Scenario[] = [
+  scripted(
+    'only S4 is given a prevote quorum, and the next proposer proposes another value with an unproven validRound',
+    'S2',
+    onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2'))),
+  ),
+  scripted(
+    'only S4 is given a prevote quorum, and the next proposer backs an unproven validRound with only its own prevote',
+    'S2',
+    onlyS4Locks([
+      ...say('S2', ['S4'], votesOn('B', 0).prevote('S2')),
+      ...say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2')),
+    ]),
+  ),
+  quorumOlderThanLock,
+];
+
+test('keeps its lock when later rounds propose other values', async () => {
+  await runScenarios([newValueWhileLocked], 2);
+  // Only the code of step 5 reads validRound, so that step repeats these runs with all checkers.
+  await simulateAll({ scenarios: misleadingValidRounds, checkers: checkersWithoutLocks, seeds: 2 });
+  await runScenarios([nilQuorumWhileLocked], 2);
+});
 
 // A decision needs more than two thirds in a single round.
 
@@ -608,8 +619,90 @@ const lateDecision = scripted('the precommits of round 0 reach S4 in round 1', '
   untilDecided('S4', newValueOf('S1', 0)),
 ]);
 
-test('counts precommits per round and decides when any round has a quorum', () =>
-  runScenarios([precommitsAcrossRounds, twoOfThree, lateDecision], 2));
+// Starting the timeouts. A script's `timeUp` fires a timeout even if it was never started, so these runs don't use it.
+
+const untilS4Votes = (step: 'prevote' | 'precommit', round: number, requirement: string): ScriptStep =>
+  untilTimeout(
+    [
+      { node: 'S4', field: 'round', is: round },
+      { node: 'S4', field: 'step', is: step },
+    ],
+    requirement,
+    tendermintRules.waiting,
+  );
+
+const untilProposeTimeout = (round: number): ScriptStep =>
+  untilS4Votes('prevote', round, `S4 must start round ${round} with a propose timeout, and prevote when that expires`);
+
+const untilPrevoteTimeout = (round: number): ScriptStep =>
+  untilS4Votes(
+    'precommit',
+    round,
+    `With its own prevote, S4 has a quorum of any prevotes in round ${round}. It must start its prevote timeout, and precommit when that expires`,
+  );
+
+/** S4 gets no proposal, and only split votes, so it needs all three timeouts to finish the round. */
+function roundOfTimeouts(height: number, round: number): readonly ScriptStep[] {
+  const { prevote, precommit } = votesOn('A', round, { height });
+  return [
+    untilProposeTimeout(round),
+    ...deliver('S4', prevote('S1'), prevote('S2')),
+    untilPrevoteTimeout(round),
+    ...deliver('S4', precommit('S1'), precommit('S2')),
+    untilTimeout(
+      [{ node: 'S4', field: 'round', atLeast: round + 1 }],
+      `With its own precommit, S4 has a quorum of any precommits in round ${round}. It must start its precommit timeout, and begin the next round when that expires`,
+      tendermintRules.waiting,
+    ),
+  ];
+}
+
+const dueTimeouts: readonly Scenario[] = [
+  amongPuppets('S4', {
+    name: 'S4 gets split votes and no proposal in two rounds of height 1, and again at height 2',
+    lastHeight: 2,
+    script: [
+      ...roundOfTimeouts(1, 0),
+      ...roundOfTimeouts(1, 1),
+      ...deliver('S4', aAtHeight1.proposal('S1'), aAtHeight1.precommit('S3')),
+      untilDecided('S4', 'A'),
+      ...roundOfTimeouts(2, 0),
+    ],
+  }),
+  amongPuppets('S4', {
+    name: 'S4 gets two prevotes for a value, but no proposal',
+    script: [...deliver('S4', ...['S1', 'S2'].map(aAtHeight1.prevote)), untilPrevoteTimeout(0)],
+  }),
+  amongPuppets('S4', {
+    name: 'S4 gets two different prevotes, and then the proposal',
+    script: [
+      ...deliver('S4', aAtHeight1.prevote('S1'), nil(0).prevote('S2')),
+      wait(20),
+      ...deliver('S4', aAtHeight1.proposal('S1')),
+      untilPrevoteTimeout(0),
+    ],
+  }),
+  amongPuppets('S4', {
+    name: 'S4 gets three prevotes for round 2, but no proposal',
+    script: [...deliver('S4', ...['S1', 'S2', 'S3'].map(votesOn('A', 2).prevote)), untilProposeTimeout(2)],
+  }),
+];
+
+test('starts timeouts that grow with the round, and decides in any round', async () => {
+  await runScenarios([precommitsAcrossRounds, twoOfThree, lateDecision], 2);
+  await simulateAll({
+    scenarios: [
+      ...dueTimeouts,
+      ...proposeAndPrevoteTimeoutsGrow,
+      precommitTimeoutGrows,
+      lastToVote,
+      ...slowDiskScenarios,
+      slowNetwork,
+    ],
+    checkers: checkersWithoutLocks,
+    seeds: 1,
+  });
+});
 
 // Restarts.
 

@@ -1,4 +1,14 @@
-import { explore, say, tendermintLies, tendermintRules, test, timersOf, votesOn, type Explored } from '#harness/suite';
+import {
+  explore,
+  say,
+  simulate,
+  tendermintLies,
+  tendermintRules,
+  test,
+  timersOf,
+  votesOn,
+  type Explored,
+} from '#harness/suite';
 import type { NodeId, Plain } from '#tasks/task-20-tendermint';
 
 const checkers = ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] as const satisfies Explored['checkers'];
@@ -48,6 +58,10 @@ const reachRound1 = (...nodes: readonly NodeId[]): NonNullable<Explored['goals']
     rule: tendermintRules.rounds,
   }));
 
+/** A validator that sends nothing violates no invariant, so each test also requires a decision. */
+const requireDecision = (): Promise<void> =>
+  simulate({ scenario: { name: 'four correct validators', servers: 4, settleWithinMs: 30_000 }, checkers, seeds: 1 });
+
 test('keeps its lock in every message order, despite a Byzantine proposer', async () => {
   await explore({
     ...commonOptions,
@@ -77,10 +91,11 @@ test('keeps its lock in every message order, despite a Byzantine proposer', asyn
     }),
     goals: reachRound1('S4'),
   });
+  await requireDecision();
 });
 
-test('never signs conflicting votes, no matter when it crashes', () =>
-  explore({
+test('never signs conflicting votes, no matter when it crashes', async () => {
+  await explore({
     ...commonOptions,
     name: 'S1 proposes one or two values to S4, and votes arbitrarily; S4 may crash and restart at any moment',
     anyTimerBut: ['gossip'],
@@ -104,4 +119,6 @@ test('never signs conflicting votes, no matter when it crashes', () =>
         rule: tendermintRules.prevoting,
       },
     ],
-  }));
+  });
+  await requireDecision();
+});

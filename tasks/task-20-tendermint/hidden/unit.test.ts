@@ -1,6 +1,7 @@
 import {
   canonicalText,
   isSignedBy,
+  signedBy,
   table,
   tagged,
   tendermintRules,
@@ -59,6 +60,13 @@ const precommits = (value: Plain, round: number, ...validators: readonly NodeId[
 
 const [idOfA, idOfB, idOfC] = ['A', 'B', 'C'].map((value) => votesOn(value, 0).id) as [string, string, string];
 
+const valueOfS1 = 'block 1 of S1, round 0';
+
+const twoHeights: Partial<ValidatorState> = {
+  config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false },
+};
+const aAtHeight2 = votesOn('A', 0, { height: 2 });
+
 /** Ends the round without a decision. */
 const endRound = (round: number): readonly Call[] => [
   ...precommits(null, round, 'S1', 'S2', 'S3'),
@@ -97,7 +105,13 @@ const sentBy = (outcomes: readonly Outcome[], self: NodeId, type: MessageType, r
     }),
   );
 
-const valueNames: Readonly<Record<string, string>> = { [idOfA]: 'A', [idOfB]: 'B', [idOfC]: 'C' };
+const valueNames: Readonly<Record<string, string>> = {
+  [idOfA]: 'A',
+  [idOfB]: 'B',
+  [idOfC]: 'C',
+  [votesOn('', 0).id as string]: 'the empty string',
+  [votesOn(valueOfS1, 0).id as string]: 'its own value',
+};
 const valueName = (id: string | null): string => (id === null ? 'nil' : (valueNames[id] ?? id));
 
 /** Returns the distinct values that `self` voted for with this type and round. */
@@ -121,7 +135,7 @@ interface ExpectedVote {
 
 /** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
 function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): ValidatorRow {
-  const { self = 'S4', servers = validatorIds(4) } = testCase;
+  const { self = 'S4' } = testCase;
   return validatorRow({ ...testCase, explains: ['no-vote', 'wrong-vote', 'state'] }, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !allowed.includes(found[0] ?? 'none'))
@@ -133,13 +147,21 @@ function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): Va
           value: found[0],
         },
       };
-    const sent = sentBy(outcomes, self, type, round);
-    const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
-    if (unsigned) return `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`;
-    const missing =
-      found.length === 0 ? undefined : servers.find((id) => id !== self && !sent.some(({ to }) => to === id));
-    return missing && `it sent ${missing} no ${type}`;
+    return checkBroadcast(sentBy(outcomes, self, type, round), testCase);
   });
+}
+
+/** Requires that a message, if it was sent at all, is signed and goes to every peer. */
+function checkBroadcast(
+  sent: readonly Sent[],
+  { self = 'S4', servers = validatorIds(4) }: TestCase,
+): string | undefined {
+  const type = sent[0]?.message.type;
+  if (!type) return undefined;
+  const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
+  if (unsigned) return `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`;
+  const missing = servers.find((id) => id !== self && !sent.some(({ to }) => to === id));
+  return missing && `it sent ${missing} no ${type}`;
 }
 
 const prevotesIn =
@@ -183,8 +205,17 @@ function decides(value: Plain, testCase: TestCase): ValidatorRow {
 function inRound(round: number, testCase: TestCase): ValidatorRow {
   return validatorRow(testCase, (outcomes) => {
     const { state } = outcomes.at(-1) as Outcome;
-    return state.round === round ? undefined : `it is in round ${state.round}; expected round ${round}`;
+    return state.round === round
+      ? undefined
+      : {
+          kind: state.round < round ? 'round-too-low' : 'round-too-high',
+          message: `it is in round ${state.round}; expected round ${round}`,
+        };
   });
+}
+
+function endsWith(leaves: Partial<ValidatorState>, testCase: TestCase): ValidatorRow {
+  return { ...validatorRow(testCase, () => undefined), leaves };
 }
 
 // Proposing.
@@ -200,7 +231,7 @@ function describeProposal(value: Plain | undefined, validRound: number): string 
  */
 function proposes(round: number, value: Plain | undefined, validRound: number, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
-  return validatorRow(testCase, (outcomes) => {
+  return validatorRow({ ...testCase, explains: ['wrong-proposal'] }, (outcomes) => {
     const sent = sentBy(outcomes, self, 'proposal', round).map(
       ({ message }) => message as unknown as { readonly value: Plain; readonly validRound: number },
     );
@@ -217,7 +248,7 @@ function proposes(round: number, value: Plain | undefined, validRound: number, t
         ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`)
         : first.value === value;
     return isExpectedValue && first.validRound === validRound
-      ? undefined
+      ? checkBroadcast(sentBy(outcomes, self, 'proposal', round), testCase)
       : {
           kind: 'wrong-proposal',
           message: `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}; expected ${describeProposal(value, validRound)}`,
@@ -225,33 +256,10 @@ function proposes(round: number, value: Plain | undefined, validRound: number, t
   });
 }
 
-test('proposes its validValue or a new value when it is the proposer', () =>
+test('proposes its validValue again, with its validRound', () =>
   table({
     rule: tendermintRules.proposing,
     rows: [
-      proposes(0, undefined, -1, {
-        name: 'S1 starts round 0',
-        self: 'S1',
-        calls: [],
-        because: 'The proposer of round 0 has no validValue, so it proposes a new value.',
-      }),
-      proposes(0, null, -1, {
-        name: 'S2 starts round 0',
-        self: 'S2',
-        calls: [],
-        because: 'S1 is the proposer of round 0.',
-      }),
-      proposes(1, undefined, -1, {
-        name: 'S2 starts round 1 without a validValue',
-        self: 'S2',
-        calls: [
-          timedOut('propose', 0),
-          prevotes(null, 0, 'S1', 'S3', 'S4'),
-          precommits(null, 0, 'S1', 'S3', 'S4'),
-          timedOut('precommit', 0),
-        ],
-        because: 'This validator is the proposer of round 1.',
-      }),
       proposes(1, 'A', 0, {
         name: 'S2 starts round 1 after a prevote quorum for A in round 0',
         self: 'S2',
@@ -311,8 +319,25 @@ test('proposes its validValue or a new value when it is the proposer', () =>
 
 // Prevoting.
 
-test('prevotes once per round, for a valid proposal or for nil', () =>
-  table({
+test('proposes in its turn, and prevotes once per round', async () => {
+  await table({
+    rule: tendermintRules.proposing,
+    rows: [
+      proposes(0, undefined, -1, {
+        name: 'S1 starts round 0',
+        self: 'S1',
+        calls: [],
+        because: 'S1 is the proposer of round 0, so it must propose ctx.getValue().',
+      }),
+      proposes(0, null, -1, {
+        name: 'S2 starts round 0',
+        self: 'S2',
+        calls: [],
+        because: 'S1 is the proposer of round 0.',
+      }),
+    ],
+  });
+  await table({
     rule: tendermintRules.prevoting,
     rows: [
       prevotesIn(
@@ -321,7 +346,7 @@ test('prevotes once per round, for a valid proposal or for nil', () =>
       )({
         name: 'a proposal of a new value',
         calls: [proposal('A', 0)],
-        because: 'An unlocked validator prevotes for a valid proposal.',
+        because: 'A validator prevotes for a valid proposal from the round’s proposer.',
       }),
       prevotesIn(
         0,
@@ -341,22 +366,6 @@ test('prevotes once per round, for a valid proposal or for nil', () =>
       }),
       prevotesIn(
         0,
-        'nil',
-      )({
-        name: 'the propose timeout fires before a proposal arrives',
-        calls: [timedOut('propose', 0)],
-        because: 'When the timeout expires, the validator stops waiting and votes nil.',
-      }),
-      prevotesIn(
-        0,
-        'nil',
-      )({
-        name: 'the proposal arrives after the timeout',
-        calls: [timedOut('propose', 0), proposal('A', 0)],
-        because: 'A validator prevotes only once per round.',
-      }),
-      prevotesIn(
-        0,
         'A',
       )({
         name: 'a second proposal',
@@ -364,59 +373,48 @@ test('prevotes once per round, for a valid proposal or for nil', () =>
         because: 'A validator prevotes only once per round.',
       }),
       prevotesIn(
-        2,
+        0,
         'A',
-        'B',
+      )({
+        name: 'S2 proposes in round 0, and then S1',
+        calls: [proposed(votesOn('B', 0).proposal('S2')), proposal('A', 0)],
+        because: 'Only the proposal of S1 counts, because S1 is the proposer of round 0.',
+      }),
+      prevotesIn(
+        0,
+        'A',
+      )({
+        name: 'the proposal for round 1 arrives before the one for round 0',
+        calls: [proposal('B', 1), proposal('A', 0)],
+        because: 'A validator prevotes only on a proposal for its current round.',
+      }),
+      prevotesIn(
+        0,
         'nil',
-        'none',
       )({
-        name: 'two proposals for round 2, then three prevotes for the second proposal',
-        calls: [proposal('A', 2), proposal('B', 2), prevotes('B', 2, 'S1', 'S2', 'S3')],
-        because: 'The validator enters round 2 only once, and prevotes only once in it.',
+        name: 'a valid proposal follows an invalid one',
+        calls: [proposal('invalid', 0), proposal('A', 0)],
+        because: 'A validator prevotes only once per round, even if that prevote was for nil.',
       }),
       prevotesIn(
-        1,
-        'B',
+        0,
+        'the empty string',
       )({
-        name: 'a new value in round 1',
-        calls: [timeOutVotes(0), endRound(0), proposal('B', 1)],
-        because:
-          'No value had a prevote quorum in round 0, so the validator must be unlocked, and must prevote for the proposal.',
+        name: 'the value is the empty string',
+        calls: [proposal('', 0)],
+        because: 'Only ctx.isValid determines whether a value is valid.',
       }),
-      prevotesIn(
-        1,
-        'B',
-      )({
-        name: 'the proposal for round 1 arrives in round 0',
-        calls: [proposal('B', 1), timeOutVotes(0), endRound(0)],
-        because: 'A proposal that arrives early counts when its round begins.',
-      }),
-      prevotesIn(
-        1,
-        'A',
-      )({
-        name: 'a proposal with validRound 0 follows the prevotes of round 0',
-        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), proposal('A', 1, 0)],
-        because: 'The validator has received the round 0 prevotes that justify this proposal.',
-      }),
-      prevotesIn(
-        2,
-        'A',
-      )({
-        name: 'a proposal with validRound 0 in round 2',
-        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), endRound(1), proposal('A', 2, 0)],
-        because: 'The validator has a quorum of prevotes from the proposal’s validRound, so it can prevote now.',
-      }),
-      prevotesIn(
-        10,
-        'A',
-      )({
-        name: 'a proposal with validRound 9 in round 10',
-        calls: [prevotes('A', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('A', 10, 9)],
-        because: 'validRound 9 is earlier than round 10, and the validator has received the prevotes of round 9.',
-      }),
+      endsWith(
+        { step: 'prevote' },
+        {
+          name: 'the step after a prevote',
+          calls: [proposal('A', 0)],
+          because: 'state.step names the validator’s last vote in this round.',
+        },
+      ),
     ],
-  }));
+  });
+});
 
 const nilPrevotesKeepLockRow: ValidatorRow = tagged(
   'new-value-after-nil',
@@ -439,7 +437,7 @@ const nilPrevotesKeepLockRow: ValidatorRow = tagged(
   ),
 );
 
-test('overrides its lock only with a quorum that is newer than the lock', () =>
+test('prevotes for its locked value, and for no new value', () =>
   table({
     rule: tendermintRules.unlocking,
     rows: [
@@ -456,6 +454,105 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
             'The validator must lock A in round 0, and must keep that lock in round 1, because A may have been decided.',
         }),
       ),
+      nilPrevotesKeepLockRow,
+      prevotesIn(
+        1,
+        'A',
+      )({
+        name: 'A has a prevote quorum in round 0, and is proposed again with validRound -1',
+        calls: [lockedOnA, proposal('A', 1)],
+        because: 'The validator must lock A, and must prevote for a proposal of its locked value.',
+      }),
+      tagged(
+        'new-value-while-locked',
+        prevotesIn(
+          2,
+          'nil',
+          'A',
+        )({
+          name: 'a prevote quorum for A in round 0, timeouts in round 1, then a new value in round 2',
+          calls: [lockedOnA, timeOutVotes(1), endRound(1), proposal('B', 2)],
+          because: 'A timeout must not release a lock, because A may have been decided.',
+        }),
+      ),
+      tagged(
+        'new-value-while-locked',
+        prevotesIn(
+          2,
+          'nil',
+          'A',
+        )({
+          name: 'a prevote quorum for A in round 0, then a skip to round 2 and a new value',
+          calls: [locks('A', 0), precommits(null, 2, 'S1', 'S2', 'S3'), proposal('B', 2)],
+          because: 'Skipping rounds must not release a lock, because A may have been decided.',
+        }),
+      ),
+      prevotesIn(
+        2,
+        'B',
+      )({
+        name: 'prevote quorums for A in round 0 and for B in round 1, then B is proposed again',
+        calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('B', 2)],
+        because: 'The validator must precommit B in round 1. Its lock is the last value that it precommitted.',
+      }),
+      prevotesIn(
+        2,
+        'nil',
+        'B',
+      )({
+        name: 'prevote quorums for A in round 0 and for B in round 1, then A is proposed again',
+        calls: [lockedOnA, proposal('B', 1), prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('A', 2)],
+        because: 'The validator must precommit B in round 1. Its lock is the last value that it precommitted.',
+      }),
+    ],
+  }));
+
+test('checks the proof for a validRound, and lets only a newer quorum override its lock', async () => {
+  await table({
+    rule: tendermintRules.unlocking,
+    rows: [
+      prevotesIn(
+        1,
+        'A',
+      )({
+        name: 'A has a prevote quorum in round 0, and is proposed again with validRound 0',
+        calls: [lockedOnA, proposal('A', 1, 0)],
+        because:
+          'The prevotes of round 0, including the validator’s own, justify this proposal. A lock on A allows a prevote for A.',
+      }),
+      prevotesIn(
+        2,
+        'B',
+      )({
+        name: 'another value is proposed with validRound 1',
+        calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('B', 2, 1)],
+        because:
+          'More than two thirds prevoted B in a later round than A, so A was not decided. The validator must prevote B.',
+      }),
+      prevotesIn(
+        10,
+        'B',
+      )({
+        name: 'A has a prevote quorum in round 0, and another value is proposed with validRound 9',
+        calls: [lockedOnA, prevotes('B', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('B', 10, 9)],
+        because:
+          'More than two thirds prevoted B in a round after round 0 and before round 10. That overrides a lock on A.',
+      }),
+      prevotesIn(
+        12,
+        'B',
+      )({
+        name: 'A has a prevote quorum in round 9, and another value is proposed with validRound 10',
+        calls: [
+          locks('A', 9),
+          endRound(9),
+          prevotes('B', 10, 'S1', 'S2', 'S3'),
+          endRound(10),
+          endRound(11),
+          proposal('B', 12, 10),
+        ],
+        because: 'Round 10 is later than round 9, so these prevotes override a lock from round 9.',
+      }),
       tagged(
         ['no-polka', 'unproven-valid-round'],
         prevotesIn(
@@ -535,71 +632,85 @@ test('overrides its lock only with a quorum that is newer than the lock', () =>
         because:
           'The validator must lock A again in round 2, with lockedRound 2. The older prevotes for B can’t release that lock.',
       }),
-      nilPrevotesKeepLockRow,
     ],
-  }));
-
-test('prevotes for its locked value or a value with a newer prevote quorum', () =>
-  table({
-    rule: tendermintRules.unlocking,
+  });
+  await table({
+    rule: tendermintRules.proof,
     rows: [
       prevotesIn(
         1,
         'A',
       )({
-        name: 'A has a prevote quorum in round 0, and is proposed again with validRound -1',
-        calls: [lockedOnA, proposal('A', 1)],
-        because: 'The validator must lock A, and must prevote for a proposal of its locked value.',
-      }),
-      prevotesIn(
-        1,
-        'A',
-      )({
-        name: 'A has a prevote quorum in round 0, and is proposed again with validRound 0',
-        calls: [lockedOnA, proposal('A', 1, 0)],
-        because:
-          'The prevotes of round 0, including the validator’s own, justify this proposal. A lock on A allows a prevote for A.',
+        name: 'a proposal with validRound 0 follows the prevotes of round 0',
+        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), proposal('A', 1, 0)],
+        because: 'The validator has received the round 0 prevotes that justify this proposal.',
       }),
       prevotesIn(
         2,
-        'B',
+        'A',
       )({
-        name: 'another value is proposed with validRound 1',
-        calls: [lockedOnA, prevotes('B', 1, 'S1', 'S2', 'S3'), endRound(1), proposal('B', 2, 1)],
-        because:
-          'More than two thirds prevoted B in a later round than A, so A was not decided. The validator must prevote B.',
+        name: 'a proposal with validRound 0 in round 2',
+        calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), endRound(0), endRound(1), proposal('A', 2, 0)],
+        because: 'The validator has a quorum of prevotes from the proposal’s validRound, so it can prevote now.',
       }),
       prevotesIn(
         10,
-        'B',
+        'A',
       )({
-        name: 'A has a prevote quorum in round 0, and another value is proposed with validRound 9',
-        calls: [lockedOnA, prevotes('B', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('B', 10, 9)],
-        because:
-          'More than two thirds prevoted B in a round after round 0 and before round 10. That overrides a lock on A.',
+        name: 'a proposal with validRound 9 in round 10',
+        calls: [prevotes('A', 9, 'S1', 'S2', 'S3'), endRound(9), proposal('A', 10, 9)],
+        because: 'validRound 9 is earlier than round 10, and the validator has received the prevotes of round 9.',
       }),
       prevotesIn(
-        12,
-        'B',
+        1,
+        'none',
       )({
-        name: 'A has a prevote quorum in round 9, and another value is proposed with validRound 10',
-        calls: [
-          locks('A', 9),
-          endRound(9),
-          prevotes('B', 10, 'S1', 'S2', 'S3'),
-          endRound(10),
-          endRound(11),
-          proposal('B', 12, 10),
-        ],
-        because: 'Round 10 is later than round 9, so these prevotes override a lock from round 9.',
+        name: 'the validator has no lock, and no prevotes support a proposal’s validRound',
+        calls: [endRound(0), proposal('B', 1, 0)],
+        because: 'The prevotes of round 0 may still arrive, so the validator must wait for them or for its timeout.',
       }),
     ],
-  }));
+  });
+  await table({
+    rule: tendermintRules.everyOrder,
+    rows: [
+      tagged(
+        'out-of-order',
+        prevotesIn(
+          1,
+          'A',
+        )({
+          name: 'a proposal with validRound 0 arrives before the prevotes of round 0',
+          calls: [endRound(0), proposal('A', 1, 0), prevotes('A', 0, 'S1', 'S2', 'S3')],
+          because: 'The prevotes that justify the proposal have now arrived.',
+        }),
+      ),
+      tagged(
+        'out-of-order',
+        precommitsIn(
+          1,
+          'A',
+        )({
+          name: 'a proposal with an unproven validRound gets a prevote quorum; then the propose timeout fires',
+          calls: [
+            timeOutVotes(0),
+            endRound(0),
+            proposal('A', 1, 0),
+            prevotes('A', 1, 'S1', 'S2', 'S3'),
+            timedOut('propose', 1),
+          ],
+          because:
+            'The validator has not seen the prevotes of round 0, but more than two thirds have prevoted A in this round.',
+        }),
+      ),
+    ],
+  });
+});
 
 // Locking.
 
-test('locks and precommits a value after a quorum of prevotes', () =>
-  table({
+test('locks and precommits a value after a quorum of prevotes', async () => {
+  await table({
     rule: tendermintRules.locking,
     rows: [
       tagged(
@@ -673,47 +784,75 @@ test('locks and precommits a value after a quorum of prevotes', () =>
         0,
         'nil',
       )({
-        name: 'three of four validators vote nil',
-        calls: [timedOut('propose', 0), prevotes(null, 0, 'S1', 'S2')],
-        because:
-          'The validator’s own prevote for nil counts too. That makes more than two thirds, so it must precommit nil.',
+        name: 'a proposal of A, and the three other validators prevote nil',
+        calls: [proposal('A', 0), prevotes(null, 0, 'S1', 'S2', 'S3')],
+        because: 'After a quorum of prevotes for nil, the validator must precommit nil.',
       }),
       precommitsIn(
         0,
         'nil',
       )({
-        name: 'the timeout fires',
-        calls: [proposal('A', 0), prevotes(null, 0, 'S1', 'S2'), timedOut('prevote', 0)],
-        because: 'When the timeout expires, the validator stops waiting and votes nil.',
+        name: 'an invalid proposal, and two other validators prevote nil',
+        calls: [proposal('invalid', 0), prevotes(null, 0, 'S1', 'S2')],
+        because: 'The validator’s own prevote for nil completes a quorum, so it must precommit nil.',
       }),
       precommitsIn(
         0,
-        'nil',
+        'none',
       )({
-        name: 'the third prevote arrives too late',
-        calls: [
-          timedOut('propose', 0),
-          proposal('A', 0),
-          prevotes('A', 0, 'S1', 'S2'),
-          timedOut('prevote', 0),
-          prevotes('A', 0, 'S3'),
-        ],
-        because: 'A validator precommits only once per round.',
+        name: 'a quorum prevotes nil before the validator has prevoted',
+        calls: [prevotes(null, 0, 'S1', 'S2', 'S3')],
+        because: 'A validator precommits only after its own prevote.',
+      }),
+      precommitsIn(
+        0,
+        'its own value',
+      )({
+        name: 'S1 is the proposer, and two other validators prevote for its value',
+        self: 'S1',
+        calls: [prevotes(valueOfS1, 0, 'S2', 'S3')],
+        because: 'A proposer doesn’t receive its own proposal and prevote, but both count.',
       }),
       tagged(
         'votes-across-rounds',
         precommitsIn(
-          1,
-          'B',
+          0,
           'none',
         )({
-          name: 'the prevotes are split between rounds 0 and 1',
-          calls: [timeOutVotes(0), prevotes('A', 0, 'S1', 'S2'), endRound(0), proposal('A', 1), prevotes('A', 1, 'S1')],
+          name: 'two prevotes in round 0, and one in round 1',
+          calls: [proposal('A', 0), prevotes('A', 1, 'S2'), prevotes('A', 0, 'S1')],
           because: 'Votes are counted per round, and no round has the required three.',
         }),
       ),
+      precommitsIn(
+        0,
+        'A',
+      )({
+        name: 'a prevote has the id "constructor", and the other three are for A',
+        calls: [prevoted(signedBy('S3', { type: 'prevote', height: 1, round: 0, id: 'constructor' })), locks('A', 0)],
+        because: 'A Byzantine validator may send any string as an id.',
+      }),
+      endsWith(
+        { step: 'precommit', lockedValue: null, lockedRound: -1 },
+        {
+          name: 'the state after a prevote quorum for nil',
+          calls: [proposal('A', 0), prevotes(null, 0, 'S1', 'S2', 'S3')],
+          because: 'The validator must precommit nil, which locks nothing.',
+        },
+      ),
     ],
-  }));
+  });
+  await table({
+    rule: tendermintRules.keeping,
+    rows: [
+      persistsFirstRow('precommit', {
+        name: 'a precommit',
+        calls: [locks('A', 0)],
+        because: 'Persist the vote and the lock before sending the precommit. Otherwise a crash would lose both.',
+      }),
+    ],
+  });
+});
 
 test('requires more than two thirds of the voting power for a quorum', () =>
   table({
@@ -820,7 +959,7 @@ function resetsForNextHeight(name: string, laterCalls: readonly Call[] = []): Va
     ...validatorRow(
       {
         name,
-        state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
+        state: twoHeights,
         calls: [locks('A', 0), laterCalls, precommits('A', 0, 'S1', 'S2')],
         because:
           'The validator must decide A. The next height must then begin with round 0, no lock and no valid value.',
@@ -832,8 +971,34 @@ function resetsForNextHeight(name: string, laterCalls: readonly Call[] = []): Va
   };
 }
 
-test('decides a value after a quorum of precommits in one round', () =>
-  table({
+const lastEffectKinds = (outcomes: readonly Outcome[]): readonly string[] =>
+  (outcomes.at(-1) as Outcome).effects.map(({ kind }) => kind);
+
+const persistsDecisionRow = validatorRow(
+  {
+    name: 'the write for a decision',
+    state: twoHeights,
+    calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2', 'S3')],
+    because: 'Persist the new height. Otherwise a crash would make the validator decide again.',
+  },
+  (outcomes) =>
+    lastEffectKinds(outcomes).includes('persist') ? undefined : 'it does not write to disk when it decides',
+);
+
+const persistsBeforeDecidingRow = validatorRow(
+  {
+    name: 'the validator’s own precommit completes the quorum',
+    calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), prevotes('A', 0, 'S1', 'S2')],
+    because: 'Persist a vote before deciding with it. Otherwise a crash could erase a vote that the decision needs.',
+  },
+  (outcomes) =>
+    lastEffectKinds(outcomes).find((kind) => kind === 'persist' || kind === 'decide') === 'decide'
+      ? 'it decides without first writing its precommit to disk'
+      : undefined,
+);
+
+test('decides a value after a quorum of precommits in one round', async () => {
+  await table({
     rule: tendermintRules.deciding,
     rows: [
       decides('A', {
@@ -887,6 +1052,87 @@ test('decides a value after a quorum of precommits in one round', () =>
       tagged(
         'votes-across-rounds',
         decides(null, {
+          name: 'two precommits in round 0, and one in round 1',
+          calls: [proposal('A', 0), precommits('A', 1, 'S2'), precommits('A', 0, 'S1', 'S3')],
+          because: 'Votes are counted per round, and no round has the required three.',
+        }),
+      ),
+      tagged(
+        'earlier-round-precommits',
+        decides('A', {
+          name: 'the validator starts in round 1, and round 0 has a quorum of precommits',
+          state: { round: 1 },
+          calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2', 'S3')],
+          because: 'The precommits of round 0 decide the value, even in a later round.',
+        }),
+      ),
+      decides('B', {
+        name: 'two proposals, and precommits for the second',
+        calls: [proposal('A', 0), proposal('B', 0), precommits('B', 0, 'S1', 'S2', 'S3')],
+        because: 'Each proposal of the round’s proposer counts, even if the validator prevoted for another one.',
+      }),
+      endsWith(
+        { height: 2, step: 'prevote', lockedRound: -1 },
+        {
+          name: 'A is decided, and is proposed again at height 2',
+          state: twoHeights,
+          calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), proposed(aAtHeight2.proposal('S2'))],
+          because:
+            'The validator must decide height 1, and prevote at height 2. The votes of height 1 don’t count there.',
+        },
+      ),
+    ],
+  });
+  await table({
+    rule: tendermintRules.proposing,
+    rows: [
+      proposes(0, 'block 2 of S2, round 0', -1, {
+        name: 'S2 decides height 1',
+        self: 'S2',
+        state: twoHeights,
+        calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S3', 'S4')],
+        because: 'S2 must start round 0 of height 2, where it is the proposer.',
+      }),
+    ],
+  });
+  await table({
+    rule: tendermintRules.keeping,
+    rows: [persistsDecisionRow, persistsBeforeDecidingRow],
+  });
+});
+
+test('proposes, votes and decides after timeouts and in later rounds', async () => {
+  await table({
+    rule: tendermintRules.deciding,
+    rows: [
+      tagged(
+        ['last-precommit-late', 'earlier-round-precommits'],
+        decides('A', {
+          name: 'the last precommit of round 0 arrives in round 1',
+          calls: [
+            timeOutVotes(0),
+            proposal('A', 0),
+            precommits('A', 0, 'S1', 'S2'),
+            precommits(null, 0, 'S4'),
+            timedOut('precommit', 0),
+            precommits('A', 0, 'S3'),
+          ],
+          because:
+            'Three of four validators precommitted A in round 0, so A is decided regardless of the current round.',
+        }),
+      ),
+      tagged(
+        'earlier-round-precommits',
+        decides('A', {
+          name: 'all precommits of round 0 arrive in round 2',
+          calls: [locks('A', 0), prevotes(null, 2, 'S1', 'S2', 'S3'), precommits('A', 0, 'S1', 'S2', 'S3')],
+          because: 'The precommits of round 0 decide the value, even in a later round.',
+        }),
+      ),
+      resetsForNextHeight('the state after a decision made in round 2', prevotes(null, 2, 'S1', 'S2', 'S3')),
+      tagged(
+        'votes-across-rounds',
+        decides(null, {
           name: 'one precommit in each of three rounds',
           calls: [
             timeOutVotes(0),
@@ -916,39 +1162,142 @@ test('decides a value after a quorum of precommits in one round', () =>
         }),
       ),
     ],
-  }));
-
-test("uses an earlier round's precommits to decide, then starts a new height", () =>
-  table({
-    rule: tendermintRules.deciding,
+  });
+  await table({
+    rule: tendermintRules.proposing,
+    rows: [
+      proposes(1, undefined, -1, {
+        name: 'S2 starts round 1 after a round without a proposal',
+        self: 'S2',
+        calls: [
+          timedOut('propose', 0),
+          prevotes(null, 0, 'S1', 'S3', 'S4'),
+          precommits(null, 0, 'S1', 'S3', 'S4'),
+          timedOut('precommit', 0),
+        ],
+        because: 'This validator is the proposer of round 1.',
+      }),
+    ],
+  });
+  await table({
+    rule: tendermintRules.prevoting,
+    rows: [
+      prevotesIn(
+        1,
+        'B',
+      )({
+        name: 'a new value in round 1',
+        calls: [timeOutVotes(0), endRound(0), proposal('B', 1)],
+        because: 'No value had a prevote quorum in round 0, so the validator must prevote for the proposal.',
+      }),
+      prevotesIn(
+        2,
+        'A',
+        'B',
+        'nil',
+        'none',
+      )({
+        name: 'two proposals for round 2, then three prevotes for the second proposal',
+        calls: [proposal('A', 2), proposal('B', 2), prevotes('B', 2, 'S1', 'S2', 'S3')],
+        because: 'The validator enters round 2 only once, and prevotes only once in it.',
+      }),
+      prevotesIn(
+        0,
+        'nil',
+      )({
+        name: 'the proposal arrives after the timeout',
+        calls: [timedOut('propose', 0), proposal('A', 0)],
+        because: 'A validator prevotes only once per round.',
+      }),
+    ],
+  });
+  await table({
+    rule: tendermintRules.locking,
+    rows: [
+      precommitsIn(
+        0,
+        'nil',
+      )({
+        name: 'three of four validators vote nil',
+        calls: [timedOut('propose', 0), prevotes(null, 0, 'S1', 'S2')],
+        because:
+          'The validator’s own prevote for nil counts too. That makes more than two thirds, so it must precommit nil.',
+      }),
+      tagged(
+        'votes-across-rounds',
+        precommitsIn(
+          1,
+          'B',
+          'none',
+        )({
+          name: 'the prevotes are split between rounds 0 and 1',
+          calls: [timeOutVotes(0), prevotes('A', 0, 'S1', 'S2'), endRound(0), proposal('A', 1), prevotes('A', 1, 'S1')],
+          because: 'Votes are counted per round, and no round has the required three.',
+        }),
+      ),
+      precommitsIn(
+        0,
+        'nil',
+      )({
+        name: 'the third prevote arrives too late',
+        calls: [
+          timedOut('propose', 0),
+          proposal('A', 0),
+          prevotes('A', 0, 'S1', 'S2'),
+          timedOut('prevote', 0),
+          prevotes('A', 0, 'S3'),
+        ],
+        because: 'A validator precommits only once per round.',
+      }),
+    ],
+  });
+  await table({
+    rule: tendermintRules.everyOrder,
     rows: [
       tagged(
-        ['last-precommit-late', 'earlier-round-precommits'],
-        decides('A', {
-          name: 'the last precommit of round 0 arrives in round 1',
-          calls: [
-            timeOutVotes(0),
-            proposal('A', 0),
-            precommits('A', 0, 'S1', 'S2'),
-            precommits(null, 0, 'S4'),
-            timedOut('precommit', 0),
-            precommits('A', 0, 'S3'),
-          ],
-          because:
-            'Three of four validators precommitted A in round 0, so A is decided regardless of the current round.',
+        'out-of-order',
+        prevotesIn(
+          1,
+          'B',
+        )({
+          name: 'the proposal for round 1 arrives in round 0',
+          calls: [proposal('B', 1), timeOutVotes(0), endRound(0)],
+          because: 'A proposal that arrives early counts when its round begins.',
         }),
       ),
       tagged(
-        'earlier-round-precommits',
-        decides('A', {
-          name: 'all precommits of round 0 arrive in round 2',
-          calls: [locks('A', 0), prevotes(null, 2, 'S1', 'S2', 'S3'), precommits('A', 0, 'S1', 'S2', 'S3')],
-          because: 'The precommits of round 0 decide the value, even in a later round.',
+        'out-of-order',
+        precommitsIn(
+          0,
+          'A',
+        )({
+          name: 'the propose timeout fires; then the prevotes and the proposal arrive',
+          calls: [timedOut('propose', 0), prevotes('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
+          because: 'A validator may precommit a value that it did not prevote.',
         }),
       ),
-      resetsForNextHeight('the state after a decision made in round 2', prevotes(null, 2, 'S1', 'S2', 'S3')),
+      tagged(
+        'out-of-order',
+        decides('A', {
+          name: 'the precommits of round 1 arrive before the proposal of round 1',
+          calls: [timeOutVotes(0), endRound(0), precommits('A', 1, 'S1', 'S2', 'S3'), proposal('A', 1)],
+          because: 'The validator has the proposal and enough precommits, so it must decide.',
+        }),
+      ),
+      tagged(
+        'out-of-order',
+        precommitsIn(
+          1,
+          'A',
+        )({
+          name: 'the prevotes of round 1 arrive in round 0',
+          calls: [timeOutVotes(0), proposal('A', 1), prevotes('A', 1, 'S1'), endRound(0), prevotes('A', 1, 'S2')],
+          because: 'The validator’s own vote completes the quorum of three out of four.',
+        }),
+      ),
     ],
-  }));
+  });
+});
 
 // Independence of message order.
 
@@ -964,14 +1313,6 @@ test('applies each rule regardless of which message arrives last', () =>
         calls: [prevotes('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
         because: 'One message can trigger several rules. The validator must prevote and then precommit.',
       }),
-      precommitsIn(
-        0,
-        'A',
-      )({
-        name: 'the propose timeout fires; then the prevotes and the proposal arrive',
-        calls: [timedOut('propose', 0), prevotes('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
-        because: 'A validator may precommit a value that it did not prevote.',
-      }),
       decides('A', {
         name: 'the precommits arrive before the proposal',
         calls: [precommits('A', 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
@@ -982,42 +1323,6 @@ test('applies each rule regardless of which message arrives last', () =>
         calls: [proposal('A', 0), precommits('A', 0, 'S1', 'S2'), prevotes('A', 0, 'S1', 'S2')],
         because: 'The validator’s own precommit completes the quorum of three.',
       }),
-      decides('A', {
-        name: 'the precommits of round 1 arrive before the proposal of round 1',
-        calls: [timeOutVotes(0), endRound(0), precommits('A', 1, 'S1', 'S2', 'S3'), proposal('A', 1)],
-        because: 'The validator has the proposal and enough precommits, so it must decide.',
-      }),
-      prevotesIn(
-        1,
-        'A',
-      )({
-        name: 'a proposal with validRound 0 arrives before the prevotes of round 0',
-        calls: [endRound(0), proposal('A', 1, 0), prevotes('A', 0, 'S1', 'S2', 'S3')],
-        because: 'The prevotes that justify the proposal have now arrived.',
-      }),
-      precommitsIn(
-        1,
-        'A',
-      )({
-        name: 'the prevotes of round 1 arrive in round 0',
-        calls: [timeOutVotes(0), proposal('A', 1), prevotes('A', 1, 'S1'), endRound(0), prevotes('A', 1, 'S2')],
-        because: 'The validator’s own vote completes the quorum of three out of four.',
-      }),
-      precommitsIn(
-        1,
-        'A',
-      )({
-        name: 'a proposal with an unproven validRound gets a prevote quorum; then the propose timeout fires',
-        calls: [
-          timeOutVotes(0),
-          endRound(0),
-          proposal('A', 1, 0),
-          prevotes('A', 1, 'S1', 'S2', 'S3'),
-          timedOut('propose', 1),
-        ],
-        because:
-          'The validator has not seen the prevotes of round 0, but more than two thirds have prevoted A in this round.',
-      }),
       precommitsIn(
         0,
         'B',
@@ -1026,13 +1331,42 @@ test('applies each rule regardless of which message arrives last', () =>
         calls: [proposal('A', 0), proposal('B', 0), prevotes('B', 0, 'S1', 'S2', 'S3')],
         because: 'More than two thirds have prevoted B, and the validator has the proposal for B.',
       }),
+      tagged(
+        'later-round-precommits',
+        decides('A', {
+          name: 'the proposal and the precommits of round 1 arrive in round 0',
+          calls: [proposal('A', 1), precommits('A', 1, 'S1', 'S2', 'S3')],
+          because: 'A quorum of precommits decides the value, even in a round that the validator has not started.',
+        }),
+      ),
     ],
   }));
 
 // Rounds and timeouts.
 
-test('starts the next round on a timeout, or skips ahead to a later round', () =>
-  table({
+test('votes nil or starts the next round on a timeout, and skips to later rounds', async () => {
+  await table({
+    rule: tendermintRules.waiting,
+    rows: [
+      prevotesIn(
+        0,
+        'nil',
+      )({
+        name: 'the propose timeout fires before a proposal arrives',
+        calls: [timedOut('propose', 0)],
+        because: 'When the timeout expires, the validator stops waiting and votes nil.',
+      }),
+      precommitsIn(
+        0,
+        'nil',
+      )({
+        name: 'the timeout fires',
+        calls: [proposal('A', 0), prevotes(null, 0, 'S1', 'S2'), timedOut('prevote', 0)],
+        because: 'When the timeout expires, the validator stops waiting and votes nil.',
+      }),
+    ],
+  });
+  await table({
     rule: tendermintRules.rounds,
     rows: [
       inRound(0, {
@@ -1114,8 +1448,29 @@ test('starts the next round on a timeout, or skips ahead to a later round', () =
         calls: [prevotes(null, 2, 'S1')],
         because: 'Count voting power, not validators: S1 alone holds more than two thirds.',
       }),
+      inRound(2, {
+        name: 'three validators precommit in round 2',
+        calls: [precommits(null, 2, 'S1', 'S2', 'S3')],
+        because: 'At least two correct validators are in the later round, so this validator skips to it.',
+      }),
     ],
-  }));
+  });
+  await table({
+    rule: tendermintRules.keeping,
+    rows: [
+      persistsFirstRow('prevote', {
+        name: 'a prevote for nil',
+        calls: [timedOut('propose', 0)],
+        because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
+      }),
+      persistsFirstRow('precommit', {
+        name: 'a precommit for nil',
+        calls: [timeOutVotes(0)],
+        because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
+      }),
+    ],
+  });
+});
 
 test('ignores stale timeouts from an earlier step, round or height', () =>
   table({
@@ -1160,14 +1515,14 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
       }),
       inRound(0, {
         name: 'the precommit timeout of height 1 fires at height 2',
-        state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
+        state: twoHeights,
         calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('precommit', 0)],
         because: 'The validator must decide height 1, and must then ignore the timeouts of that height.',
       }),
       validatorRow(
         {
           name: 'the propose timeout of height 1 fires at height 2',
-          state: { config: { powers: { S1: 1, S2: 1, S3: 1, S4: 1 }, lastHeight: 2, gossip: false } },
+          state: twoHeights,
           calls: [locks('A', 0), precommits('A', 0, 'S1', 'S2'), timedOut('propose', 0)],
           because: 'The validator must decide height 1, and must then ignore the timeouts of that height.',
         },
@@ -1184,10 +1539,11 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
 
 // Persistence.
 
-/** Requires a write before the validator sends its own message of this type. */
+/** Requires the validator to send its own message of this type in round 0, after a write. */
 function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
-  return validatorRow(testCase, (outcomes) => {
+  return validatorRow({ ...testCase, explains: ['send-before-write'] }, (outcomes) => {
+    if (sentBy(outcomes, self, type, 0).length === 0) return `it sends no signed ${type} in round 0`;
     let isWritten = false;
     for (const { effects } of outcomes) {
       for (const effect of effects) {
@@ -1198,7 +1554,11 @@ function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
           (effect.message as Signed<TendermintMessage>).signer === self &&
           !isWritten
         )
-          return `it sent its ${type} without first writing to disk`;
+          return {
+            kind: 'send-before-write',
+            message: `it sent its ${type} without first writing to disk`,
+            details: { type },
+          };
       }
       // A write in one call does not cover the messages of the next call.
       isWritten = false;
@@ -1207,7 +1567,7 @@ function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
   });
 }
 
-test('persists each vote before sending it', () =>
+test('persists its proposal and its prevote before sending them', () =>
   table({
     rule: tendermintRules.keeping,
     rows: [
@@ -1217,19 +1577,16 @@ test('persists each vote before sending it', () =>
         because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
       }),
       persistsFirstRow('prevote', {
-        name: 'a prevote for nil',
-        calls: [timedOut('propose', 0)],
+        name: 'a prevote on an invalid proposal',
+        calls: [proposal('invalid', 0)],
         because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
       }),
-      persistsFirstRow('precommit', {
-        name: 'a precommit',
-        calls: [locks('A', 0)],
-        because: 'Persist the vote and the lock before sending the precommit. Otherwise a crash would lose both.',
-      }),
-      persistsFirstRow('precommit', {
-        name: 'a precommit for nil',
-        calls: [timeOutVotes(0)],
-        because: 'Persist a vote before sending it. Otherwise the validator could vote differently after a crash.',
+      persistsFirstRow('proposal', {
+        name: 'a proposal',
+        self: 'S1',
+        calls: [],
+        because:
+          'Persist a proposal before sending it. Otherwise the validator could propose another value after a crash.',
       }),
     ],
   }));

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-ARRIVAL-ONLY',
+  step: 2,
   title: 'a rule is checked only when one type of message arrives',
   symptom:
     'The validator has all the messages that it needs, but is stuck. The proposal arrived after its prevotes, or votes arrived before their round began. The code never checked the rule again.',
@@ -19,10 +20,10 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the validator votes or decides late, or never, when messages arrive out of order',
       seen: ({ rows }) =>
-        rows({ test: 'tries every rule, whatever comes last' }).some(
+        [...rows({ test: 'tries every rule, whatever comes last' }), ...rows({ tag: 'out-of-order' })].some(
           ({ kind, details: { value } }) =>
             kind === 'no-vote' || kind === 'no-decision' || (kind === 'wrong-vote' && value === 'nil'),
-        ) && rows({ test: 'decides in whichever round that was', tag: 'last-precommit-late' }).length === 0,
+        ) && rows({ tag: 'earlier-round-precommits' }).length === 0,
     },
     {
       kind: 'test',
@@ -31,6 +32,12 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ test: 'counts voting power, strictly more than two thirds', kind: ['no-vote', 'no-decision'] }).length >
         0,
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the validator does not react to the votes of a later round',
+      seen: ({ rows }) => rows({ kind: 'round-too-low' }).length > 0,
     },
   ],
 };

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-CURRENT-ROUND',
+  step: 2,
   title: 'only precommits of the current round lead to a decision',
   symptom:
     'The last precommits of a round arrive when the validator is already in the next one. It ignores them and is left behind: the others have decided and moved on.',
@@ -19,10 +20,18 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the validator does not decide on a quorum of precommits from an earlier round',
       seen: ({ rows }) =>
-        rows({ test: 'decides in whichever round that was', tag: 'earlier-round-precommits', kind: 'no-decision' })
-          .length > 0 &&
-        rows({ test: 'decides what more than two thirds have precommitted in one round', kind: 'no-decision' })
-          .length === 0,
+        rows({ tag: 'earlier-round-precommits', kind: 'no-decision' }).length > 0 &&
+        rows({
+          test: 'decides what more than two thirds have precommitted in one round',
+          withoutTag: 'earlier-round-precommits',
+          kind: 'no-decision',
+        }).length === 0,
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the validator does not decide on a quorum of precommits from a later round',
+      seen: ({ rows }) => rows({ tag: 'later-round-precommits', kind: 'no-decision' }).length > 0,
     },
   ],
 };

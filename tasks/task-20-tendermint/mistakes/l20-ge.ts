@@ -13,6 +13,7 @@ const miscountsVotingPower = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L20-GE',
+  step: 2,
   title: 'the quorum check uses >= instead of >, or ignores voting power',
   symptom:
     'The code reaches a quorum one vote too early, or counts validators instead of voting power. Two quorums may then share no correct validator, so the chain can fork.',
@@ -36,6 +37,12 @@ export const mistake: Mistake = {
       weight: 2,
       says: 'a validator decided with precommits from at most two thirds of the voting power, even counting all rounds',
       seen: ({ tendermint }) => tendermint.decisions.some(({ inAll, total }) => 3 * inAll <= 2 * total),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the validator precommits or decides a value without a quorum',
+      seen: ({ rows }) => rows({ kind: ['wrong-vote', 'wrong-decision'], details: { value: 'A' } }).length > 0,
     },
   ],
 };

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-LOCK-RESET',
+  step: 4,
   title: 'the validator ignores or loses its lock in the next round',
   symptom:
     'A validator precommits A, and then prevotes a new value in the next round. If other validators have already decided A, two different values may be decided.',
@@ -37,9 +38,15 @@ export const mistake: Mistake = {
     },
     {
       kind: 'test',
-      weight: -4,
-      says: 'the validator does not precommit the value in the first place',
-      seen: ({ rows }) => rows({ tag: 'own-vote', kind: 'no-vote' }).length > 0,
+      weight: 4,
+      says: 'the validator precommits a value without recording the lock',
+      seen: ({ rows }) =>
+        rows({
+          test: 'locks and precommits what more than two thirds have prevoted',
+          kind: 'state',
+          field: ['lockedValue', 'lockedRound'],
+        }).some(({ value }) => value === null || value === -1) &&
+        rows({ tag: 'own-vote', kind: ['no-vote', 'wrong-vote'] }).length === 0,
     },
   ],
 };

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-NEXT-HEIGHT',
+  step: 2,
   title: 'the lock or the valid value is not fully reset at a new height',
   symptom:
     'The validators decide height 1, and then stall. They prevote nil because of a lock from the previous height, or propose its value again.',

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-NIL-UNLOCK',
+  step: 4,
   title: 'a quorum of nil prevotes releases the lock',
   symptom:
     'The chain forks after three rounds. A validator is locked on a value that another validator has decided. It sees a quorum of nil prevotes, releases its lock, and helps to decide a different value.',

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-OLD-POLKA',
+  step: 5,
   title: 'a prevote quorum that is older than the lock releases the lock',
   symptom:
     'A validator locked a value in round 1, and then sees a prevote quorum for another value from round 0. It prevotes that other value, although round 1 may have decided the locked value.',
@@ -19,14 +20,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the validator ignores its lock because of prevotes from a round before lockedRound',
       seen: ({ rows }) =>
-        rows({
-          test: 'keeps to what it has locked',
-          tag: 'polka-before-lock',
-          kind: 'wrong-vote',
-          details: { value: 'B' },
-        }).length > 0 &&
-        rows({ test: 'keeps to what it has locked', tag: 'no-polka', kind: 'wrong-vote', details: { value: 'B' } })
-          .length === 0,
+        rows({ tag: 'polka-before-lock', kind: 'wrong-vote', details: { value: 'B' } }).length > 0 &&
+        rows({ tag: 'no-polka', kind: 'wrong-vote', details: { value: 'B' } }).length === 0,
     },
     {
       kind: 'trace',

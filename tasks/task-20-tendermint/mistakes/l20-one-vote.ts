@@ -12,6 +12,7 @@ const ignoresSecondVote = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L20-ONE-VOTE',
+  step: 2,
   title: 'only one vote of an equivocating validator is kept',
   symptom:
     'A Byzantine validator sends some validators a precommit for a value, and sends the others a conflicting precommit. The first group decides and moves on. The others later receive the precommit for the value, ignore it, and never decide.',

@@ -6,17 +6,15 @@ const orderTest = 'tries every rule, whatever comes last';
 const missesQuorumWithOwnPrevote = ({ rows }: Evidence): boolean =>
   rows({ tag: 'own-vote', kind: 'no-vote' }).length > 0;
 
-/**
- * Whether the votes of three other validators do make a quorum. Of the test cases in `orderTest` that expect a
- * precommit, only one needs the validator's own prevote.
- */
+/** Whether the votes of three other validators do make a quorum. */
 const countsOtherVotes = ({ rows, failed }: Evidence): boolean =>
   failed(orderTest) &&
-  rows({ test: orderTest, kind: 'no-vote', details: { type: 'precommit' } }).length <= 1 &&
+  rows({ test: orderTest, kind: 'no-vote', details: { type: 'precommit' } }).length === 0 &&
   rows({ test: decidingTest, kind: 'no-decision', withoutTag: 'own-vote' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L20-OWN-VOTE',
+  step: 2,
   title: 'the validator does not count its own vote',
   symptom:
     'A validator needs the votes of all three other validators for a quorum. If one of the four is silent, the others never lock or decide a value.',

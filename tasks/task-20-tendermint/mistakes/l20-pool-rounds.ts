@@ -1,19 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const countsVotesAcrossRounds = ({ rows }: Evidence): boolean =>
-  rows({
-    test: 'decides what more than two thirds have precommitted in one round',
-    tag: 'votes-across-rounds',
-    kind: 'wrong-decision',
-  }).length > 0 ||
-  rows({
-    test: 'locks and precommits what more than two thirds have prevoted',
-    tag: 'votes-across-rounds',
-    kind: 'wrong-vote',
-  }).length > 0;
+  rows({ tag: 'votes-across-rounds', kind: ['wrong-decision', 'wrong-vote'] }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L20-POOL-ROUNDS',
+  step: 2,
   title: 'votes from different rounds are counted together',
   symptom:
     'The validator decides a value with one precommit each from rounds 0, 1 and 2. No single round had a quorum, so another value may also be decided.',
@@ -38,6 +30,14 @@ export const mistake: Mistake = {
       says: 'a validator decided by adding up precommits from several rounds',
       seen: ({ tendermint }) =>
         tendermint.decisions.some(({ inOne, inAll, total }) => 3 * inOne <= 2 * total && 3 * inAll > 2 * total),
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'the code also accepts too few votes from a single round',
+      seen: ({ rows }) =>
+        rows({ test: 'counts voting power, strictly more than two thirds', kind: ['wrong-decision', 'wrong-vote'] })
+          .length > 0,
     },
   ],
 };

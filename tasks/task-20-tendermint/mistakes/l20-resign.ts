@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-RESIGN',
+  step: 1,
   title: 'a validator votes a second time after a restart',
   symptom:
     'A validator prevotes, crashes, restarts, and prevotes something else in the same round. It has now equivocated. Together with one Byzantine validator, that is more faults than four validators tolerate.',
@@ -18,13 +19,19 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the validator sends a vote before persisting it',
-      seen: ({ rows }) => rows({ test: 'writes what it signs to disk before it sends it' }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'send-before-write' }).some(({ details }) => details['type'] !== 'proposal'),
     },
     {
       kind: 'trace',
       weight: 4,
       says: 'after a restart, a validator signed a message that conflicts with an earlier one',
       seen: ({ tendermint }) => tendermint.contradictions.some(({ isRestarted }) => isRestarted),
+    },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'the validator sends a proposal before persisting it',
+      seen: ({ rows }) => rows({ kind: 'send-before-write', details: { type: 'proposal' } }).length > 0,
     },
   ],
 };

@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-STALE-TIMER',
+  step: 3,
   title: 'a stale timeout affects the current round',
   symptom:
     'A timer of an earlier round fires. The validator prevotes nil before the proposal can arrive, votes a second time, or leaves a round that has just begun.',
@@ -26,6 +27,16 @@ export const mistake: Mistake = {
       says: 'a validator signed a conflicting message when a timeout fired',
       seen: ({ tendermint }) =>
         tendermint.contradictions.some(({ isRestarted, byTimeout }) => !isRestarted && byTimeout),
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'the validator also fails to act on a current timeout, or to change rounds',
+      seen: ({ rows }) =>
+        rows({
+          test: 'goes on to the next round, or to where the others are',
+          kind: ['no-vote', 'round-too-low'],
+        }).length > 0,
     },
   ],
 };

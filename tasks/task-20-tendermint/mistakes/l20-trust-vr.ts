@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L20-TRUST-VR',
+  step: 5,
   title: 'the validator trusts the proposer’s validRound without proof',
   symptom:
     'A faulty proposer puts a false validRound into its proposal. A locked validator ignores its lock and prevotes the value, so a second value is decided.',
@@ -18,13 +19,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the validator ignores its lock because of an unproven validRound',
-      seen: ({ rows }) =>
-        rows({
-          test: 'keeps to what it has locked',
-          tag: 'unproven-valid-round',
-          kind: 'wrong-vote',
-          details: { value: 'B' },
-        }).length > 0 && rows({ test: 'keeps to what it has locked', tag: 'new-value-while-locked' }).length === 0,
+      seen: ({ rows }) => rows({ tag: 'unproven-valid-round', kind: 'wrong-vote', details: { value: 'B' } }).length > 0,
     },
     {
       kind: 'trace',

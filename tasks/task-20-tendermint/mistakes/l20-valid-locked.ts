@@ -14,6 +14,7 @@ const proposesOnlyLockedValue = ({ rows }: Evidence): boolean => {
 
 export const mistake: Mistake = {
   id: 'L20-VALID-LOCKED',
+  step: 5,
   title: 'the proposer re-proposes a value only if it has locked that value',
   symptom:
     'More than two thirds prevote A, but this validator has already precommitted nil. In the next round it proposes a new value. The validators that locked A prevote nil, so the round is wasted.',
