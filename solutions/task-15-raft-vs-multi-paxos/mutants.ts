@@ -7,6 +7,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-HARDCODED',
+    step: 4,
     edits: [
       {
         find: 'messages: messages.length,',
@@ -16,6 +17,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-HARDCODED',
+    step: 5,
     edits: [
       { find: '(measures) => valueIn(measures, name)', replace: '() => typical[name] ?? 0' },
       {
@@ -47,6 +49,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-HARDCODED',
+    step: 5,
     design: 'slow-disks',
     second: true,
     edits: [
@@ -58,6 +61,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-HARDCODED',
+    step: 4,
     design: 'slow-disks',
     second: true,
     edits: [{ find: '      messages: change.length,', replace: '      messages: 2 * (spec.n - 1) + 6,' }],
@@ -65,6 +69,7 @@ export const mutants = [
 
   {
     mistake: 'L15-HARDCODED',
+    step: 4,
     design: 'by-kinds',
     second: true,
     edits: [
@@ -284,6 +289,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-ONE-SEED',
+    step: 6,
     edits: [
       {
         find: 'relationOf(samplesOf(raftReport), samplesOf(paxosReport))',
@@ -306,6 +312,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-ONE-SEED',
+    step: 6,
     design: 'one-pass',
     second: true,
     edits: [
@@ -351,6 +358,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-HEARTBEATS',
+    step: 3,
     edits: [
       {
         find: "messagesOfKind('replication', phase, adapter);",
@@ -370,6 +378,7 @@ export const mutants = [
   },
   {
     mistake: 'L15-HEARTBEATS',
+    step: 4,
     edits: [
       {
         find: "adapter.kindOf(sent) !== 'heartbeat'",
@@ -411,6 +420,7 @@ export const mutants = [
   // Bugs without a mistake id.
   {
     about: 'doesn’t count an entry as uncommitted if it was rejected before the crash',
+    step: 4,
     edits: [
       {
         find: 'committedIn(beforeCrash).length',
@@ -420,11 +430,13 @@ export const mutants = [
   },
   {
     about: 'sorts the samples of a median as strings',
+    step: 5,
     design: 'one-pass',
     edits: [{ find: '[...samples].sort((a, b) => a - b)', replace: '[...samples].sort()' }],
   },
   {
     about: 'assumes that the seeds are consecutive',
+    step: 5,
     edits: [
       {
         find: 'seeds.map((seed) => lab.run({ ...conditions, stack, seed }))',
@@ -434,10 +446,12 @@ export const mutants = [
   },
   {
     about: 'treats preVote: false as a pre-vote',
+    step: 2,
     edits: [{ find: 'preVote !== true', replace: 'preVote === undefined' }],
   },
   {
     about: 'finds the start of the leader change by time instead of position',
+    step: 4,
     edits: [
       {
         find: 'trace.events.slice(crash);',
@@ -447,6 +461,7 @@ export const mutants = [
   },
   {
     about: 'overlooks commits between deafened and crashed',
+    step: 4,
     edits: [
       {
         find: 'committedIn(beforeCrash)',
@@ -456,6 +471,7 @@ export const mutants = [
   },
   {
     about: 'treats a difference below 0.004 as a tie',
+    step: 6,
     edits: [
       {
         find: 'raftSamples.map((sample, i) => sample - (paxosSamples[i] ?? NaN));',

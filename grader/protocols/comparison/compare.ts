@@ -102,8 +102,9 @@ export function defineCompare(session: Session) {
       hash: digestOf(canonicalText(report)),
       lines: lines(),
     }));
-    const problems = findReportProblems(report as Report, options, runs).filter(({ aspect }) =>
-      looksAt.includes(aspect),
+    // The other checks skip a run that was never simulated, so constants would pass them.
+    const problems = findReportProblems(report as Report, options, runs).filter(
+      ({ aspect, mismatch }) => looksAt.includes(aspect) || mismatch?.kind === 'invented-run',
     );
     if (problems.length > 0) comparison.failWithProblems(problems);
     session.record.addHash(digestOf(canonicalText([report, tracesIn(runs)])));

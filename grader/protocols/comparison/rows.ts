@@ -1,4 +1,5 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
+import { errorsProducing } from './lab/counting-errors.ts';
 import { formatMetric, isClose } from './lab/numbers.ts';
 import { metricOf } from './lab/recount.ts';
 import { parseLabTrace } from './lab/parse-trace.ts';
@@ -47,7 +48,14 @@ export function measureRow({
           return {
             kind: 'wrong-metric',
             message: `${metric} is ${formatMetric(got)}; expected ${formatMetric(expected)}`,
-            details: { metric, isTooLow: got < expected },
+            details: {
+              metric,
+              isTooLow: got < expected,
+              got,
+              expected,
+              stack: trace.spec.stack,
+              countingErrors: errorsProducing(got, metric, parsed),
+            },
           };
       }
       return undefined;

@@ -1,4 +1,4 @@
-import { comparisonRules, entriesRow, measureRow, sample, table, test } from '#harness/suite';
+import { comparisonRules, entriesRow, measureRow, sample, table, tagged, test } from '#harness/suite';
 import type { LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
 import {
   attemptRow,
@@ -585,6 +585,19 @@ test('measures the cost of replication in the steady phase', async () => {
         because: 'The steady phase starts at the first client request.',
       }),
       measureRow({
+        name: 'messages in the same millisecond as the start and the end of the phase',
+        trace: traceOf('raft', [
+          ...raftStartup,
+          ...at(100, append(1, 1, [])),
+          ...oneEntry,
+          ...at(900, append(1, 2, []), append(1, 2, [], 'S3'), deafened, append(1, 2, [])),
+          ...raftEnding(2).slice(1),
+        ]),
+        metrics: steadyMetrics,
+        because:
+          'An event’s position in the trace determines its phase, because several events can share a millisecond.',
+      }),
+      measureRow({
         name: 'Multi-Paxos, with both kinds of decide message and a heartbeat',
         trace: traceOf('multi-paxos', [
           ...at(1, prepare(n1), elected('S1')),
@@ -678,6 +691,30 @@ const paxosNewEntry = [
 
 const paxosChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
   traceOf('multi-paxos', [...paxosUntilCrash, ...events.flat()]);
+
+/** A larger cluster and backlog than in the other traces, so that a formula in either gives a different number. */
+function largeBacklogTrace(): RunTrace {
+  const backlog = [2, 3, 4, 5, 6, 7, 8];
+  const entries = backlog.map((number) => entry(1, number));
+  const trace = traceOf('raft', [
+    ...raftStartup,
+    ...oneEntry,
+    ...at(200, deafened),
+    ...backlog.map((number) => clientRequest(number, 200)),
+    ...at(201, append(1, 2, entries)),
+    ...at(300, crashed),
+    ...raftElection,
+    clientRequest(9, 480),
+    ...at(480, ...['S3', 'S4', 'S5'].map((to) => ({ ...append(2, 2, [...entries, entry(2, 9)], to), from: 'S2' }))),
+    clientReply(9, 500),
+  ]);
+  const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
+  return {
+    ...trace,
+    servers,
+    spec: { ...trace.spec, n: servers.length, faults: { loss: 0, uncommitted: backlog.length } },
+  };
+}
 
 test('measures a leader change until the first new entry is committed', async () => {
   await table({
@@ -854,6 +891,44 @@ test('measures a leader change until the first new entry is committed', async ()
         metrics: changeMetrics,
         because: 'Each pair of server and ballot is one attempt, however many prepares the server sends.',
       }),
+      measureRow({
+        name: 'Multi-Paxos, with heartbeats in between',
+        trace: paxosChangeTrace(
+          paxosElection,
+          at(455, heartbeat(n2), decide(n2, { chosenUpTo: 1 })),
+          reproposals,
+          paxosNewEntry,
+        ),
+        metrics: changeMetrics,
+        because: 'Heartbeats don’t count towards change.messages, in either stack.',
+      }),
+      measureRow({
+        name: 'Multi-Paxos, where equal ballots list their fields in a different order',
+        trace: paxosChangeTrace(
+          at(
+            440,
+            prepare({ id: 'S2', round: 2 }),
+            sentReply(prepare(n2), {
+              type: 'promise',
+              n: n2,
+              accepted: [{ slot: 3, n: { id: 'S1', round: 1 }, v: command(3) }],
+            }),
+          ),
+          paxosElection,
+          paxosNewEntry,
+        ),
+        metrics: changeMetrics,
+        because: 'The order of a ballot’s fields makes neither a new attempt nor a new stamp. Compare with keyOf.',
+      }),
+      tagged(
+        'large-backlog',
+        measureRow({
+          name: 'Raft, with five servers and seven uncommitted entries',
+          trace: largeBacklogTrace(),
+          metrics: changeMetrics,
+          because: 'A message counts once, however many entries it carries. An entry counts each time it is sent.',
+        }),
+      ),
       measureRow({
         name: 'a leader change with no uncommitted entries',
         trace: traceOf('raft', [

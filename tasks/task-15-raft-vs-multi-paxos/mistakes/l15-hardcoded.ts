@@ -19,22 +19,30 @@ const hasConstantMetric = ({ rows }: Evidence): boolean =>
     varyingMetrics.includes(metric),
   );
 
-/** Whether `kindOf` misclassifies messages, which would explain wrong metrics by itself. */
-const misclassifiesMessages = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
-    .length > 0;
+/** Whether `measure` gets only one metric wrong, and gives it one nonzero value per stack in traces that differ. */
+function measuresConstant({ rows }: Evidence): boolean {
+  // A formula has another value for the large backlog, which has more servers.
+  const wrongMetrics = rows({ kind: 'wrong-metric', withoutTag: 'large-backlog' }).map(({ details }) => details);
+  const countDistinct = (...keys: readonly string[]): number =>
+    new Set(wrongMetrics.map((details) => JSON.stringify(keys.map((key) => details[key])))).size;
+  return (
+    wrongMetrics.length >= 3 &&
+    wrongMetrics.every(({ metric, got }) => varyingMetrics.includes(metric) && Number.isFinite(got) && got !== 0) &&
+    countDistinct('stack', 'metric', 'got') === countDistinct('stack') &&
+    countDistinct('stack', 'expected') > countDistinct('stack')
+  );
+}
 
-/**
- * Whether the numbers match a known wrong way of counting. Zero is ignored, because many ways of counting produce it.
- */
+/** Whether a known wrong way of counting explains every wrong metric, even that of the large backlog. */
 const matchesKnownMiscount = ({ rows }: Evidence): boolean =>
-  rows({
-    kind: ['with-heartbeats', 'without-resends', 'until-elected', 'until-trace-end', 'election-only'],
-    details: { startsAtZero: false },
-  }).length > 0;
+  rows({ kind: 'wrong-metric', tag: 'large-backlog' }).length > 0 &&
+  rows({ kind: 'wrong-metric' }).every(
+    ({ details: { countingErrors } }) => Array.isArray(countingErrors) && countingErrors.length > 0,
+  );
 
 export const mistake: Mistake = {
   id: 'L15-HARDCODED',
+  step: 3,
   title: 'a number in the report is hard-coded instead of measured',
   symptom:
     'The report looks right, but one of its numbers never changes. It stays the same with other seeds, lost ' +
@@ -53,7 +61,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a metric has the same value in every run, although the runs differ',
-      seen: hasConstantMetric,
+      seen: (evidence) => measuresConstant(evidence) || hasConstantMetric(evidence),
     },
     {
       kind: 'test',
@@ -66,14 +74,6 @@ export const mistake: Mistake = {
       weight: -3,
       says: 'the numbers come from the traces, but do not follow the definitions',
       seen: matchesKnownMiscount,
-    },
-    { kind: 'test', weight: -4, says: 'kindOf misclassifies messages', seen: misclassifiesMessages },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'measure returns a wrong value for a metric that varies between runs',
-      seen: ({ rows }) =>
-        rows({ kind: 'wrong-metric' }).some(({ details: { metric } }) => varyingMetrics.includes(metric)),
     },
   ],
 };

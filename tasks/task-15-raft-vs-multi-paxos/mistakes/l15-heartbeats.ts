@@ -14,8 +14,21 @@ const misclassifiesOtherMessages = (evidence: Evidence): boolean =>
 const isTrafficMetric = ({ details: { metric } }: WrongRow): boolean =>
   metric === 'steady.messagesPerCommand' || metric === 'steady.bytesPerCommand' || metric === 'change.messages';
 
+/** Whether this counting error explains every wrong result of `measure`, and all of them err in its direction. */
+function explainsWrongMetrics({ rows }: Evidence, error: string, direction: 'too-low' | 'too-high'): boolean {
+  const wrongMetrics = rows({ kind: 'wrong-metric' });
+  return (
+    wrongMetrics.some(isTrafficMetric) &&
+    wrongMetrics.every(
+      ({ details: { countingErrors, isTooLow } }) =>
+        isTooLow === (direction === 'too-low') && Array.isArray(countingErrors) && countingErrors.includes(error),
+    )
+  );
+}
+
 export const mistake: Mistake = {
   id: 'L15-HEARTBEATS',
+  step: 1,
   title: 'heartbeats or resent messages count for one stack and not for the other',
   symptom:
     'One stack seems to need many more messages per command, especially when entries arrive slowly. The report ' +
@@ -42,20 +55,14 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'a message or byte count includes heartbeats',
-      seen: ({ rows }) => rows({ kind: 'with-heartbeats' }).some(isTrafficMetric),
+      seen: (evidence) => explainsWrongMetrics(evidence, 'with-heartbeats', 'too-high'),
     },
     {
       kind: 'test',
       weight: 3,
       says: 'a message or byte count omits resent messages',
-      seen: ({ rows }) => rows({ kind: 'without-resends' }).some(isTrafficMetric),
+      seen: (evidence) => explainsWrongMetrics(evidence, 'without-resends', 'too-low'),
     },
     { kind: 'test', weight: -4, says: 'kindOf also misclassifies other messages', seen: misclassifiesOtherMessages },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'measure returns a wrong message or byte count',
-      seen: ({ rows }) => rows({ kind: 'wrong-metric' }).some(isTrafficMetric),
-    },
   ],
 };

@@ -20,6 +20,7 @@ const basesFiguresOnFirstRun = ({ rows }: Evidence): boolean => {
 
 export const mistake: Mistake = {
   id: 'L15-ONE-SEED',
+  step: 5,
   title: 'the report is based on a single run',
   symptom: 'With another seed, the other stack wins.',
   why:

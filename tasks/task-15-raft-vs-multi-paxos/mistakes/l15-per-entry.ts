@@ -1,23 +1,16 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/**
- * Whether the reported cost of a leader change equals one message per entry in both tests. They differ in cluster size
- * and number of uncommitted entries, so a coincidence is unlikely.
- */
+/** Whether one message per entry explains every wrong cost. Only a large backlog rules out a coincidence. */
 const assumesOneMessagePerEntry = ({ rows }: Evidence): boolean =>
-  ['counts a change of leaders to its end', 'counts what a change brings where much is left open'].every((test) =>
-    rows({ test, kind: 'one-message-per-entry' }).some(
-      ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.entriesCarried',
-    ),
+  rows({ kind: 'wrong-metric', tag: 'large-backlog' }).length > 0 &&
+  rows({ kind: 'wrong-metric' }).every(
+    ({ details: { countingErrors } }) =>
+      Array.isArray(countingErrors) && countingErrors.includes('one-message-per-entry'),
   );
-
-/** Whether `kindOf` misclassifies messages, which would explain wrong metrics by itself. */
-const misclassifiesMessages = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
-    .length > 0;
 
 export const mistake: Mistake = {
   id: 'L15-PER-ENTRY',
+  step: 4,
   title: 'the report assumes one message for each entry',
   symptom:
     'The report says that a leader change costs Raft u · (n − 1) messages, but the trace shows far fewer. One ' +
@@ -38,16 +31,6 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the reported cost matches a formula that assumes one message per entry',
       seen: assumesOneMessagePerEntry,
-    },
-    { kind: 'test', weight: -4, says: 'kindOf misclassifies messages', seen: misclassifiesMessages },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'measure miscounts the messages or entries of a leader change',
-      seen: ({ rows }) =>
-        rows({ kind: 'wrong-metric' }).some(
-          ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.entriesCarried',
-        ),
     },
   ],
 };

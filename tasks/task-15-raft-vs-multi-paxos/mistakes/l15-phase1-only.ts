@@ -1,18 +1,22 @@
 import type { Evidence, Mistake } from '#mistake';
 
-/** Whether a test case failed because the reported cost of a leader change covers only the election. */
-const countsOnlyElection = ({ rows }: Evidence): boolean =>
-  rows({ kind: ['until-elected', 'election-only'], details: { startsAtZero: false } }).some(
-    ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.msToNewCommit',
+/** Whether the cost of a leader change is wrong for several traces, and always covers only the election. */
+function countsOnlyElection({ rows }: Evidence): boolean {
+  const wrongMetrics = rows({ kind: 'wrong-metric' });
+  return (
+    wrongMetrics.length > 1 &&
+    wrongMetrics.every(
+      ({ details: { metric, countingErrors } }) =>
+        (metric === 'change.messages' || metric === 'change.msToNewCommit') &&
+        Array.isArray(countingErrors) &&
+        countingErrors.some((kind) => kind === 'until-elected' || kind === 'election-only'),
+    )
   );
-
-/** Whether `kindOf` misclassifies messages, which would explain wrong metrics by itself. */
-const misclassifiesMessages = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'result' }).filter(({ details: { call } }) => call === 'raft.kindOf' || call === 'multiPaxos.kindOf')
-    .length > 0;
+}
 
 export const mistake: Mistake = {
   id: 'L15-PHASE1-ONLY',
+  step: 4,
   title: 'the cost of a leader change is counted only until the election ends',
   symptom:
     'The report gives Multi-Paxos the same cost for a leader change, however many slots were open. It omits ' +
@@ -31,17 +35,5 @@ export const mistake: Mistake = {
       'an entry that was first requested after `crashed`.',
   ],
   source: 'Howard & Mortier 2020; Paxos Made Simple §3',
-  signals: [
-    { kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: countsOnlyElection },
-    { kind: 'test', weight: -4, says: 'kindOf misclassifies messages', seen: misclassifiesMessages },
-    {
-      kind: 'test',
-      weight: 0,
-      says: 'measure counts too few messages, or too little time, for a leader change',
-      seen: ({ rows }) =>
-        rows({ kind: 'wrong-metric', details: { isTooLow: true } }).some(
-          ({ details: { metric } }) => metric === 'change.messages' || metric === 'change.msToNewCommit',
-        ),
-    },
-  ],
+  signals: [{ kind: 'test', weight: 4, says: 'messages after the election are not counted', seen: countsOnlyElection }],
 };

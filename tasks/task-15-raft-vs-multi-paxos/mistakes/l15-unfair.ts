@@ -2,6 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'L15-UNFAIR',
+  step: 5,
   title: 'the two stacks run under different conditions',
   symptom:
     'One stack wins clearly, but only that stack has batching, shorter timeouts, a faster disk or a better ' +

@@ -1,5 +1,6 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { Measures, MetricName } from '../report.ts';
+import { isClose } from './numbers.ts';
 import type { ParsedMessage, ParsedTrace } from './parse-trace.ts';
 import { countCommands, recount, sumOver, messagesWithin } from './recount.ts';
 
@@ -65,6 +66,13 @@ export const countingErrors: readonly CountingError[] = [
     compute: (parsed) => leaderChangeMetricsUntil(parsed, parsed.trace.events.length - 1),
   },
 ];
+
+/** Returns the kinds of the errors that could produce this value. In a single trace, a match may be a coincidence. */
+export function errorsProducing(value: number, metric: MetricName, parsed: ParsedTrace): readonly string[] {
+  return countingErrors
+    .filter(({ compute }) => compute(parsed)[metric]?.some((wrong) => isClose(value, wrong)))
+    .map(({ kind }) => kind);
+}
 
 /** Returns the indexes of the `elected` events during the leader change. */
 function findElectionIndexes({ trace: { events }, change: { from, to } }: ParsedTrace): readonly number[] {
