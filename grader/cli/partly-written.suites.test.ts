@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { copyTask } from '../testing/copy-task.ts';
-import { withStubs } from '../testing/partly-written.ts';
+import { withStubs } from '../authoring/checkpoints/rewrite-source.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
 
@@ -14,8 +14,8 @@ const FILE = 'task-01-log-replication/log-replication.ts';
 const reference = read(`solutions/${FILE}`);
 const twoWritten = withStubs(reference, ['makeAppendEntries', 'onAppendEntriesReply']);
 
-/** Only a task without checkpoints gets early checks. */
-function copyWithoutCheckpoints(id: string, only?: RegExp): void {
+/** Makes a task like a course's, which has steps but no checkpoints. */
+function copyWithoutCheckpoints(id: string, only: RegExp): void {
   copyTask(book, id, only);
   book.write(`tasks/${id}/task.json`, read(`tasks/${id}/task.json`).replace(/"checkpoints": ?true,/, ''));
 }
@@ -31,49 +31,22 @@ async function gradeSource(source: string, ...flags: readonly string[]): Promise
 }
 
 test.each([[[]], [['--isolated', '--unsafe']]])(
-  'names the correct functions, also one that earns no points yet, with %j',
+  'sends the learner to the step of the stub that an earlier step reaches, with %j',
   async (flags) => {
     const out = await gradeSource(`// return notWritten("becomeLeader");\n${twoWritten}`, ...flags);
-    expect(out).toMatch(
-      / 2 of 4 points Step 2 of 6: .* Right so far: becomeLeader, onClientCommand\. Next, write makeAppendEntries:/,
-    );
+    expect(out).toMatch(/ 2 of 4 points Step 2 of 6: .* Next, write makeAppendEntries:/);
     expect(out).not.toContain('introduction');
   },
 );
 
-test('warns about a mistake in a function that calls a stub', async () => {
-  const source = twoWritten.replace('term: state.currentTerm, command', 'term: 1, command');
-  const out = await gradeSource(source, '--html', '--markdown');
-  for (const text of [out, read('.grade/report.html'), read('.grade/report.md')]) {
-    expect(text).toMatch(/Likely mistake in .*onClientCommand/);
-    expect(text).toContain('entry 3 has term 1');
-    expect(text).toContain('used the reference for makeAppendEntries');
-    expect(text).not.toContain('Right so far');
-  }
-});
-
-test('names a missing field instead of calling its function right so far', async () => {
+test('names a missing field before the next stub', async () => {
   copyWithoutCheckpoints('task-01-log-replication', /^starts each leadership|^stamps a client|^heeds/);
   onTestFinished(copyTwoTests);
   const source = withStubs(reference, ['onAppendEntriesReply']).replace(/leaderCommit: [^,]*,/, '');
   const out = await gradeSource(source);
   expect(out).toMatch(/! log-replication\.ts:\d+: your AppendEntries has no leaderCommit\./);
-  expect(out).toContain('Fix first: makeAppendEntries. Right so far: becomeLeader, onClientCommand.');
+  expect(out).toContain('Fix first: makeAppendEntries.');
   expect((await grade('hint', '1')).out).toContain('has no leaderCommit');
-});
-
-test('credits a function that only exhaustive tests call', async () => {
-  const file = 'task-13-paxos-safety/paxos-safety.ts';
-  copyWithoutCheckpoints('task-13-paxos-safety', /^sees where a promise|^tells which|^finds what two ballots/);
-  book.write(`tasks/${file}`, withStubs(read(`solutions/${file}`), ['explain']));
-  expect((await grade('13', '--seeds', '1')).out).toContain('Right so far: checkTrace, explore.');
-});
-
-test('does not mix the reference with functions that share private data', async () => {
-  const file = 'task-04-state-machine/state-machine.ts';
-  copyWithoutCheckpoints('task-04-state-machine');
-  book.write(`tasks/${file}`, read(`tasks/${file}`).replace("notWritten('newMachine')", '{ mine: [] }'));
-  expect((await grade('4')).out).toContain('Not testable yet: newMachine. Next, write applyCommand:');
 });
 
 test.each([

@@ -57,7 +57,7 @@ test('sends a file with stubs only if some of its code has run', async () => {
   const worker = createStubWorker();
   const onTestLine = worker.listener();
   for (const task of [one, two]) onTestLine(task, failedLine('NOT-WRITTEN'));
-  onTestLine(two, { kind: 'early', test: 'a', check: { written: ['f'], checked: [] } });
+  onTestLine(two, { kind: 'ended', test: 'another', verdict: 'pass' });
   expect(await worker.diagnose(result)).toEqual({ problem: two.submission });
 });
 

@@ -76,7 +76,6 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
 }
 
 function outcomeOf(line: TestLine): TestOutcome | undefined {
-  if (line.kind === 'early') return { earlyCheck: line.check };
   // `ended` carries a test's provisional verdict, and `end` its final one.
   return line.kind === 'ended' || line.kind === 'end' ? line : undefined;
 }

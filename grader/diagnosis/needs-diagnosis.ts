@@ -3,7 +3,7 @@ import { isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 
 /** What is known about a test, which may still be running. */
-export type TestOutcome = Partial<Pick<TestResult, 'verdict' | 'failure' | 'earlyCheck'>>;
+export type TestOutcome = Partial<Pick<TestResult, 'verdict' | 'failure'>>;
 
 /** Returns the counterexample, unless the file didn't even load. */
 export function failureToDiagnose(result: TaskResult): FailedTestResult | undefined {
@@ -14,8 +14,6 @@ export function failureToDiagnose(result: TaskResult): FailedTestResult | undefi
 /** Whether a file with these outcomes is type-checked. A stub counts as a failure only if other code in the file has run. */
 export function needsTypeCheck(outcomes: readonly TestOutcome[]): boolean {
   const failed = outcomes.filter(({ verdict, failure }) => failure && verdict !== 'not-run');
-  const hasRunCode = outcomes.some(
-    ({ verdict, failure, earlyCheck }) => earlyCheck !== undefined || verdict === 'pass' || failure?.passedCalls,
-  );
+  const hasRunCode = outcomes.some(({ verdict, failure }) => verdict === 'pass' || failure?.passedCalls);
   return failed.some((outcome) => hasRunCode || !isNotWritten(outcome));
 }

@@ -1,5 +1,4 @@
 import { isComparableWithReference, nodeFactoryOf } from '../protocols/index.ts';
-import type { PartlyWritten } from '../harness/suite/binding.ts';
 import type { LoadProblem, Task, TaskManifest } from '../results/model.ts';
 import type { CompiledScript } from '../runner/compile/compile-script.ts';
 import { prepareEarlierParts, type PartCompiler } from '../runner/parent/prepare-job.ts';
@@ -20,13 +19,13 @@ export interface PlayCompiler extends PartCompiler {
 export async function compileScripts(task: Task, compiler: PlayCompiler): Promise<LearnerCode | LoadProblem> {
   const hasStubs = await compiler.hasStubs(task);
   if (hasStubs && (await compiler.isStarter(task))) return REFERENCE_ONLY;
-  const { problem, url, partlyWritten } = await compiler.compile(task, 'submission.json');
+  const { problem, url, stubs } = await compiler.compile(task, 'submission.json');
   if (problem) return problem;
   let standIns: readonly string[] = [];
   // The reference can't stand in for a function of a whole node, whose design is the learner's own.
   if (hasStubs && isComparableWithReference(task.manifest.part)) {
-    if (!partlyWritten) return REFERENCE_ONLY;
-    standIns = chooseStandIns(task.manifest, partlyWritten);
+    if (!stubs || stubs.length === task.manifest.exports.length) return REFERENCE_ONLY;
+    standIns = chooseStandIns(task.manifest, stubs);
   }
   const { own } = await prepareEarlierParts(task, compiler);
   const scripts = Object.entries({ [task.id]: { url }, ...own }).map(
@@ -35,12 +34,8 @@ export async function compileScripts(task: Task, compiler: PlayCompiler): Promis
   return { scripts: Object.fromEntries(scripts), standIns };
 }
 
-/**
- * Returns the stubs, and the written functions that can only be replaced together with one. Unlike an early check, a
- * cluster can't stop at a stub, so every stub gets a stand-in.
- */
-function chooseStandIns({ part, exports }: TaskManifest, { written }: PartlyWritten): readonly string[] {
-  const stubs = exports.filter((name) => !written.includes(name));
+/** Returns the stubs, and the written functions that can only be replaced together with one. */
+function chooseStandIns({ part, exports }: TaskManifest, stubs: readonly string[]): readonly string[] {
   const groups = (nodeFactoryOf(part).together ?? []).filter((group) => group.some((name) => stubs.includes(name)));
   return exports.filter((name) => stubs.includes(name) || groups.some((group) => group.includes(name)));
 }

@@ -11,7 +11,7 @@ import { referencesFor } from '../harness/suite/realm-code-host.ts';
 import type { Task } from '../results/model.ts';
 import { run as gradeTasks } from '../runner/run-once.ts';
 import { copyTask } from '../testing/copy-task.ts';
-import { withStubs } from '../testing/partly-written.ts';
+import { withStubs } from '../authoring/checkpoints/rewrite-source.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { discover } from '../workbook/discover.ts';
 import { referenceIn } from '../workbook/reference-in.ts';

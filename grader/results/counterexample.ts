@@ -2,7 +2,7 @@ import { simplestFailure } from '../harness/localize/counterexamples.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import { isNotWritten } from './is-not-written.ts';
 import type { TaskResult, TestResult } from './model.ts';
-import { priorityOf } from './step-of-failure.ts';
+import { priorityOf } from './lesson-steps.ts';
 import { testsSoFar } from './current-step.ts';
 
 export type FailedTestResult = TestResult & { readonly failure: Failure };

@@ -36,3 +36,7 @@ test('hidden state is shown before the wrong rows that it causes in the same ste
   const tests = result.tests.map((one, i) => ({ ...one, failure: { summary: '', ...failures[i] } }));
   expect(counterexampleOf({ ...result, tests })?.name).toBe('1.2');
 });
+
+test('a stored result keeps the counterexample that its diagnoses are about', () => {
+  expect(counterexampleOf({ ...steppedResult('- -'), counterexample: '2.1' })?.name).toBe('2.1');
+});

@@ -1,23 +1,34 @@
-import { isNotWritten } from './is-not-written.ts';
+import { firstStepOf } from './lesson-steps.ts';
 import type { TaskResult, TaskStep, TestResult } from './model.ts';
 
-type SteppedResult = Pick<TaskResult, 'steps' | 'tests'>;
+type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'counterexample'>;
 
 /** Whether each step's tests are proved to need no later step. */
 export function hasCheckpoints(steps: readonly TaskStep[] = []): boolean {
   return steps.some(({ hasCheckpoint }) => hasCheckpoint);
 }
 
-/** In a task with checkpoints, returns the first step with a test that fails or stops at a stub. */
+/**
+ * Returns the step in which the learner has to deal with a test's outcome. A test that no checkpoint covers may stop at
+ * another step's stub, and then it is that step.
+ */
+export function stepOfTest({ step, added, failure }: TestResult, steps: readonly TaskStep[] = []): number | undefined {
+  if (hasCheckpoints(steps) && !added) return step;
+  return firstStepOf(failure?.unwritten ?? '', steps) || step;
+}
+
+/** Returns the first step with a test that fails or stops at a stub. */
 export function firstOpenStep({ steps, tests }: SteppedResult): number | undefined {
-  const open = tests.flatMap((test) => (isOpen(test) ? (test.step ?? []) : []));
-  return hasCheckpoints(steps) && open.length > 0 ? Math.min(...open) : undefined;
+  const open = tests.filter(isFailed).flatMap((test) => stepOfTest(test, steps) ?? []);
+  return open.length > 0 ? Math.min(...open) : undefined;
 }
 
 /** Leaves out the tests that the learner isn't expected to pass yet. A test without a step follows the last step. */
 export function testsSoFar(result: SteppedResult): readonly TestResult[] {
+  const { steps, tests, counterexample } = result;
   const current = firstOpenStep(result) ?? Infinity;
-  return result.tests.filter(({ step = Infinity }) => step <= current);
+  // A result that an earlier release stored may have its counterexample in a later step.
+  return tests.filter((test) => (stepOfTest(test, steps) ?? Infinity) <= current || test.name === counterexample);
 }
 
 /** Whether a test comes after the step that the previous grading reached, so that its failure may be expected. */
@@ -32,9 +43,4 @@ export function isAfterCurrentStep(test: string, previous: SteppedResult | undef
 /** Whether the submission made a test fail, also by reaching a stub. */
 export function isFailed({ verdict }: TestResult): boolean {
   return verdict !== 'pass' && verdict !== 'not-run' && verdict !== 'grader-error';
-}
-
-function isOpen(test: TestResult): boolean {
-  // A course's own test may need a later step's function.
-  return isFailed(test) && !(test.added && isNotWritten(test));
 }

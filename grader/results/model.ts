@@ -1,7 +1,6 @@
 import type {
   Cause as FoundCause,
   DeclaredCase,
-  EarlyCheck,
   Failure,
   Measurement,
   Reach,
@@ -28,8 +27,6 @@ export interface TaskManifest {
   readonly part: string;
   /** The functions that the file must export. `log.termAt` denotes a method of an exported object. */
   readonly exports: readonly string[];
-  /** Groups of exports that share data in a format of the learner's choice, so they can't mix with the reference's. */
-  readonly sharedData?: readonly (readonly string[])[];
   /** The loop iterations after which one call of the submission is stopped as endless. */
   readonly iterationsMax?: number;
   /** The messages after which one simulated run is stopped as a storm. */
@@ -139,7 +136,6 @@ export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step'
   readonly failure?: Failure;
   /** Up to a few lines that the code printed during a passing test. */
   readonly output?: readonly string[];
-  readonly earlyCheck?: EarlyCheck;
   /** The failing run's diagram, which replaces the trace in stored results. */
   readonly diagram?: Diagram;
   /** Coverage counters: how often situations such as elections or crashes occurred. */

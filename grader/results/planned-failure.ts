@@ -1,7 +1,7 @@
 import { counterexampleOf } from './counterexample.ts';
 import { firstOpenStep } from './current-step.ts';
 import type { TaskResult, TaskStep } from './model.ts';
-import { firstStepOf } from './step-of-failure.ts';
+import { firstStepOf } from './lesson-steps.ts';
 
 /**
  * Whether the counterexample could come from a correct file in which the current step is not begun. That happens only
@@ -12,7 +12,7 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   const number = firstOpenStep(result) ?? 0;
   const step = steps[number - 1];
   const shown = counterexampleOf(result);
-  if (!step || !shown || typeSlips.some(({ isCause }) => isCause)) return false;
+  if (!step?.hasCheckpoint || !shown || typeSlips.some(({ isCause }) => isCause)) return false;
   if (diagnoses.length > 0 && !hasPlannedMistake(result)) return false;
   const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
   const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));

@@ -14,37 +14,26 @@ const fail = (step: number, cause?: string): TestResult => ({
   verdict: 'fail',
   failure: { summary: '', ...(cause !== undefined && { cause: { function: cause, isAlone: true } }) },
 });
-const stub = (step: number, unwritten: string, written?: readonly string[]): TestResult => ({
+const stub = (step: number, unwritten: string): TestResult => ({
   ...pass(step),
   verdict: 'fail',
   failure: { summary: '', finding: 'NOT-WRITTEN', unwritten },
-  ...(written && { earlyCheck: { written, checked: written } }),
 });
 
 test.each([
-  ['an untouched file', [stub(1, 'send'), stub(2, 'send'), stub(3, 'send')], 'unwritten unwritten unwritten', 1],
+  ['an untouched file', [stub(1, 'send'), stub(2, 'send'), stub(3, 'send')], 'unwritten untested untested', 1],
   [
-    'a function whose test stops at a later stub',
-    [stub(1, 'receive', ['send']), stub(2, 'receive'), stub(3, 'receive')],
-    'written unwritten untested',
+    'a test that stops at a later stub',
+    [stub(1, 'receive'), stub(2, 'receive'), fail(3)],
+    'untested unwritten untested',
     2,
   ],
-  [
-    'steps written out of order',
-    [stub(1, 'send', ['receive']), pass(2), stub(3, 'send')],
-    'unwritten passed unwritten',
-    1,
-  ],
-  [
-    'a function that the passing test of its step does not cover',
-    [pass(1), pass(2), { ...stub(3, 'other'), earlyCheck: { written: ['send', 'receive'], checked: ['send'] } }],
-    'passed written untested',
-    undefined,
-  ],
+  ['a stub that only a later test reaches', [pass(1), pass(2), stub(3, 'receive')], 'passed unwritten untested', 2],
+  ['steps written out of order', [stub(1, 'send'), pass(2), stub(3, 'send')], 'unwritten passed untested', 1],
   ['a bug in the last step', [pass(1), pass(2), fail(3, 'send')], 'passed passed failing', 3],
-  ['an early test that a later function breaks', [fail(1, 'receive'), pass(2), pass(3)], 'written failing passed', 2],
+  ['an early test that a later function breaks', [fail(1, 'receive'), pass(2), pass(3)], 'failing passed passed', 1],
   ['an edition without the last tests', [pass(1), pass(2)], 'passed passed untested', undefined],
-])('%s', (_name, tests, statuses, current) => {
+])('finds the step without checkpoints for %s', (_name, tests, statuses, current) => {
   const progress = stepProgress({ steps, tests });
   expect(progress.map(({ status }) => status).join(' ')).toBe(statuses);
   expect(currentStep(progress)?.number).toBe(current);

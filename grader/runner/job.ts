@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { PartlyWritten, SuiteOptions } from '../harness/suite/binding.ts';
+import type { SuiteOptions } from '../harness/suite/binding.ts';
 import type { LineFindings, TestLine } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
@@ -47,7 +47,6 @@ export interface JobUnit {
   /** All the task's tests, including those that this process doesn't run. */
   readonly tests: readonly ManifestTest[];
   readonly steps?: readonly TaskStep[] | undefined;
-  readonly partlyWritten?: PartlyWritten | undefined;
   readonly messagesMax?: number | undefined;
   readonly submissionFile: string;
   readonly isReference?: true | undefined;

@@ -2,9 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Small test files that take minutes. */
 const LONG_TESTS: readonly string[] = [
-  'grader/cli/steps.suites.test.ts',
   'grader/quality/proof/fuzz-targets.suites.test.ts',
-  'grader/quality/lessons/traps.suites.test.ts',
   'grader/runner/scorecard.suites.test.ts',
 ];
 

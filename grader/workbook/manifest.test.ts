@@ -48,8 +48,9 @@ test('rejects invalid JSON and non-objects', () => {
   expect(parseManifest('{')).toEqual([expect.stringContaining('it is not JSON')]);
 });
 
-test.each([[['nextCommitIndex']], [[['unknown']]], ['nextCommitIndex']])('rejects sharedData of %j', (sharedData) => {
-  expect(parseManifest(JSON.stringify({ ...manifest, sharedData }))).toEqual([expect.stringContaining('`sharedData`')]);
+test('ignores the field sharedData of earlier releases', () => {
+  const released = { ...manifest, sharedData: [['nextCommitIndex']] };
+  expect(parseManifest(JSON.stringify(released))).toMatchObject(manifest);
 });
 
 test.each([

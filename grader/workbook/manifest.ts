@@ -65,19 +65,18 @@ function* validateManifest(value: unknown): Generator<string> {
     const limit = value[key] === undefined ? 1 : value[key];
     if (!Number.isSafeInteger(limit) || (limit as number) < 1) yield `\`${key}\` must be a positive whole number`;
   }
-  const { sharedData = [], exports } = value;
-  const isGroup = (group: unknown): boolean =>
-    Array.isArray(group) && Array.isArray(exports) && group.every((name) => exports.includes(name));
-  if (!Array.isArray(sharedData) || !sharedData.every(isGroup))
-    yield '`sharedData` must be a list of lists of names from `exports`';
-  yield* validateSteps(value, isGroup);
+  yield* validateSteps(value);
   yield* validateTests(value['tests']);
 }
 
-function* validateSteps(
-  { steps = [], tests, checkpoints = false }: Record<string, unknown>,
-  isListOfExports: (names: unknown) => boolean,
-): Generator<string> {
+function* validateSteps({
+  steps = [],
+  tests,
+  exports,
+  checkpoints = false,
+}: Record<string, unknown>): Generator<string> {
+  const isListOfExports = (names: unknown): boolean =>
+    Array.isArray(names) && Array.isArray(exports) && names.every((name) => exports.includes(name));
   if (!Array.isArray(steps)) {
     yield '`steps` must be a list';
     return;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task, TaskManifest } from '../../results/model.ts';
-import { firstStepOf } from '../../results/step-of-failure.ts';
+import { firstStepOf } from '../../results/lesson-steps.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';

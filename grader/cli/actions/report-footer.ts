@@ -24,7 +24,7 @@ export async function reportFooter(
   hasKeys = false,
 ): Promise<readonly string[]> {
   if (!result || others.length > 0) return [];
-  const isUntouched = result.tests.length > 0 && result.tests.every((test) => isNotWritten(test) && !test.earlyCheck);
+  const isUntouched = result.tests.length > 0 && result.tests.every(isNotWritten);
   if (!isUntouched && !isSolved(result)) return [];
   const options = reportOptions(root, terminal);
   const { tasks } = await loadTasks();

@@ -5,13 +5,7 @@ import { readLastRunOf, type LastRun } from '../../progress/last-run.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
-import {
-  adviceLines,
-  allHintLines,
-  earlyMistakesOf,
-  hintLevelLines,
-  unwrittenStepLines,
-} from '../../report/terminal/hint-lines.ts';
+import { adviceLines, allHintLines, hintLevelLines, unwrittenStepLines } from '../../report/terminal/hint-lines.ts';
 import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { hintsFor } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -89,8 +83,8 @@ async function nextHintForRun(
   const fold = readWalkthrough(task, result);
   const walkthrough = fold && { ...fold, hasSolution: task.manifest.checkpoints === true && !hasArchive(root) };
   if (advice.kind === 'not-written' && walkthrough) {
-    // A mistake in the written functions starts a new sequence, so that it is shown before the walkthrough.
-    const sequenceId = JSON.stringify([advice.kind, walkthrough.step.number, earlyMistakesOf(result).length]);
+    // A type error in the written functions starts a new sequence, so that it is shown before the walkthrough.
+    const sequenceId = JSON.stringify([advice.kind, walkthrough.step.number, result.typeSlips?.length ?? 0]);
     const level = all ? 'all' : await advance(sequenceId);
     return (options) => unwrittenStepLines(result, walkthrough, level, options, inWatchMode);
   }

@@ -12,8 +12,6 @@ export interface Priority {
   readonly step?: number | undefined;
   /** Whether the lesson discusses this test's failure in that step. */
   readonly isExample?: boolean;
-  /** Whether an earlier step has a stub, so that the result may report this failure as not written. */
-  readonly mayBeDeferred?: boolean;
 }
 
 /** A failed test. */

@@ -44,8 +44,6 @@ export interface SuiteBinding {
   readonly onTrial?: CodeHost;
   /** The reference solutions by folder name, which supply the modules that are not under test. */
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
-  /** Set if the file has both written functions and stubs. */
-  readonly partlyWritten?: PartlyWritten;
   /** Collects the test cases for the search for the faulty lines, if that is enabled. */
   readonly cases?: CaseLog;
   /** The limit on messages in one simulated run. */
@@ -53,14 +51,6 @@ export interface SuiteBinding {
   /** The seeds that this process checks in a search by `grade fuzz`. */
   readonly fuzzSeeds?: () => Iterable<number>;
   readonly options: SuiteOptions;
-}
-
-export interface PartlyWritten {
-  readonly written: readonly string[];
-  /** The stubs that the reference may replace in an early check. */
-  readonly standIns: readonly string[];
-  /** The suite's tests are too slow to run twice. */
-  readonly isSlow?: true;
 }
 
 /** Returns a distinct URL per instance, so that importing it evaluates the module again. */

@@ -53,18 +53,3 @@ test('a later run that outranks the stalls has its key events, although it is to
   expect(failures.map(({ error }) => error !== undefined)).toEqual([false, false, false, true]);
   expect(failures.map(hasKeyEvents)).toEqual([true, false, false, true]);
 });
-
-test('in a partly written file, only a failure that can’t be deferred keeps later runs from being described', async () => {
-  const withStub = reference
-    .replace(HANDLES_REQUEST, 'return undefined;')
-    .replace(/export function durableFields.*\{/, "$& return notWritten('durableFields');");
-  const code = `import { notWritten } from '#harness';\n${withStub}`;
-  // The stub belongs to step 3.
-  const [step2 = '', step4, step5] = [
-    TESTS[0],
-    'executes a retried request only once',
-    'keeps its durable state small',
-  ];
-  expect((await failuresOf(code, {}, [step2, step5])).map(hasKeyEvents)).toEqual([true, false]);
-  expect((await failuresOf(code, {}, [step4, step5])).map(hasKeyEvents)).toEqual([true, true]);
-});

@@ -205,18 +205,6 @@ export interface SuiteFault {
   readonly summary: string;
 }
 
-/** Feedback on a partly written file, from rerunning a test with the reference in place of stubs. */
-export interface EarlyCheck {
-  readonly written: readonly string[];
-  /** The written functions that took part in passing rows or runs. */
-  readonly checked: readonly string[];
-  /** The rerun's failure, with the written functions and the reference's functions that it called. */
-  readonly warning?: Pick<Failure, 'summary' | 'during' | 'got' | 'expected'> & {
-    readonly functions: readonly string[];
-    readonly standIns: readonly string[];
-  };
-}
-
 /** A line or statement of the submission that has not run. */
 export interface UnreachedCode {
   readonly id: number;
@@ -225,7 +213,6 @@ export interface UnreachedCode {
 
 /** One message from a test to the runner. `told` carries a run's transcript. */
 export type TestLine =
-  | { readonly kind: 'early'; readonly test: string; readonly check: EarlyCheck }
   | { readonly kind: 'told'; readonly test: string; readonly run: RunTranscript }
   /** A search by `grade fuzz` is about to check this seed. */
   | { readonly kind: 'case'; readonly test: string; readonly seed: number }

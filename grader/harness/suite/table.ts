@@ -6,7 +6,6 @@ import { valueText } from '../protocol/value-text.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
-import { passedCallsOf } from './early-check.ts';
 import { exampleOf } from './example.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
@@ -106,7 +105,6 @@ export function defineTable(session: Session) {
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
       });
-    session.testRunner.recordPassedTable(rows);
     session.record.addRun(rows.length, { rows: rows.length });
   };
 }
@@ -394,4 +392,10 @@ function compare(
     expected: canonicalText(expected),
     mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },
   };
+}
+
+/** For a table that stops at a stub, lists the functions that its passing rows call. */
+function passedCallsOf({ finding }: Failure, passed: readonly Row[]): Pick<Failure, 'passedCalls'> {
+  if (finding !== 'NOT-WRITTEN' || passed.length === 0) return {};
+  return { passedCalls: [...new Set(passed.flatMap(({ calls }) => calls.map(({ call }) => call)))] };
 }

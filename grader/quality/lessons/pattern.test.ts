@@ -1,18 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isRevisionStep } from '../../results/step-of-failure.ts';
+import { isRevisionStep } from '../../results/lesson-steps.ts';
 import { foldsOf, isWalkthrough, withoutFolds } from '../../study/folds.ts';
 import { parseMarkdown, type Block } from '../../support/markdown.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { releasedTasks } from './released-tasks.ts';
-import { loadTraps } from './trap.ts';
 
 /** These tasks ask for an argument, an attack, a measurement or a design, and have no simple version to break. */
 const WITHOUT_TRAP = ['task-13', 'task-15', 'task-16', 'task-19', 'whole-raft'];
 const TERMINAL_LINE = '**In a terminal:**';
 
-const traps = await loadTraps();
 const lessons = releasedTasks.map((task) => ({
   ...task,
   lesson: readFileSync(join(task.folder, 'README.md'), 'utf8'),
@@ -36,11 +34,11 @@ describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
   });
 
   test('lets the grader break a simple version before it explains why', () => {
-    const own = traps.get(shortId(id)) ?? steps.flatMap(({ question }, i) => (question ? { brokenInStep: i + 1 } : []));
-    expect(own.length > 0).toBe(!WITHOUT_TRAP.includes(shortId(id)));
+    const traps = steps.flatMap(({ question }, i) => (question ? i + 1 : []));
+    expect(traps.length > 0).toBe(!WITHOUT_TRAP.includes(shortId(id)));
     const explained = folds.filter(({ summary }) => summary === 'Why this fails').map(({ step }) => step);
-    expect(new Set(explained)).toEqual(new Set(own.map(({ brokenInStep }) => brokenInStep)));
-    expect(own.filter(({ brokenInStep }) => !isRevisionStep(brokenInStep, steps))).toEqual([]);
+    expect(new Set(explained)).toEqual(new Set(traps));
+    expect(traps.filter((step) => !isRevisionStep(step, steps))).toEqual([]);
     for (const [i, { example }] of steps.entries())
       if (example !== undefined) expect(tests.find(({ name }) => name === example)?.step).toBe(i + 1);
   });

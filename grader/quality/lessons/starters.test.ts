@@ -4,7 +4,7 @@ import { Node, Project, SyntaxKind, type FunctionDeclaration, type MethodDeclara
 import { describe, expect, test } from 'vitest';
 import { loadStarter } from '../../authoring/starter-of.ts';
 import type { Task } from '../../results/model.ts';
-import { functionIn, stubsOf } from '../../testing/partly-written.ts';
+import { functionIn, stubsOf } from './starter-functions.ts';
 import { readReleasedStarters } from '../../testing/released-starters.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { releasedTasks } from './released-tasks.ts';

@@ -6,7 +6,6 @@ import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { linkTargets } from '../../support/markdown.ts';
-import { earlyCheckView } from '../views/early-check-view.ts';
 import { hintTitle, type HintSequence } from '../views/hint-sequence.ts';
 import type { HintedStep } from '../views/hinted-step.ts';
 import { formatTypeErrors } from '../views/type-errors-view.ts';
@@ -72,18 +71,13 @@ export function unwrittenStepLines(
   const pointer = [
     formatHeading(result, `step ${number} is not written yet`, options),
     ...paragraphs(
-      [...earlyMistakesOf(result), `Read “Step ${number}: ${title}” in the lesson:\n${lessonOf(result)}`],
+      [...formatTypeErrors(result), `Read “Step ${number}: ${title}” in the lesson:\n${lessonOf(result)}`],
       options,
     ),
   ];
   return level === 'all'
     ? [...pointer, ...walkthroughSection(result, walkthrough, options)]
     : [...pointer, ...paragraphs([offerWalkthrough(walkthrough, howToAsk(result, isWatchMode))], options)];
-}
-
-/** Describes the type errors and the likely mistake of a partly written file. */
-export function earlyMistakesOf(result: TaskResult): readonly string[] {
-  return [...formatTypeErrors(result), ...earlyCheckView(result).warning];
 }
 
 /** Formats all hint levels with their background information. */
@@ -117,9 +111,9 @@ function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[
         `Fix that first, then: npx grade ${name}`,
       ];
     case 'not-written': {
-      const mistakes = earlyMistakesOf(result);
-      return mistakes.length > 0
-        ? mistakes
+      const typeErrors = formatTypeErrors(result);
+      return typeErrors.length > 0
+        ? typeErrors
         : [
             `${name} is not written yet, or only in part, so there is no mistake to hint at. What to write: ${lessonOf(result)}`,
           ];

@@ -10,7 +10,6 @@ import { taskView, type DiagnosisView, type ProblemView, type TaskView, type Tes
 import { printedLines } from './printed-lines.ts';
 import { scorecardLines } from './scorecard-lines.ts';
 import { stepListLines } from './step-lines.ts';
-import { warningLines } from './warning-lines.ts';
 import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
 
 const MARK_WIDTH = 4;
@@ -44,7 +43,6 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
     ...(task.counterexample?.frame?.rows.length ? ['', ...frameLines(task.counterexample.frame, options)] : []),
     ...diagnosisLines(diagnoses, options),
-    ...warningLines(next?.warning ?? [], options),
     ...printedLines(task, options),
     ...(steps ? stepListLines(steps, options) : []),
     ...(task.scorecard ? scorecardLines(task.scorecard, options) : []),

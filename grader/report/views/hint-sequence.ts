@@ -4,7 +4,6 @@ import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
-import { stepToRevisit } from '../../results/step-to-revisit.ts';
 import { isWrongRow } from './counterexample-view.ts';
 import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
@@ -130,7 +129,7 @@ export function hintsForCounterexample(
   const separate = describeOtherMistakes(others, result);
   return {
     id: identifyFailure(test, cause),
-    hints: [questionFor(test, cause), ruleFor(test, result, pointers), last.text],
+    hints: [questionFor(test, cause), ruleFor(test, pointers), last.text],
     lastTitle: last.title,
     afterLastHint: separate,
     above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
@@ -205,10 +204,9 @@ function questionForError(thrownAt: number, marked = thrownAt): string {
     : `Start at line ${marked}. Which values does it produce, and how do they lead to the error on line ${thrownAt}?`;
 }
 
-function ruleFor(test: FailedTestResult, result: TaskResult, { lesson }: Pointers): string {
-  const { source, verdict, failure } = test;
+function ruleFor(test: FailedTestResult, { lesson }: Pointers): string {
+  const { step, source, verdict, failure } = test;
   const { rule, rows, summary } = failure;
-  const step = stepToRevisit(result);
   const lessonPointer = `Read ${step ? `step ${step} of ` : ''}${lesson}`;
   if (isEndlessLoop(failure))
     return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${lessonPointer}`;

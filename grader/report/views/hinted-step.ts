@@ -1,7 +1,6 @@
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
-import { stepToRevisit } from '../../results/step-to-revisit.ts';
 
 export interface HintedStep {
   /** 1-based. */
@@ -9,10 +8,10 @@ export interface HintedStep {
   readonly title: string;
 }
 
-/** Returns the step that the hints are about: the counterexample's if known, or without a failure the first unwritten one. */
+/** Returns the step that the hints are about: the counterexample's, or without a failure the first unwritten one. */
 export function hintedStep(result: TaskResult, { manifest }: Task): HintedStep | undefined {
   if (result.problem) return undefined;
-  const number = counterexampleOf(result) ? stepToRevisit(result) : currentStep(stepProgress(result))?.number;
+  const number = counterexampleOf(result)?.step ?? currentStep(stepProgress(result))?.number;
   if (number === undefined) return undefined;
   const title = result.steps?.[number - 1]?.title;
   // A stored result may be older than an update that renumbered the steps.

@@ -4,19 +4,17 @@ import type { TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import { earlyCheckView } from './early-check-view.ts';
+import { stubRemarkOf } from './stub-remark.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
-import { firstOpenStep, hasCheckpoints, testsSoFar } from '../../results/current-step.ts';
+import { firstOpenStep, testsSoFar } from '../../results/current-step.ts';
 import type { PlannedView } from './planned-view.ts';
 import { stepsView } from './steps-view.ts';
 import { isClusterRun } from '../../results/featured-run.ts';
 
 /** The suggested next action, with related commands or files. */
 export interface NextView {
-  /** Paragraphs about a likely mistake in a partly written file, shown before the sentence. */
-  readonly warning?: readonly string[];
   readonly sentence: string;
   readonly commands: readonly { readonly command: string; readonly does: string }[];
 }
@@ -59,11 +57,10 @@ export function nextStub(result: TaskResult): { readonly name: string; readonly 
 
 function unwrittenView(result: TaskResult): NextView {
   const { name, line } = nextStub(result);
-  const { status, warning } = earlyCheckView(result);
-  const passingSentence = hasCheckpoints(result.steps) ? stepsView(result)?.passingSentence : '';
   return {
-    ...(warning.length > 0 && { warning }),
-    sentence: [passingSentence, status, `Next, write ${name}:`].filter(Boolean).join(' '),
+    sentence: [stepsView(result)?.passingSentence, stubRemarkOf(result), `Next, write ${name}:`]
+      .filter(Boolean)
+      .join(' '),
     commands: [{ command: escapeText(withLineNumber(result.file, line)), does: 'your file' }, lessonPointer(result)],
   };
 }

@@ -1,5 +1,10 @@
-import { currentStep, stepProgress, type StepProgress, type StepStatus } from '../../results/step-progress.ts';
-import { stepToRevisit, type StepEvidence } from '../../results/step-to-revisit.ts';
+import {
+  currentStep,
+  stepProgress,
+  type SteppedResult,
+  type StepProgress,
+  type StepStatus,
+} from '../../results/step-progress.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
 
@@ -19,29 +24,22 @@ export interface StepRow {
   readonly tone: 'good' | 'bad' | 'open';
   /** The step's number and title. */
   readonly label: string;
-  readonly note: string;
   readonly status: StepStatus;
   readonly isCurrent: boolean;
 }
 
-const APPEARANCE: Readonly<Record<StepStatus, Pick<StepRow, 'mark' | 'tone' | 'note'>>> = {
-  passed: { mark: '✓', tone: 'good', note: '' },
-  failing: { mark: '✗', tone: 'bad', note: '' },
-  written: { mark: '~', tone: 'open', note: 'written, not fully tested yet' },
-  untested: { mark: '·', tone: 'open', note: '' },
-  unwritten: { mark: '·', tone: 'open', note: '' },
+const APPEARANCE: Readonly<Record<StepStatus, Pick<StepRow, 'mark' | 'tone'>>> = {
+  passed: { mark: '✓', tone: 'good' },
+  failing: { mark: '✗', tone: 'bad' },
+  untested: { mark: '·', tone: 'open' },
+  unwritten: { mark: '·', tone: 'open' },
 };
 
-/** Returns null if the task has no steps, or if none of them is known to need work. */
-export function stepsView(result: StepEvidence): StepsView | null {
-  const progress = stepProgress(result);
-  const current = currentStep(progress);
-  if (!current || (current.status === 'failing' && current.number !== stepToRevisit(result))) return null;
-  const blamed = result.cause?.function ?? '';
-  // If the current step doesn't change the faulty function, the bug is in another step, whose tests may have missed it.
-  const isSuspect = ({ status, functions }: StepProgress): boolean =>
-    !current.hasCheckpoint && status === 'passed' && functions.includes(blamed) && !current.functions.includes(blamed);
-  const steps = progress.map((step): StepProgress => (isSuspect(step) ? { ...step, status: 'written' } : step));
+/** Returns null if the task has no steps, or if none of them needs work. */
+export function stepsView(result: SteppedResult): StepsView | null {
+  const steps = stepProgress(result);
+  const current = currentStep(steps);
+  if (!current) return null;
   const passing = describePassing(steps);
   return {
     heading: escapeText(`Step ${current.number} of ${steps.length}: ${current.title}`),

@@ -16,7 +16,6 @@ import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
-import { stepOfFailure } from '../../results/step-of-failure.ts';
 import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
@@ -350,10 +349,9 @@ function failureKey({ summary, rule, finding, got, expected, location }: NonNull
 
 /** Introduces a mistake that another test revealed. Names that test's step if it follows the counterexample's step. */
 function describeOtherFinding(foundIn: string, result: TaskResult): string {
-  const { tests, steps = [] } = result;
-  const [step, shownStep] = [tests.find(({ name }) => name === foundIn), counterexampleOf(result)].map(
-    (test) => test && stepOfFailure(test, steps),
-  );
+  const { tests } = result;
+  const step = tests.find(({ name }) => name === foundIn)?.step;
+  const shownStep = counterexampleOf(result)?.step;
   return step && shownStep && step > shownStep
     ? `Seen in step ${step}`
     : escapeText(`Separate finding, in “${titleNamed(foundIn, tests)}”`);

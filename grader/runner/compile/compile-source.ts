@@ -4,7 +4,6 @@ import { pathToFileURL } from 'node:url';
 import type { Program } from 'acorn';
 import { build } from 'esbuild';
 import type { BuildFailure, BuildResult, Message, Plugin } from 'esbuild';
-import type { PartlyWritten } from '../../harness/suite/binding.ts';
 import type { LoadProblem, Task } from '../../results/model.ts';
 import { nearest } from '../../harness/kernel/nearest.ts';
 import { harnessShimSource, toScript, type CompiledForm, type CompiledScript } from './compile-script.ts';
@@ -17,7 +16,7 @@ import { exportReplacerSource } from './export-replacer.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
 import { parseCode } from './parse-code.ts';
 import { inlineSourceMap } from './source-map.ts';
-import { findPartlyWritten } from '../suite-thread/partly-written.ts';
+import { findStubs } from './find-stubs.ts';
 import { findPortabilityProblem } from '../portability/find-problem.ts';
 
 const IMPORT_PLUGIN = 'submission-imports';
@@ -42,7 +41,8 @@ export interface CompileResult {
   readonly problem: LoadProblem | null;
   /** A warning that the code uses a feature that is unavailable in isolation or on the oldest supported Node.js. */
   readonly remark?: string;
-  readonly partlyWritten?: PartlyWritten;
+  /** The task's functions that are still stubs, if any. */
+  readonly stubs?: readonly string[];
 }
 
 export interface CompiledSource extends CompileResult {
@@ -65,13 +65,13 @@ export async function compileSource(target: CompileTarget, source: string): Prom
       form === 'script'
         ? JSON.stringify(await toScript(module.code, module.map, displayPath))
         : withSourceMap(module, task.submission);
-    const partlyWritten = findPartlyWritten(compiled.code, task.manifest);
+    const stubs = findStubs(compiled.code, task.manifest.exports);
     const found = program && findPortabilityProblem(program, compiled.map);
     const remark = found && `${displayPath}:${found.line}:${found.column}: ${found.description}.`;
     return {
       problem: null,
       output,
-      ...(partlyWritten && { partlyWritten }),
+      ...(stubs.length > 0 && { stubs }),
       ...(remark && { remark: form === 'module' ? `${LOCAL_WARNING} ${remark}` : remark }),
     };
   } catch (error) {

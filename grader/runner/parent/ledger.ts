@@ -1,5 +1,5 @@
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
-import type { EarlyCheck, Failure, LineFindings, TestLine, RunTranscript } from '../../harness/suite/outcome.ts';
+import type { Failure, LineFindings, TestLine, RunTranscript } from '../../harness/suite/outcome.ts';
 import {
   failureOfTermination,
   notRunAfterLoading,
@@ -58,7 +58,6 @@ interface Entry {
   readonly transcripts: RunTranscript[];
   /** The provisional result, reported before the search for the faulty function. */
   provisional?: Extract<TestLine, { kind: 'ended' }>;
-  earlyCheck?: EarlyCheck;
   findings?: LineFindings;
   result: TestResult | null;
 }
@@ -113,7 +112,6 @@ export function createLedger(
     }
     // `told` carries a run's transcript, `ended` a provisional verdict, and `end` the final result.
     if (line.kind === 'told') entry.transcripts.push(line.run);
-    if (line.kind === 'early') entry.earlyCheck = line.check;
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
     if (line.verdict === 'pass') earlierParts.recordPass(line.test);
@@ -123,7 +121,6 @@ export function createLedger(
       verdict: line.verdict,
       ...(line.failure && { failure: line.failure }),
       ...(line.output && { output: line.output }),
-      ...(entry.earlyCheck && { earlyCheck: entry.earlyCheck }),
       ...(line.reach && { reach: line.reach }),
       ...(line.hash && { hash: line.hash }),
       ...(line.suiteFaults && { suiteFaults: line.suiteFaults }),

@@ -47,7 +47,7 @@ export async function prepareUnits(
     }),
   );
   return {
-    units: compiled.map(({ task: { id, manifest, submission, isReference }, url, own, partlyWritten }) => ({
+    units: compiled.map(({ task: { id, manifest, submission, isReference }, url, own }) => ({
       task: id,
       part: manifest.part,
       exports: manifest.exports,
@@ -58,8 +58,6 @@ export async function prepareUnits(
       isReference,
       submission: url,
       own,
-      // With checkpoints, no test needs the reference in place of a stub.
-      partlyWritten: manifest.checkpoints ? undefined : partlyWritten,
       suites: [],
     })),
     problems: new Map(compiled.flatMap(({ problem }, unit) => (problem ? [[unit, problem] as const] : []))),

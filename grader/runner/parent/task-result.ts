@@ -1,5 +1,4 @@
 import { basename } from 'node:path';
-import { deferFailures } from '../../results/defer-failures.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import type { LoadProblem, ReplacedPart, Task, TaskResult, TestResult } from '../../results/model.ts';
 import { pathIn } from '../../support/path-in.ts';
@@ -26,7 +25,7 @@ export function taskResult(
     ...(problem && { problem }),
     ...(replacedParts.length > 0 && { standIns: replacedParts }),
     ...(task.manifest.steps && { steps: task.manifest.steps }),
-    tests: deferFailures(tests, task.manifest.steps).map(({ measurements: _measurements, ...test }) => test),
+    tests: tests.map(({ measurements: _measurements, ...test }) => test),
     points: sum(tests.filter(({ verdict }) => verdict === 'pass')),
     maxPoints: sum(tests),
     ...(task.manifest.withheldPoints !== undefined && { withheldPoints: task.manifest.withheldPoints }),

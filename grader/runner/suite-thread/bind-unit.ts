@@ -4,7 +4,6 @@ import { shortenTexts } from '../../harness/suite/shorten-texts.ts';
 import { caseLogsFor, TABLE_SUITE, type CaseLogs } from './case-logs.ts';
 import { loadersOf } from '../compile/import-compiled.ts';
 import type { Job, JobUnit } from '../job.ts';
-import { earlyCheckSettings } from './partly-written.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { locateSuiteError } from './suite-error.ts';
 import '../../protocols/index.ts';
@@ -124,7 +123,6 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     },
     ...loadersOf({ references: job.references, own: unit.own }, importModule),
     ...hosts,
-    ...earlyCheckSettings(unit, suiteName),
     ...(logs && { cases: logs.forSuite(suiteName) }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };

@@ -1,5 +1,5 @@
 import type { CaseLog } from '../../harness/localize/lines/case-log.ts';
-import { priorityOf } from '../../results/step-of-failure.ts';
+import { priorityOf } from '../../results/lesson-steps.ts';
 import type { Job, JobUnit } from '../job.ts';
 
 /** The suite that has a task's table tests. */
@@ -22,18 +22,8 @@ export class CaseLogs {
       rows: [],
       failedTests: [],
       passedRuns: [],
-      priorityOf: (name, failure) => {
-        const { tests, steps } = this.unit;
-        const priority = priorityOf({ name, step: tests.find((test) => test.name === name)?.step, failure }, steps);
-        return { ...priority, mayBeDeferred: this.#hasStubBefore(priority.step) };
-      },
+      priorityOf: (name) => priorityOf(this.unit.tests.find((test) => test.name === name) ?? { name }, this.unit.steps),
     };
-  }
-
-  #hasStubBefore(step = 1): boolean {
-    const { partlyWritten, steps = [] } = this.unit;
-    const earlierFunctions = steps.slice(0, step - 1).flatMap(({ functions }) => functions);
-    return partlyWritten !== undefined && earlierFunctions.some((name) => !partlyWritten.written.includes(name));
   }
 
   get hasFailure(): boolean {

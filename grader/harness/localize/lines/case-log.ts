@@ -1,6 +1,5 @@
 import type { Reproducer } from '../cause/trials.ts';
 import type { Candidate, Priority } from '../counterexamples.ts';
-import type { FailureFacts } from '../findings.ts';
 
 /** The test cases that ran on one submission, saved so that the search for the faulty lines can rerun them. */
 export interface CaseLog {
@@ -11,7 +10,7 @@ export interface CaseLog {
   /** Set if the log lacks the task's tables and scenarios. */
   readonly isPartial?: boolean;
   /** Returns the priority of a test, or of its failure. */
-  readonly priorityOf: (test: string, failure?: FailureFacts) => Priority;
+  readonly priorityOf: (test: string) => Priority;
 }
 
 export interface LoggedRow {

@@ -97,7 +97,7 @@ test('records the statistics of a test', async () => {
   expect(measurer).toHaveBeenCalledOnce();
 });
 
-test('emits progress, transcripts and early checks', async () => {
+test('emits progress and transcripts', async () => {
   const run = { trace: new Judge([]).trace } as Run;
   const lines = await linesOf(
     (session) => {
@@ -107,13 +107,12 @@ test('emits progress, transcripts and early checks', async () => {
       session.tellAll(() => ({ during: 'custom', events: 0, hash: '', lines: [] }));
       session.recordPassedTable([]);
     },
-    { options: { ...binding.options, tell: 'whole' }, partlyWritten: { written: [], standIns: [] } },
+    { options: { ...binding.options, tell: 'whole' } },
   );
   expect(lines.slice(1, -1)).toMatchObject([
     { kind: 'alive', done: 1, of: 2 },
     { run: { during: 'a run', seed: 4 } },
     { run: { during: 'custom' } },
-    { kind: 'early' },
   ]);
 });
 

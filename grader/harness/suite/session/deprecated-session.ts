@@ -75,10 +75,8 @@ export abstract class DeprecatedSession {
     return this.caseRunner.tryGenerated(seed, body, code);
   }
 
-  /** @deprecated Use `testRunner.recordPassedTable`. */
-  recordPassedTable(rows: readonly Row[]): void {
-    this.testRunner.recordPassedTable(rows);
-  }
+  /** @deprecated Has no effect. */
+  recordPassedTable(_rows: readonly Row[]): void {}
 
   /** @deprecated Use `reporter.progress`. */
   alive(done: number, of?: number): void {

@@ -48,7 +48,7 @@ export class FailureLocalizer {
     // If the function is known to be wrongly async, a search would only mark correct lines.
     if (host.caveat?.function !== undefined) return failed;
     const failure = { ...failed.failure, ...(await this.#findCause(failed, reproduce)) };
-    const priority = binding.cases?.priorityOf(testName, failure);
+    const priority = binding.cases?.priorityOf(testName);
     if (isReproducible(failed) && standIns.length === 0)
       binding.cases?.failedTests.push({ name: testName, failure, reproduce, unshrunk, ...priority });
     return { verdict: failed.verdict, failure };

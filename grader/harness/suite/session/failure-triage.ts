@@ -33,9 +33,8 @@ export class FailureTriage {
     if (!cases || this.shouldShrink(facts.stalledState !== undefined)) return true;
     // A run that is not shrunk gets no search for its cause, so its rank is final.
     const { failure } = withCaveat({ verdict: 'fail', failure: { summary: '', ...facts } }, this.#state.host.caveat);
-    const candidate = { failure, ...cases.priorityOf(this.#state.testName, failure) };
-    const rivals = cases.failedTests.filter(({ mayBeDeferred }) => !mayBeDeferred);
-    return simplestFailure(task, [...rivals, candidate]) === candidate;
+    const candidate = { failure, ...cases.priorityOf(this.#state.testName) };
+    return simplestFailure(task, [...cases.failedTests, candidate]) === candidate;
   }
 
   /** Whether to search for the faulty function. */

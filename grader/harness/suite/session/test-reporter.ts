@@ -2,7 +2,7 @@ import type { Run } from '../../cluster/simulation.ts';
 import { encode } from '../../kernel/codec.ts';
 import { condenseTrace } from '../../transcript/scenes.ts';
 import { formatTranscript } from '../../transcript/transcript.ts';
-import type { EarlyCheck, Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
+import type { Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
 import { endingOf } from '../run-ending.ts';
 import type { SessionState } from './session-state.ts';
 import { encodeSeed } from '../seed-version.ts';
@@ -80,10 +80,6 @@ export class TestReporter {
       verdict,
       ...(failure && { failure: this.#withEncodedSeed(failure) }),
     });
-  }
-
-  earlyCheck(check: EarlyCheck): void {
-    this.#state.binding.emit({ kind: 'early', test: this.#state.testName, check });
   }
 
   end({ verdict, failure, output }: TestOutcome, measurements: readonly Measurement[] = []): void {

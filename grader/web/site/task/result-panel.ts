@@ -43,9 +43,7 @@ export class ResultPanel {
 
   /** Shows the first step if the file is still the starter. */
   showUngraded(isStarter: boolean): void {
-    const steps = isStarter
-      ? stepsView({ task: this.#task.id, steps: this.#task.manifest.steps ?? [], tests: [] })
-      : null;
+    const steps = isStarter ? stepsView({ steps: this.#task.manifest.steps ?? [], tests: [] }) : null;
     if (steps) showStepMarks(steps.rows);
     render(this.#content, 'noResult', {
       isStarter,

@@ -39,7 +39,7 @@ test('names the next stub instead of a failure', () => {
   });
 });
 
-test('marks no step as passed or failing if the failure may come from any of them', () => {
+test('marks each step by its own tests, whichever function is at fault', () => {
   const steps = ['first', 'second'].map((title) => ({ title, functions: ['shared'] }));
   const [failed] = failingWith({ summary: 'Wrong.' }).tests as [TestResult];
   const { failure: _, ...test } = failed;
@@ -48,7 +48,7 @@ test('marks no step as passed or failing if the failure may come from any of the
     { ...test, name: 'later', suite: 'unit', verdict: 'pass', step: 2 },
   ];
   const view = viewOf({ ...failing, diagnoses: [], steps, tests, cause: { function: 'shared' } });
-  expect(view.stepMarks?.map(({ status }) => status)).toEqual(['written', 'written']);
+  expect(view.stepMarks?.map(({ status }) => status)).toEqual(['failing', 'passed']);
 });
 
 test('marks the line of a load problem', () => {

@@ -1,7 +1,7 @@
 import { playableTasks } from '../../../harness/protocol/registry.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
 import { counterexampleView, type CounterexampleView } from '../../../report/views/counterexample-view.ts';
-import { earlyCheckView, type EarlyCheckView } from '../../../report/views/early-check-view.ts';
+import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
 import type { StepsView } from '../../../report/views/steps-view.ts';
@@ -16,7 +16,7 @@ import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
-import { describeGoodSteps, stepMarksOf, type StepMark } from './step-marks.ts';
+import { stepMarksOf, type StepMark } from './step-marks.ts';
 
 /** The view model of a result on a task's page. */
 export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips' | 'relevantTypeErrors'> {
@@ -33,7 +33,7 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   /** The step to work on, if the lesson has it. */
   readonly lessonStep: { readonly number: number; readonly url: string } | null;
   /** The function to write next, if no test fails except at a stub. */
-  readonly unwritten: (EarlyCheckView & ReturnType<typeof nextStub>) | null;
+  readonly unwritten: ({ readonly remark: string } & ReturnType<typeof nextStub>) | null;
   /** The probable mistake, or empty, and the most suspect line. Null if neither is known. */
   readonly suspicion: { readonly mistake: string; readonly line: number | null } | null;
   readonly hasHints: boolean;
@@ -87,10 +87,10 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     typeErrors: view.problem ? [] : relevantTypeErrorViews(result),
     steps: view.steps && { ...view.steps, isOpen: !view.counterexample },
     stepMarks,
-    goodSteps: hasStubsOnly || view.planned ? describeGoodSteps(stepMarks ?? []) : '',
+    goodSteps: hasStubsOnly || view.planned ? (view.steps?.passingSentence ?? '') : '',
     lessonStep: stepUrl === undefined ? null : { number: stepIndex + 1, url: stepUrl },
     isPlayable,
-    unwritten: hasStubsOnly ? { ...earlyCheckView(result), ...nextStub(result) } : null,
+    unwritten: hasStubsOnly ? { remark: stubRemarkOf(result), ...nextStub(result) } : null,
     hasHints: view.counterexample !== null || view.planned !== null || hasWalkthrough,
     solved: isSolved(result) ? solved : null,
     printed: [...printedInFailures(result), ...view.printed],
@@ -178,6 +178,6 @@ function announcementOf(view: Omit<ResultView, 'announcement'>): string {
   if (solved) return `${view.withheldNotice || 'Solved.'} ${score}`;
   if (view.planned) return `${goodSteps} ${score} ${view.planned.notice} ${view.planned.question}`.trim();
   if (unwritten)
-    return [goodSteps, score, unwritten.status, `Next, write ${unwritten.name}.`].filter(Boolean).join(' ');
+    return [goodSteps, score, unwritten.remark, `Next, write ${unwritten.name}.`].filter(Boolean).join(' ');
   return counterexample ? `${score} ${counterexample.headline}` : score;
 }

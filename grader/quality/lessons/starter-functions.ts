@@ -1,4 +1,4 @@
-import { Project, SyntaxKind, type FunctionDeclaration, type MethodDeclaration, type SourceFile } from 'ts-morph';
+import { SyntaxKind, type FunctionDeclaration, type MethodDeclaration, type SourceFile } from 'ts-morph';
 
 /** The functions that a starter leaves to the learner, in the order of the file. */
 export function stubsOf(starter: string): readonly string[] {
@@ -14,11 +14,4 @@ export function functionIn(file: SourceFile, name: string): FunctionDeclaration 
     .getInitializerIfKindOrThrow(SyntaxKind.ObjectLiteralExpression)
     .getPropertyOrThrow(method)
     .asKindOrThrow(SyntaxKind.MethodDeclaration);
-}
-
-/** Turns the named functions of a solution back into stubs. */
-export function withStubs(solution: string, names: readonly string[]): string {
-  const file = new Project({ useInMemoryFileSystem: true }).createSourceFile('part.ts', solution);
-  for (const name of names) functionIn(file, name).setBodyText(`return notWritten('${name}');`);
-  return `import { notWritten } from '#harness';\n${file.getFullText()}`;
 }

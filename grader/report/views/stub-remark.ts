@@ -1,0 +1,26 @@
+import { isNotWritten } from '../../results/is-not-written.ts';
+import { firstStepOf } from '../../results/lesson-steps.ts';
+import type { TaskResult } from '../../results/model.ts';
+import { currentStep, stepProgress } from '../../results/step-progress.ts';
+import { escapeText } from '../../support/escape.ts';
+
+const NOT_WRITTEN = 'Not written yet.';
+
+/** Returns the remark before “Next, write …”, which may be empty. */
+export function stubRemarkOf(result: TaskResult): string {
+  const { tests, steps = [], typeSlips = [] } = result;
+  const faulty = [...new Set(typeSlips.flatMap(({ functions = [] }) => functions))];
+  if (faulty.length > 0) return escapeText(`Fix first: ${faulty.join(', ')}.`);
+  const current = currentStep(stepProgress(result));
+  if (!current)
+    return tests.some(({ verdict, failure }) => verdict === 'pass' || failure?.passedCalls)
+      ? 'Right so far.'
+      : NOT_WRITTEN;
+  const [stub = ''] = current.stubs;
+  const stubStep = firstStepOf(stub, steps);
+  if (stubStep > current.number)
+    return escapeText(
+      `With your code, the tests of step ${current.number} reach ${stub}, which belongs to step ${stubStep}. Check that they should.`,
+    );
+  return tests.every(isNotWritten) && stub === steps[0]?.functions[0] ? NOT_WRITTEN : '';
+}
