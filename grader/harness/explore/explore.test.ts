@@ -186,6 +186,19 @@ test('stops at the run limit when every event leads to a new state', async () =>
   expect(found).toMatchObject({ verdict: 'cut', states: 100 });
 });
 
+test('stops long before the run limit when every event makes the state larger', async () => {
+  const recording: Step = (state, event) => {
+    if (event.kind === 'client') state['lost'] = String(state['lost']) + 'x'.repeat(10_000);
+  };
+  const found = await explore({
+    model: model({ servers: 1, may: [{ do: 'ask', message: 1 }], runsMax: 300 }),
+    checkers: [],
+    open: open(recording),
+  });
+  expect(found.verdict).toBe('cut');
+  expect(found.states).toBeLessThan(150);
+});
+
 describe('model options', () => {
   const ticking: Step = (state, event, ctx) => {
     if (event.kind === 'start') ctx.setTimer('tick', 1);

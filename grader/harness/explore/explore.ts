@@ -39,7 +39,7 @@ export interface Counterexample {
 
 export interface Exploration {
   /**
-   * `complete`: all states were visited without a violation. `cut`: the limit on states or code runs was reached
+   * `complete`: all states were visited without a violation. `cut`: the limit on states, code runs or memory was reached
    * without a violation.
    */
   readonly verdict: 'complete' | 'cut' | 'violated';
@@ -236,7 +236,7 @@ class Explorer {
     this.#add(-1, -1);
   }
 
-  /** Runs node code for all uncached transitions out of these rows. Returns false if the run limit is reached. */
+  /** Runs node code for all uncached transitions out of these rows. Returns false if a limit is reached. */
   async #computeTransitions(from: number, to: number): Promise<boolean> {
     const { runsMax = RUNS_MAX } = this.#options.model;
     const wanted = new Map<string, readonly [number, number]>();
@@ -257,7 +257,7 @@ class Explorer {
     }
     const pairs = [...wanted.values()];
     for (let done = 0; done < pairs.length; done += RUNS_PER_REPORT) {
-      if (this.#graph.runs >= runsMax) return false;
+      if (this.#graph.runs >= runsMax || this.#graph.isFull) return false;
       this.#options.onProgress?.(this.#rows.size);
       await this.#graph.run(pairs.slice(done, done + RUNS_PER_REPORT));
     }

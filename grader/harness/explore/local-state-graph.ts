@@ -18,6 +18,13 @@ import { PairTable } from './pair-table.ts';
 export const SEED = 1;
 
 /**
+ * Limits the total size of the states that runs have produced, in characters. The limit on runs alone doesn't bound
+ * memory: correct code may record every duplicate of a message, and then each state is larger than the last.
+ * The largest search of a reference needs a quarter of this.
+ */
+const STORED_SIZE_MAX = 60_000_000;
+
+/**
  * The model checker's graph of per-node states and transitions.
  * Node code runs once per state and input, on a node created in that state, and the resulting transitions are cached.
  */
@@ -49,6 +56,7 @@ export class LocalStateGraph {
   /** Cache for `requestOf`. */
   readonly #requests: number[] = [];
   readonly #exploredAt: number[][] = [];
+  #storedSize = 0;
 
   constructor(model: Model, open: OpenNode, concurrency: number) {
     this.servers = serversOf(model);
@@ -64,6 +72,11 @@ export class LocalStateGraph {
     this.isCustomTimer = (timer) =>
       anyTimerBut !== undefined && !isSleep(timer) && !timers.has(timer) && !anyTimerBut.includes(timer);
     this.mayFire = (timer) => timers.has(timer) || this.isCustomTimer(timer);
+  }
+
+  /** Whether no more node code should be run, because the states take too much memory. */
+  get isFull(): boolean {
+    return this.#storedSize >= STORED_SIZE_MAX;
   }
 
   /** Returns a node's local state before its start event. */
@@ -390,6 +403,7 @@ export class LocalStateGraph {
       state: this.#withoutStaleFields(state),
       waiting: waiting && [waiting.idleState, waiting.inputIds],
     });
+    this.#storedSize += text.length;
     return this.states.idOf(text, () => localState);
   }
 

@@ -146,6 +146,7 @@ class Closure {
       const wanted = this.#missing();
       for (let done = 0; done < wanted.length; done += RUN_BATCH_SIZE) {
         if (graph.runs - before > RUNS_MAX || this.#entries.length > ENTRIES_MAX || this.#isUnbounded) return false;
+        if (graph.isFull) return false;
         await graph.run(wanted.slice(done, done + RUN_BATCH_SIZE));
       }
       hasGrown = this.#advance();
