@@ -1,8 +1,12 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
+import { fits } from '../../authoring/mutate-design.ts';
 import { applyMutant, type Mutant } from '../../authoring/mutant.ts';
-import { mutateDesign } from '../../authoring/mutate-design.ts';
 import { readMutants } from '../../authoring/mutant-files.ts';
-import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
+import { loadMistakes } from '../../diagnosis/load-mistakes.ts';
+import { REFERENCE } from '../../workbook/designs-in.ts';
+import { solutionFolder } from '../../workbook/task-folders.ts';
 import { diagnosisInputs } from './cache.ts';
 import { gradeAndDiagnose } from './grade-variants.ts';
 import { drawSample, tallyAccuracy, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
@@ -18,45 +22,60 @@ interface FaultyProgram {
   readonly code: string;
 }
 
-/** Measures how often the first diagnosis of a catalogued mutant is its mistake. */
+/** Measures how often the first diagnosis of a catalogued mutant, in the checkpoint of its step, is its mistake. */
 export async function measureMistakes(context: MeasurementContext): Promise<Tally<AccuracyCount>> {
-  const { root, task, isSample } = context;
-  const mutants = await readMutants(root, task.id);
-  const programs: FaultyProgram[] = [];
-  for (const mutant of drawSample(mutants, isSample ? MISTAKE_SAMPLE.single : Infinity, `mistakes ${task.id}`)) {
-    const mutated = await mutateDesign(root, fileOf(context, mutant), mutant);
-    if ('problem' in mutated) throw new Error(`${task.id}: ${mutated.problem}`);
-    programs.push({ design: designOf(mutant), mistakes: [mutant.mistake], code: mutated.code });
-  }
-  return diagnosePrograms(context, programs);
+  const { task, isSample } = context;
+  const singles = (await referenceMutants(context)).map((mutant) => [mutant]);
+  const shuffled = drawSample(singles, Infinity, `mistakes ${task.id}`);
+  return diagnosePrograms(context, await inject(context, shuffled, isSample ? MISTAKE_SAMPLE.single : Infinity));
 }
 
-/** Injects two catalogued mistakes into one design, and measures how often the first diagnosis is one of them. */
+/** Injects two catalogued mistakes into one checkpoint, and measures how often the first diagnosis is one of them. */
 export async function measureMistakePairs(context: MeasurementContext): Promise<Tally<AccuracyCount>> {
-  const { root, task, isSample } = context;
-  const mutants = await readMutants(root, task.id);
-  const pairs = mutants
-    .flatMap((one, i) => mutants.slice(i + 1).map((other) => [one, other] as const))
-    .filter(([one, other]) => designOf(one) === designOf(other) && one.mistake !== other.mistake);
+  const { task, isSample } = context;
+  const mutants = await referenceMutants(context);
+  const pairs = mutants.flatMap((one, i) =>
+    mutants.slice(i + 1).flatMap((other) => (one.mistake === other.mistake ? [] : [[one, other]])),
+  );
+  const shuffled = drawSample(pairs, Infinity, `pairs ${task.id}`);
+  return diagnosePrograms(context, await inject(context, shuffled, isSample ? MISTAKE_SAMPLE.pairs : PAIRS_MAX));
+}
+
+/** Returns the mutants of the reference, each with its own step or else its mistake's. */
+async function referenceMutants({ root, task }: MeasurementContext): Promise<readonly Mutant[]> {
+  const mistakes = await loadMistakes(root);
+  return (await readMutants(root, task.id))
+    .filter(({ design = REFERENCE }) => design === REFERENCE)
+    .map((mutant) => {
+      const step = mutant.step ?? mistakes.find(({ id }) => id === mutant.mistake)?.step;
+      return step === undefined ? mutant : { ...mutant, step };
+    });
+}
+
+/**
+ * Makes up to `count` programs, each from one group of mutants and the checkpoint of their latest step, or the reference
+ * if there is none. Skips a group whose edits overlap, or need a later step's code.
+ */
+async function inject(
+  { root, task }: MeasurementContext,
+  groups: readonly (readonly Mutant[])[],
+  count: number,
+): Promise<readonly FaultyProgram[]> {
+  const unfinished = (await checkpointSources(root, task)).slice(0, -1);
+  const reference = readFileSync(join(root, solutionFolder(task.id), task.manifest.file), 'utf8');
   const programs: FaultyProgram[] = [];
-  for (const [one, other] of drawSample(pairs, Infinity, `pairs ${task.id}`)) {
-    if (programs.length === (isSample ? MISTAKE_SAMPLE.pairs : PAIRS_MAX)) break;
-    // Two mutants that edit the same code can't be combined.
-    const edits = [...one.edits, ...other.edits];
-    const both = await applyMutant(readFileSync(fileOf(context, one), 'utf8'), { about: 'a pair', edits });
-    if ('code' in both) programs.push({ design: designOf(one), mistakes: [one.mistake, other.mistake], ...both });
+  for (const group of groups) {
+    if (programs.length === count) break;
+    const step = Math.max(...group.map((mutant) => mutant.step ?? Infinity));
+    const checkpoint = unfinished[step];
+    const edits = group.map((mutant) => (checkpoint && mutant.checkpointEdits) || mutant.edits);
+    if (edits.some(({ length }) => length === 0)) continue;
+    const mutated = await applyMutant(checkpoint ?? reference, { about: 'a sample', edits: edits.flat() });
+    if (!('code' in mutated) || !(await fits(mutated))) continue;
+    const design = checkpoint ? `checkpoint ${step}` : REFERENCE;
+    programs.push({ design, mistakes: group.map(({ mistake }) => mistake), code: mutated.code });
   }
-  return diagnosePrograms(context, programs);
-}
-
-function designOf({ design = REFERENCE }: Mutant): string {
-  return design;
-}
-
-function fileOf({ root, task }: MeasurementContext, mutant: Mutant): string {
-  const file = designsIn(root, task.id)?.get(designOf(mutant));
-  if (file === undefined) throw new Error(`${task.id} has no design ${designOf(mutant)}.`);
-  return file;
+  return programs;
 }
 
 async function diagnosePrograms(
