@@ -42,7 +42,7 @@ export function storageRow(
     if (event === 'restart') return { calls };
     const expected = expectedReply(event, accepted);
     if (expected.ok) accepted.push(event);
-    return { calls, label: `step ${i + 1} (${describe(event)})`, check: ({ result }) => checkReply(result, expected) };
+    return { calls, label: `event ${i + 1} (${describe(event)})`, check: ({ result }) => checkReply(result, expected) };
   });
   return {
     name,

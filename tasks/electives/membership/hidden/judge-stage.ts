@@ -43,7 +43,7 @@ export function toSteps(stages: readonly Stage[]): RowStep<MembershipState>[] {
     effect.kind !== 'answer' || calls[effect.id - 1]?.call === 'onChangeRequest';
   return stages.map((stage, i) => ({
     calls: stage.calls,
-    label: `step ${i + 1} (${stage.text})`,
+    label: `event ${i + 1} (${stage.text})`,
     check: ({ before, history }) => {
       const outcomes = history
         .slice(history.length - stage.calls.length)

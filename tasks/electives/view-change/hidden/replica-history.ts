@@ -133,7 +133,7 @@ export class ReplicaHistory {
       ...inSteps<ViewChangeState>(
         steps.map((step, i) => ({
           calls: [step.call],
-          label: `step ${i + 1} (${step.text})`,
+          label: `event ${i + 1} (${step.text})`,
           // Use the state after the previous call, because `outcome.before` already includes this call's `sets`.
           check: (outcome) =>
             this.#check(step, outcome, outcome.history.at(-2)?.state ?? { view: 0, timerMs: TIMEOUT_MS }),

@@ -187,7 +187,7 @@ export class ReplicaHistory {
       ...inSteps<VrState>(
         steps.map((step, i) => ({
           calls: [step.call],
-          label: `step ${i + 1}`,
+          label: `event ${i + 1}`,
           check: ({ history, ...outcome }) => {
             if (step.isCheckDeferred) return undefined;
             const checked = history.slice(steps[i - 1]?.isCheckDeferred ? -2 : -1);
