@@ -15,6 +15,11 @@ export const mutants = [
   },
   {
     mistake: 'L7-TWO-DRAINS',
+    step: 2,
+    edits: [{ find: 'state.waiting = [];', replace: "state.waiting = []; state.own['isDraining'] = false;" }],
+  },
+  {
+    mistake: 'L7-TWO-DRAINS',
     design: 'async-iterator',
     edits: [
       {

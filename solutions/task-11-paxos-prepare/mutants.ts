@@ -357,6 +357,15 @@ export const mutants = [
   },
   {
     mistake: 'L11-OMIT-ACCEPTED',
+    edits: [
+      {
+        find: "return { type: 'promise', n, acceptedN: state.acceptedN,",
+        replace: "const { acceptedN } = state; state.acceptedN = null; return { type: 'promise', n, acceptedN,",
+      },
+    ],
+  },
+  {
+    mistake: 'L11-OMIT-ACCEPTED',
     step: 4,
     edits: [
       {

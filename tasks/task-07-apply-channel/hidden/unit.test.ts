@@ -833,5 +833,20 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
       ...[0, 1, 2, 3].map(deposedWhileApplying),
     ],
   });
+  await table({
+    rule: raftRules.applying,
+    rows: [
+      tagged(
+        'overlapping-calls',
+        deposedRow({
+          name: 'the leader steps down while it applies an entry, and then learns of more commits',
+          state: {},
+          calls: [{ ...commitTo(1), mayWait: true, timers: 0 }, { ...stepDown, mayWait: true, timers: 0 }, commitTo(3)],
+          check: applies(threeEntries, [okNull, okNull, found(2)]),
+          because: 'A step-down doesn’t stop the state machine, which must still get one entry at a time.',
+        }),
+      ),
+    ],
+  });
   await table({ rule: raftRules.unknownOutcome, rows: [snapshotAfterStepDown(await buildSnapshotState())] });
 });

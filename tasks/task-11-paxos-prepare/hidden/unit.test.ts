@@ -463,13 +463,19 @@ test('reports the accepted ballot and value in its promise', async () => {
     state: { promised: second, ...acceptedState(first, value) },
     calls: [prepare(third)],
     returns: { type: 'promise', acceptedN: first, acceptedV: value },
-    leaves: acceptedState(first, value),
     because:
       'A promise must report the accepted value, because that value may already be chosen. It also reports the ' +
       'value’s ballot, so the proposer can pick the highest.',
   });
   const rows: AcceptorRow[] = [
     ...values.map(reportsValueRow),
+    ...values.map((value): AcceptorRow => ({
+      name: `the acceptor’s state after it has reported ${canonicalText(value)}`,
+      state: { promised: second, ...acceptedState(first, value) },
+      calls: [prepare(third)],
+      leaves: acceptedState(first, value),
+      because: 'A prepare must not change the acceptor’s vote, because every later promise has to report it too.',
+    })),
     {
       name: 'the acceptor has accepted nothing',
       state: { promised: second },

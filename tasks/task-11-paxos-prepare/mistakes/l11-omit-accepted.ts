@@ -16,7 +16,7 @@ export const mistake: Mistake = {
       'to propose "b"?',
     'If the acceptor has accepted anything, its promise reports the highest accepted ballot and that ballot’s ' +
       'value (Paxos Made Simple §2.2, phase 1 (b)).',
-    'Reply with state.acceptedN and state.acceptedV; both are null if nothing was accepted. In onPromise, ' +
+    'Reply with state.acceptedN and state.acceptedV, and change neither; both are null if nothing was accepted. In onPromise, ' +
       'store both fields under the acceptor’s name, and return them.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 1 (b))',
@@ -29,6 +29,14 @@ export const mistake: Mistake = {
       says: 'onPrepare replies with the wrong acceptedN or acceptedV',
       seen: ({ rows }) =>
         rows({ test: 'tells with its promise what it has accepted', kind: 'result', field: ['acceptedN', 'acceptedV'] })
+          .length > 0,
+    },
+    {
+      kind: 'test',
+      weight: 4,
+      says: 'onPrepare changes state.acceptedN or state.acceptedV',
+      seen: ({ rows }) =>
+        rows({ test: 'tells with its promise what it has accepted', kind: 'state', field: ['acceptedN', 'acceptedV'] })
           .length > 0,
     },
     {
