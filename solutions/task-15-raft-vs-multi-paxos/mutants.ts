@@ -276,6 +276,16 @@ export const mutants = [
       },
     ],
   },
+  {
+    mistake: 'L15-PER-ENTRY',
+    step: 3,
+    edits: [
+      {
+        find: 'replication.length / commands',
+        replace: 'sum(replication.map((sent) => Math.max(1, adapter.entriesIn(sent).length))) / commands',
+      },
+    ],
+  },
 
   // L15-ONE-SEED
   {

@@ -297,6 +297,11 @@ export const mutants = [
       },
     ],
   },
+  {
+    mistake: 'L16-ALWAYS-HANDLED',
+    step: 5,
+    edits: [{ find: "(kind === 'bit-flip' && hasChecksum)", replace: 'hasChecksum' }],
+  },
 
   // Bugs without a mistake id.
   {

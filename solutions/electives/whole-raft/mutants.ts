@@ -120,6 +120,15 @@ export const mutants = [
     ],
   },
   {
+    mistake: 'WR-ENTRY-NOT-SAVED',
+    edits: [
+      {
+        find: 'state.log.push({ term: state.currentTerm, request });\n  void ctx.persist();',
+        replace: 'state.log.push({ term: state.currentTerm, request });',
+      },
+    ],
+  },
+  {
     mistake: 'WR-SNAPSHOT-SESSIONS',
     edits: [
       {

@@ -35,5 +35,11 @@ export const mistake: Mistake = {
       says: 'with two of five servers unreachable or slow, commits miss their deadline',
       seen: ({ broke }) => broke('MAJORITY-IS-ENOUGH'),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a follower does not catch up in time',
+      seen: ({ broke }) => broke('REPLICATION'),
+    },
   ],
 };

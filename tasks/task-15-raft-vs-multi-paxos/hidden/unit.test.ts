@@ -584,6 +584,24 @@ test('measures the cost of replication in the steady phase', async () => {
         metrics: steadyMetrics,
         because: 'The steady phase starts at the first client request.',
       }),
+      tagged(
+        'shared-message',
+        measureRow({
+          name: 'one AppendEntries carries three entries',
+          trace: traceOf('raft', [
+            ...raftStartup,
+            ...[1, 2, 3].map((number) => clientRequest(number, 100)),
+            ...at(
+              100,
+              ...exchangesWithPeers((to) => append(1, 1, [entry(1, 1), entry(1, 2), entry(1, 3)], to), success),
+            ),
+            ...[1, 2, 3].map((number) => clientReply(number, 116)),
+            ...raftEnding(4),
+          ]),
+          metrics: steadyMetrics,
+          because: 'A message counts once, however many entries it carries.',
+        }),
+      ),
       measureRow({
         name: 'messages in the same millisecond as the start and the end of the phase',
         trace: traceOf('raft', [

@@ -21,7 +21,7 @@ export const mistake: Mistake = {
     'A new leader has eight uncommitted entries in its log. How many messages does it need to replicate them ' +
       'to a follower? What if the follower already has them?',
     'AppendEntries carries any number of entries from nextIndex on, and a new leader starts right after its last entry (Raft §5.3, Fig. 2).',
-    'change.messages counts `sent` events, and change.entriesCarried counts the entries that entriesIn finds ' +
+    'Every message count is a number of `sent` events, and change.entriesCarried counts the entries that entriesIn finds ' +
       'in them. You can’t compute either from u and n.',
   ],
   source: 'Raft §5.3, Fig. 2',
@@ -31,6 +31,14 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the reported cost matches a formula that assumes one message per entry',
       seen: assumesOneMessagePerEntry,
+    },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'the message count is too high only if one message carries several entries',
+      seen: ({ rows }) =>
+        rows({ withoutTag: 'shared-message' }).length === 0 &&
+        rows({ kind: 'wrong-metric', details: { metric: 'steady.messagesPerCommand', isTooLow: false } }).length > 0,
     },
   ],
 };

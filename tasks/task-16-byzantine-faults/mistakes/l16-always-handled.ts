@@ -34,7 +34,7 @@ export const mistake: Mistake = {
   hints: [
     'How many Byzantine replicas can a cluster of four tolerate? If receivers drop every corrupted message, which class of fault is a bit flip?',
     'Without signatures, tolerating f Byzantine nodes requires at least 3f + 1 nodes (Lamport, Shostak & Pease 1982, §2). Corruption that a checksum detects is not a Byzantine fault. Chubby uses checksums to detect corrupt disks (Chandra, Griesemer & Redstone 2007, §5.1).',
-    'Count every faulty server, regardless of its fault, and compare n with 3f + 1 or 2f + 1. Before you deliver a message, recompute its checksum. Drop the message if the checksums differ.',
+    'Count every faulty server, regardless of its fault, and compare n with 3f + 1 or 2f + 1. Before you deliver a message, recompute its checksum. Drop the message if the checksums differ. A checksum stops no other Byzantine behaviour.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §2; Chandra, Griesemer & Redstone 2007, §5.1',
   step: 4,
@@ -53,5 +53,11 @@ export const mistake: Mistake = {
       seen: treatsDetectedFlipsAsByzantine,
     },
     { kind: 'test', weight: 4, says: 'the transport delivers corrupted messages', seen: deliversCorruptMessages },
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'withstands claims that Raft or Paxos tolerates faults that it does not',
+      seen: ({ rows }) => rows({ test: FAULT_BOUND_TEST, tag: ['raft', 'paxos'] }).some(({ value }) => value === true),
+    },
   ],
 };

@@ -31,6 +31,11 @@ export function checkEvidence(result: unknown, culprit: NodeId): CheckResult {
       kind: 'invalid-evidence',
       message: `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
     };
+  if (first.signature === second.signature)
+    return {
+      kind: 'invalid-evidence',
+      message: 'its evidence has the same message twice; expected both conflicting messages',
+    };
   const isSamePhaseAndSlot = first.type === second.type && first.view === second.view && first.seq === second.seq;
   return isSamePhaseAndSlot && first.digest !== second.digest
     ? undefined

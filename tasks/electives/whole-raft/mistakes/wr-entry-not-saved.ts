@@ -34,5 +34,11 @@ export const mistake: Mistake = {
         broke('SMS') &&
         passed('remembers its term and its vote'),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'an applied entry was overwritten after a restart',
+      seen: ({ broke, failed }) => failed('recovers its data after a restart') && broke('SMS'),
+    },
   ],
 };
