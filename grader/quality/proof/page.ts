@@ -38,7 +38,19 @@ function describeProvenance(tallies: Tallies): string {
 function newCodeSection(): readonly string[] {
   return [
     '## New code',
-    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. The files are **model-labelled** and are not in this repository. Code is unseen only once, so these figures are for 27f88115. Other models then read each report with only the file beside it, and said what to change.',
+    'The files in this section are model-written and **model-labelled**, and are not in this repository. Code is unseen only once, so each figure is from a file’s first grading, although some misses are fixed by now.',
+    '### Unfinished files',
+    'Models that saw the lessons without their walkthroughs wrote each task and elective up to some step, with one bug in that step. In the first sample, the step was drawn at random, and the bug was the writer’s choice. In the second, a catalogued mistake was drawn, and the writer saw only its title. The tests ran up to the following step.',
+    table(
+      ['Bug', 'Files', 'Right step', 'Catalogued', 'Named', 'Wrong name'],
+      [
+        ['The writer’s choice', 30, 30, 17, 14, 0],
+        ['From the catalogue', 115, 112, 115, 105, 1],
+      ],
+    ),
+    'One more file in each sample got a name that fits its bug, but was not its label. All 15 correct unfinished files reached the next step, and all 27 correct finished ones got full points. Two bugs passed their step, because only a cluster shows them. One passes all of task 10, which is a known gap: the leader counts a rejection with a higher term as a confirmation of a read.',
+    '### Finished files',
+    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. These figures are for 27f88115. Other models then read each report with only the file beside it, and said what to change.',
     table(
       [
         'Tasks',
@@ -79,7 +91,7 @@ function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
 function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string[] {
   return [
     '## Diagnosis',
-    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. The signals were tuned to the catalogued mutants. One stays unnamed if its mistake would not explain the counterexample.`,
+    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. A catalogued mutant is put into the [checkpoint](AUTHORING-REFERENCE.md#checkpoints) of its own step, and a combination into that of the later step. \`grade dev check\` requires such a mutant’s name, so the first row only shows that nothing has regressed. Generated mutants are finished files.`,
     countsTable(
       ['First answer', 'Programs', 'Correct', 'Wrong', 'None'],
       {
