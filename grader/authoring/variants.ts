@@ -8,7 +8,7 @@ import type { MutantFile } from './mutant-files.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { loadStarter } from './starter-of.ts';
 import { solutionFolder } from '../workbook/task-folders.ts';
-import type { Mistake } from '../diagnosis/mistake.ts';
+import type { LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { messageOf } from '../support/message-of.ts';
 import { loadCheckpoints } from './checkpoints/load-checkpoints.ts';
 import { mutateCheckpoint, stepVariants, type DraftVariant } from './checkpoints/step-variants.ts';
@@ -24,7 +24,7 @@ export interface VariantOptions {
   /** Builds only the reference and this mistake's mutants. */
   readonly mistake?: string;
   /** The catalogue, which has the mistakes' steps. Without it, only finished files are built, and run every test. */
-  readonly mistakes?: readonly Mistake[];
+  readonly mistakes?: readonly LoadedMistake[];
 }
 
 /**
@@ -97,7 +97,7 @@ interface MutantContext {
   readonly designs: ReadonlyMap<string, string>;
   /** Empty if the task has none. */
   readonly checkpoints: readonly string[];
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly LoadedMistake[];
 }
 
 /** Returns a mutant in its design and, if it fits, in its step's checkpoint. A string is a problem. */
@@ -117,8 +117,11 @@ async function mutantVariants(
       : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
   const finished = { ...label, design, firstSuite, code: mutated.code };
   // A course's own file may have mutants of a shipped mistake that only a later step or the course's tests detect.
+  // A shared mistake can occur in any step.
   const inherited =
-    basename(file) === 'mutants.ts' ? mistakes.find(({ id }) => id === label.planted?.mistake) : undefined;
+    basename(file) === 'mutants.ts'
+      ? mistakes.find(({ id, task }) => id === label.planted?.mistake && task !== null)
+      : undefined;
   const step = mutant.step ?? inherited?.step;
   if (step === undefined || checkpoints.length === 0) return [finished];
   const checkpoint = checkpoints[step];

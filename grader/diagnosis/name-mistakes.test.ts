@@ -4,6 +4,7 @@ import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Mistake, Weight } from './mistake.ts';
 import { nameMistakes } from './name-mistakes.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
+import { mistake as checkThenAct } from '../../tasks/shared-mistakes/g-toctou.ts';
 
 const base = { suite: 'unit', source: '', points: 1, verdict: 'fail', runs: 1, events: 1 } as const;
 
@@ -70,4 +71,15 @@ test('only the signals of a mistake without a step see the later steps', () => {
   ] as Mistake[];
   const shown = result.tests[0] as Parameters<typeof nameMistakes>[1];
   expect(nameMistakes(result, shown, { mistakes }).map((one) => one.mistake)).toEqual(['WHOLE']);
+});
+
+test('the rows of a step that is not written don’t count against a shared mistake', () => {
+  const order = [
+    { kind: 'wait', did: '' },
+    { kind: 'change', did: '', field: 'log' },
+  ];
+  const failure = { summary: '', cause: { function: 'first', fields: ['log'], order } };
+  const race = { ...base, name: 'race', step: 1, failure } as Parameters<typeof nameMistakes>[1];
+  const result = { ...steppedResult('-'), tests: [race, table(2, 'later')] };
+  expect(nameMistakes(result, race, { mistakes: [checkThenAct] })).toMatchObject([{ mistake: 'G-TOCTOU' }]);
 });

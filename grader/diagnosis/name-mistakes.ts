@@ -4,7 +4,7 @@ import type { Code } from './code.ts';
 import { readEvidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';
-import { testsSoFar } from '../results/current-step.ts';
+import { hasCheckpoints, testsSoFar } from '../results/current-step.ts';
 
 const DIAGNOSES_MAX = 3;
 
@@ -47,10 +47,10 @@ export function nameMistakes(
     .slice(0, DIAGNOSES_MAX);
 }
 
-/** The signals of a mistake without a step were written for the results of all tests. */
+/** Without a mistake's step or the task's checkpoints, signals were written for the results of all tests. */
 function evidenceOf(result: TaskResult): EvidenceFor {
   const all = readEvidence(result);
-  const tests = testsSoFar(result);
+  const tests = hasCheckpoints(result.steps) ? testsSoFar(result) : result.tests;
   const soFar = tests.length === result.tests.length ? all : readEvidence({ ...result, tests });
   return ({ step }) => (step === undefined ? all : soFar);
 }

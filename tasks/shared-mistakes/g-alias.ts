@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Before you sort, splice, push or assign into an argument, copy it. Use a spread, slice, or a method that returns a new array.',
   ],
   source: 'Raft §5.1',
+  step: 1,
   signals: [
     {
       kind: 'rule',

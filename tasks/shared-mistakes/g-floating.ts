@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'In every async function that you call without awaiting it, wrap the RPC in try/catch, or add .catch() to the promise. On an error, either retry or return and wait for the next heartbeat.',
   ],
   source: 'Raft §5.3, §5.5',
+  step: 1,
   signals: [
     {
       kind: 'rule',

@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Move the variable into the state: into state.own, if the task supplies the other fields. Initialise it when the server becomes leader, or when it doesn’t exist yet. A pure function must keep nothing between calls. If you have no such variable, look for === or includes on ballots and entries, and for an object that two fields of the state share.',
   ],
   source: 'Raft Fig. 2 (state); Paxos Made Simple §2.5',
+  step: 1,
   signals: [
     {
       kind: 'rule',

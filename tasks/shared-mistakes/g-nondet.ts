@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Replace Date and performance with ctx.now(), Math.random with ctx.random(), and setTimeout with ctx.setTimer and a timer name. A pure function gets all its inputs as arguments, and needs no clock.',
   ],
   source: 'Raft §2',
+  step: 1,
   signals: [
     {
       kind: 'rule',

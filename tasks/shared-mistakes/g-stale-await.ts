@@ -13,6 +13,7 @@ export const mistake: Mistake = {
     'Keep currentTerm in a constant before the await. Right after the await, compare it with the state’s currentTerm, and check that the role is still leader. Return if either has changed.',
   ],
   source: 'Raft §5.1',
+  step: 1,
   signals: [
     {
       kind: 'trace',

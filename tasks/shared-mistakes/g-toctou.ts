@@ -24,6 +24,7 @@ export const mistake: Mistake = {
     'Move every change of currentTerm, votedFor and log to before the await, next to the check that allows it; then await ctx.persist(), and reply.',
   ],
   source: 'Raft §5.1, Fig. 2 (persistent state)',
+  step: 1,
   signals: [
     {
       kind: 'trace',

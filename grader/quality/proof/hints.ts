@@ -43,7 +43,7 @@ export async function measureMistakePairs(context: MeasurementContext): Promise<
 
 /** Returns the mutants of the reference, each with its own step or else its mistake's. */
 async function referenceMutants({ root, task }: MeasurementContext): Promise<readonly Mutant[]> {
-  const mistakes = await loadMistakes(root);
+  const mistakes = (await loadMistakes(root)).filter((mistake) => mistake.task === task.id);
   return (await readMutants(root, task.id))
     .filter(({ design = REFERENCE }) => design === REFERENCE)
     .map((mutant) => {
