@@ -51,8 +51,8 @@ export function measureRow({
             details: {
               metric,
               isTooLow: got < expected,
-              got,
-              expected,
+              reported: got,
+              correct: expected,
               stack: trace.spec.stack,
               countingErrors: errorsProducing(got, metric, parsed),
             },

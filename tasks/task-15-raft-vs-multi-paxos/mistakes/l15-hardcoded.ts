@@ -27,9 +27,11 @@ function measuresConstant({ rows }: Evidence): boolean {
     new Set(wrongMetrics.map((details) => JSON.stringify(keys.map((key) => details[key])))).size;
   return (
     wrongMetrics.length >= 3 &&
-    wrongMetrics.every(({ metric, got }) => varyingMetrics.includes(metric) && Number.isFinite(got) && got !== 0) &&
-    countDistinct('stack', 'metric', 'got') === countDistinct('stack') &&
-    countDistinct('stack', 'expected') > countDistinct('stack')
+    wrongMetrics.every(
+      ({ metric, reported }) => varyingMetrics.includes(metric) && Number.isFinite(reported) && reported !== 0,
+    ) &&
+    countDistinct('stack', 'metric', 'reported') === countDistinct('stack') &&
+    countDistinct('stack', 'correct') > countDistinct('stack')
   );
 }
 
