@@ -109,7 +109,7 @@ test('an unwritten step points to its text first', async () => {
   expect(await hint()).toMatch(/No such field[^]*Ask again/);
 });
 
-test('the walkthrough is that of the failure, even if an earlier step is unwritten', async () => {
+test('the walkthrough is that of the first open step, unless a stored result names a later failure', async () => {
   const stub = {
     ...unwritten,
     name: 'votes',
@@ -117,6 +117,8 @@ test('the walkthrough is that of the failure, even if an earlier step is unwritt
     failure: { summary: '', finding: 'NOT-WRITTEN', unwritten: 'vote' },
   } as const;
   await saveResult({ tests: [stub, failing] });
+  expect(await hint('--all')).toContain('The walkthrough of step 1');
+  await saveResult({ tests: [stub, failing], counterexample: failing.name });
   expect(await hint('--all')).toContain('The walkthrough of step 2');
 });
 
