@@ -47,7 +47,7 @@ export function nameMistakes(
     .slice(0, DIAGNOSES_MAX);
 }
 
-/** Without a mistake's step or the task's checkpoints, signals were written for the results of all tests. */
+/** Hides the later steps' tests from a mistake's signals, if the mistake has a step and the task has checkpoints. */
 function evidenceOf(result: TaskResult): EvidenceFor {
   const all = readEvidence(result);
   const tests = hasCheckpoints(result.steps) ? testsSoFar(result) : result.tests;

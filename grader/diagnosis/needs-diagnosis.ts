@@ -1,5 +1,5 @@
 import { counterexampleOf, type FailedTestResult } from '../results/counterexample.ts';
-import { isNotWritten } from '../results/is-not-written.ts';
+import { hasPassingCode, isNotWritten } from '../results/is-not-written.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 
 /** What is known about a test, which may still be running. */
@@ -14,6 +14,6 @@ export function failureToDiagnose(result: TaskResult): FailedTestResult | undefi
 /** Whether a file with these outcomes is type-checked. A stub counts as a failure only if other code in the file has run. */
 export function needsTypeCheck(outcomes: readonly TestOutcome[]): boolean {
   const failed = outcomes.filter(({ verdict, failure }) => failure && verdict !== 'not-run');
-  const hasRunCode = outcomes.some(({ verdict, failure }) => verdict === 'pass' || failure?.passedCalls);
+  const hasRunCode = outcomes.some(hasPassingCode);
   return failed.some((outcome) => hasRunCode || !isNotWritten(outcome));
 }

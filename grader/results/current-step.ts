@@ -9,8 +9,8 @@ export function hasCheckpoints(steps: readonly TaskStep[] = []): boolean {
 }
 
 /**
- * Returns the step in which the learner has to deal with a test's outcome. A test that no checkpoint covers may stop at
- * another step's stub, and then it is that step.
+ * Returns the step that a test's result counts for, normally the test's own. A test that a course added, or one of a
+ * task without checkpoints, may stop at any stub. It then counts for the step that introduces that function.
  */
 export function stepOfTest({ step, added, failure }: TestResult, steps: readonly TaskStep[] = []): number | undefined {
   if (hasCheckpoints(steps) && !added) return step;

@@ -4,3 +4,8 @@ import type { TestResult } from './model.ts';
 export function isNotWritten({ failure }: Pick<TestResult, 'failure'>): boolean {
   return failure?.finding === 'NOT-WRITTEN';
 }
+
+/** Whether a test passed, or some of its rows did while others reached a stub. */
+export function hasPassingCode({ verdict, failure }: Partial<Pick<TestResult, 'verdict' | 'failure'>>): boolean {
+  return verdict === 'pass' || failure?.passedCalls !== undefined;
+}

@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 import { fits } from '../../authoring/mutate-design.ts';
 import { applyMutant, type Mutant } from '../../authoring/mutant.ts';
 import { readMutants } from '../../authoring/mutant-files.ts';
 import { loadMistakes } from '../../diagnosis/load-mistakes.ts';
 import { REFERENCE } from '../../workbook/designs-in.ts';
-import { solutionFolder } from '../../workbook/task-folders.ts';
+import { referenceIn } from '../../workbook/reference-in.ts';
 import { diagnosisInputs } from './cache.ts';
 import { gradeAndDiagnose } from './grade-variants.ts';
 import { drawSample, tallyAccuracy, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
@@ -27,7 +26,7 @@ export async function measureMistakes(context: MeasurementContext): Promise<Tall
   const { task, isSample } = context;
   const singles = (await referenceMutants(context)).map((mutant) => [mutant]);
   const shuffled = drawSample(singles, Infinity, `mistakes ${task.id}`);
-  return diagnosePrograms(context, await inject(context, shuffled, isSample ? MISTAKE_SAMPLE.single : Infinity));
+  return diagnosePrograms(context, await buildPrograms(context, shuffled, isSample ? MISTAKE_SAMPLE.single : Infinity));
 }
 
 /** Injects two catalogued mistakes into one checkpoint, and measures how often the first diagnosis is one of them. */
@@ -38,7 +37,7 @@ export async function measureMistakePairs(context: MeasurementContext): Promise<
     mutants.slice(i + 1).flatMap((other) => (one.mistake === other.mistake ? [] : [[one, other]])),
   );
   const shuffled = drawSample(pairs, Infinity, `pairs ${task.id}`);
-  return diagnosePrograms(context, await inject(context, shuffled, isSample ? MISTAKE_SAMPLE.pairs : PAIRS_MAX));
+  return diagnosePrograms(context, await buildPrograms(context, shuffled, isSample ? MISTAKE_SAMPLE.pairs : PAIRS_MAX));
 }
 
 /** Returns the mutants of the reference, each with its own step or else its mistake's. */
@@ -56,13 +55,15 @@ async function referenceMutants({ root, task }: MeasurementContext): Promise<rea
  * Makes up to `count` programs, each from one group of mutants and the checkpoint of their latest step, or the reference
  * if there is none. Skips a group whose edits overlap, or need a later step's code.
  */
-async function inject(
+async function buildPrograms(
   { root, task }: MeasurementContext,
   groups: readonly (readonly Mutant[])[],
   count: number,
 ): Promise<readonly FaultyProgram[]> {
   const unfinished = (await checkpointSources(root, task)).slice(0, -1);
-  const reference = readFileSync(join(root, solutionFolder(task.id), task.manifest.file), 'utf8');
+  const referenceFile = referenceIn(root, task.id);
+  if (referenceFile === null) throw new Error(`${task.id} has no reference.`);
+  const reference = readFileSync(referenceFile, 'utf8');
   const programs: FaultyProgram[] = [];
   for (const group of groups) {
     if (programs.length === count) break;

@@ -1,4 +1,4 @@
-import { isNotWritten } from '../../results/is-not-written.ts';
+import { hasPassingCode, isNotWritten } from '../../results/is-not-written.ts';
 import { firstStepOf } from '../../results/lesson-steps.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
@@ -12,10 +12,7 @@ export function stubRemarkOf(result: TaskResult): string {
   const faulty = [...new Set(typeSlips.flatMap(({ functions = [] }) => functions))];
   if (faulty.length > 0) return escapeText(`Fix first: ${faulty.join(', ')}.`);
   const current = currentStep(stepProgress(result));
-  if (!current)
-    return tests.some(({ verdict, failure }) => verdict === 'pass' || failure?.passedCalls)
-      ? 'Right so far.'
-      : NOT_WRITTEN;
+  if (!current) return tests.some(hasPassingCode) ? 'Right so far.' : NOT_WRITTEN;
   const [stub = ''] = current.stubs;
   const stubStep = firstStepOf(stub, steps);
   if (stubStep > current.number)

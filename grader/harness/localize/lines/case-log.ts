@@ -9,7 +9,7 @@ export interface CaseLog {
   readonly passedRuns: LoggedRun[];
   /** Set if the log lacks the task's tables and scenarios. */
   readonly isPartial?: boolean;
-  /** Returns the priority of a test, or of its failure. */
+  /** Returns the priority of a test's failure. */
   readonly priorityOf: (test: string) => Priority;
 }
 

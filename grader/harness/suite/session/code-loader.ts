@@ -37,7 +37,7 @@ export class CodeLoader {
     return referenceHost;
   }
 
-  /** Runs the reference in place of these functions from now on. Such a session has no faulty lines. */
+  /** Runs the reference in place of these functions from now on. The search for faulty lines is then skipped. */
   useStandIns(standIns: readonly string[]): void {
     const { task, exports, options } = this.#state.binding;
     if (!this.#unmonitoredTrialHost) throw new Error(`No reference solution for ${task}`);

@@ -15,7 +15,7 @@ export interface SessionHosts {
   readonly onTrial?: CodeHost | undefined;
 }
 
-export type StateOverrides = Partial<Pick<SessionState, 'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed'>>;
+type StateOverrides = Partial<Pick<SessionState, 'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed'>>;
 
 /**
  * The state that the parts of a session share. A test's body takes no arguments, so it is rerun with other code or

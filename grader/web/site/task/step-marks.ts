@@ -16,8 +16,9 @@ const DESCRIPTIONS: Readonly<Record<StepStatus, string>> = {
 
 export function stepMarksOf(result: TaskResult): readonly StepMark[] {
   const steps = stepProgress(result);
+  const current = currentStep(steps);
   const isComplete = isSolved(result) && !result.withheldPoints;
-  return steps.map((step) => ({ status: isComplete ? 'passed' : step.status, isCurrent: step === currentStep(steps) }));
+  return steps.map((step) => ({ status: isComplete ? 'passed' : step.status, isCurrent: step === current }));
 }
 
 /** Updates the page's links to the lesson's steps, unless the lesson has other steps than the grader. */
