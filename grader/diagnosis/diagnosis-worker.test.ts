@@ -41,7 +41,7 @@ function createStubWorker(crashOn = 'nothing'): DiagnosisWorker {
 test('sends each failing file to the thread once per run, ignoring passed and unwritten tests', async () => {
   const worker = createStubWorker();
   for (const _ of [1, 2]) {
-    const onTestLine = worker.listener();
+    const onTestLine = worker.listener([one, two]);
     for (const [task, line] of [
       [two, passed],
       [one, failedLine('NOT-WRITTEN')],
@@ -55,7 +55,7 @@ test('sends each failing file to the thread once per run, ignoring passed and un
 
 test('sends a file with stubs only if some of its code has run', async () => {
   const worker = createStubWorker();
-  const onTestLine = worker.listener();
+  const onTestLine = worker.listener([one, two]);
   for (const task of [one, two]) onTestLine(task, failedLine('NOT-WRITTEN'));
   onTestLine(two, { kind: 'ended', test: 'another', verdict: 'pass' });
   expect(await worker.diagnose(result)).toEqual({ problem: two.submission });
@@ -63,8 +63,8 @@ test('sends a file with stubs only if some of its code has run', async () => {
 
 test('returns null if the thread crashes, and starts a new thread for the next run', async () => {
   const worker = createStubWorker('one');
-  worker.listener()(one, failedLine());
+  worker.listener([one, two])(one, failedLine());
   expect(await worker.diagnose(result)).toBeNull();
-  worker.listener()(two, failedLine());
+  worker.listener([one, two])(two, failedLine());
   expect(await worker.diagnose(result)).toEqual({ problem: two.submission });
 });

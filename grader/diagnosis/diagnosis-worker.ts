@@ -1,15 +1,18 @@
 import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { TestLine } from '../harness/suite/outcome.ts';
 import type { RunResult, Task } from '../results/model.ts';
 import { needsTypeCheck, type TestOutcome } from './needs-diagnosis.ts';
 
-/** A message to the thread: either type-check a file that failed a test, or diagnose a finished run. */
-export type DiagnosisRequest = { readonly root: string } & (
-  | { readonly failing: string }
-  | { readonly result: RunResult }
-);
+/** A message to the thread: either type-check a file that failed a test, or diagnose a result. */
+export type DiagnosisRequest = {
+  readonly root: string;
+  /** The grading's serial number, and the ids of its tasks. */
+  readonly grading: number;
+  readonly tasks: readonly string[];
+} & DiagnosisWork;
+
+type DiagnosisWork = { readonly failing: string } | { readonly result: RunResult };
 
 /** The thread's reply to a request to diagnose a run. */
 export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly problem: string };
@@ -21,8 +24,10 @@ export type DiagnosisResponse = { readonly diagnosed: RunResult } | { readonly p
  */
 export interface DiagnosisWorker {
   /** Creates a listener for the test events of one run. */
-  readonly listener: () => (task: Task, line: TestLine) => void;
-  /** Resolves to null if no failure has started the thread, or if it has crashed. */
+  readonly listener: (tasks: readonly Task[]) => (task: Task, line: TestLine) => void;
+  /** Whether the thread has loaded the compiler, so that it answers quickly. */
+  readonly isWarm: () => boolean;
+  /** Resolves to null if no failure has started the thread, or if it has crashed. Calls must not overlap. */
   readonly diagnose: (result: RunResult) => Promise<DiagnosisResponse | null>;
   readonly close: () => Promise<unknown>;
 }
@@ -30,21 +35,23 @@ export interface DiagnosisWorker {
 /** `file` is the thread's entry point. The thread is reused across runs, so the compiler loads only once. */
 export function createDiagnosisWorker(file: string, root: string): DiagnosisWorker {
   let thread: Worker | undefined;
-  const deferred: DiagnosisRequest[] = [];
-  // Node.js 22 and later cache the compiled code of TypeScript (9 MB) here, which halves later load times.
-  const env = { NODE_COMPILE_CACHE: join(dirname(file), 'compile-cache'), ...process.env };
-  const send = (request: DiagnosisRequest): Worker => {
+  let isWarm = false;
+  let current = { grading: 0, tasks: [] as readonly string[] };
+  const deferred: DiagnosisWork[] = [];
+  const send = (work: DiagnosisWork): Worker => {
     // The thread's output is not shown. Errors need no handling, because an `exit` event follows.
-    thread ??= new Worker(file, { env, stdout: true, stderr: true })
+    thread ??= new Worker(file, { stdout: true, stderr: true })
       .on('error', () => undefined)
-      .on('exit', () => (thread = undefined));
+      .on('exit', () => ([thread, isWarm] = [undefined, false]));
     // The thread keeps the process alive only while a diagnosis is awaited.
     thread.unref();
-    thread.postMessage(request);
+    thread.postMessage({ root, ...current, ...work } satisfies DiagnosisRequest);
     return thread;
   };
   return {
-    listener: () => {
+    isWarm: () => isWarm,
+    listener: (tasks) => {
+      current = { grading: current.grading + 1, tasks: tasks.map(({ id }) => id) };
       const failing = new Set<string>();
       const outcomes = new Map<string, readonly TestOutcome[]>();
       return ({ submission }, line) => {
@@ -54,17 +61,18 @@ export function createDiagnosisWorker(file: string, root: string): DiagnosisWork
         outcomes.set(submission, known);
         if (!needsTypeCheck(known)) return;
         failing.add(submission);
-        if (thread || availableParallelism() > 1) send({ root, failing: submission });
-        else deferred.push({ root, failing: submission });
+        if (thread || availableParallelism() > 1) send({ failing: submission });
+        else deferred.push({ failing: submission });
       };
     },
     diagnose: async (result) => {
       for (const request of deferred.splice(0)) send(request);
       if (!thread) return null;
-      const worker = send({ root, result });
+      const worker = send({ result });
       return new Promise((resolve) => {
         const finish = (response: DiagnosisResponse | null): void => {
           worker.removeAllListeners('message').off('exit', onExit).unref();
+          isWarm = response !== null;
           resolve(response);
         };
         const onExit = (): void => finish(null);

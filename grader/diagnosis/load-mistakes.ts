@@ -3,7 +3,7 @@ import type { BuildFailure } from 'esbuild';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
 import { renameDeprecatedFields, type Mistake } from './mistake.ts';
-import { TASK_FOLDERS, taskIdOf } from '../workbook/task-folders.ts';
+import { TASK_FOLDERS, taskIdOf, taskFolder } from '../workbook/task-folders.ts';
 
 /** An entry in the catalogue of common learner mistakes, with the location that it was loaded from. */
 export interface LoadedMistake extends Mistake {
@@ -18,10 +18,11 @@ const CANNOT_READ = "The mistake definitions can't be loaded.";
 
 /**
  * Loads `tasks/<task>/mistakes/*.ts` and `tasks/shared-mistakes/*.ts`, sorted by path. Throws a single error that lists
- * every invalid file.
+ * every invalid file. `tasks` selects task ids, and defaults to all.
  */
-export async function loadMistakes(root: string): Promise<readonly LoadedMistake[]> {
-  const files = [`${TASK_FOLDERS}/mistakes/*.ts`, `tasks/${SHARED}/*.ts`]
+export async function loadMistakes(root: string, tasks?: readonly string[]): Promise<readonly LoadedMistake[]> {
+  const folders = tasks ? [...new Set(tasks)].map(taskFolder) : [TASK_FOLDERS];
+  const files = [...folders.map((folder) => `${folder}/mistakes/*.ts`), `tasks/${SHARED}/*.ts`]
     .flatMap((pattern) => globWorkbook(root, pattern))
     .sort();
   const modules = await importAll(root, files);

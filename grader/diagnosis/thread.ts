@@ -1,34 +1,61 @@
+import { createRequire } from 'node:module';
+import { fileURLToPath } from 'node:url';
 import { parentPort } from 'node:worker_threads';
+import type { FoundTypeError, RunResult } from '../results/model.ts';
+import { checkoutUrl } from '../support/checkout-url.ts';
+import { loadWithCodeCache } from '../support/code-cache.ts';
 import { diagnose } from './diagnose.ts';
-import type { RunResult, FoundTypeError } from '../results/model.ts';
-import type { DiagnosisResponse, DiagnosisRequest } from './diagnosis-worker.ts';
+import type { DiagnosisRequest, DiagnosisResponse } from './diagnosis-worker.ts';
 import { loadMistakes } from './load-mistakes.ts';
-import { findTypeErrors } from './syntax/type-errors.ts';
 
-/** Type errors of the current run, by file path. */
-const typeErrors = new Map<string, readonly FoundTypeError[]>();
-let mistakes: ReturnType<typeof loadMistakes> | undefined;
-
-/**
+/*
  * Entry point of the diagnosis worker thread. It type-checks each failing file while the tests are still running, and
- * diagnoses the run when it has finished.
+ * diagnoses their results.
  */
+
+/** What has been computed for one grading. Files may change between gradings. */
+interface GradingState {
+  readonly id: number;
+  readonly mistakes: ReturnType<typeof loadMistakes>;
+  /** By file path. */
+  readonly typeErrors: Map<string, readonly FoundTypeError[]>;
+}
+
+/** Loads the compiler's three files, dependencies first. Returns the functions that cache their bytecode. */
+function preloadCompiler(): readonly (() => Promise<void>)[] {
+  const morph = createRequire(checkoutUrl()).resolve('ts-morph');
+  const common = createRequire(morph).resolve('@ts-morph/common');
+  const folder = fileURLToPath(new URL('.', import.meta.url));
+  return [createRequire(common).resolve('./typescript'), common, morph].map((file) => loadWithCodeCache(file, folder));
+}
+
+const bytecodeWriters = preloadCompiler();
+let state: GradingState | undefined;
+let queue = Promise.resolve();
+
 parentPort?.on('message', (request: DiagnosisRequest) => {
-  const { root } = request;
-  mistakes ??= loadMistakes(root);
-  // Avoid an unhandled rejection. The error is reported when the diagnosis is requested.
-  mistakes.catch(() => undefined);
-  if ('failing' in request) typeErrors.set(request.failing, findTypeErrors(request.failing));
-  else void diagnoseRun(root, request.result).then((response) => parentPort?.postMessage(response));
+  queue = queue.then(() => handle(request));
 });
 
-async function diagnoseRun(root: string, result: RunResult): Promise<DiagnosisResponse> {
+async function handle(request: DiagnosisRequest): Promise<void> {
+  const { root, grading, tasks } = request;
+  if (state?.id !== grading) state = { id: grading, mistakes: loadMistakes(root, tasks), typeErrors: new Map() };
+  // Avoid an unhandled rejection. The error is reported when the diagnosis is requested.
+  state.mistakes.catch(() => undefined);
+  if ('result' in request) return parentPort?.postMessage(await diagnoseRun(root, request.result, state));
+  const { findTypeErrors } = await import('./syntax/type-errors.ts');
+  state.typeErrors.set(request.failing, findTypeErrors(request.failing));
+  await Promise.all(bytecodeWriters.map((write) => write()));
+}
+
+async function diagnoseRun(
+  root: string,
+  result: RunResult,
+  { mistakes, typeErrors }: GradingState,
+): Promise<DiagnosisResponse> {
   try {
-    return { diagnosed: await diagnose(result, { root, mistakes: (await mistakes) ?? [], typeErrors }) };
+    return { diagnosed: await diagnose(result, { root, mistakes: await mistakes, typeErrors }) };
   } catch (error) {
     return { problem: error instanceof Error ? error.message : String(error) };
-  } finally {
-    mistakes = undefined;
-    typeErrors.clear();
   }
 }

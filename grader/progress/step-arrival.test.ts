@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Progress, TaskResult } from '../results/model.ts';
+import type { Progress, TaskResult, TaskProgress } from '../results/model.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
 import { withGraded } from './scores.ts';
-import { withPlannedFailure } from './step-arrival.ts';
+import { withPlannedFailure, mayYetBePlanned } from './step-arrival.ts';
 
 /** Grades the files in order, and says of each whether its failure was planned. */
 function plannedIn(gradings: readonly (readonly [source: string, TaskResult])[], progress: Progress = {}) {
@@ -69,4 +69,11 @@ test('breaking a solved task is not planned, also with progress from before step
   ).toEqual([false, false]);
   expect(plannedIn([['b', atTrap]], { [atTrap.task]: { best: 5, last: 5 } })).toEqual([false]);
   expect(plannedIn([['b', atTrap]], { [atTrap.task]: { best: 2, last: 2 } })).toEqual([true]);
+});
+
+test('a partial result waits for the other tests if they could show that its step is not begun', () => {
+  const partial: TaskResult = { ...steppedResult('+ +-'), isPartial: true };
+  const waitsAfter = (stored?: TaskProgress) => mayYetBePlanned(withPlannedFailure(partial, stored, 'a'), stored);
+  const at = (number: number) => ({ best: 1, last: 1, step: { number } });
+  expect([undefined, at(1), at(2)].map(waitsAfter)).toEqual([true, false, false]);
 });

@@ -15,6 +15,12 @@ export function withPlannedFailure(result: TaskResult, stored: TaskProgress | un
   return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
 }
 
+/** Whether the remaining tests of a partial result may still make `withPlannedFailure` call its failure planned. */
+export function mayYetBePlanned(result: TaskResult, stored: TaskProgress | undefined): boolean {
+  if (!result.isPartial || result.isPlannedFailure) return false;
+  return mayBePlannedFailure(result) && (stored?.step?.number ?? 0) < stepOf(result);
+}
+
 /** Returns what the next call of `withPlannedFailure` needs. A file that doesn't load says nothing about its steps. */
 export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProgress, 'step'> {
   if (result.problem || !hasCheckpoints(result.steps)) return {};

@@ -3,6 +3,13 @@ import type { TaskResult, TaskStep, TestResult } from './model.ts';
 
 type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'counterexample'>;
 
+export type EndedTest = Pick<TestResult, 'step' | 'added' | 'verdict' | 'failure'>;
+
+interface EndedTests {
+  readonly steps?: readonly TaskStep[] | undefined;
+  readonly tests: readonly EndedTest[];
+}
+
 /** Whether each step's tests are proved to need no later step. */
 export function hasCheckpoints(steps: readonly TaskStep[] = []): boolean {
   return steps.some(({ hasCheckpoint }) => hasCheckpoint);
@@ -12,13 +19,13 @@ export function hasCheckpoints(steps: readonly TaskStep[] = []): boolean {
  * Returns the step that a test's result counts for, normally the test's own. A test that a course added, or one of a
  * task without checkpoints, may stop at any stub. It then counts for the step that introduces that function.
  */
-export function stepOfTest({ step, added, failure }: TestResult, steps: readonly TaskStep[] = []): number | undefined {
+export function stepOfTest({ step, added, failure }: EndedTest, steps: readonly TaskStep[] = []): number | undefined {
   if (hasCheckpoints(steps) && !added) return step;
   return firstStepOf(failure?.unwritten ?? '', steps) || step;
 }
 
 /** Returns the first step with a test that fails or stops at a stub. */
-export function firstOpenStep({ steps, tests }: SteppedResult): number | undefined {
+export function firstOpenStep({ steps, tests }: EndedTests): number | undefined {
   const open = tests.filter(isFailed).flatMap((test) => stepOfTest(test, steps) ?? []);
   return open.length > 0 ? Math.min(...open) : undefined;
 }
@@ -31,16 +38,7 @@ export function testsSoFar(result: SteppedResult): readonly TestResult[] {
   return tests.filter((test) => (stepOfTest(test, steps) ?? Infinity) <= current || test.name === counterexample);
 }
 
-/** Whether a test comes after the step that the previous grading reached, so that its failure may be expected. */
-export function isAfterCurrentStep(test: string, previous: SteppedResult | undefined): boolean {
-  return (
-    previous !== undefined &&
-    firstOpenStep(previous) !== undefined &&
-    !testsSoFar(previous).some(({ name }) => name === test)
-  );
-}
-
 /** Whether the submission made a test fail, also by reaching a stub. */
-export function isFailed({ verdict }: TestResult): boolean {
+export function isFailed({ verdict }: EndedTest): boolean {
   return verdict !== 'pass' && verdict !== 'not-run' && verdict !== 'grader-error';
 }

@@ -6,11 +6,6 @@ export function firstStepOf(name: string, steps: readonly TaskStep[]): number {
   return steps.findIndex(({ functions }) => functions.includes(name)) + 1;
 }
 
-/** Whether a step only changes functions that earlier steps introduced. */
-export function isRevisionStep(step: number, steps: readonly TaskStep[]): boolean {
-  return steps[step - 1]?.functions.every((name) => firstStepOf(name, steps) < step) ?? false;
-}
-
 /** Returns what decides whether a test's failure is reported before others. */
 export function priorityOf(
   { name, step }: { readonly name: string; readonly step?: number | undefined },

@@ -205,6 +205,8 @@ export interface TaskResult {
   readonly diagnoses?: readonly Diagnosis[];
   /** Figures without points, in pairs. Only a solved task whose suites measure something has them. */
   readonly scorecard?: readonly Measurement[];
+  /** Set while tests are still running. Such a result is shown, but never stored. */
+  readonly isPartial?: true;
   /** Set if no test ran, because an earlier grading had the same inputs. */
   readonly cached?: true;
   /** The points of the course's tests that this edition leaves out. They are not part of `maxPoints`. */

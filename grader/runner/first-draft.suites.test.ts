@@ -98,6 +98,10 @@ test('marks the await that stalls a long run', async () => {
     ['export function replicate', 'export async function replicate'],
     ['for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);', oneAtATime],
   );
-  const { result } = await gradeCode(task, code, { wanted: () => true });
+  const { result } = await gradeCode(task, code, {
+    wanted: () => true,
+    options: { seeds: 1, firstSeed: 1, explainsOneStep: true },
+  });
+  // Only a later step's runs show that the RPC must still be awaited.
   expect(result.cause?.lines?.[0]).toBe(lineOf('await exchange'));
 });

@@ -58,6 +58,8 @@ export interface JobUnit {
    */
   readonly own: Readonly<Record<string, { readonly file: string; readonly url: string }>>;
   readonly suites: readonly JobSuite[];
+  /** The first step that has failed in an earlier process. */
+  readonly openStep?: number | undefined;
   /** Skips the search for the faulty function, because an earlier process died during it. */
   readonly withoutCauses?: true;
 }
@@ -102,7 +104,7 @@ export type ChildLine =
   /** Preloading is complete, and the process is waiting for `GO`. */
   | { readonly kind: 'preloaded' }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }
-  /** The faulty lines of a failed test. Sent before the `end` line of the unit's last test. */
+  /** The faulty lines of a failed test. Sent before the `end` line that settles the counterexample, or the last one. */
   | { readonly kind: 'located'; readonly unit: number; readonly test: string; readonly findings: LineFindings }
   /** The final message. */
   | {

@@ -1,12 +1,11 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { ManifestTest, RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
-import { knownFailure } from '../results/known-failure.ts';
+import type { ManifestTest, RunResult, Task, TestResult } from '../results/model.ts';
 import type { Backend } from './backend.ts';
 import { createLedger, type TestLedger } from './parent/ledger.ts';
 import { defaultLimits, suiteProcessLimits, type Limits } from './limits.ts';
 import type { Preparation } from './parent/prepare-job.ts';
-import { openPreviews, testsToPreview } from './parent/preview.ts';
 import { startRound, type RunListener, type Round, type RoundRequest } from './parent/round.ts';
+import { withTaskEvents } from './parent/task-events.ts';
 import { taskResult } from './parent/task-result.ts';
 import { encodeSeed } from '../harness/suite/seed-version.ts';
 
@@ -29,8 +28,6 @@ export interface RunnerSettings {
    * the default is its `exhaustive` suite.
    */
   readonly runsSeparately?: (test: ManifestTest) => boolean;
-  /** Returns a task's previous results, whose failures are previewed. Evaluated before each run. */
-  readonly lastResults?: (task: Task) => readonly TestResult[];
   /** How many child processes run at once. The default depends on the numbers of cores and tasks. */
   readonly children?: number;
   readonly batchSizeMax?: RoundRequest['batchSizeMax'];
@@ -74,11 +71,6 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
     ? layout.length
     : (request.children ?? defaultChildCount(layout.length, backend.cores));
   const newRound = (): Round => startRound({ units: newUnits(), children, batchSizeMax: request.batchSizeMax, launch });
-  const previews = openPreviews(tasks, limits, launch, (task) =>
-    request.lastResults ? testsToPreview(request.lastResults(task), leadingTests(layout, children, task)) : [],
-  );
-  previews.next();
-
   // A round is one grading pass with its child processes. This one is spawned ahead of the next run.
   let idleRound: Round | null = newRound();
   // Opened last, so that the compiler loads while the children start.
@@ -98,11 +90,9 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
   const preload = async (): Promise<void> => {
     idleRound ??= newRound();
     const round = idleRound;
-    const preview = previews.next();
     if (isIsolated) return;
     const prepared = await (preparation ??= compile());
-    if ('job' in prepared && round === idleRound)
-      await Promise.all([round.preload(prepared.job), preview?.preload(prepared.job)]);
+    if ('job' in prepared && round === idleRound) await round.preload(prepared.job);
   };
 
   return {
@@ -130,20 +120,11 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
       const round = idleRound ?? newRound();
       idleRound = null;
       skipUnloadable(round.units);
-      const preview = previews.take();
-      const previewEnded = preview?.run(job, listener.onPreview, problems);
-      const onTest: RunListener['onTest'] = (task, line) => {
-        listener.onTest?.(task, line);
-        if (knownFailure(task, line)) void preview?.stop();
-      };
-      const resultAt = (position: number): TaskResult | undefined => resultOf(round.units, null).tasks[position];
       try {
-        return resultOf(
-          round.units,
-          await round.run(job, withTaskEvents({ ...listener, onTest }, round.units, resultAt)),
-        );
+        const withEvents = withTaskEvents(listener, round.units, () => resultOf(round.units, null));
+        return resultOf(round.units, await round.run(job, withEvents));
       } finally {
-        await Promise.all([round.stop(), preview?.stop(), previewEnded]);
+        await round.stop();
       }
     },
     preload,
@@ -151,34 +132,11 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
       await preload();
       if (isIsolated || !idleRound) return;
       idleRound.warmUp();
-      previews.next()?.warmUp();
     },
     close: async () => {
-      await Promise.all([preparation, idleRound?.stop(), previews.close()]);
+      await Promise.all([preparation, idleRound?.stop()]);
       idleRound = null;
       backend.close();
-    },
-  };
-}
-
-/** Wraps a listener so that `onTask` fires after each task's last test. */
-function withTaskEvents(
-  listener: RunListener,
-  units: Round['units'],
-  resultAt: (position: number) => TaskResult | undefined,
-): RunListener {
-  const { onTest, onTask } = listener;
-  if (!onTask) return listener;
-  return {
-    ...listener,
-    onTest: (task, line) => {
-      onTest?.(task, line);
-      const taskUnits = units.filter((unit) => unit.task === task);
-      const result =
-        line.kind === 'end' && taskUnits.every(({ ledger }) => ledger.pending().length === 0)
-          ? resultAt(taskUnits[0]?.index ?? 0)
-          : undefined;
-      if (result) onTask(task, result);
     },
   };
 }
@@ -200,13 +158,6 @@ function splitTests(
 /** A task's exhaustive suite takes as long as all its other tests, so it runs in parallel if there is a second core. */
 function defaultSeparation(tasks: readonly Task[], cores: number): RunnerSettings['runsSeparately'] {
   return tasks.length === 1 && cores > 1 ? ({ suite }) => suite === 'exhaustive' : undefined;
-}
-
-/** Returns the tests of a task with which the round's processes begin. */
-function leadingTests(units: Round['units'], children: number, task: Task): readonly string[] {
-  return units
-    .slice(0, children)
-    .flatMap((unit) => (unit.task === task ? (unit.ledger.pending()[0]?.tests[0] ?? []) : []));
 }
 
 /** Merges the ledgers of a task's test groups, taking each result from the group that ran the test. */

@@ -1,11 +1,6 @@
 import { createRequire } from 'node:module';
 import type { default as Markdown, MarkdownIt, Token } from 'markdown-it';
-
-/**
- * The URL from which to resolve packages, defined by `bin/bundle.js`. A bundle in the temporary folder cannot resolve
- * them from its own location.
- */
-declare const CHECKOUT_URL: string | undefined;
+import { checkoutUrl } from './checkout-url.ts';
 
 /** A block-level element, such as a paragraph, a list item or a table cell. */
 export interface Block {
@@ -27,7 +22,7 @@ export interface MarkdownDocument {
 
 /** Creates a parser that treats HTML as text. The first call loads markdown-it, which many commands never need. */
 export function createParser(): MarkdownIt {
-  const load = createRequire(typeof CHECKOUT_URL === 'string' ? CHECKOUT_URL : import.meta.url);
+  const load = createRequire(checkoutUrl());
   const Parser = load('markdown-it') as typeof Markdown;
   return new Parser({ html: false, linkify: false });
 }

@@ -23,7 +23,14 @@ export async function addDiagnoses(
     // These modules are slow to load, so import them only when a test has failed.
     const { diagnose } = await import('../../diagnosis/diagnose.ts');
     const { loadMistakes } = await import('../../diagnosis/load-mistakes.ts');
-    return await diagnose(result, { root, mistakes: await loadMistakes(root), gradedTasks });
+    return await diagnose(result, {
+      root,
+      mistakes: await loadMistakes(
+        root,
+        result.tasks.map(({ task }) => task),
+      ),
+      gradedTasks,
+    });
   } catch (error) {
     terminal.note(error instanceof Error ? error.message : String(error));
     return result;

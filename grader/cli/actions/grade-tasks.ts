@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { hashSubmissions } from '../../progress/changed-files.ts';
 import { selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
@@ -34,8 +35,10 @@ export interface GradeArguments extends RunArguments, DocumentArguments {
 /** `grade <task...>`: grades the learner's own files or, without saving, the references or a submission. */
 export async function gradeTasks(session: Session, args: GradeArguments): Promise<ExitCode> {
   const { root, toolkit, terminal } = session;
-  const options = suiteOptions(args);
+  const requested = suiteOptions(args);
   const documents = resolveDocuments(session, args);
+  const options: SuiteOptions =
+    args.details || documents.length > 0 ? requested : { ...requested, explainsOneStep: true };
   if (args.publicFeedback && !documents.some(({ format }) => format.name === 'gradescope'))
     throw new UsageError('--public-feedback needs --format gradescope. No other format can hide tests.');
   const isOwnWork = !args.reference && args.submission === undefined;
@@ -50,7 +53,7 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     const hashes = isOwnWork ? await hashSubmissions(tasks) : undefined;
     const startedAt = performance.now();
     const grade: Grade = (selected, listener) =>
-      runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) });
+      runAndDiagnose(session, { tasks: selected, options, ...listener, ...(host && { host }) }, hashes);
     // A learner can edit the cache, so a course's grade never comes from it.
     const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
     const usesCache = args.cache !== false && !args.fresh && !isForCourse && !args.reference;

@@ -1,27 +1,30 @@
 import { createDiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
-import { readLastRun } from '../../progress/last-run.ts';
-import type { RunResult, Task, TaskResult } from '../../results/model.ts';
+import type { ByTask } from '../../progress/task-records.ts';
+import type { RunResult } from '../../results/model.ts';
 import { run, type RunRequest } from '../../runner/run-once.ts';
 import type { Session } from '../session.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
 import { addDiagnoses } from './add-diagnoses.ts';
+import { createEarlyFailure } from './early-failure.ts';
 
-/** Grades the learner's files. A terminal shows the progress and the first failure until the result is complete. */
+/**
+ * Grades and diagnoses files. A terminal shows the progress and the explained failure until the result is complete.
+ * `hashes` are those of the files, if they are the learner's own.
+ */
 export async function runAndDiagnose(
   session: Session,
   request: Pick<RunRequest, 'tasks' | 'options' | 'host' | 'onAbnormalExit' | 'onTest'>,
+  hashes?: ByTask<string>,
 ): Promise<RunResult> {
   const { root, toolkit, terminal } = session;
   const { tasks, host } = request;
-  const hasPreview = terminal.canAsk && !tasks.some(({ isReference }) => isReference);
-  const lastRuns = hasPreview ? await Promise.all(tasks.map(({ id }) => readLastRun(root, id))) : [];
-  const diagnosisWorker = host
-    ? undefined
-    : (session.diagnosisWorker ?? createDiagnosisWorker(toolkit.diagnosis, root));
-  const prepareDiagnosis = diagnosisWorker?.listener();
-  const previous = (task: Task): TaskResult | undefined => lastRuns[tasks.indexOf(task)]?.result;
-  const status = createRunStatus(terminal, tasks, { previous });
+  const worker = host ? undefined : (session.diagnosisWorker ?? createDiagnosisWorker(toolkit.diagnosis, root));
+  const prepareDiagnosis = worker?.listener(tasks);
+  const status = createRunStatus(terminal, tasks);
+  const early = terminal.hasStatusLine
+    ? createEarlyFailure(session, { worker, hashes, show: status.showAbove })
+    : undefined;
   try {
     const result = await interruptible((signal) =>
       run({
@@ -29,8 +32,7 @@ export async function runAndDiagnose(
         root,
         toolkit,
         signal,
-        lastResults: (task) => previous(task)?.tests ?? [],
-        onPreview: status.onPreview,
+        ...(early && { onCounterexample: early.offer }),
         onTest: (task, line) => {
           request.onTest?.(task, line);
           status.onTest(task, line);
@@ -38,7 +40,8 @@ export async function runAndDiagnose(
         },
       }),
     );
-    return await addDiagnoses(session, result, diagnosisWorker, tasks);
+    await early?.finish(result);
+    return await addDiagnoses(session, result, worker, tasks);
   } finally {
     terminal.status(null);
   }

@@ -17,7 +17,6 @@ export async function runWithStatus(
 ): Promise<RunResult> {
   const status = createRunStatus(terminal, tasks, {
     wanted: request.wanted,
-    showsFailure: false,
     untilFailure: options.untilFailure,
   });
   const onTest: RunRequest['onTest'] = (task, line) => {

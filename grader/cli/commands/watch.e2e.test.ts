@@ -72,8 +72,8 @@ test('clears the screen and regrades on each save', async () => {
   await waitForText(/^part\.ts saved, 1 line changed: graded in[^]*1 test fixed\./);
   expect(screen()).toContain('2 of 2 tests');
   expect(screen()).toMatch(/Next: task-02 A fixture +key n/);
-  // Each of the two reports cleared the screen, as did the early notice of the fixed test.
-  expect(clearCount()).toBe(3);
+  // Each of the two reports cleared the screen, as did the early failure and the notice of the fixed test.
+  expect(clearCount()).toBe(4);
   save(`${right}\nexport const more = (=>`);
   await waitForText(/^part\.ts saved, 2 lines changed/);
   expect(screen()).toContain('does not compile');
@@ -159,7 +159,7 @@ test('handles a file that is replaced, briefly missing or deleted', async () => 
   rmSync(file);
   save(wrong);
   await waitForText('boom');
-  expect(clearCount()).toBe(5);
+  expect(clearCount()).toBe(6);
   rmSync(file);
   await waitForText(/^part\.ts was deleted\n[^]*does not exist/);
   save(right);
@@ -350,4 +350,20 @@ test.each([
   const { code, out, err } = await grade(...args);
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain(message);
+});
+
+test('explains the current step’s failure while a later step’s test is still running', async () => {
+  const own = emptyWorkbook();
+  copyTask(own, 'task-03-commitment');
+  const path = 'task-03-commitment/commitment.ts';
+  const faulty = readFileSync(join(own.root, 'solutions', path), 'utf8')
+    .replace('Math.floor(voters.length / 2) + 1', 'Math.ceil(voters.length / 2)')
+    .replace('if (termAt(quorumIndex)', (start) => `/^(a+)+$/.test('a'.repeat(64) + '!'); ${start}`);
+  own.write(`tasks/${path}`, faulty);
+  const { resize, aboveStatus, screen } = await startWatchIn(own, { limits: { heartbeatTimeoutMs: 10_000_000 } });
+  resize({ columns: 80, rows: 40 });
+  await expect
+    .poll(aboveStatus)
+    .toMatch(/counting the points[^]*Step 1 of 3[^]*> +\d+ \|[^]*Most likely: exactly half/);
+  expect(screen()).not.toContain('graded in');
 });

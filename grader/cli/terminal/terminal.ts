@@ -1,7 +1,7 @@
 import { isatty } from 'node:tty';
 import picocolors from 'picocolors';
 import { escapeWorkflowCommands } from '../../report/formats/github.ts';
-import type { WindowSize } from '../../report/terminal/pages.ts';
+import { type WindowSize, rowsOf } from '../../report/terminal/pages.ts';
 import type { Paint, ReportOptions } from '../../report/terminal/paint.ts';
 
 const WIDTH_DEFAULT = 80;
@@ -55,15 +55,16 @@ interface Output {
 
 export function createTerminal(argv: readonly string[], { stdout, stderr, env }: Output = process): Terminal {
   const interactive = stderr.isTTY && env['TERM'] !== 'dumb';
-  let linesAboveStatus = 0;
+  let shownAbove: readonly string[] = [];
   let hasStatus = false;
   const status: Terminal['status'] = (line, above = []) => {
     if (!interactive) return;
-    const columns = columnsOf(stderr) - 1;
+    const columns = columnsOf(stderr);
+    const erased = (CURSOR_UP + ERASE_LINE).repeat(rowsOf(shownAbove, { columns }));
+    const replaced = above === shownAbove ? '' : erased + above.map((text) => `${text}\n`).join('');
     // A wrapped line would not be erased, so leave room for the echo of Ctrl-C.
-    const lines = [...above.map((text) => text.slice(0, columns)), (line ?? '').slice(0, columns - '^C'.length)];
-    stderr.write(`\r${ERASE_LINE}${(CURSOR_UP + ERASE_LINE).repeat(linesAboveStatus)}${lines.join('\n')}`);
-    linesAboveStatus = above.length;
+    stderr.write(`\r${ERASE_LINE}${replaced}${(line ?? '').slice(0, columns - 1 - '^C'.length)}`);
+    shownAbove = above;
     hasStatus = line !== null;
   };
   const write = (stream: OutputStream, text: string): void => {

@@ -10,6 +10,8 @@ export interface FakeTerminal {
   readonly resize: (size: WindowSize) => void;
   /** Returns the output since the screen was last cleared. */
   readonly screen: () => string;
+  /** Returns the lines that are shown above the status line. */
+  readonly aboveStatus: () => string;
   /** Waits until the screen matches. */
   readonly waitForText: (expected: string | RegExp) => Promise<void>;
   /** Returns how many times the screen was cleared. */
@@ -19,6 +21,7 @@ export interface FakeTerminal {
 
 export function createFakeTerminal(): FakeTerminal {
   let text = '';
+  let aboveStatus = '';
   let clears = 0;
   let press: ((key: string) => void) | null = null;
   let size: WindowSize | null = null;
@@ -42,7 +45,9 @@ export function createFakeTerminal(): FakeTerminal {
     note: (line) => {
       text += `${line}\n`;
     },
-    status: () => undefined,
+    status: (_line, lines = []) => {
+      aboveStatus = lines.join('\n');
+    },
     clear: () => {
       clears += 1;
       text = '';
@@ -65,6 +70,7 @@ export function createFakeTerminal(): FakeTerminal {
       notifyResize();
     },
     screen: () => text,
+    aboveStatus: () => aboveStatus,
     clearCount: () => clears,
     waitForText: (expected) => expect.poll(() => text, { interval: 10 }).toMatch(expected),
     isListening: () => press !== null,

@@ -25,7 +25,7 @@ import { addDiagnoses } from '../actions/add-diagnoses.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { createChangeReporter } from './change-reporter.ts';
+import { createLiveReport } from './live-report.ts';
 import { isUrgent, type WatchContext } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
 import { createWatchScreen, message, type WatchScreen } from './watch-screen.ts';
@@ -62,9 +62,7 @@ export async function openWatchSession(
   const { options, poll, limits, host, watch } = watchOptions;
   const file = task.submission;
   const previousVerdicts = new Map<string, Verdict | 'not-written'>();
-  let lastLoaded: TaskResult | undefined;
   const recordVerdicts = (result: TaskResult | undefined): void => {
-    if (result && !result.problem) lastLoaded = result;
     for (const test of result?.tests ?? [])
       if (isConclusive(test)) previousVerdicts.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
   };
@@ -72,11 +70,10 @@ export async function openWatchSession(
   const runner = openRunner({
     root,
     tasks: [task],
-    options,
+    options: { ...options, explainsOneStep: true },
     toolkit,
     ...(limits && { limits }),
     ...(host && { host }),
-    ...(hasKeys && { lastResults: () => lastLoaded?.tests ?? [] }),
   });
   const diagnosisWorker = host ? undefined : createDiagnosisWorker(toolkit.diagnosis, root);
   const watchPath = (path: string, kind: 'saved' | 'dependency-changed'): Promise<FileWatch> =>
@@ -123,25 +120,26 @@ export async function openWatchSession(
       inbox.drop((one) => one.kind === 'saved');
       const [text, hashes] = await Promise.all([read(), hashSubmissions([task])]);
       const preloadTimer = setTimeout(() => void runner.preload().catch(() => undefined), LONG_RUN_MS);
-      const prepareDiagnosis = diagnosisWorker?.listener();
+      const prepareDiagnosis = diagnosisWorker?.listener([task]);
       const running = inbox.runUntil(isUrgent, (signal) =>
         runner.grade({
           signal,
-          onPreview: (one, line) => reporter.onPreview(one, line),
+          onCounterexample: (partial) => live.early?.offer(partial),
           onTest: (one, line) => {
-            reporter.onTest(one, line);
+            live.onTest(line);
             prepareDiagnosis?.(one, line);
           },
         }),
       );
       // Compute the diff while the child processes are already running.
       const trigger = triggerOf(kind, text);
-      const reporter = createChangeReporter(
+      const live = createLiveReport(
         { session, hasKeys },
-        { task, previous: lastLoaded, previousVerdicts, trigger, onChange: () => (isOutdated = true) },
+        { task, previousVerdicts, trigger, hashes, worker: diagnosisWorker, onReplace: () => (isOutdated = true) },
       );
       const result = await running;
       clearTimeout(preloadTimer);
+      await live.early?.finish(result);
       if (result.interrupted) return terminal.status(null);
       last = await withPlaceInLesson(session, await addDiagnoses(session, result, diagnosisWorker), hashes);
       terminal.status(null);

@@ -71,6 +71,8 @@ export function findTypeErrors(path: string, environment = diskEnvironment()): r
   try {
     return checkFile(path, environment);
   } catch {
+    // A file may have been left partly bound.
+    parsedFiles.clear();
     return [];
   }
 }
@@ -149,11 +151,23 @@ function trimHost(host: ts.CompilerHost, path: string, contractPath: string): ts
   };
   return {
     ...host,
+    jsDocParsingMode: ts.JSDocParsingMode.ParseForTypeErrors,
     getSourceFile: (file, target) => {
       const text = textOf(file);
-      return text === undefined ? undefined : ts.createSourceFile(file, text, target);
+      return text === undefined ? undefined : parseOnce(file, text, target);
     },
   };
+}
+
+/** Parsing and binding the library and the harness take most of a check's time, and they rarely change. */
+const parsedFiles = new Map<string, ts.SourceFile>();
+
+function parseOnce(file: string, text: string, options: ts.ScriptTarget | ts.CreateSourceFileOptions): ts.SourceFile {
+  const known = parsedFiles.get(file);
+  if (known?.text === text) return known;
+  const parsed = ts.createSourceFile(file, text, options);
+  parsedFiles.set(file, parsed);
+  return parsed;
 }
 
 function reportableMessage(

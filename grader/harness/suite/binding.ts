@@ -88,6 +88,8 @@ export interface SuiteOptions {
   readonly untilFailure?: true;
   /** Skips the search for the faulty function. */
   readonly withoutCauses?: true;
+  /** Explains the current step's failure as early as possible, and no later step's. Verdicts are the same. */
+  readonly explainsOneStep?: true;
   /** Skips only the search for the faulty lines. */
   readonly withoutLines?: true;
   /** Skips the key events and shortens long traces, because no report will show a failing run. */

@@ -108,9 +108,11 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
       done++;
       if (hasFailed(run)) {
-        const shrunk = session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
-        if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
         const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
+        const isDiscarded = !run.error && session.triage.willBeRetried(culprits);
+        const shrunk =
+          !isDiscarded && session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
+        if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
         session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
         const shown = await simulation.withOutput(shrunk ?? run);
         await failWithRun(session, shrunk ? run : shown, shrunk && shown, {

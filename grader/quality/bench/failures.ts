@@ -1,47 +1,81 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { mutantName } from '../../authoring/mutant.ts';
-import { readAllMutants } from '../../authoring/mutant-files.ts';
-import { mutateDesign } from '../../authoring/mutate-design.ts';
+import { writeFileSync, readFileSync, rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Task } from '../../results/model.ts';
-import { REFERENCE } from '../../workbook/designs-in.ts';
 import { discover } from '../../workbook/discover.ts';
-import { referenceIn } from '../../workbook/reference-in.ts';
-import { gradeCommand, measureCommand, solvedWorkbook, type Cost } from './measure-command.ts';
+import { sampleMistakes } from '../proof/faulty-programs.ts';
+import { describeDistribution } from './distribution.ts';
+import { startInTerminal } from './in-terminal.ts';
+import { bareVitest, measureCommand, solvedWorkbook } from './measure-command.ts';
 
 /*
- * Measures the wall time and CPU time of grading mutants, relative to the reference that they are made from. Run it with
- * `npm run proof -- speed failures`, or with other task ids as the arguments of the bundle that this command leaves.
+ * Times one catalogued mistake of each task, in the checkpoint of its step. Run it on Linux with
+ * `npm run proof -- speed failures`, or with task ids as the arguments of the bundle that this command leaves.
  */
 
-const DEFAULT_TASKS = ['task-03-commitment', 'task-14-multi-paxos', 'membership', 'whole-raft'];
-const MUTANTS_PER_TASK = 3;
+/** Only a screen with the explanation has this heading. */
+const EXPLAINED = /Step \d+ of \d+/;
+const GRADED = /graded in/;
+/** A learner reads the failure before saving again. Meanwhile the next process starts. */
+const PAUSE_MS = 3000;
 
-async function measureTask(root: string, { id, submission }: Task): Promise<void> {
-  const grade = (code: string, exitCode: number): Promise<Cost> => {
-    writeFileSync(submission, code);
-    return measureCommand({ ...gradeCommand(root, id, '--no-cache'), exitCode });
-  };
-  const reference = referenceIn(root, id) ?? '';
-  const mutants = (await readAllMutants(root, id)).filter(({ design = REFERENCE }) => design === REFERENCE);
-  const evenlySpaced = mutants.filter((_, i) => (i * MUTANTS_PER_TASK) % mutants.length < MUTANTS_PER_TASK);
-  for (const mutant of evenlySpaced) {
-    const mutated = await mutateDesign(root, reference, mutant);
-    if ('problem' in mutated) throw new Error(`${id}: ${mutated.problem}.`);
-    const failing = await grade(mutated.code, 1);
-    // Each mutant has a baseline of its own, because the machine's load changes.
-    const passing = await grade(readFileSync(reference, 'utf8'), 0);
-    const compare = (key: 'ms' | 'cpuMs'): string =>
-      `${(failing[key] / 1000).toFixed(2).padStart(6)} s, ratio ${(failing[key] / passing[key]).toFixed(2)}`;
-    console.log(`${id.padEnd(20)} wall ${compare('ms')}   CPU ${compare('cpuMs')}   ${mutantName(mutant)}`);
-  }
+type Figures = Readonly<Record<string, number>>;
+
+async function timeGrading(
+  root: string,
+  { id, submission }: Task,
+  code: string,
+  pattern: RegExp,
+): Promise<{ shownMs: number; ms: number; mb: number }> {
+  writeFileSync(submission, code);
+  const startedAt = performance.now();
+  const command = startInTerminal(root, id);
+  const [shownAt, { atMs, mb }] = await Promise.all([command.timeOf(pattern), command.ended]);
+  return { shownMs: shownAt - startedAt, ms: atMs - startedAt, mb };
 }
 
-const solved = await solvedWorkbook();
+async function timeSave(root: string, { id, submission }: Task, code: string): Promise<number> {
+  writeFileSync(submission, code);
+  const command = startInTerminal(root, `watch ${id}`);
+  await command.timeOf(GRADED);
+  await sleep(PAUSE_MS);
+  const savedAt = performance.now();
+  writeFileSync(submission, `${code}\n// saved\n`);
+  const shownAt = await command.timeOf(EXPLAINED);
+  command.type('q');
+  await command.ended;
+  return shownAt - savedAt;
+}
+
+/** Each file has baselines of its own, because the machine's load changes. */
+async function measureMistake(root: string, task: Task, code: string): Promise<Figures> {
+  const reference = readFileSync(task.submission, 'utf8');
+  const saveMs = await timeSave(root, task, code);
+  const vitest = await measureCommand(bareVitest(root));
+  const faulty = await timeGrading(root, task, code, EXPLAINED);
+  const passing = await timeGrading(root, task, reference, /20 of 20 points/);
+  return {
+    'save to explanation, s': saveMs / 1000,
+    'save to explanation / empty vitest run': saveMs / vitest.ms,
+    'grade to explanation / passing grading': faulty.shownMs / passing.ms,
+    'faulty grading / passing grading': faulty.ms / passing.ms,
+    'passing grading / empty vitest run': passing.ms / vitest.ms,
+    'faulty grading, MB': faulty.mb,
+    'passing grading, MB': passing.mb,
+  };
+}
+
+const root = await solvedWorkbook();
 try {
-  // The first start compiles the grader.
-  await measureCommand(gradeCommand(solved));
-  const ids = process.argv.length > 2 ? process.argv.slice(2) : DEFAULT_TASKS;
-  for (const task of (await discover(solved)).tasks) if (ids.includes(task.id)) await measureTask(solved, task);
+  const ids = process.argv.slice(2);
+  const rows: Figures[] = [];
+  for (const task of (await discover(root)).tasks.filter(({ id }) => ids.length === 0 || ids.includes(id)))
+    for (const { code, mistakes } of await sampleMistakes({ root, task }, 1)) {
+      const figures = await measureMistake(root, task, code);
+      rows.push(figures);
+      console.log(mistakes.join().padEnd(28), ...Object.values(figures).map((value) => value.toFixed(2).padStart(7)));
+    }
+  for (const name of Object.keys(rows[0] ?? {}))
+    console.log(name.padEnd(40), describeDistribution(rows.map((row) => row[name] ?? NaN)));
 } finally {
-  rmSync(solved, { recursive: true, force: true });
+  rmSync(root, { recursive: true, force: true });
 }

@@ -68,7 +68,7 @@ export function measureCommand({ cwd, file, args, exitCode = 0, hasOneCore }: Co
 }
 
 /** Returns the resident memory of a process and its descendants, or 0 if /proc can't be read. */
-function processTreeMb(pid: number): number {
+export function processTreeMb(pid: number): number {
   try {
     const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
       readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' ').filter(Boolean).map(Number),

@@ -13,6 +13,8 @@ import { hasFirefox, openInFirefox } from '../../testing/firefox.ts';
 import { hasWebKit, openInWebKit } from '../../testing/webkit.ts';
 import { discover } from '../../workbook/discover.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
+import { sampleMistakes } from '../proof/faulty-programs.ts';
+import { describeDistribution } from './distribution.ts';
 import { bareVitest, gradeCommand, measureCommand, solvedWorkbook, type Command } from './measure-command.ts';
 
 /* Measures the site's download sizes, and its grading times in three browsers. Run `npm run proof -- speed site`. */
@@ -21,7 +23,7 @@ const ROUNDS = 3;
 /** A learner reads the result before grading again. Meanwhile the next workers start. */
 const PAUSE_MS = 2000;
 const FIRST_TASK = 'task-01-log-replication';
-const PASSING_TASKS = [
+const TIMED_TASKS = [
   FIRST_TASK,
   'task-03-commitment',
   'task-07-apply-channel',
@@ -29,11 +31,7 @@ const PASSING_TASKS = [
   'task-14-multi-paxos',
   'task-17-pbft',
 ];
-/** Edits of reference solutions that fail a table row. */
-const BUGS = [
-  [FIRST_TASK, '[peer, 0]', '[peer, 1]'],
-  ['task-03-commitment', 'termAt(quorumIndex) !== currentTerm', 'false'],
-] as const;
+const EXPLAINED = '.first-failure, .result[data-state=done]';
 
 async function bestOf(measure: (round: number) => Promise<number>): Promise<number> {
   const times: number[] = [];
@@ -130,18 +128,21 @@ try {
 
   await onTaskPage(FIRST_TASK, (_, files) => printSize('gzip: the first lesson, without scripts', files), false);
   await onTaskPage(FIRST_TASK, async (page, files) => {
-    await grade(page, referenceOf(FIRST_TASK).replace(BUGS[0][1], BUGS[0][2]));
+    await grade(page, referenceOf(FIRST_TASK).replace('[peer, 0]', '[peer, 1]'));
     printSize('gzip: up to the first diagnosis', files);
   });
   printSize('gzip: the whole site', await glob('**', { cwd: folder, absolute: true }));
 
   const vitestMs = await commandMs(bareVitest(solved));
-  for (const [id, find, replacement] of BUGS) {
-    const faulty = referenceOf(id).replace(find, replacement);
-    const ms = await onTaskPage(id, (page) => gradingMs(page, faulty, '.first-failure'));
-    printTime(`first failing example, ${id}`, ms, 'vitest run', vitestMs);
-  }
-  for (const id of PASSING_TASKS) {
+  const ratios: number[] = [];
+  for (const task of tasks.filter(({ id }) => TIMED_TASKS.includes(id)))
+    for (const { code, mistakes } of await sampleMistakes({ root: solved, task }, 1)) {
+      const ms = await onTaskPage(task.id, (page) => gradingMs(page, code, EXPLAINED));
+      printTime(`explained failure, ${mistakes.join()}`, ms, 'vitest run', vitestMs);
+      ratios.push(ms / vitestMs);
+    }
+  console.log(`explained failure / vitest run: ${describeDistribution(ratios)}`);
+  for (const id of TIMED_TASKS) {
     const ms = await onTaskPage(id, (page) => gradingMs(page, referenceOf(id), '.result[data-state=done] .solved'));
     printTime(`passing, ${id}`, ms, 'the command line', await commandMs(gradeCommand(solved, id, '--no-cache')));
   }

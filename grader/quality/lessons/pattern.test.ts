@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isRevisionStep } from '../../results/lesson-steps.ts';
+import { firstStepOf } from '../../results/lesson-steps.ts';
 import { foldsOf, isWalkthrough, withoutFolds } from '../../study/folds.ts';
 import { parseMarkdown, type Block } from '../../support/markdown.ts';
 import { shortId } from '../../workbook/task-id.ts';
@@ -38,7 +38,9 @@ describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
     expect(traps.length > 0).toBe(!WITHOUT_TRAP.includes(shortId(id)));
     const explained = folds.filter(({ summary }) => summary === 'Why this fails').map(({ step }) => step);
     expect(new Set(explained)).toEqual(new Set(traps));
-    expect(traps.filter((step) => !isRevisionStep(step, steps))).toEqual([]);
+    expect(
+      traps.filter((step) => steps[step - 1]?.functions.some((name) => firstStepOf(name, steps) === step)),
+    ).toEqual([]);
     for (const [i, { example }] of steps.entries())
       if (example !== undefined) expect(tests.find(({ name }) => name === example)?.step).toBe(i + 1);
   });

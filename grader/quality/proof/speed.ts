@@ -21,7 +21,7 @@ export const benchmarks: readonly Benchmark[] = [
   },
   {
     name: 'failures',
-    description: 'Wall time and CPU time of grading mutants, against their reference',
+    description: 'The time until a mistake is explained, after `grade` and after a save, and of its whole grading',
   },
   {
     name: 'kernel',

@@ -110,7 +110,7 @@ function paginate(blocks: readonly Block[], size: WindowSize): readonly (readonl
 }
 
 /** Counts the terminal's rows, of which a long line takes several. */
-function rowsOf(lines: readonly string[], { columns }: WindowSize): number {
+export function rowsOf(lines: readonly string[], { columns }: Pick<WindowSize, 'columns'>): number {
   return lines.reduce(
     (rows, line) => rows + Math.max(1, Math.ceil(widthOf(stripVTControlCharacters(line)) / columns)),
     0,

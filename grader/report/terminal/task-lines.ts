@@ -56,11 +56,11 @@ export function typeErrorLines(text: string, { width, paint }: ReportOptions): r
 }
 
 export function titleLine(
-  { id, title, tests, points, isComplete, isCached }: TaskView,
+  { id, title, tests, points, isComplete, isCached, isPartial }: TaskView,
   { width, paint }: ReportOptions,
 ): string {
   const left = `${id} ${title}${isCached ? ' (cached)' : ''}`;
-  const totals = `${tests}, ${points}`;
+  const totals = isPartial ? 'counting the points…' : `${tests}, ${points}`;
   const right = isCached && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
   const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
   return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { plain } from './paint.ts';
-import { debugLines, watchFooterLines, keyLines, verdictChangeLines, triggerLine } from './watch-lines.ts';
+import { debugLines, watchFooterLines, keyLines, triggerLine, newPassLines } from './watch-lines.ts';
 
 const options = { root: '/w', width: 100, paint: plain };
 const [commitment, , , , election] = everyOutcome.tasks as [TaskResult, TaskResult, TaskResult, TaskResult, TaskResult];
@@ -60,13 +60,11 @@ test('reports fixed, broken and newly passing tests both live and in the footer'
     test('new', 'pass'),
     test('newly wrong', 'fail'),
   ];
-  expect(tests.flatMap((one) => verdictChangeLines(previous, one.name, one, options))).toEqual([
+  const passed = tests.filter(({ verdict }) => verdict === 'pass');
+  expect(passed.flatMap(({ name }) => newPassLines(previous.get(name), name, options))).toEqual([
     '  ✓ fixed: a',
-    '  ✗ broken: b',
-    '  ✗ still fails: c',
     '  ✓ fixed: g',
     '  ✓ passes: new',
-    '  ✗ fails: newly wrong',
   ]);
   const footer = { result: { ...commitment, tests }, whyPolled: null };
   expect(watchFooterLines({ ...footer, before: previous }, options)).toEqual([

@@ -51,30 +51,28 @@ export function isConclusive({ verdict }: Pick<TestResult, 'verdict'>): boolean 
   return verdict !== 'not-run' && verdict !== 'grader-error';
 }
 
-/** A change in a test's verdict. `passes` and `fails` apply to tests of previously unwritten code. */
-type VerdictChange = 'fixed' | 'passes' | 'broken' | 'fails' | 'still fails';
-type TestOutcome = Pick<TestResult, 'title' | 'verdict' | 'failure'>;
+/** A change in a test's verdict. `passes` applies to tests of previously unwritten code. */
+type VerdictChange = 'fixed' | 'passes' | 'broken';
+type TestOutcome = Pick<TestResult, 'verdict' | 'failure'>;
 
 /** Classifies a verdict against the previous one. Returns null if there is nothing to report. */
 function classifyChange(before: Verdict | 'not-written' | undefined, test: TestOutcome): VerdictChange | null {
   if (before === undefined || !isConclusive(test) || isNotWritten(test)) return null;
-  if (before === 'not-written') return test.verdict === 'pass' ? 'passes' : 'fails';
+  if (before === 'not-written') return test.verdict === 'pass' ? 'passes' : null;
   if (test.verdict === 'pass') return before === 'pass' ? null : 'fixed';
-  return before === 'pass' ? 'broken' : 'still fails';
+  return before === 'pass' ? 'broken' : null;
 }
 
-/** Formats a live update for a finished test. Returns no lines for a test that still passes. */
-export function verdictChangeLines(
-  before: KnownVerdicts,
-  test: string,
-  outcome: TestOutcome,
+/** Formats a live update for a test that has passed. Returns no lines if it passed `before`, or never ran. */
+export function newPassLines(
+  before: Verdict | 'not-written' | undefined,
+  title: string,
   { width, paint }: ReportOptions,
 ): readonly string[] {
-  const change = classifyChange(before.get(test), outcome);
+  const change = classifyChange(before, { verdict: 'pass' });
   if (change === null) return [];
-  const mark = change === 'fixed' || change === 'passes' ? paint.good('✓') : paint.bad('✗');
-  return wrap(`${change}: ${escapeText(outcome.title ?? test)}`, width - 4).map(
-    (line, i) => `  ${i === 0 ? mark : ' '} ${line}`,
+  return wrap(`${change}: ${escapeText(title)}`, width - 4).map(
+    (line, i) => `  ${i === 0 ? paint.good('✓') : ' '} ${line}`,
   );
 }
 

@@ -55,6 +55,8 @@ export interface TaskView {
   readonly percent: number;
   readonly isComplete: boolean;
   readonly isCached: boolean;
+  /** Whether tests are still running, so that the totals are unknown. */
+  readonly isPartial: boolean;
   readonly isReference: boolean;
   /** What remains untested although every test of this edition passes, or empty. */
   readonly withheldNotice: string;
@@ -181,6 +183,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     points: isUngraded(task) ? NO_SCORE : pointsOf(task),
     percent: maxPoints === 0 ? 0 : Math.round((100 * points) / maxPoints),
     isComplete: points === maxPoints,
+    isPartial: task.isPartial === true,
     isCached: task.cached === true,
     isReference: task.reference === true,
     withheldNotice: withheldNotice(task),

@@ -171,3 +171,14 @@ test('replaces only the part in which a hang was located', () => {
   expect(begin(hangsAt(`/${first}.ts`))).toEqual([second]);
   expect(verdicts(hangsAt('/part.ts'))).toEqual(['timeout', 'not-run']);
 });
+
+test('retries a failing table only if its test has also run a cluster', () => {
+  const isFinal = (reach: Record<string, number>): boolean => {
+    const ledger = ledgerOf('a');
+    begin(ledger);
+    const failure = { summary: '', rows: [{ name: 'a row' }] };
+    const line = { kind: 'end', test: 'a', verdict: 'fail', runs: 1, events: 1, reach, failure } as const;
+    return ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line });
+  };
+  expect([isFinal({}), isFinal({ rows: 3 }), isFinal({ 'elections won': 1 })]).toEqual([true, true, false]);
+});

@@ -10,6 +10,7 @@ import type { ManifestTest, ReplacedPart, TaskManifest, TestResult, Verdict } fr
 import type { JobSuite, JobUnit, UnitLine } from '../job.ts';
 import type { ChildExit } from '../backend.ts';
 import type { Limits } from '../limits.ts';
+import { isOwnFailure } from '../own-failure.ts';
 import { EarlierParts } from './earlier-parts.ts';
 
 /**
@@ -37,6 +38,8 @@ export interface TestLedger {
   /** Assigns this verdict to all tests that have none. */
   readonly giveUp: (verdict: 'not-run' | 'grader-error', summary?: string) => void;
   readonly pending: () => readonly JobSuite[];
+  /** The tests without a result, including those that wait for a retry. */
+  readonly unfinished: () => readonly ManifestTest[];
   /** Whether a child died while searching for the faulty function. */
   readonly diedInCauseSearch: () => boolean;
   /**
@@ -115,7 +118,7 @@ export function createLedger(
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
     if (line.verdict === 'pass') earlierParts.recordPass(line.test);
-    else if (scheduleRetry(entry, line.verdict, line.failure)) return false;
+    else if (!isOwnFailure(task, line) && scheduleRetry(entry, line.verdict, line.failure)) return false;
     entry.result = {
       ...entry.test,
       verdict: line.verdict,
@@ -222,6 +225,7 @@ export function createLedger(
     finish,
     giveUp,
     pending,
+    unfinished: () => unsettled().map(({ test }) => test),
     diedInCauseSearch: () => diedInCauseSearch,
     retryTiming: () => (earlierParts.isOutdated ? 'at once' : earlierParts.hasRetries ? 'later' : undefined),
     replacedParts: () => earlierParts.replacedParts,

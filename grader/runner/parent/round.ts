@@ -1,6 +1,7 @@
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { SLOW_START } from '../../harness/suite/termination.ts';
-import type { Task, TaskResult } from '../../results/model.ts';
+import { firstOpenStep } from '../../results/current-step.ts';
+import type { Task, TaskResult, RunResult } from '../../results/model.ts';
 import type { ChildLine, Job } from '../job.ts';
 import type { SuiteProcess, ChildExit } from '../backend.ts';
 import type { TestLedger } from './ledger.ts';
@@ -29,8 +30,8 @@ export interface RunListener {
   /** Stops the run, which then returns partial results. */
   readonly signal?: AbortSignal;
   readonly onTest?: (task: Task, line: TestLine) => void;
-  /** Called with the early verdict of a test that failed last time. The test is also reported through `onTest`. */
-  readonly onPreview?: (task: Task, line: TestLine) => void;
+  /** Called once per task, if its counterexample is known while other tests are still running. */
+  readonly onCounterexample?: (partial: RunResult) => void;
   /**
    * Called when a task's last test reports its verdict. Tasks that end otherwise, such as by a crash, appear only in
    * the final result.
@@ -244,6 +245,7 @@ function withPendingTests(job: Job, units: readonly Unit[]): Job {
         // The learner's solutions to earlier tasks that these tests should use.
         own: ledger?.begin(unit.own) ?? {},
         suites: ledger?.pending() ?? [],
+        openStep: firstOpenStep({ steps: unit.steps, tests: ledger?.results() ?? [] }),
         ...(ledger?.diedInCauseSearch() && { withoutCauses: true }),
       };
     }),

@@ -1,13 +1,14 @@
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
 import { shortenTexts } from '../../harness/suite/shorten-texts.ts';
-import { caseLogsFor, TABLE_SUITE, type CaseLogs } from './case-logs.ts';
+import { caseLogFor, RunningCaseLog } from './case-logs.ts';
 import { loadersOf } from '../compile/import-compiled.ts';
 import type { Job, JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { locateSuiteError } from './suite-error.ts';
 import '../../protocols/index.ts';
 import { nameOfTest } from '../../results/test-title.ts';
+import { TABLE_SUITE } from './test-order.ts';
 
 /** Registers a test with the test runner. */
 export type RegisterTest = SuiteBinding['register'];
@@ -63,7 +64,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
   const hosts = sandboxes?.forUnit(unit, (kind) =>
     kind === 'heartbeat' ? sendHeartbeat(environment) : send({ kind, unit: unitIndex }),
   );
-  const logs = caseLogsFor(job, unit);
+  const cases = caseLogFor(job, unit, suiteName);
   const writeTestLine = (line: TestLine): void => {
     const error = 'verdict' in line && line.verdict === 'grader-error' ? line.failure : undefined;
     // An author needs the whole message of a faulty suite.
@@ -72,17 +73,19 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
       : shortenTexts(line);
     send({ kind: 'test', unit: unitIndex, suite: suiteName, line: sent });
   };
-  let pendingTests = suite.tests.length;
-  /** The parent stops this process at the last `end` line, so that line waits for the search for the faulty lines. */
+  /** An `end` line can make the parent show the failure or stop this process, so it waits for the search for the faulty lines. */
   let deferredEnd: TestLine | undefined;
   const runTest = async (body: () => Promise<void>): Promise<void> => {
     if (failedUnits.has(unitIndex)) return;
+    // A table's unhandled rejections are reported late, and must not be blamed on this test.
+    await new Promise((resolve) => setImmediate(resolve));
     // The verdict is reported through `emit`, so the rejection can be ignored.
     await body().catch(() => undefined);
-    if (!deferredEnd || !logs) return;
+    if (!deferredEnd || !cases) return;
     // A failure is still useful without its lines.
-    await reportFaultyLines(context, unit, binding, logs).catch(() => undefined);
+    await reportFaultyLines(context, unit, binding, cases).catch(() => undefined);
     writeTestLine(deferredEnd);
+    deferredEnd = undefined;
   };
   const binding: SuiteBinding = {
     task: unit.task,
@@ -94,7 +97,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     register: (test, body, warmUp) => {
       send({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
       if (suite.tests.includes(test)) register(test, () => runTest(body), warmUp);
-      else logs?.noteSkippedTest(suiteName, body);
+      else if (suiteName === TABLE_SUITE) cases?.noteSkippedTable(body);
     },
     nameOf: (key) =>
       nameOfTest(
@@ -107,8 +110,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
       if (line.kind === 'alive' && !isProgressDue()) return;
       if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.beginTest();
       if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
-      const isLast = line.kind === 'end' && --pendingTests === 0 && suite === unit.suites.at(-1);
-      if (!isLast || !logs?.hasFailure || job.options.withoutLines) return writeTestLine(line);
+      if (line.kind !== 'end' || !cases?.recordEnd(line) || job.options.withoutLines) return writeTestLine(line);
       deferredEnd = line;
       writeTestLine({ ...line, kind: 'ended' });
     },
@@ -123,7 +125,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     },
     ...loadersOf({ references: job.references, own: unit.own }, importModule),
     ...hosts,
-    ...(logs && { cases: logs.forSuite(suiteName) }),
+    ...(cases && { cases }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
   return binding;
@@ -133,17 +135,21 @@ async function reportFaultyLines(
   { unitIndex, environment }: UnitContext,
   unit: JobUnit,
   binding: SuiteBinding,
-  logs: CaseLogs,
+  cases: RunningCaseLog,
 ): Promise<void> {
   const { send, sandboxes, importSuite } = environment;
   // Imported lazily, so that passing runs don't load the parser.
   const { searchLines } = await import('./line-search.ts');
+  await cases.addSkippedTables(() => importSuite(unitIndex, TABLE_SUITE));
   await searchLines({
     binding,
     environment,
-    logs: await logs.complete(() => importSuite(unitIndex, TABLE_SUITE)),
+    cases,
     url: unit.submission,
     openSandbox: sandboxes && ((code) => sandboxes.forInstrumented(unit, code, () => sendHeartbeat(environment))),
-    onFindings: (test, findings) => send({ kind: 'located', unit: unitIndex, test, findings: shortenTexts(findings) }),
+    onFindings: (test, findings) => {
+      cases.recordFindings(findings);
+      send({ kind: 'located', unit: unitIndex, test, findings: shortenTexts(findings) });
+    },
   });
 }

@@ -1,73 +1,112 @@
-import type { CaseLog } from '../../harness/localize/lines/case-log.ts';
+import { type Priority, simplestFailure } from '../../harness/localize/counterexamples.ts';
+import type { LineFindings } from '../../harness/localize/findings.ts';
+import type { CaseLog, LoggedRow, FailedTest, LoggedRun } from '../../harness/localize/lines/case-log.ts';
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
+import type { TestLine } from '../../harness/suite/outcome.ts';
+import { hasCheckpoints, firstOpenStep, type EndedTest } from '../../results/current-step.ts';
 import { priorityOf } from '../../results/lesson-steps.ts';
-import type { Job, JobUnit } from '../job.ts';
+import type { ManifestTest } from '../../results/model.ts';
+import { isSettled } from '../../results/settled-failure.ts';
+import type { JobUnit, Job } from '../job.ts';
+import { isOwnFailure } from '../own-failure.ts';
+import type { CollectedTest } from './test-order.ts';
 
-/** The suite that has a task's table tests. */
-export const TABLE_SUITE = 'unit';
+/** This suite has its own log, so that results don't depend on whether a second core gives it its own process. */
+const SEPARATE_SUITE = 'exhaustive';
 
-/** The test cases of one submission, for choosing its counterexample and searching for its faulty lines. */
-export class CaseLogs {
-  readonly unit: JobUnit;
-  readonly #main = this.#emptyLog();
-  /** Separate, so that results don't depend on whether a second core gives the exhaustive suite its own process. */
-  readonly #exhaustive: CaseLog = { ...this.#emptyLog(), isPartial: true };
-  readonly #skippedTables: (() => Promise<void>)[] = [];
+/** Follows a submission's tests in this process, and decides when to search for its faulty lines. */
+export class RunningCaseLog implements CaseLog {
+  readonly rows: LoggedRow[] = [];
+  readonly failedTests: FailedTest[] = [];
+  readonly passedRuns: LoggedRun[] = [];
+  readonly isPartial: boolean;
+  readonly #unit: JobUnit;
+  readonly #explainsLaterSteps: boolean;
+  readonly #searchesEarly: boolean;
+  readonly #ended: EndedTest[] = [];
+  readonly #skippedTables: CollectedTest['body'][] = [];
+  #pending: readonly ManifestTest[];
+  /** The last search for faulty lines, with the number of passing cases that it could try its repairs on. */
+  #search: { readonly test: FailedTest; readonly caseCount: number; hasRepair?: boolean } | undefined;
 
-  constructor(unit: JobUnit) {
-    this.unit = unit;
+  constructor(unit: JobUnit, { explainsOneStep }: SuiteOptions, isPartial: boolean) {
+    this.#unit = unit;
+    this.isPartial = isPartial;
+    this.#searchesEarly = explainsOneStep === true;
+    // Without checkpoints, diagnosis reads the failures of all steps.
+    this.#explainsLaterSteps = !explainsOneStep || !hasCheckpoints(unit.steps);
+    const names = unit.suites.flatMap(({ name, tests }) => ((name === SEPARATE_SUITE) === isPartial ? tests : []));
+    this.#pending = unit.tests.filter(({ name }) => names.includes(name));
   }
 
-  #emptyLog(): CaseLog {
-    return {
-      rows: [],
-      failedTests: [],
-      passedRuns: [],
-      priorityOf: (name) => priorityOf(this.unit.tests.find((test) => test.name === name) ?? { name }, this.unit.steps),
-    };
+  priorityOf(name: string): Priority {
+    return priorityOf(this.#unit.tests.find((test) => test.name === name) ?? { name }, this.#unit.steps);
   }
 
-  get hasFailure(): boolean {
-    return this.#main.failedTests.length + this.#exhaustive.failedTests.length > 0;
+  needsOnlyVerdict(name: string): boolean {
+    const { steps, openStep = Infinity } = this.#unit;
+    const current = Math.min(openStep, firstOpenStep({ steps, tests: this.#ended }) ?? Infinity);
+    return !this.#explainsLaterSteps && (this.priorityOf(name).step ?? Infinity) > current;
   }
 
-  forSuite(name: string): CaseLog {
-    return name === 'exhaustive' ? this.#exhaustive : this.#main;
+  /** Saves a table test that this process was not asked to run. */
+  noteSkippedTable(body: CollectedTest['body']): void {
+    this.#skippedTables.push(body);
   }
 
-  /** Saves a test that this process was not asked to run. */
-  noteSkippedTest(suite: string, body: () => Promise<void>): void {
-    if (suite === TABLE_SUITE) this.#skippedTables.push(body);
+  /** Returns true if the counterexample's faulty lines should be searched for now. */
+  recordEnd(line: Extract<TestLine, { kind: 'end' }>): boolean {
+    const { task, steps, own } = this.#unit;
+    const test = this.#pending.find(({ name }) => name === line.test);
+    this.#pending = this.#pending.filter((other) => other !== test);
+    // Any other failure of a capstone is retried, and may then pass.
+    if (Object.keys(own).length === 0 || isOwnFailure(task, line)) this.#ended.push({ ...test, ...line });
+    const simplest = simplestFailure(task, this.failedTests);
+    if (!simplest) return false;
+    const isLast = this.#pending.length === 0;
+    const caseCount = this.rows.filter(({ hasPassed }) => hasPassed).length + this.passedRuns.length;
+    // The cases that have passed since an early search may refute its repair.
+    const isDue =
+      this.#search?.test === simplest
+        ? isLast && this.#search.hasRepair === true && this.#search.caseCount < caseCount
+        : isLast || (this.#searchesEarly && isSettled(task, steps, this.failedTests, this.#pending));
+    if (isDue) this.#search = { test: simplest, caseCount };
+    return isDue;
   }
 
-  /**
-   * Returns the logs that have failures. If some of the table tests were not selected, as in a replay, their rows
-   * are first collected from the suite that `importTables` loads.
-   */
-  async complete(importTables: () => Promise<void>): Promise<readonly CaseLog[]> {
-    const selectedCount = this.#main.failedTests.length;
-    if (selectedCount > 0) {
-      await importTables();
-      for (const body of this.#skippedTables) await body().catch(() => undefined);
-      this.#main.failedTests.length = selectedCount;
-    }
-    return [this.#main, this.#exhaustive].filter(({ failedTests }) => failedTests.length > 0);
+  recordFindings({ frame }: LineFindings): void {
+    if (this.#search) this.#search.hasRepair = frame?.passesIf !== undefined;
+  }
+
+  /** Adds the rows of unselected tables, so that a replay marks the same lines as a grading. */
+  async addSkippedTables(importTables: () => Promise<void>): Promise<void> {
+    if (this.isPartial) return;
+    const selectedCount = this.failedTests.length;
+    await importTables();
+    for (const body of this.#skippedTables.splice(0)) await body().catch(() => undefined);
+    this.failedTests.length = selectedCount;
   }
 
   /** Frees the cases, which the loaded suites would otherwise keep alive. */
   clear(): void {
-    for (const { rows, failedTests, passedRuns } of [this.#main, this.#exhaustive])
-      rows.length = failedTests.length = passedRuns.length = 0;
+    for (const list of [this.rows, this.failedTests, this.passedRuns, this.#ended]) list.length = 0;
+    this.#search = undefined;
   }
 }
 
-let current: CaseLogs | undefined;
+let current: { readonly unit: JobUnit; readonly main: RunningCaseLog; readonly separate: RunningCaseLog } | undefined;
 
-/** Returns the logs that all suites of a submission share, or undefined if failures are not explained. */
-export function caseLogsFor({ options, debug }: Job, unit: JobUnit): CaseLogs | undefined {
+/** Returns the log that a suite shares with the submission's others, or undefined if failures are not explained. */
+export function caseLogFor({ options, debug }: Job, unit: JobUnit, suite: string): RunningCaseLog | undefined {
   if (debug || options.untilFailure || options.withoutCauses || unit.withoutCauses) return undefined;
   if (current?.unit !== unit) {
-    current?.clear();
-    current = new CaseLogs(unit);
+    current?.main.clear();
+    current?.separate.clear();
+    current = {
+      unit,
+      main: new RunningCaseLog(unit, options, false),
+      separate: new RunningCaseLog(unit, options, true),
+    };
   }
-  return current;
+  return suite === SEPARATE_SUITE ? current.separate : current.main;
 }

@@ -19,7 +19,7 @@ const COMPILED_LENGTH_MAX = 512 * 1024;
 export interface LineSearch {
   readonly binding: SuiteBinding;
   readonly environment: SuiteEnvironment;
-  readonly logs: readonly CaseLog[];
+  readonly cases: CaseLog;
   /** The URL of the compiled submission. */
   readonly url: string;
   /** In isolated grading, starts a sandbox for the instrumented code. */
@@ -27,33 +27,30 @@ export interface LineSearch {
   readonly onFindings: (test: string, findings: LineFindings) => void;
 }
 
-/** Instruments a submission and reports the faulty lines of each log's simplest failure. */
+/** Instruments a submission and reports the faulty lines of the log's simplest failure. */
 export async function searchLines({
   binding,
   environment,
-  logs,
+  cases,
   url,
   openSandbox,
   onFindings,
 }: LineSearch): Promise<void> {
   const text = environment.readModule(url);
-  if (text.length > COMPILED_LENGTH_MAX) return;
-  const tests = logs.map(({ failedTests }) => simplestFailure(binding.task, failedTests));
-  const observed = new Map<string, LineFindings>();
+  const test = simplestFailure(binding.task, cases.failedTests);
+  if (!test || text.length > COMPILED_LENGTH_MAX) return;
+  // Two logs may be searched at once, in separate processes.
+  const stem = cases.isPartial ? `${url}.partial` : url;
   // Only type errors need these findings, and isolated grading reports none.
-  for (const test of openSandbox ? [] : tests) {
-    const findings = test && (await observeLines(test, { binding, environment, url }));
-    if (!findings) continue;
-    observed.set(test.name, findings);
-    onFindings(test.name, findings);
-  }
+  const observed = openSandbox ? undefined : await observeLines(test, { binding, environment, text, stem });
+  if (observed) onFindings(test.name, observed);
   if (!isComparableWithReference(binding.part)) return;
   const { code, probes, source } = openSandbox
     ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
     : insertProbes(withInlineSourceMap(text), 'module');
   const sandbox = openSandbox?.(code);
   const load: SuiteBinding['submission'] = () => {
-    const instrumented = `${url}.probed.mjs`;
+    const instrumented = `${stem}.probed.mjs`;
     environment.writeModule(instrumented, code);
     return environment.importModule(instrumented);
   };
@@ -66,11 +63,8 @@ export async function searchLines({
     exports: binding.exports,
   };
   try {
-    for (const [i, cases] of logs.entries()) {
-      const test = tests[i];
-      const findings = test && (await locateLines(test, cases, submission));
-      if (findings) onFindings(test.name, { ...observed.get(test.name), ...findings });
-    }
+    const findings = await locateLines(test, cases, submission);
+    if (findings) onFindings(test.name, { ...observed, ...findings });
   } finally {
     setStepObserver(undefined);
     sandbox?.close();

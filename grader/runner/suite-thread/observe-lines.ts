@@ -13,8 +13,10 @@ import type { SourceLocation } from '../../harness/cluster/code-error.ts';
 interface Submission {
   readonly binding: SuiteBinding;
   readonly environment: SuiteEnvironment;
-  /** The URL of the compiled submission. */
-  readonly url: string;
+  /** The compiled submission. */
+  readonly text: string;
+  /** The start of the instrumented copy's URL. */
+  readonly stem: string;
 }
 
 const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
@@ -25,9 +27,9 @@ const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
  */
 export async function observeLines(
   { reproduce, failure }: FailedTest,
-  { binding, environment, url }: Submission,
+  { binding, environment, text, stem }: Submission,
 ): Promise<LineFindings | undefined> {
-  const compiled = withInlineSourceMap(environment.readModule(url));
+  const compiled = withInlineSourceMap(text);
   const { code, probes, source } = insertProbes(compiled, 'module', '(id, value) => value', true);
   const replyLines = probes.map(({ line }) => (/\breply\s*\(/.test(source[line - 1] ?? '') ? line : undefined));
   const asyncCalls = probes.map(({ line }): SourceLocation | undefined => {
@@ -52,7 +54,7 @@ export async function observeLines(
     return value;
   };
   const submission: SuiteBinding['submission'] = async () => {
-    const instrumented = `${url}.observed.mjs`;
+    const instrumented = `${stem}.observed.mjs`;
     environment.writeModule(instrumented, code);
     const module = await environment.importModule(instrumented);
     (module[SET_HOOKS] as (next: typeof hook) => void)(hook);

@@ -1,7 +1,8 @@
 import { pathToFileURL } from 'node:url';
-import { startTests, type File, type VitestRunner } from '@vitest/runner';
+import { startTests, test, type VitestRunner } from '@vitest/runner';
 import { suiteFile, type ChildLine, type Job } from '../job.ts';
 import { locateSuiteError } from './suite-error.ts';
+import { type CollectedTest, inRunningOrder } from './test-order.ts';
 import { receiveJob } from './thread-job.ts';
 import { writeLine } from '../child/write-line.ts';
 
@@ -16,7 +17,7 @@ type FinalMessage = Extract<ChildLine, { kind: 'final' }>;
  * Uses vitest's runner without its server: the suites are already compiled, and most run in less time than the server
  * needs to start.
  */
-function createRunner(job: Job): VitestRunner {
+function createRunner(job: Job, tests: readonly CollectedTest[]): VitestRunner {
   return {
     config: {
       root: job.folder,
@@ -37,7 +38,9 @@ function createRunner(job: Job): VitestRunner {
       tagsFilter: undefined,
       strictTags: false,
     },
-    importFile: (path) => import(pathToFileURL(path).href) as Promise<unknown>,
+    importFile: () => {
+      for (const { name, body } of tests) test(name, body);
+    },
   };
 }
 
@@ -52,26 +55,31 @@ async function runSuites(): Promise<FinalMessage> {
   await preloadHarness().catch(() => undefined);
   process.setSourceMapsEnabled(true);
   const job = await receiveJob();
-  const runner = createRunner(job);
   const suiteLoadErrors: FinalMessage['suiteLoadErrors'][number][] = [];
-  for (const [unit, { suites }] of job.units.entries()) {
+  for (const [index, unit] of job.units.entries()) {
     // A unit is one submission with its suites. They all load before its first test, so a process that waits at that
     // test has preloaded them all.
-    const files = await startTests(
-      suites.map(({ name }) => suiteFile(job.folder, unit, name)),
-      runner,
-    );
-    for (const [i, { name }] of suites.entries()) {
-      const message = collectionError(files[i], job.folder);
-      if (message !== undefined) suiteLoadErrors.push({ unit, suite: name, message });
+    const tests: CollectedTest[] = [];
+    for (const { name } of unit.suites) {
+      try {
+        tests.push(...(await collectTests(suiteFile(job.folder, index, name))));
+      } catch (error) {
+        const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
+        suiteLoadErrors.push({ unit: index, suite: name, message: locateSuiteError(text, job.folder) });
+      }
     }
+    // A step has tests in several suites, so vitest gets them all as one file.
+    if (tests.length > 0) await startTests([unit.task], createRunner(job, inRunningOrder(tests, unit, job.options)));
   }
   return { kind: 'final', suiteLoadErrors };
 }
 
-function collectionError(file: File | undefined, folder: string): string | undefined {
-  const error = file?.result?.errors?.[0];
-  return error && locateSuiteError(error.stack ?? error.message, folder);
+async function collectTests(file: string): Promise<readonly CollectedTest[]> {
+  const { takeCollectedTests } = await import('./binding-entry.ts');
+  // Discard the tests of a suite that failed to load.
+  takeCollectedTests();
+  await import(pathToFileURL(file).href);
+  return takeCollectedTests();
 }
 
 // The harness reports stray errors from the code under test. They must not end the thread.

@@ -11,6 +11,8 @@ export interface CaseLog {
   readonly isPartial?: boolean;
   /** Returns the priority of a test's failure. */
   readonly priorityOf: (test: string) => Priority;
+  /** Whether a test only supplies points, because an earlier step is open. */
+  readonly needsOnlyVerdict?: (test: string) => boolean;
 }
 
 export interface LoggedRow {

@@ -47,6 +47,9 @@ export class FailureLocalizer {
     const failed = withCaveat(withPendingCall(thrown, host), host.caveat);
     // If the function is known to be wrongly async, a search would only mark correct lines.
     if (host.caveat?.function !== undefined) return failed;
+    const { rows, culprits } = failed.failure;
+    const isDiscarded = failed.verdict === 'fail' && !rows && this.#triage.willBeRetried(culprits);
+    if (isDiscarded || this.#triage.needsOnlyVerdict) return failed;
     const failure = { ...failed.failure, ...(await this.#findCause(failed, reproduce)) };
     const priority = binding.cases?.priorityOf(testName);
     if (isReproducible(failed) && standIns.length === 0)

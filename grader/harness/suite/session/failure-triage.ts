@@ -1,4 +1,5 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
+import { isEqual } from '../../kernel/plain.ts';
 import { mayBeSimplest, simplestFailure } from '../../localize/counterexamples.ts';
 import type { Failure } from '../outcome.ts';
 import { withCaveat } from './failed-outcome.ts';
@@ -15,13 +16,24 @@ export class FailureTriage {
     this.#state = state;
   }
 
+  /** Whether no report will explain the current test's failure. */
+  get needsOnlyVerdict(): boolean {
+    return this.#state.binding.cases?.needsOnlyVerdict?.(this.#state.testName) ?? false;
+  }
+
+  /** Whether the runner will discard a capstone's violation, and repeat the test with fewer of the learner's parts. */
+  willBeRetried(culprits: readonly string[] = []): boolean {
+    const { task, cases, own = {} } = this.#state.binding;
+    return cases !== undefined && Object.keys(own).length > 0 && !isEqual(culprits, [task]);
+  }
+
   /**
    * Whether a failing run of the current test is worth shrinking. It is if it may become the counterexample, or if it is
    * the first failing run, which diagrams and `grade play` show. Other runs are shrunk when they are replayed.
    */
   shouldShrink(isStall: boolean): boolean {
     const { untilFailure, withoutShrinking, shrinksAll, tell } = this.#state.binding.options;
-    if (untilFailure || withoutShrinking) return false;
+    if (untilFailure || withoutShrinking || this.needsOnlyVerdict) return false;
     const wantsTranscript = tell !== undefined;
     return shrinksAll === true || wantsTranscript || this.#mayBeSimplest(isStall) || this.#isFirstFailingRun();
   }
@@ -29,7 +41,7 @@ export class FailureTriage {
   /** Whether a failing run of the current test may become the counterexample, which a report describes in full. */
   mayReport(facts: Partial<Failure>): boolean {
     const { task, cases, options } = this.#state.binding;
-    if (this.#state.isRerun || options.withoutReport) return false;
+    if (this.#state.isRerun || options.withoutReport || this.needsOnlyVerdict) return false;
     if (!cases || this.shouldShrink(facts.stalledState !== undefined)) return true;
     // A run that is not shrunk gets no search for its cause, so its rank is final.
     const { failure } = withCaveat({ verdict: 'fail', failure: { summary: '', ...facts } }, this.#state.host.caveat);

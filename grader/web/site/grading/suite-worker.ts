@@ -8,6 +8,7 @@ import { bindUnit, type RegisterTest } from '../../../runner/suite-thread/bind-u
 import type { ChildLine, GateCommand, Job } from '../../../runner/job.ts';
 import { StartGate } from '../../../runner/suite-thread/start-gate.ts';
 import type { SuiteEnvironment } from '../../../runner/suite-thread/suite-environment.ts';
+import { type CollectedTest, inRunningOrder } from '../../../runner/suite-thread/test-order.ts';
 import { removeWebApis } from '../../shims/remove-web-apis.ts';
 import { HARNESS_URL, SUITE_API, suiteUrl } from './asset-names.ts';
 import { ModuleLoader } from './module-loader.ts';
@@ -37,8 +38,8 @@ const gate = new StartGate(
 );
 
 async function runJob(job: Job): Promise<void> {
-  const tests: (() => Promise<void>)[] = [];
-  const registerTest = (_name: string, body: () => Promise<void>): void => void tests.push(body);
+  const tests: CollectedTest[] = [];
+  const registerTest = (name: string, body: CollectedTest['body']): void => void tests.push({ name, body });
   const harnessUrl = loader.provide(harness);
   const environment: SuiteEnvironment = {
     send,
@@ -56,12 +57,13 @@ async function runJob(job: Job): Promise<void> {
     },
   };
   const suiteLoadErrors: { unit: number; suite: string; message: string }[] = [];
-  for (const [unit, { suites }] of job.units.entries())
-    for (const { name } of suites)
-      await environment.importSuite(unit, name).catch((error: unknown) => {
-        suiteLoadErrors.push({ unit, suite: name, message: messageOf(error) });
+  for (const [index, unit] of job.units.entries()) {
+    for (const { name } of unit.suites)
+      await environment.importSuite(index, name).catch((error: unknown) => {
+        suiteLoadErrors.push({ unit: index, suite: name, message: messageOf(error) });
       });
-  for (const test of tests) await test();
+    for (const { body } of inRunningOrder(tests.splice(0), unit, job.options)) await body();
+  }
   send({ kind: 'final', suiteLoadErrors });
 }
 

@@ -1,24 +1,21 @@
 import type { SuiteOptions } from '../../../harness/suite/binding.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
-import type { RunResult, TaskResult } from '../../../results/model.ts';
+import type { RunResult } from '../../../results/model.ts';
 import { createRunner, type Runner } from '../../../runner/runner.ts';
 import { taskOf, WORKBOOK_ROOT, type Book, type Sources } from '../book.ts';
 import { abandonOtherSources } from './compiler-client.ts';
 import { loadWorkerBackend } from './worker-backend.ts';
 
 /** The defaults of `grade <task>`. */
-const DEFAULT_OPTIONS: SuiteOptions = { seeds: null, firstSeed: 1 };
+const DEFAULT_OPTIONS: SuiteOptions = { seeds: null, firstSeed: 1, explainsOneStep: true };
 
 export interface GradingRequest {
   /** Must include the earlier tasks that a capstone uses. */
   readonly sources: Sources;
-  /** The previous result, whose failures are previewed. */
-  readonly lastResult?: TaskResult | undefined;
   /** Stops the run, which then returns partial results with `interrupted`. */
   readonly signal?: AbortSignal;
   readonly onTest?: (line: TestLine) => void;
-  /** Called with the early verdict of a test that failed last time. */
-  readonly onPreview?: (line: TestLine) => void;
+  readonly onCounterexample?: (partial: RunResult) => void;
 }
 
 /** Grades one task in web workers, one run at a time. Both functions reject if the grader can't be downloaded. */
@@ -39,7 +36,7 @@ export function openGrader(book: Book, taskId: string, options = DEFAULT_OPTIONS
     const result = queue.then(async () => {
       latest = request;
       runner ??= createRunner(
-        { root: WORKBOOK_ROOT, tasks: [task], options, lastResults: () => latest.lastResult?.tests ?? [] },
+        { root: WORKBOOK_ROOT, tasks: [task], options },
         await loadWorkerBackend({ book, task, options, currentSources: () => latest.sources }),
       );
       return use(runner);
@@ -48,16 +45,15 @@ export function openGrader(book: Book, taskId: string, options = DEFAULT_OPTIONS
     return result;
   };
   return {
-    preload: (sources) => enqueue({ ...latest, sources }, (ready) => ready.preload()),
+    preload: (sources) => enqueue({ sources }, (ready) => ready.preload()),
     grade: (request) =>
       enqueue(request, async (ready) => {
-        const { sources, signal, onTest, onPreview } = request;
+        const { signal, onTest, onCounterexample } = request;
         const result = await ready.grade({
           ...(signal && { signal }),
           onTest: (_, line) => onTest?.(line),
-          onPreview: (_, line) => onPreview?.(line),
+          ...(onCounterexample && { onCounterexample }),
         });
-        latest = { sources, lastResult: result.interrupted ? request.lastResult : result.tasks[0] };
         // Not awaited: the next run may begin while the workers are still loading.
         void ready.preload();
         return result;

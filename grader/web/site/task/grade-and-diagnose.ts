@@ -1,12 +1,18 @@
+import { needsTypeCheck } from '../../../diagnosis/needs-diagnosis.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
+import { digestOf } from '../../../harness/trace/trace.ts';
+import { withPlannedFailure, mayYetBePlanned } from '../../../progress/step-arrival.ts';
 import { withDiagrams } from '../../../report/diagram/with-diagrams.ts';
 import { isUngraded } from '../../../results/is-conclusive.ts';
-import { knownFailure } from '../../../results/known-failure.ts';
-import type { Task, TaskResult } from '../../../results/model.ts';
+import type { Task, TaskResult, TaskProgress, RunResult } from '../../../results/model.ts';
 import type { GradingRequest, TaskGrader } from '../grading/task-grader.ts';
 import { diagnoseRun, prepareDiagnosis } from '../language/client.ts';
 import type { RunStatus } from './run-status.ts';
-import { isAfterCurrentStep } from '../../../results/current-step.ts';
+
+interface RunInputs extends Required<Pick<GradingRequest, 'sources' | 'signal'>> {
+  /** The task's progress before this grading. */
+  readonly stored: TaskProgress | undefined;
+}
 
 export interface FinishedRun {
   readonly result: TaskResult;
@@ -20,25 +26,27 @@ export interface FinishedRun {
 export async function gradeAndDiagnose(
   grader: TaskGrader,
   task: Task,
-  request: GradingRequest & { readonly signal: AbortSignal },
+  { sources, signal, stored }: RunInputs,
   status: RunStatus,
 ): Promise<FinishedRun | null> {
-  const { sources, signal } = request;
   const source = sources[task.id] ?? '';
   const stopped = new Promise<null>((resolve) => signal.addEventListener('abort', () => resolve(null)));
   let isPrepared = false;
-  const onPreview = (line: TestLine): void => {
+  const onTest = (line: TestLine): void => {
     if (signal.aborted) return;
-    if (!isAfterCurrentStep(line.test, request.lastResult)) status.showFirstFailure(line);
-    if (isPrepared || !knownFailure(task, line)) return;
+    status.showProgress(line);
+    if (isPrepared || !('verdict' in line) || !needsTypeCheck([line])) return;
     isPrepared = true;
     prepareDiagnosis(task, source);
   };
-  const onTest = (line: TestLine): void => {
-    if (!signal.aborted) status.showProgress(line);
-    onPreview(line);
+  const showEarly = async (partial: RunResult): Promise<void> => {
+    for (const diagnosed of (await diagnoseRun(partial, source)).tasks) {
+      const result = withPlannedFailure(diagnosed, stored, digestOf(source));
+      if (!signal.aborted && !mayYetBePlanned(result, stored)) status.showFailure(result);
+    }
   };
-  const run = await Promise.race([stopped, grader.grade({ ...request, onTest, onPreview })]);
+  const onCounterexample = (partial: RunResult): void => void showEarly(partial);
+  const run = await Promise.race([stopped, grader.grade({ sources, signal, onTest, onCounterexample })]);
   if (!run || run.interrupted) return null;
   if (run.tasks.every(isUngraded) && run.graderError !== undefined) throw new Error(run.graderError);
   status.showDiagnosing();

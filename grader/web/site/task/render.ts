@@ -3,12 +3,14 @@ import diagnoses from '../../../../templates/report-diagnoses.html.hbs';
 import problem from '../../../../templates/report-problem.html.hbs';
 import scorecard from '../../../../templates/report-scorecard.html.hbs';
 import tests from '../../../../templates/report-tests.html.hbs';
+import explanation from '../../../../templates/site/result-explanation.html.hbs';
+import lineLink from '../../../../templates/site/result-line-link.html.hbs';
 import noResult from '../../../../templates/site/result-none.html.hbs';
 import steps from '../../../../templates/site/result-steps.html.hbs';
 import result from '../../../../templates/site/result.html.hbs';
 
-const TEMPLATES = { result, noResult, counterexample };
-const PARTIALS = { counterexample, diagnoses, problem, scorecard, steps, tests };
+const TEMPLATES = { result, noResult, explanation };
+const PARTIALS = { counterexample, diagnoses, explanation, lineLink, problem, scorecard, steps, tests };
 
 /** Replaces an element's content. The templates escape every value, so a learner's text never becomes markup. */
 export function render(parent: HTMLElement, template: keyof typeof TEMPLATES, view: object): void {

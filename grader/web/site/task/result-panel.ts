@@ -88,10 +88,12 @@ export class ResultPanel {
 
   #enter(state: 'running' | 'stopped' | 'done', announcement: string, ...run: readonly HTMLElement[]): void {
     this.#keepFocus();
+    // The learner may already be reading the failure that the result repeats.
+    const keepsPosition = state === 'done' && this.#run.querySelector('.first-failure') !== null;
     this.#run.replaceChildren(...run);
     this.#content.hidden = state === 'running';
     this.element.dataset['state'] = state;
-    this.element.scrollTop = 0;
+    if (!keepsPosition) this.element.scrollTop = 0;
     this.announcer.textContent = announcement;
   }
 
@@ -102,10 +104,11 @@ export class ResultPanel {
 
   #handleClick(event: MouseEvent): void {
     const control = (event.target as Element).closest<HTMLElement>('button, a');
-    if (!control || !this.#shown) return;
-    const { result } = this.#shown;
+    if (!control) return;
     const { line, run, watchCode, hint } = control.dataset;
     if (line !== undefined) this.#actions.goToLine(Number(line));
+    if (!this.#shown) return;
+    const { result } = this.#shown;
     if (run !== undefined)
       this.#actions.watchFailure(result.tests.findIndex((_, i) => anchorOf(result.task, i) === run));
     if (watchCode !== undefined) this.#actions.watchCode();

@@ -1,6 +1,4 @@
 import { playableTasks } from '../../../harness/protocol/registry.ts';
-import type { TestLine } from '../../../harness/suite/outcome.ts';
-import { counterexampleView, type CounterexampleView } from '../../../report/views/counterexample-view.ts';
 import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
@@ -10,7 +8,6 @@ import { failuresFirst, taskView, type TaskView, type TestView } from '../../../
 import { counterexampleOf, failedTestsOf } from '../../../results/counterexample.ts';
 import { isSolved } from '../../../results/is-conclusive.ts';
 import { isNotWritten } from '../../../results/is-not-written.ts';
-import { knownFailure } from '../../../results/known-failure.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -59,7 +56,7 @@ export interface SolvedLinks {
 
 export interface ResultContext {
   readonly task: Task;
-  readonly solved: SolvedLinks;
+  readonly solved?: SolvedLinks;
   readonly graderError?: string | undefined;
   /** Whether the lesson has a walkthrough for the step that needs work. */
   readonly hasWalkthrough?: boolean;
@@ -68,7 +65,7 @@ export interface ResultContext {
 }
 
 export function resultView(graded: TaskResult, context: ResultContext): ResultView {
-  const { task, solved, graderError, hasWalkthrough = false } = context;
+  const { task, solved = null, graderError, hasWalkthrough = false } = context;
   // The page shows one file, so its name needs no folder.
   const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
   const view = taskView(result, task.folder, sitePointers);
@@ -100,17 +97,6 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     suspicion: view.counterexample && (mistake || marks[0]) ? { mistake, line: marks[0]?.line ?? null } : null,
   };
   return { ...page, announcement: announcementOf(page) };
-}
-
-/** Describes the failure that a test event reports, while other tests are still running. Null if it reports none. */
-export function earlyFailureView(task: Task, line: TestLine): CounterexampleView | null {
-  const { id, folder, manifest } = task;
-  const failure = knownFailure(task, line);
-  const test = manifest.tests.find(({ name }) => name === line.test);
-  if (!failure || !test || !('verdict' in line)) return null;
-  const tests = [{ ...test, verdict: line.verdict, failure, runs: 0, events: 0 }];
-  const result = { task: id, title: manifest.title, file: manifest.file, tests, points: 0, maxPoints: 0 };
-  return counterexampleView(result, folder, sitePointers);
 }
 
 function offeredRun({ featuredRun, results }: TaskView, listed: readonly ListedTest[]): ResultView['run'] {

@@ -1,17 +1,18 @@
 import type { TestLine } from '../../../harness/suite/outcome.ts';
 import { describeTestProgress } from '../../../report/views/test-progress.ts';
-import type { Task } from '../../../results/model.ts';
+import type { Task, TaskResult } from '../../../results/model.ts';
 import { titleNamed } from '../../../results/test-title.ts';
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { render } from './render.ts';
-import { earlyFailureView } from './result-view.ts';
+import { resultView } from './result-view.ts';
+import { stepLinks } from './step-marks.ts';
 
 const SLOW_START_MS = 15_000;
 const SLOW_START =
   'Starting is taking longer than usual; the device or the connection may be slow. You can keep waiting, or reload the page and grade again.';
 
-/** Shows a run's progress, and its first failure as soon as there is one. */
+/** Shows a run's progress, and its explained failure as soon as that is known. */
 export class RunStatus {
   readonly element = html('div', { class: 'run-status' });
   readonly #task: Task;
@@ -24,7 +25,6 @@ export class RunStatus {
   readonly #slowStart = html('p', { role: 'status' }, SLOW_START);
   readonly #slowStartTimer = setTimeout(() => this.element.append(this.#slowStart), SLOW_START_MS);
   #currentTest: string | undefined;
-  #hasFailure = false;
 
   constructor(task: Task, stop: () => void) {
     this.#stop.addEventListener('click', stop);
@@ -44,13 +44,9 @@ export class RunStatus {
     else if (this.#currentTest) this.#activity.textContent = `${this.#currentTest}${describeTestProgress(line)}`;
   }
 
-  showFirstFailure(line: TestLine): void {
-    const failure = this.#hasFailure ? null : earlyFailureView(this.#task, line);
-    if (!failure) return;
-    this.#hasFailure = true;
+  showFailure(partial: TaskResult): void {
     const element = html('div', { class: 'first-failure' });
-    render(element, 'counterexample', { ...failure, showsSteps: true, factsFirst: true });
-    element.prepend(html('h3', {}, 'First failure'));
+    render(element, 'explanation', resultView(partial, { task: this.#task, stepLinks: stepLinks() }));
     this.element.append(element);
   }
 

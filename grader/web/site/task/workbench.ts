@@ -7,7 +7,8 @@ import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
 import { createHistoryPanel } from '../storage/history-panel.ts';
 import { createSaveStatus } from '../storage/save-status.ts';
 import { createStorageNotice } from '../storage/storage-notice.ts';
-import { openWorkspace, type Grading, type Workspace } from '../storage/workspace.ts';
+import type { Grading } from '../storage/workspace-types.ts';
+import { openWorkspace, type Workspace } from '../storage/workspace.ts';
 import { createClusterPane, type ClusterPane } from './cluster-pane.ts';
 import { createDialog } from './dialog.ts';
 import { gradeAndDiagnose } from './grade-and-diagnose.ts';
@@ -187,11 +188,11 @@ class Workbench {
     this.#panes.setResultBadge('…');
     const endGrading = this.#workspace.markGrading(this.#task.id);
     try {
-      const request = { sources: this.#sources(), lastResult: this.#shown?.result, signal: run.signal };
+      const stored = this.#workspace.progress()[this.#task.id];
+      const request = { sources: this.#sources(), stored, signal: run.signal };
       const finished = await gradeAndDiagnose(this.#grader, this.#task, request, status);
       if (run !== this.#currentRun) return;
       if (!finished) return this.#panel.stopRun(status);
-      const stored = this.#workspace.progress()[this.#task.id];
       const grading = { source, result: withPlannedFailure(finished.result, stored, digestOf(source)) };
       void this.#workspace.recordGrading(tasksOf(this.#book), grading);
       this.#show(grading, finished.graderError);

@@ -14,7 +14,7 @@ interface Submission {
 }
 
 async function grade({ task, sources, seeds }: Submission): Promise<TaskResult> {
-  const options = seeds === undefined ? undefined : { seeds, firstSeed: 1 };
+  const options = seeds === undefined ? undefined : { seeds, firstSeed: 1, explainsOneStep: true as const };
   const run = await openGrader(await loadBook(), task, options).grade({ sources });
   const [result] = (await diagnoseRun(run, sources[task] ?? '')).tasks;
   if (!result || run.graderError !== undefined) throw new Error(run.graderError);

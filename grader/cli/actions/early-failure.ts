@@ -1,0 +1,65 @@
+import type { DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
+import { failureToDiagnose } from '../../diagnosis/needs-diagnosis.ts';
+import { readProgress } from '../../progress/progress.ts';
+import { mayYetBePlanned } from '../../progress/step-arrival.ts';
+import type { ByTask } from '../../progress/task-records.ts';
+import { screenBlocks } from '../../report/terminal/screen-lines.ts';
+import { taskView } from '../../report/views/view.ts';
+import type { RunResult, TaskResult } from '../../results/model.ts';
+import type { Session } from '../session.ts';
+import type { Block } from '../../report/terminal/blocks.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+import { withPlaceInLesson } from './place-in-lesson.ts';
+
+/** Explains a grading's counterexample before its later tests and its type check have finished. */
+export interface EarlyFailure {
+  /** Shows the first result that it is given. */
+  readonly offer: (run: RunResult) => void;
+  /** Resolves when nothing remains to be shown. Call it before the final diagnosis. */
+  readonly finish: (run: RunResult) => Promise<void>;
+}
+
+export interface EarlyFailureOptions {
+  readonly worker: DiagnosisWorker | undefined;
+  /** The hashes of the graded files, if they are the learner's own. */
+  readonly hashes: ByTask<string> | undefined;
+  readonly show: (report: readonly Block[]) => void;
+}
+
+export function createEarlyFailure(session: Session, options: EarlyFailureOptions): EarlyFailure {
+  let showing: Promise<void> | undefined;
+  const offer: EarlyFailure['offer'] = (run) => {
+    // The final diagnosis reports any error.
+    showing ??= explain(session, run, options).catch(() => undefined);
+  };
+  return {
+    offer,
+    finish: async (run) => {
+      // Nothing has been offered if the last step fails, but the compiler may still be loading.
+      if (!run.interrupted && options.worker?.isWarm() === false) offer(run);
+      await showing;
+    },
+  };
+}
+
+async function explain(session: Session, run: RunResult, { worker, hashes, show }: EarlyFailureOptions): Promise<void> {
+  const { root, terminal } = session;
+  const failed = run.tasks.find(failureToDiagnose);
+  if (!failed) return;
+  const alone = { ...run, tasks: [failed] };
+  const reply = worker?.isWarm() ? await worker.diagnose(alone) : null;
+  const diagnosed =
+    reply && 'diagnosed' in reply ? reply.diagnosed : { ...run, tasks: [await diagnoseWithoutCompiler(root, failed)] };
+  const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
+  if (hashes && mayYetBePlanned(result, (await readProgress(root))[result.task])) return;
+  show(screenBlocks(taskView(result, root), reportOptions(root, terminal), true));
+}
+
+async function diagnoseWithoutCompiler(root: string, result: TaskResult): Promise<TaskResult> {
+  // Imported lazily, so that passing runs don't load them.
+  const [{ diagnoseTask }, mistakes] = await Promise.all([
+    import('../../diagnosis/diagnose-task.ts'),
+    import('../../diagnosis/load-mistakes.ts').then(({ loadMistakes }) => loadMistakes(root, [result.task])),
+  ]);
+  return diagnoseTask(result, { mistakes });
+}

@@ -1,0 +1,37 @@
+import { failedTestsOf } from '../../results/counterexample.ts';
+import { testsSoFar } from '../../results/current-step.ts';
+import { priorityOf } from '../../results/lesson-steps.ts';
+import type { RunResult, Task, TaskResult } from '../../results/model.ts';
+import { isSettled } from '../../results/settled-failure.ts';
+import type { Unit, RunListener } from './round.ts';
+
+/** Wraps a listener so that test events trigger its `onCounterexample` and `onTask`. */
+export function withTaskEvents(
+  listener: RunListener,
+  units: readonly Unit[],
+  resultSoFar: () => RunResult,
+): RunListener {
+  const { onTest, onTask, onCounterexample } = listener;
+  const settled = new Set<Task>();
+  const onEnd = (task: Task): void => {
+    const taskUnits = units.filter((unit) => unit.task === task);
+    const pending = taskUnits.flatMap(({ ledger }) => ledger.unfinished());
+    const taskResult = (run = resultSoFar()): TaskResult => run.tasks[taskUnits[0]?.index ?? 0] as TaskResult;
+    if (pending.length === 0) return onTask?.(task, taskResult());
+    if (!onCounterexample || settled.has(task)) return;
+    const { steps = [] } = task.manifest;
+    const tests = testsSoFar({ steps, tests: taskUnits.flatMap(({ ledger }) => ledger.results()) });
+    const failed = failedTestsOf({ tests }).map((test) => ({ failure: test.failure, ...priorityOf(test, steps) }));
+    if (failed.some(({ failure }) => failure.atLoad) || !isSettled(task.id, steps, failed, pending)) return;
+    settled.add(task);
+    const run = resultSoFar();
+    onCounterexample({ ...run, tasks: [{ ...taskResult(run), isPartial: true }] });
+  };
+  return {
+    ...listener,
+    onTest: (task, line) => {
+      onTest?.(task, line);
+      if (line.kind === 'end') onEnd(task);
+    },
+  };
+}

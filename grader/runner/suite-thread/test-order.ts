@@ -1,0 +1,30 @@
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
+import { priorityOf } from '../../results/lesson-steps.ts';
+import type { JobUnit } from '../job.ts';
+
+/** The suite that has a task's table tests. */
+export const TABLE_SUITE = 'unit';
+
+/** A test that a suite has registered. */
+export interface CollectedTest {
+  readonly name: string;
+  readonly body: () => Promise<void>;
+}
+
+/**
+ * Sorts tests by lesson step, so that the learner's failure is known before later steps run. A step begins with its
+ * tables and its example. A search for any failure keeps the suites' order, because their quick tables come first.
+ */
+export function inRunningOrder<Test extends Pick<CollectedTest, 'name'>>(
+  tests: readonly Test[],
+  unit: Pick<JobUnit, 'tests' | 'steps'>,
+  { untilFailure }: Pick<SuiteOptions, 'untilFailure'>,
+): readonly Test[] {
+  if (untilFailure) return tests;
+  const ranked = tests.map((test) => {
+    const listed = unit.tests.find(({ name }) => name === test.name);
+    const { step = Number.MAX_SAFE_INTEGER, isExample } = priorityOf(listed ?? test, unit.steps);
+    return { test, step, rank: listed?.suite === TABLE_SUITE ? 0 : isExample ? 1 : 2 };
+  });
+  return ranked.sort((a, b) => a.step - b.step || a.rank - b.rank).map(({ test }) => test);
+}
