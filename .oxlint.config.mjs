@@ -81,8 +81,9 @@ const harnessModules = {
   cluster: ['kernel', 'node', 'adversary', 'network', 'disk', 'fault-injection', 'trace'],
   protocol: ['kernel', 'node', 'signing', 'adversary', 'cluster', 'trace'],
   transcript: ['kernel', 'node', 'protocol', 'trace'],
+  diagram: ['kernel', 'node', 'protocol', 'trace', 'transcript'],
   explore: ['kernel', 'node', 'adversary', 'cluster', 'trace'],
-  localize: ['kernel', 'node', 'cluster', 'protocol', 'trace', 'transcript'],
+  localize: ['kernel', 'node', 'cluster', 'protocol', 'trace', 'transcript', 'diagram'],
 };
 
 /** The folders of `grader`, lowest layer first. A folder may import only from the layers before its own. */

@@ -1,5 +1,5 @@
 import type { Milliseconds } from '../harness/node/node.ts';
-import type { MessageTracker } from '../report/diagram/message-tracker.ts';
+import type { MessageTracker } from '../harness/diagram/message-tracker.ts';
 import type { MessagesInFlight } from './messages-in-flight.ts';
 
 export const DELAY_MS = 100;

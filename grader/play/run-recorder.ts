@@ -6,10 +6,10 @@ import { endingOf } from '../harness/suite/run-ending.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { formatTrigger } from '../harness/transcript/transcript.ts';
 import { diagramEndingOf } from '../report/diagram/diagram-ending.ts';
-import { DiagramBuilder } from '../report/diagram/draw-run.ts';
+import { DiagramBuilder } from '../harness/diagram/draw-run.ts';
 import { escapeDeep } from '../report/diagram/escape-deep.ts';
-import { ValueNames } from '../report/diagram/value-names.ts';
-import type { DiagramPatch } from '../results/diagram.ts';
+import { ValueNames } from '../harness/diagram/value-names.ts';
+import type { DiagramPatch } from '../harness/diagram/diagram.ts';
 import { formatEffectCount } from './offered-actions.ts';
 
 /** A message that a step has sent, and the index of its arrow. */

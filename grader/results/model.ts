@@ -8,7 +8,7 @@ import type {
   TestVerdict,
   RunTranscript,
 } from '../harness/suite/outcome.ts';
-import type { Diagram } from './diagram.ts';
+import type { Diagram } from '../harness/diagram/diagram.ts';
 
 /** The data that passes from one stage to the next: discover -> run -> report. Plain JSON throughout. */
 

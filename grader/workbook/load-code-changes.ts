@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { NamedDiagram } from '../results/diagram.ts';
+import type { NamedDiagram } from '../harness/diagram/diagram.ts';
 import { loadArchive } from './archive.ts';
 import type { CodeChange } from './code-change.ts';
 

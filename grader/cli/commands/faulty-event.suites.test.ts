@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { applyMutant, type Mutant } from '../../authoring/mutant.ts';
 import { readLastRun } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
-import type { Diagram, NamedDiagram } from '../../results/diagram.ts';
+import type { Diagram, NamedDiagram } from '../../harness/diagram/diagram.ts';
 import type { Task } from '../../results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';

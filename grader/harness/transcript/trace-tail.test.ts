@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exampleRun } from '../../testing/example-run.ts';
-import { drawRun } from '../../report/diagram/draw-run.ts';
+import { drawRun } from '../diagram/draw-run.ts';
 import { traceTail } from './trace-tail.ts';
 
 const run = exampleRun();

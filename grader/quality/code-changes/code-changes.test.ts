@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { codeDiff } from '../../authoring/code-diff.ts';
 import { loadMutant } from '../../authoring/load-mutant.ts';
-import type { Diagram, NamedDiagram } from '../../results/diagram.ts';
+import type { Diagram, NamedDiagram } from '../../harness/diagram/diagram.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
 import { discover } from '../../workbook/discover.ts';
 import { CHANGE_RUNS_PATH, CODE_CHANGES_PATH, loadChangeRuns } from '../../workbook/load-code-changes.ts';

@@ -1,7 +1,7 @@
 import type { RunEnding } from '../../harness/suite/outcome.ts';
-import type { DiagramEnding } from '../../results/diagram.ts';
-import type { DrawnRun } from './draw-run.ts';
-import type { ValueNames } from './value-names.ts';
+import type { DiagramEnding } from '../../harness/diagram/diagram.ts';
+import type { DrawnRun } from '../../harness/diagram/draw-run.ts';
+import type { ValueNames } from '../../harness/diagram/value-names.ts';
 
 /** Describes the failure that ends a drawn run, with the diagram's value names. */
 export function diagramEndingOf(

@@ -7,12 +7,12 @@ import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
 import { causeView } from '../views/cause-view.ts';
 import { faultMarkOf, type FaultMark } from '../views/fault-mark.ts';
-import type { Diagram, FaultyCall, DiagramRow } from '../../results/diagram.ts';
+import type { Diagram, FaultyCall, DiagramRow } from '../../harness/diagram/diagram.ts';
 import { diagramEndingOf } from './diagram-ending.ts';
-import { drawRun } from './draw-run.ts';
+import { drawRun } from '../../harness/diagram/draw-run.ts';
 import { escapeDeep } from './escape-deep.ts';
 import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
-import { ValueNames } from './value-names.ts';
+import { ValueNames } from '../../harness/diagram/value-names.ts';
 import '../../protocols/index.ts';
 
 type Fault = Pick<Failure, 'faultyEvent' | 'cause'>;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import type { NamedDiagram } from '../../results/diagram.ts';
+import type { NamedDiagram } from '../../harness/diagram/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
 import type { RunResult, TestResult } from '../../results/model.ts';
 import { JSX_OPTIONS } from '../../support/jsx-options.ts';

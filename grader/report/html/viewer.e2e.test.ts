@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
-import type { Diagram } from '../../results/diagram.ts';
+import type { Diagram } from '../../harness/diagram/diagram.ts';
 import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
 import { encode } from '../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';

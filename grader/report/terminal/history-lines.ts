@@ -1,4 +1,4 @@
-import type { HistoryBar, HistoryDiagram } from '../../results/history-diagram.ts';
+import type { HistoryBar, HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import type { Paint } from './paint.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 

@@ -1,5 +1,5 @@
 import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
-import type { HistoryDiagram } from '../../results/history-diagram.ts';
+import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import { isElective, shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { historyLines } from '../terminal/history-lines.ts';

@@ -1,5 +1,5 @@
 import type { Explanation, ShownOperation } from '../../harness/checkers/linearizability/explain.ts';
-import type { HistoryDiagram } from '../../results/history-diagram.ts';
+import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import { escapeText } from '../../support/escape.ts';
 
 /**

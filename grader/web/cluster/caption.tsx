@@ -1,9 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { isRawLine } from '../../report/diagram/raw-lines.ts';
-import type { DiagramIndex } from './diagram-index.ts';
-import { importanceOf, sentenceOf } from './sentence.ts';
+import { isRawLine } from '../../harness/diagram/raw-lines.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
+import { sentenceOf } from '../../harness/diagram/sentence.ts';
 import { Facts } from './values.tsx';
+import { importanceOf } from './importance.ts';
 
 /** Links the sentence to the learner's functions. */
 export interface CodeLinks {

@@ -1,7 +1,7 @@
 import { isClient } from '../../harness/node/node.ts';
 import type { MessageToken } from '../../harness/protocol/diagram-adapter.ts';
-import type { Arrow, DiagramNode } from '../../results/diagram.ts';
-import type { DiagramIndex, NodeState } from './diagram-index.ts';
+import type { Arrow, DiagramNode } from '../../harness/diagram/diagram.ts';
+import type { DiagramIndex, NodeState } from '../../harness/diagram/diagram-index.ts';
 
 /** A message that is sent over a cut link is shown for this long, in simulated milliseconds. */
 const CUT_MESSAGE_MS = 5;

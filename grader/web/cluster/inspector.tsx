@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { DiagramIndex } from './diagram-index.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import type { Frame } from './frame.ts';
 import type { Selection, SelectionMenu } from './selection.ts';
 import { Value } from './values.tsx';

@@ -1,4 +1,4 @@
-import type { DiagramIndex } from './diagram-index.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 
 /*
  * A live run follows its simulated time, and hurries while only timers run. A shrunk or hand-made run has no natural

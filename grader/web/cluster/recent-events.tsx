@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
-import type { DiagramIndex } from './diagram-index.ts';
-import { importanceOf, sentenceOf } from './sentence.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
+import { sentenceOf } from '../../harness/diagram/sentence.ts';
+import { importanceOf } from './importance.ts';
 
 const EVENTS_SHOWN_MAX = 8;
 const ROWS_SEARCHED_MAX = 400;

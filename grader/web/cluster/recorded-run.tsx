@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
-import type { Diagram } from '../../results/diagram.ts';
+import type { Diagram } from '../../harness/diagram/diagram.ts';
 import { ClusterView, type ClusterViewProps } from './cluster-view.tsx';
-import { DiagramIndex } from './diagram-index.ts';
+import { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { useChanges } from './hooks.ts';
 import { Playback } from './playback.ts';
 

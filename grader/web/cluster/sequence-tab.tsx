@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { DiagramIndex } from './diagram-index.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { eraClass } from './era-class.ts';
 import { useSize } from './hooks.ts';
 import { usePrinting } from './printing.ts';

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
-import type { DiagramIndex } from './diagram-index.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { eraClass } from './era-class.ts';
 import { SPEEDS, type Playback } from './playback.ts';
-import { sentenceOf } from './sentence.ts';
+import { sentenceOf } from '../../harness/diagram/sentence.ts';
 
 const MARKS_MAX = 40;
 const ICONS = {

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { routeArrow, routeLost, routeStub, shorten, type Point } from './arrow-route.ts';
-import type { DiagramIndex } from './diagram-index.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { TimelineMessage } from './timeline-model.ts';
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import type { DiagramRow, Partition } from '../../results/diagram.ts';
-import type { DiagramIndex } from './diagram-index.ts';
+import type { DiagramRow, Partition } from '../../harness/diagram/diagram.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { eraClass } from './era-class.ts';
 import { Cross, TimelineArrow } from './timeline-arrow.tsx';
 import type { TimelineLayout } from './timeline-layout.ts';

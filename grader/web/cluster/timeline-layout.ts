@@ -1,4 +1,4 @@
-import type { Diagram } from '../../results/diagram.ts';
+import type { Diagram } from '../../harness/diagram/diagram.ts';
 import type { Grid, Point } from './arrow-route.ts';
 
 const COLUMN = { min: 32, max: 64 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Arrow, DiagramRow } from '../../results/diagram.ts';
-import { DiagramIndex } from './diagram-index.ts';
+import type { Arrow, DiagramRow } from '../../harness/diagram/diagram.ts';
+import { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { timelineAt } from './timeline-model.ts';
 
 /** Three nodes take turns, one per row. */

@@ -1,5 +1,5 @@
-import type { Arrow } from '../../results/diagram.ts';
-import type { DiagramIndex } from './diagram-index.ts';
+import type { Arrow } from '../../harness/diagram/diagram.ts';
+import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import type { RowRange } from './timeline-layout.ts';
 
 /** An arrow that was sent more rows ago is drawn only where it arrives. */

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { DiagramRow } from '../../results/diagram.ts';
+import type { DiagramRow } from '../../harness/diagram/diagram.ts';
 import type { TimelinePartProps } from './timeline-graph.tsx';
 
 interface TimelineRowsProps extends TimelinePartProps {

@@ -3,7 +3,7 @@ import type { Cause } from '../../harness/suite/outcome.ts';
 import type { Workload } from '../../play/autopilot.ts';
 import type { InspectedObject, LiveRunSetup, RunUpdate } from '../../play/live-run.ts';
 import type { Action } from '../../play/offered-actions.ts';
-import { DiagramIndex } from '../cluster/diagram-index.ts';
+import { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { Playback, type LiveSource } from '../cluster/playback.ts';
 import type { Selection, SelectionMenu } from '../cluster/selection.ts';
 import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';

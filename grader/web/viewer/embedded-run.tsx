@@ -1,6 +1,6 @@
 import type { JSX, RefObject } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { NamedDiagram } from '../../results/diagram.ts';
+import type { NamedDiagram } from '../../harness/diagram/diagram.ts';
 import { usePrinting } from '../cluster/printing.ts';
 import { playbackOf, RecordedRun } from '../cluster/recorded-run.tsx';
 import { usePageKeys } from './page-keys.ts';

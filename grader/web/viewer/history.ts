@@ -1,4 +1,4 @@
-import type { HistoryBar, HistoryDiagram } from '../../results/history-diagram.ts';
+import type { HistoryBar, HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import { html } from './elements.ts';
 
 /** Draws a non-linearizable history as a timeline, with one bar per operation from call to return. */

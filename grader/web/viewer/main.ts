@@ -1,5 +1,5 @@
 import { h, render } from 'preact';
-import type { NamedDiagram } from '../../results/diagram.ts';
+import type { NamedDiagram } from '../../harness/diagram/diagram.ts';
 import { html } from './elements.ts';
 import { EmbeddedRun } from './embedded-run.tsx';
 import { renderHistory } from './history.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Diagram, NamedDiagram } from '../../results/diagram.ts';
+import type { Diagram, NamedDiagram } from '../../harness/diagram/diagram.ts';
 import type { Playback } from '../cluster/playback.ts';
 
 interface RunComparisonProps {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { coverageOfSend, describeMessage, describeReply } from '../../../harness/transcript/describe.ts';
-import { acceptanceIn, labelOf, voteIn } from '../../../report/diagram/labels.ts';
-import { fieldsOf } from '../../../report/diagram/node-state.ts';
+import { acceptanceIn, labelOf, voteIn } from '../../../harness/diagram/labels.ts';
+import { fieldsOf } from '../../../harness/diagram/node-state.ts';
 import '../../index.ts';
 
 test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'commit', 'reply', 'read', 'GetState'])(

@@ -5,7 +5,7 @@ import { stackNames } from '../../../protocols/comparison/lab/stacks.ts';
 import type { MetricName } from '../../../protocols/comparison/report.ts';
 import { put } from '../../../protocols/raft/script.ts';
 import { runAndObserve } from '../../../testing/harness/stacks.ts';
-import type { Diagram } from '../../../results/diagram.ts';
+import type { Diagram } from '../../../harness/diagram/diagram.ts';
 import { expectFigure } from '../figures/expect-figure.ts';
 import { gridFigure, type Panel } from '../figures/grid-figure.ts';
 import { sequenceFigure, type SequenceRow } from '../figures/sequence-figure.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { runFileOf } from '../../../authoring/figure-files.ts';
-import type { NamedDiagram } from '../../../results/diagram.ts';
+import type { NamedDiagram } from '../../../harness/diagram/diagram.ts';
 
 export const FIGURES_FOLDER = join(import.meta.dirname, '../../../../tasks/figures');
 

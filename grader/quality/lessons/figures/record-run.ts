@@ -5,7 +5,7 @@ import type { RunEnding } from '../../../harness/suite/outcome.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import { traceTail } from '../../../harness/transcript/trace-tail.ts';
 import { diagramOfEvents } from '../../../report/diagram/diagram-of.ts';
-import type { Diagram, DiagramRow } from '../../../results/diagram.ts';
+import type { Diagram, DiagramRow } from '../../../harness/diagram/diagram.ts';
 
 /** The part of a run that a figure shows. Positions count the events that came before. */
 export interface Excerpt {

@@ -1,7 +1,7 @@
 import { render, type JSX } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useState } from 'preact/hooks';
-import type { NamedDiagram } from '../../../results/diagram.ts';
-import { DiagramIndex } from '../../cluster/diagram-index.ts';
+import type { NamedDiagram } from '../../../harness/diagram/diagram.ts';
+import { DiagramIndex } from '../../../harness/diagram/diagram-index.ts';
 import { prefersReducedMotion } from '../../cluster/hooks.ts';
 import { Playback } from '../../cluster/playback.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';

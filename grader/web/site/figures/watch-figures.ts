@@ -1,4 +1,4 @@
-import type { NamedDiagram } from '../../../results/diagram.ts';
+import type { NamedDiagram } from '../../../harness/diagram/diagram.ts';
 import { html } from '../../viewer/elements.ts';
 import { fetchJson } from '../assets.ts';
 

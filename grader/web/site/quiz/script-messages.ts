@@ -1,4 +1,4 @@
-import type { Diagram } from '../../../results/diagram.ts';
+import type { Diagram } from '../../../harness/diagram/diagram.ts';
 
 /** The packed script of the worker that receives a `RaftScript`, and replies with a `ScriptRecording`. */
 export const SCRIPT_ENGINE_ASSET = 'script-engine.bin';

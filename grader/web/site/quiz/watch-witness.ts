@@ -1,4 +1,4 @@
-import type { NamedDiagram } from '../../../results/diagram.ts';
+import type { NamedDiagram } from '../../../harness/diagram/diagram.ts';
 import type { Witness } from '../../../study/quiz/question.ts';
 import type { RaftScript } from '../../../study/quiz/raft/model.ts';
 import { fetchJson, fetchPacked } from '../assets.ts';

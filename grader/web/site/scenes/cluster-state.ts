@@ -1,7 +1,7 @@
 import { formatList } from '../../../support/format-list.ts';
-import type { DiagramIndex } from '../../cluster/diagram-index.ts';
+import type { DiagramIndex } from '../../../harness/diagram/diagram-index.ts';
 import { frameAt } from '../../cluster/frame.ts';
-import { gridAt, type GridEntry } from '../../cluster/grid-model.ts';
+import { gridAt, type GridEntry } from '../../../harness/diagram/grid-model.ts';
 
 /** What the cluster view shows of a Raft server. */
 export interface Server {

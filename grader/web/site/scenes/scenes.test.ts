@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadMutant } from '../../../authoring/load-mutant.ts';
 import type { Choice } from '../../../harness/cluster/schedule.ts';
-import { sentenceOf } from '../../cluster/sentence.ts';
+import { sentenceOf } from '../../../harness/diagram/sentence.ts';
 import { serveEngine, type EngineMessage, type EngineRequest } from '../../play/engine.ts';
 import type { EngineThread } from '../../play/engine-thread.ts';
 import { PlaySession } from '../../play/play-session.ts';

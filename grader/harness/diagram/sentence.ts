@@ -1,10 +1,7 @@
-import { isClient } from '../../harness/node/node.ts';
-import type { DiagramRow } from '../../results/diagram.ts';
+import { isClient } from '../node/node.ts';
+import type { DiagramRow } from './diagram.ts';
 import type { DiagramIndex } from './diagram-index.ts';
 
-/** While a run moves, its sentence is about the most important row of the last simulated milliseconds. */
-const RECENT_MS = 25;
-const ROWS_SEARCHED_MAX = 400;
 const SENDS_NAMED_MAX = 2;
 const RPC_TIMEOUT = 'RPC times out';
 
@@ -34,32 +31,6 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
   const isImplied =
     actions.length > 0 && aside === '' && (mark === 'timer' ? label !== RPC_TIMEOUT : trigger === 'sends');
   return `${name} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
-}
-
-/** How much a row matters to someone who watches: 0 for routine, up to 3 for a fault or a change of leadership. */
-export function importanceOf(index: DiagramIndex, rowIndex: number): number {
-  const { mark, node, outcomes, effect } = index.diagram.moments[rowIndex] ?? {};
-  if (mark === 'crash' || mark === 'restart' || mark === 'links' || mark === 'note') return 3;
-  if (
-    node === undefined ||
-    (!outcomes && mark !== 'client' && (effect === undefined || index.at(node, rowIndex).summary?.log))
-  )
-    return 0;
-  const [before, after] = [index.at(node, rowIndex - 1).eraRole, index.at(node, rowIndex).eraRole];
-  if (after && after.role !== 'follows' && (after.role !== before?.role || after.era !== before.era)) return 3;
-  return mark === 'client' || after?.role === 'leads' ? 2 : 1;
-}
-
-/** Chooses the row to describe while a run moves too fast for a sentence about each. */
-export function rowToDescribe(index: DiagramIndex, row: number, timeMs: number): number {
-  let [best, bestImportance] = [row, 0];
-  for (let earlier = row; earlier >= Math.max(0, row - ROWS_SEARCHED_MAX); earlier--) {
-    const isRecent = timeMs - (index.diagram.moments[earlier]?.at ?? 0) <= RECENT_MS;
-    if (!isRecent && bestImportance > 0) break;
-    const importance = importanceOf(index, earlier);
-    if (importance > bestImportance) [best, bestImportance] = [earlier, importance];
-  }
-  return best;
 }
 
 function describeTrigger(index: DiagramIndex, rowIndex: number, { mark, label }: DiagramRow, name: string): string {

@@ -1,7 +1,7 @@
-import type { Message } from '../../harness/node/node.ts';
-import type { DigestNamer } from '../../harness/protocol/diagram-adapter.ts';
-import { findInPresentations } from '../../harness/protocol/registry.ts';
-import type { TraceEvent } from '../../harness/trace/events.ts';
+import type { Message } from '../node/node.ts';
+import type { DigestNamer } from '../protocol/diagram-adapter.ts';
+import { findInPresentations } from '../protocol/registry.ts';
+import type { TraceEvent } from '../trace/events.ts';
 
 /** Transcripts and failure messages abbreviate a digest to this many characters. */
 const DIGEST_PREFIX = 6;

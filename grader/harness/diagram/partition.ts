@@ -1,4 +1,4 @@
-import type { Link } from '../../harness/trace/events.ts';
+import type { Link } from '../trace/events.ts';
 
 /**
  * Returns each node's partition group number, or null if the cut links don't form disjoint groups (a one-way cut, or a

@@ -1,6 +1,6 @@
-import { canonicalText } from '../../harness/kernel/plain.ts';
-import type { Message } from '../../harness/node/node.ts';
-import type { ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
+import { canonicalText } from '../kernel/plain.ts';
+import type { Message } from '../node/node.ts';
+import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
 
 /** Remembers the votes that nodes send, even across crashes, to point out conflicting ones. */
 export class OwnVotes {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { TraceEvent } from '../../harness/trace/events.ts';
+import type { TraceEvent } from '../trace/events.ts';
 import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run.ts';
-import type { Arrow, Diagram } from '../../results/diagram.ts';
-import { diagramOf } from './diagram-of.ts';
+import type { Arrow, Diagram } from './diagram.ts';
+import { diagramOf } from '../../report/diagram/diagram-of.ts';
 import { drawRun } from './draw-run.ts';
 
 const run = exampleRun();

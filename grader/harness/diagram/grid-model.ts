@@ -1,6 +1,6 @@
-import { isClient } from '../../harness/node/node.ts';
-import type { DiagramValue, EntrySpan, LogRow, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
-import type { Tally } from '../../results/diagram.ts';
+import { isClient } from '../node/node.ts';
+import type { DiagramValue, EntrySpan, LogRow, NodeSummary } from '../protocol/diagram-adapter.ts';
+import type { Tally } from './diagram.ts';
 import type { DiagramIndex, NodeState } from './diagram-index.ts';
 
 /** The grid has at least `min` index columns, and at most the last `max`. */

@@ -1,8 +1,8 @@
-import { short } from '../../harness/kernel/short.ts';
-import { presentationOf } from '../../harness/protocol/registry.ts';
-import type { EraOf, EraRole, DiagramValue, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
-import type { StateCopy } from '../../harness/trace/events.ts';
-import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { short } from '../kernel/short.ts';
+import { presentationOf } from '../protocol/registry.ts';
+import type { EraOf, EraRole, DiagramValue, NodeSummary } from '../protocol/diagram-adapter.ts';
+import type { StateCopy } from '../trace/events.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 
 /**
  * Returns the fields of a node's state to show in a diagram; none for an empty state, such as an unused disk. `eraOf`

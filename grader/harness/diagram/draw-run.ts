@@ -1,7 +1,7 @@
-import type { Message, NodeEvent } from '../../harness/node/node.ts';
-import { isClient } from '../../harness/node/node.ts';
-import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
-import { describeNote } from '../../harness/trace/notes.ts';
+import type { Message, NodeEvent } from '../node/node.ts';
+import { isClient } from '../node/node.ts';
+import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
+import { describeNote } from '../trace/notes.ts';
 import {
   describeClientReply,
   describeApplied,
@@ -9,18 +9,18 @@ import {
   describeOutcome,
   describeRequest,
   formatterOf,
-} from '../../harness/transcript/describe.ts';
-import { describeBehaviour } from '../../harness/transcript/narrate-behaviour.ts';
-import { narrateChanges } from '../../harness/transcript/narrate.ts';
+} from '../transcript/describe.ts';
+import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
+import { narrateChanges } from '../transcript/narrate.ts';
 import {
   isNumberedEvent,
   formatEmittedEffect,
   formatRawChanges,
   formatStep,
   formatTraceEvent,
-} from '../../harness/transcript/transcript.ts';
-import type { ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
-import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer } from '../../results/diagram.ts';
+} from '../transcript/transcript.ts';
+import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
+import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer } from './diagram.ts';
 import { acceptanceIn, labelOf, replyLabelOf, replyTokenOf, timerLabelOf, tokenOf, voteIn } from './labels.ts';
 import { NodeChanges, type Change } from './node-changes.ts';
 import { outcomesOf } from './node-state.ts';
@@ -29,8 +29,8 @@ import { MessageTracker } from './message-tracker.ts';
 import { OwnVotes } from './own-votes.ts';
 import { RAW_INDENT } from './raw-lines.ts';
 import { messageIn, ValueNames } from './value-names.ts';
-import { presentationOf } from '../../harness/protocol/registry.ts';
-import type { Mutable } from '../../harness/kernel/mutable.ts';
+import { presentationOf } from '../protocol/registry.ts';
+import type { Mutable } from '../kernel/mutable.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[] };

@@ -1,8 +1,8 @@
-import type { Message } from '../../harness/node/node.ts';
-import { findInPresentations } from '../../harness/protocol/registry.ts';
-import type { ReceivedVote, DigestNamer, MessageToken } from '../../harness/protocol/diagram-adapter.ts';
-import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
-import { describeTimer } from '../../harness/transcript/narrate.ts';
+import type { Message } from '../node/node.ts';
+import { findInPresentations } from '../protocol/registry.ts';
+import type { ReceivedVote, DigestNamer, MessageToken } from '../protocol/diagram-adapter.ts';
+import { describeMessage, describeReply } from '../transcript/describe.ts';
+import { describeTimer } from '../transcript/narrate.ts';
 
 /** Returns a short label for a message's arrow. */
 export function labelOf(message: Message, nameOf: DigestNamer): string {

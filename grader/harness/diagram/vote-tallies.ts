@@ -1,5 +1,5 @@
-import type { ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
-import type { Tally } from '../../results/diagram.ts';
+import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
+import type { Tally } from './diagram.ts';
 
 /** A diagram stores a node's tallies again at each change, so it lists only the latest. */
 const TALLIES_MAX = 8;

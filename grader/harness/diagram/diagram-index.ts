@@ -1,13 +1,5 @@
-import type { DiagramValue, EraRole, NodeSummary } from '../../harness/protocol/diagram-adapter.ts';
-import type {
-  Arrow,
-  Diagram,
-  DiagramPatch,
-  DiagramRow,
-  NodeChange,
-  RunningTimer,
-  Tally,
-} from '../../results/diagram.ts';
+import type { DiagramValue, EraRole, NodeSummary } from '../protocol/diagram-adapter.ts';
+import type { Arrow, Diagram, DiagramPatch, DiagramRow, NodeChange, RunningTimer, Tally } from './diagram.ts';
 
 type FieldValues = Readonly<Record<string, DiagramValue>>;
 

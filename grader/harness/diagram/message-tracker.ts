@@ -1,8 +1,8 @@
-import { canonicalText } from '../../harness/kernel/plain.ts';
-import type { Mutable } from '../../harness/kernel/mutable.ts';
-import type { EmittedEffect, TraceEvent } from '../../harness/trace/events.ts';
-import type { NodeEvent } from '../../harness/node/node.ts';
-import type { Arrow } from '../../results/diagram.ts';
+import { canonicalText } from '../kernel/plain.ts';
+import type { Mutable } from '../kernel/mutable.ts';
+import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
+import type { NodeEvent } from '../node/node.ts';
+import type { Arrow } from './diagram.ts';
 
 type Sent = Extract<EmittedEffect, { kind: 'send' | 'reply' }>;
 type Received = Extract<NodeEvent, { kind: 'message' | 'reply' }>;

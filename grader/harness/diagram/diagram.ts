@@ -1,4 +1,4 @@
-import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../harness/protocol/diagram-adapter.ts';
+import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../protocol/diagram-adapter.ts';
 import type { HistoryDiagram } from './history-diagram.ts';
 
 /**

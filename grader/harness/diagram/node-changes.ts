@@ -1,6 +1,6 @@
-import type { DiagramValue, EraOf, NodeSummary, ReceivedVote } from '../../harness/protocol/diagram-adapter.ts';
-import type { StateCopy } from '../../harness/trace/events.ts';
-import type { Fields, NodeChange, RunningTimer } from '../../results/diagram.ts';
+import type { DiagramValue, EraOf, NodeSummary, ReceivedVote } from '../protocol/diagram-adapter.ts';
+import type { StateCopy } from '../trace/events.ts';
+import type { Fields, NodeChange, RunningTimer } from './diagram.ts';
 import { eraRoleOf, fieldsOf, summaryOf } from './node-state.ts';
 import { VoteTallies } from './vote-tallies.ts';
 
