@@ -5,7 +5,7 @@ import * as tendermint from '../../solutions/task-20-tendermint/tendermint.ts';
 import type { Scenario } from '../harness/cluster/scenario.ts';
 import { runScenario } from '../harness/cluster/simulation.ts';
 import { explainStall } from '../harness/localize/explain-stall.ts';
-import { selectKeyEvents } from '../harness/localize/events/key-events.ts';
+import { storyOf } from '../harness/localize/events/key-events.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { connect, crash, restart, wait } from '../harness/suite/script.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
@@ -34,7 +34,7 @@ async function stallOf(parts: object, part: string, overrides: object, scenario:
     node: stall?.node,
     text: stall?.lines.join('\n'),
     evidence: stall?.evidence,
-    keyEvents: selectKeyEvents(run),
+    keyEvents: storyOf(run).keyEvents ?? [],
   };
 }
 
@@ -110,6 +110,18 @@ describe('Multi-Paxos', () => {
     );
   });
 
+  test('tells which servers never got the request for the open slot', async () => {
+    const [ask, executed] = script.slice(-2);
+    const lossy = [...script.slice(0, -2), connect(['S2', 'S3']), ask, wait(30), connect(['S1', 'S2', 'S3']), executed];
+    const { keyEvents } = await stallOf(
+      multiPaxosParts,
+      'replica',
+      { onHeartbeat: ignore },
+      { ...scenario, script: lossy as typeof script },
+    );
+    expect(keyEvents.flatMap(({ notes = [] }) => notes)).toEqual(['accept(1.S1, slot 1) never reaches S2 or S3']);
+  });
+
   test('shows the follower if the leader has learned the slot', async () => {
     const cutOff = { ...scenario, script: script.toSpliced(-2, 0, connect(['S1', 'S3'])) };
     expect((await stallOf(multiPaxosParts, 'replica', {}, cutOff)).text).toMatchInlineSnapshot(
@@ -165,6 +177,14 @@ test('Tendermint: shows the lock and the votes of the round', async () => {
   expect(text).toMatchInlineSnapshot(
     `"S1 is at height 1, round 0, step precommit, with lockedRound 0 and lockedValue 600bb9. For round 0, it has sent or received proposal 600bb9 from S1; prevote 600bb9 from S1, S2, S3, S4; precommit 600bb9 from S1, S2, S3, S4."`,
   );
+});
+
+test('Tendermint: tells whose votes are missing, and what the first of them did last', async () => {
+  const onPrevote: typeof tendermint.onPrevote = (state, vote, ctx) =>
+    ctx.id === 'S1' ? tendermint.onPrevote(state, vote, ctx) : undefined;
+  const { keyEvents } = await stallOf({ tendermint }, 'tendermint', { onPrevote }, { servers: 4, settleWithinMs: 500 });
+  expect(keyEvents.flatMap(({ notes = [] }) => notes)).toEqual(['no such precommit is ever sent by S2 or S3 or S4']);
+  expect(keyEvents.map(({ sentence }) => sentence)).toContainEqual(expect.stringMatching(/^S2 .* sends prevote/));
 });
 
 describe('Viewstamped Replication', () => {

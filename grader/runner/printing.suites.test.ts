@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { gradeVariants } from '../quality/proof/grade-variants.ts';
-import { counterexampleLines } from '../report/terminal/counterexample-lines.ts';
+import { linesOf } from '../report/terminal/blocks.ts';
+import { counterexampleBlocks } from '../report/terminal/counterexample-lines.ts';
 import { plain } from '../report/terminal/paint.ts';
 import { counterexampleView } from '../report/views/counterexample-view.ts';
 import type { TaskResult } from '../results/model.ts';
@@ -114,6 +115,6 @@ describe.each(modes)('in $mode', ({ request }) => {
     const wanted = (name: string) => name.startsWith('finds the highest');
     const { result } = await gradeCode('task-03-commitment', code, { wanted, ...request });
     const view = counterexampleView(result, root);
-    expect(view && counterexampleLines(view, { width: 80, paint: plain }).length).toBeLessThan(45);
+    expect(view && linesOf(counterexampleBlocks(view, { width: 80, paint: plain })).length).toBeLessThan(45);
   });
 });

@@ -125,6 +125,8 @@ export interface Arrow {
   readonly sender: number;
   readonly receiver: number;
   readonly label: string;
+  /** Replaces the label in a sentence, which has room for more fields. */
+  readonly phrase?: string;
   /** Absent if the message was never delivered. */
   readonly to?: number;
   /**

@@ -31,9 +31,10 @@ test("groups a node's step into one moment and links moments with arrows, except
     [12, 0, 'vote(term 1)', 'leads term 1'],
   ]);
   const [request, vote] = ['vote?', 'yes'].map((text) => ({ kind: 'signal', text }));
+  const phrase = 'RequestVote(term 1, last entry 0 of term 0)';
   expect(arrows).toEqual([
-    { from: 1, to: 2, sender: 0, receiver: 1, label: 'RequestVote(term 1)', token: request },
-    { from: 1, sender: 0, receiver: 2, label: 'RequestVote(term 1)', token: request, fate: 'lost' },
+    { from: 1, to: 2, sender: 0, receiver: 1, label: 'RequestVote(term 1)', phrase, token: request },
+    { from: 1, sender: 0, receiver: 2, label: 'RequestVote(term 1)', phrase, token: request, fate: 'lost' },
     { from: 2, to: 4, sender: 1, receiver: 0, label: 'vote(term 1)', token: vote },
   ]);
 });
@@ -121,7 +122,7 @@ test('shows a malformed state as raw data', () => {
     changed: ['currentTerm', 'log'],
   };
   expect(drawRun([...run.slice(0, 8), malformed]).moments.at(-1)?.changes?.[0]?.state).toMatchObject({
-    state: '{currentTerm:x,log:7}',
+    state: '{currentTerm: "x", log: 7}',
   });
 });
 

@@ -1,17 +1,9 @@
 import type { Message, NodeEvent } from '../node/node.ts';
 import { isClient } from '../node/node.ts';
-import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
+import type { TraceEvent } from '../trace/events.ts';
 import { describeNote } from '../trace/notes.ts';
-import {
-  describeClientReply,
-  describeApplied,
-  describeDecision,
-  describeOutcome,
-  describeRequest,
-  formatterOf,
-} from '../transcript/describe.ts';
+import { describeRequest, formatterOf, describeDisk } from '../transcript/describe.ts';
 import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
-import { narrateChanges } from '../transcript/narrate.ts';
 import {
   isNumberedEvent,
   formatEmittedEffect,
@@ -20,8 +12,19 @@ import {
   formatTraceEvent,
 } from '../transcript/transcript.ts';
 import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
-import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer } from './diagram.ts';
-import { acceptanceIn, labelOf, replyLabelOf, replyTokenOf, timerLabelOf, tokenOf, voteIn } from './labels.ts';
+import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer, Arrow } from './diagram.ts';
+import {
+  labelOf,
+  replyLabelOf,
+  replyTokenOf,
+  timerLabelOf,
+  tokenOf,
+  voteOf,
+  headlineOf,
+  phraseOf,
+  effectLabel,
+  describeResult,
+} from './labels.ts';
 import { NodeChanges, type Change } from './node-changes.ts';
 import { outcomesOf } from './node-state.ts';
 import { groupsOf } from './partition.ts';
@@ -29,15 +32,16 @@ import { MessageTracker } from './message-tracker.ts';
 import { OwnVotes } from './own-votes.ts';
 import { RAW_INDENT } from './raw-lines.ts';
 import { messageIn, ValueNames } from './value-names.ts';
-import { presentationOf } from '../protocol/registry.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 
 type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
-type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[] };
+type RowDraft = Mutable<DiagramRow> & { lines: string[]; rawLines: string[]; results?: readonly string[] };
 export type DrawnRun = Omit<DiagramPatch, 'ending'> & { readonly lastRowByNode: ReadonlyMap<string, number> };
 
-/** A sentence about one row has room for this many. */
-const OUTCOMES_MAX = 3;
+/** A sentence names only this many of a row's last applies, decisions and replies to clients. */
+const RESULTS_MAX = 2;
+/** A longer message or disk would fill a sentence. */
+const PHRASE_LENGTH_MAX = 48;
 
 /** Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. */
 export function drawRun(events: readonly TraceEvent[], names = new ValueNames(events)): DrawnRun {
@@ -111,12 +115,7 @@ export class DiagramBuilder {
         this.#startRow(event, 'crash', 'crashes');
         return this.#recordChange(event.node, this.#nodeChanges.ofCrash(event.node, event.disk));
       case 'restart':
-        this.#startRow(
-          event,
-          'restart',
-          presentationOf(event.state).formatter.isDiskless ? 'restarts' : 'restarts from its disk',
-        );
-        return this.#recordChange(event.node, this.#nodeChanges.ofState(event.node, event.state));
+        return this.#onRestart(event);
       default:
         this.#startRow(event, event.kind, event.kind === 'pause' ? 'pauses' : 'resumes');
     }
@@ -170,8 +169,9 @@ export class DiagramBuilder {
         aliases: this.#names.aliases.map(({ name, value }) => ({ name, value })),
       }),
       firstRow,
-      moments: this.#rows.slice(firstRow).map(({ rawLines, ...row }) => ({
+      moments: this.#rows.slice(firstRow).map(({ rawLines, results, ...row }) => ({
         ...row,
+        ...(results && { outcomes: [...(row.outcomes ?? []), ...results].sort(laterLast) }),
         ...(row.effect !== undefined && { effect: this.#names.rename(row.effect) }),
         lines: [...row.lines, ...rawLines.map((line) => RAW_INDENT + line)],
       })),
@@ -200,6 +200,18 @@ export class DiagramBuilder {
     this.#eventNumber = after?.events ?? 0;
   }
 
+  #onRestart(event: EventOf<'restart'>): void {
+    const { isDiskless } = formatterOf(event.state);
+    const row = this.#startRow(
+      event,
+      'restart',
+      isDiskless ? 'restarts with an empty memory' : 'restarts from its disk',
+    );
+    const disk = this.#names.rename(describeDisk(event.state));
+    if (!isDiskless && disk.length <= PHRASE_LENGTH_MAX) row.effect = disk;
+    this.#recordChange(event.node, this.#nodeChanges.ofState(event.node, event.state));
+  }
+
   #onStep(event: EventOf<'step'>): void {
     const { node, event: trigger, after, changed } = event;
     const isQuiet =
@@ -218,13 +230,9 @@ export class DiagramBuilder {
           sender: this.#column(trigger.from),
           receiver: this.#column(node),
           label: row.label,
+          ...this.#phraseOf(trigger, trigger.from, row.label),
         });
-      this.#recordVote(
-        node,
-        trigger.kind === 'message'
-          ? voteIn(trigger.message, this.#names.nameOf)
-          : acceptanceIn(trigger.request, trigger.reply, trigger.from),
-      );
+      this.#recordVote(node, voteOf(event, this.#names.nameOf));
     }
     if (isQuiet && changed.length === 0) return;
     const effect = headlineOf(event);
@@ -254,6 +262,11 @@ export class DiagramBuilder {
     return this.#names.rename(labelOf(message, this.#names.nameOf));
   }
 
+  #phraseOf(content: Parameters<typeof phraseOf>[0], sender: string, label: string): Pick<Arrow, 'phrase'> {
+    const phrase = this.#names.rename(phraseOf(content, sender) ?? label);
+    return phrase === label || phrase.length > PHRASE_LENGTH_MAX ? {} : { phrase };
+  }
+
   /** Handles a `leave` event, in which a node emits an effect (`departure`) such as a message or a disk write. */
   #onEffect(event: EventOf<'leave'>): void {
     const { node, departure } = event;
@@ -261,9 +274,9 @@ export class DiagramBuilder {
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
       const takesPriority = departure.kind === 'decide' || row.effect === undefined;
       if (takesPriority && row.label !== effectLabel(departure)) row.effect = effectLabel(departure);
-      // A step may apply many entries, which must not crowd out its reply.
-      const isCrowded = departure.kind === 'apply' && (row.outcomes?.length ?? 0) >= OUTCOMES_MAX - 1;
-      return this.#addOutcomes(isCrowded ? [] : [effectLabel(departure)]);
+      const result = this.#names.rename(describeResult(node, departure));
+      row.results = [...(row.results ?? []), result].slice(-RESULTS_MAX);
+      return;
     }
     if (departure.kind === 'persist') return this.#recordChange(node, this.#nodeChanges.ofWriteStart(node));
     const label =
@@ -276,14 +289,15 @@ export class DiagramBuilder {
       sender: this.#column(node),
       receiver: this.#column(departure.to),
       label,
+      ...this.#phraseOf(departure, node, label),
       token:
         departure.kind === 'send'
           ? tokenOf(departure.message, this.#names.nameOf)
           : replyTokenOf(departure.request, departure.reply),
     });
     if (departure.kind !== 'send') return;
-    const vote = voteIn(departure.message, this.#names.nameOf);
-    if (vote?.voter !== node) return;
+    const vote = voteOf(event, this.#names.nameOf);
+    if (!vote) return;
     this.#recordVote(node, vote);
     const conflict = this.#ownVotes.record(departure.message, vote);
     if (conflict === undefined) return;
@@ -398,37 +412,18 @@ export class DiagramBuilder {
 
   #addOutcomes(outcomes: readonly string[]): void {
     const row = this.#lastRow;
-    if (outcomes.length > 0)
-      row.outcomes = [...(row.outcomes ?? []), ...outcomes.map(this.#names.rename)].slice(0, OUTCOMES_MAX);
+    if (outcomes.length > 0) row.outcomes = [...(row.outcomes ?? []), ...outcomes.map(this.#names.rename)];
   }
+}
+
+function laterLast(a: string, b: string): number {
+  return Number(a.startsWith('then ')) - Number(b.startsWith('then '));
 }
 
 function rowKindOf(trigger: NodeEvent): RowKind {
   if (trigger.kind === 'timer' || trigger.kind === 'client') return trigger.kind;
   if (trigger.kind === 'durable') return 'write';
   return trigger.kind === 'start' ? 'other' : 'message';
-}
-
-function effectLabel(effect: EmittedEffect): string {
-  switch (effect.kind) {
-    case 'answer':
-      return `returns ${describeOutcome(effect.reply) ?? describeClientReply(effect.reply)}`;
-    case 'apply':
-      return describeApplied(effect);
-    case 'decide':
-      return describeDecision(effect);
-    case 'persist':
-      return 'writes';
-    default:
-      return 'sends';
-  }
-}
-
-/** Describes the most important change of a step. The node's name is omitted, because its column shows it. */
-function headlineOf(event: EventOf<'step'>): string | undefined {
-  const field = formatterOf(event.before).headlineField?.(event);
-  const line = narrateChanges(field === undefined ? event : { ...event, changed: [field] }).at(-1);
-  return line?.trim().replace(`${event.node} `, '');
 }
 
 /** Returns the receiver of `event` if it sends the same as `previous`, so that both can share a line. */

@@ -39,7 +39,11 @@ export interface Grid {
   readonly tallyLegend: string | undefined;
 }
 
-export function gridAt(index: DiagramIndex, row: number): Grid {
+export function gridAt(
+  index: DiagramIndex,
+  row: number,
+  chooseIndexes: (lastIndex: number, logs: readonly LogRow[]) => readonly number[] = indexesUpTo,
+): Grid {
   const nodes = index.diagram.nodes
     .map(({ id }, node) => {
       const nodeState = index.at(node, row);
@@ -48,7 +52,7 @@ export function gridAt(index: DiagramIndex, row: number): Grid {
     .filter(({ id, nodeState }) => !isClient(id) || nodeState.summary?.columns);
   const logs = nodes.flatMap(({ summary }) => summary.log ?? []);
   const lastIndex = Math.max(0, ...logs.map(({ spans }) => spans.at(-1)?.last ?? 0));
-  const indexes = logs.length === 0 ? [] : indexesUpTo(lastIndex);
+  const indexes = logs.length === 0 ? [] : chooseIndexes(lastIndex, logs);
   const valueNames = [...new Set(nodes.flatMap(({ summary }) => Object.keys(summary.columns ?? {})))];
   const tallies = nodes.flatMap(({ nodeState }) => nodeState.tallies).sort((a, b) => a.order - b.order);
   // A log shows the outcome of its votes.
@@ -114,6 +118,6 @@ function entryAt(log: LogRow | undefined, diskLog: LogRow | undefined, index: nu
   return { text: span.text, era: span.era, status: isUnwritten ? 'unwritten' : span.status };
 }
 
-function spanAt(log: LogRow | undefined, index: number): EntrySpan | undefined {
+export function spanAt(log: LogRow | undefined, index: number): EntrySpan | undefined {
   return log?.spans.find(({ first, last }) => first <= index && index <= last);
 }

@@ -2,6 +2,7 @@ import { canonicalText } from '../kernel/plain.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
 import type { NodeEvent } from '../node/node.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import type { Arrow } from './diagram.ts';
 
 type Sent = Extract<EmittedEffect, { kind: 'send' | 'reply' }>;
@@ -35,8 +36,7 @@ export class MessageTracker {
 
   recordSend(sent: Sent, from: string, arrow: Arrow): void {
     const link = `${from} ${sent.to}`;
-    const type = sent.kind === 'send' ? sent.message.type : `${sent.request.type} reply`;
-    const tracked = (this.#latest = this.#add({ arrow, type, link }));
+    const tracked = (this.#latest = this.#add({ arrow, type: typeOf(sent), link }));
     const key = `${link} ${contentOf(sent)}`;
     const equalMessages = this.#byContent.get(key);
     if (equalMessages) equalMessages.push(tracked);
@@ -129,4 +129,28 @@ export class MessageTracker {
 
 function contentOf(one: Sent | Received): string {
   return one.kind === 'reply' ? canonicalText([one.request, one.reply]) : canonicalText(one.message);
+}
+
+/** Returns the one of the `earlier` events that sent what a step receives. */
+export function findEmission(
+  earlier: readonly TraceEvent[],
+  { node, event: received }: StepEvent,
+): TraceEvent | undefined {
+  if (received.kind !== 'message' && received.kind !== 'reply') return undefined;
+  const tracker = new MessageTracker();
+  // Only messages of one type on one link can be confused.
+  const isAlike = (one: Sent | Received, from: string, to: string): boolean =>
+    from === received.from && to === node && typeOf(one) === typeOf(received);
+  for (const [row, event] of earlier.entries()) {
+    if (event.kind === 'network') tracker.recordFate(event, row);
+    if (event.kind === 'leave' && 'to' in event.departure && isAlike(event.departure, event.node, event.departure.to))
+      tracker.recordSend(event.departure, event.node, { from: row, sender: 0, receiver: 0, label: '' });
+    if (event.kind === 'step' && 'from' in event.event && isAlike(event.event, event.event.from, event.node))
+      tracker.recordArrival(event.event, node, row);
+  }
+  return earlier[tracker.recordArrival(received, node, earlier.length) ?? -1];
+}
+
+function typeOf(one: Sent | Received): string {
+  return one.kind === 'reply' ? `${one.request.type} reply` : one.message.type;
 }

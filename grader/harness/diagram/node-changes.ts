@@ -2,7 +2,7 @@ import type { DiagramValue, EraOf, NodeSummary, ReceivedVote } from '../protocol
 import type { StateCopy } from '../trace/events.ts';
 import type { Fields, NodeChange, RunningTimer } from './diagram.ts';
 import { eraRoleOf, fieldsOf, summaryOf } from './node-state.ts';
-import { VoteTallies } from './vote-tallies.ts';
+import { VoteTallies, formatTally } from './vote-tallies.ts';
 
 type FieldValues = Readonly<Record<string, DiagramValue>>;
 
@@ -74,12 +74,7 @@ export class NodeChanges {
   };
 
   #fieldsWithTallies(node: string): FieldValues {
-    const tallies = this.#tallies
-      .latest(node)
-      .map(
-        ({ place, values }) =>
-          [place, values.map(({ value, voters }) => `${value}: ${voters.join(' ')}`).join(', ')] as const,
-      );
+    const tallies = this.#tallies.latest(node).map((tally) => [tally.place, formatTally(tally)] as const);
     return { ...this.#stateFields.get(node), ...Object.fromEntries(tallies) };
   }
 

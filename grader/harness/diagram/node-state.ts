@@ -1,6 +1,6 @@
-import { short } from '../kernel/short.ts';
 import { presentationOf } from '../protocol/registry.ts';
 import type { EraOf, EraRole, DiagramValue, NodeSummary } from '../protocol/diagram-adapter.ts';
+import { inlineValue } from '../protocol/value-text.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 
@@ -23,15 +23,15 @@ export function fieldsOf(
         described.map(([name, value]) => [name, typeof value === 'string' ? rename(value) : value]),
       ),
       ...(own !== undefined &&
-        short(own) !== '{}' &&
-        !described.some(([name]) => name === 'own') && { own: short(own) }),
+        inlineValue(own) !== '{}' &&
+        !described.some(([name]) => name === 'own') && { own: inlineValue(own) }),
     };
     return Object.fromEntries(
       Object.entries(fields).filter((field): field is [string, DiagramValue] => field[1] !== undefined),
     );
   } catch {
     // The submission may have left the state malformed.
-    return { state: short(state) };
+    return { state: inlineValue(state) };
   }
 }
 

@@ -3,6 +3,7 @@ import type { DiagramRow } from './diagram.ts';
 import type { DiagramIndex } from './diagram-index.ts';
 
 const SENDS_NAMED_MAX = 2;
+const RECEIVERS_NAMED_MAX = 2;
 const RPC_TIMEOUT = 'RPC times out';
 
 /** Describes one row in a sentence: the event, what the node did, and what it sent. */
@@ -21,23 +22,22 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
   const change = row.outcomes || effect.startsWith('sends ') ? '' : effect;
   const isPhrase = /^[a-z]+s [^→]*$/.test(change);
   const aside = change === '' || isPhrase ? '' : ` (${change})`;
-  const actions = [
-    ...outcomes.filter((outcome) => outcome !== trigger),
-    ...(isPhrase ? [change] : []),
-    ...describeSends(index, rowIndex),
-  ];
+  const actions = [...outcomes, ...(isPhrase ? [change] : []), ...describeSends(index, rowIndex)];
   if (mark === 'timer' && label.endsWith(' timer'))
     return `${name}’s ${label} fires${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
   const isImplied =
-    actions.length > 0 && aside === '' && (mark === 'timer' ? label !== RPC_TIMEOUT : trigger === 'sends');
+    actions.length > 0 &&
+    aside === '' &&
+    (mark === 'timer' ? label !== RPC_TIMEOUT : mark === 'other' && label !== 'starts');
   return `${name} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
 }
 
 function describeTrigger(index: DiagramIndex, rowIndex: number, { mark, label }: DiagramRow, name: string): string {
   switch (mark) {
     case 'message': {
-      const sender = index.diagram.nodes[index.arrivalsAt(rowIndex)[0]?.sender ?? -1]?.id;
-      return `receives ${label}${sender === undefined ? '' : ` from ${sender}`}`;
+      const [arrow] = index.arrivalsAt(rowIndex);
+      const sender = index.diagram.nodes[arrow?.sender ?? -1]?.id;
+      return `receives ${arrow?.phrase ?? label}${sender === undefined ? '' : ` from ${sender}`}`;
     }
     case 'timer':
       return label === RPC_TIMEOUT ? 'gives up waiting for a reply' : `continues (${label})`;
@@ -52,16 +52,28 @@ function describeTrigger(index: DiagramIndex, rowIndex: number, { mark, label }:
 
 function describeSends(index: DiagramIndex, rowIndex: number): readonly string[] {
   const receiversByLabel = new Map<string, Set<string>>();
-  for (const { label, receiver, to } of index.sendsAt(rowIndex)) {
+  for (const { label, phrase = label, receiver, to } of index.sendsAt(rowIndex)) {
     // A message that a test injected arrives in the row in which it starts.
     if (to === rowIndex) continue;
     // A diagram leaves out the clients that do nothing in its part of the run.
     const id = index.diagram.nodes[receiver]?.id ?? 'a client';
-    receiversByLabel.set(label, (receiversByLabel.get(label) ?? new Set<string>()).add(id));
+    receiversByLabel.set(phrase, (receiversByLabel.get(phrase) ?? new Set<string>()).add(id));
   }
-  const all = new Set([...receiversByLabel.values()].flatMap((receivers) => [...receivers]));
-  if (receiversByLabel.size > SENDS_NAMED_MAX) return [`sends messages to ${[...all].join(', ')}`];
-  return [...receiversByLabel].map(([label, receivers]) => `sends ${label} to ${[...receivers].join(', ')}`);
+  const { nodes, moments } = index.diagram;
+  const others = nodes.filter(({ id }, node) => !isClient(id) && node !== moments[rowIndex]?.node);
+  const nameAll = (receivers: ReadonlySet<string>): string =>
+    receivers.size > RECEIVERS_NAMED_MAX &&
+    receivers.size === others.length &&
+    others.every(({ id }) => receivers.has(id))
+      ? 'all'
+      : [...receivers].join(', ');
+  if (receiversByLabel.size > SENDS_NAMED_MAX) {
+    const types = new Set([...receiversByLabel.keys()].map((label) => label.replace(/[(, ].*/, '')));
+    const all = new Set([...receiversByLabel.values()].flatMap((receivers) => [...receivers]));
+    return [`sends ${joinWithAnd([...types])} messages to ${nameAll(all)}`];
+  }
+  const sends = [...receiversByLabel].map(([label, receivers]) => `${label} to ${nameAll(receivers)}`);
+  return sends.length === 0 ? [] : [`sends ${joinWithAnd(sends)}`];
 }
 
 function describeLinks(index: DiagramIndex, rowIndex: number): string {

@@ -17,6 +17,8 @@ export interface ValueAlias {
   readonly digest: string;
 }
 
+export type StoredNames = readonly (readonly [text: string, name: string])[];
+
 /**
  * Names the values that a run's messages refer to by digest: A, B, C and so on, in order of appearance. The names are
  * for display only, and never enter a trace.
@@ -31,8 +33,18 @@ export class ValueNames {
   #letterCount = 0;
   #pattern: RegExp | undefined;
 
-  constructor(events: readonly TraceEvent[]) {
+  /** `known` has the names in a longer run, of which `events` are the end. */
+  constructor(events: readonly TraceEvent[], known: StoredNames = []) {
+    for (const [text, name] of known) {
+      this.#names.set(text, name);
+      this.#taken.add(name);
+    }
+    this.#updatePattern();
     this.learn(events);
+  }
+
+  get stored(): StoredNames {
+    return [...this.#names];
   }
 
   /** Names the values that further events of the run refer to. A name never changes. */

@@ -32,3 +32,7 @@ export class VoteTallies {
     }));
   }
 }
+
+export function formatTally({ values }: Tally): string {
+  return values.map(({ value, voters }) => `${value}: ${voters.join(' ')}`).join(', ');
+}

@@ -32,6 +32,9 @@ export interface Stall {
   readonly evidence: readonly number[];
   /** The event numbers of the last deliveries to the node. */
   readonly lastDeliveries: readonly number[];
+  /** The correct servers that could answer the node, and the message that they should answer, if the protocol knows. */
+  readonly peers?: readonly NodeId[];
+  readonly awaits?: Content;
 }
 
 /** Explains a run that missed an expectation or a deadline. Returns undefined for any other run, and never throws. */
@@ -60,11 +63,15 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
   const unreachable = servers
     .filter(({ id, isDown }) => isDown || cut.some(([from, to]) => from === node.id && to === id))
     .map(({ id }) => id);
+  const peers = run.reachable.map(({ id }) => id).filter((id) => id !== node.id && !unreachable.includes(id));
   const outage = unreachable.length > 0 ? [`${node.id} can’t reach ${unreachable.join(', ')}.`] : [];
   return {
     node: node.id,
     lines: [clip([...stuck.situation, ...outage].join(' ')), ...(values === undefined ? [] : [clip(values)])],
     evidence: [...new Set(stuck.evidence?.map(({ number }) => number))].sort((a, b) => a - b).slice(-EVIDENCE_MAX),
+    // A script's expectation may have nothing to do with the node's last message.
+    ...((run.field === undefined || stuck.awaits) && { peers }),
+    ...(stuck.awaits && { awaits: stuck.awaits }),
     lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
   };
 }

@@ -1,6 +1,6 @@
 import type { Run } from '../cluster/simulation.ts';
 import { isEqual } from '../kernel/plain.ts';
-import type { NodeId } from '../node/node.ts';
+import { type NodeId, isClient } from '../node/node.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 import type { TraceEvent } from '../trace/events.ts';
@@ -52,7 +52,15 @@ export function findFaultyTurn(cause: Cause | undefined, outcome: RerunOutcome):
     return { node, turn: before.turn + 1, eventNumbers, ...(event && { faultyEvent: number }) };
   }
   const event = eventOfCause(events, cause);
-  return event && 'node' in event ? turnOf(events, event) : undefined;
+  if (!event || !('node' in event)) return undefined;
+  const turn = turnOf(events, event);
+  const { faultyEvent: _, ...unmarked } = turn;
+  return spansOperation(cause) ? unmarked : turn;
+}
+
+/** Whether the faulty call is a client's whole operation, in which no single event is known to be wrong. */
+export function spansOperation(cause: Cause | undefined): boolean {
+  return cause?.eventKey === 'client' && cause.did === undefined && isClient(cause.node ?? '');
 }
 
 /**

@@ -1,5 +1,7 @@
 import type { SourceLocation, ThrownError } from '../cluster/code-error.ts';
 import type { CallAction } from '../cluster/trial-data.ts';
+import type { RunPicture } from '../diagram/picture.ts';
+import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { CondensedEvent } from '../transcript/scenes.ts';
 
@@ -22,7 +24,13 @@ export interface LineFindings {
   /** The number of the event during which the code goes wrong. Every report marks this event. */
   readonly faultyEvent?: number;
   /** The few events that explain a cluster run's failure. */
-  readonly keyEvents?: readonly CondensedEvent[];
+  readonly keyEvents?: readonly KeyEvent[];
+  /** What a reader must know before the key events: the faulty nodes, and the values that letters stand for. */
+  readonly premises?: readonly string[];
+  /** The nodes at the end of the run. */
+  readonly picture?: RunPicture;
+  /** The names that sentences and pictures use for digests and long values. */
+  readonly valueNames?: StoredNames;
   /** The lines in the submission's functions that ran in the failure. A function's last line counts if it reached its end. */
   readonly linesRun?: readonly number[];
   /** The first line on which `ctx.reply` had no request to answer. */
@@ -30,6 +38,16 @@ export interface LineFindings {
   /** The call of `ctx` whose error ended the run, if the stack trace has no line of the submission. */
   readonly location?: SourceLocation;
 }
+
+/** Results of earlier releases have only the fields of a `CondensedEvent`. */
+export interface KeyEvent extends CondensedEvent {
+  readonly sentence?: string;
+  /** The lines below the sentence: fields, prints and `notes`. */
+  readonly details?: readonly string[];
+}
+
+/** The fields of a failure that tell its run. */
+export type Story = Pick<LineFindings, 'keyEvents' | 'premises' | 'picture' | 'valueNames'>;
 
 /** The lines of the submission that most likely cause a failure. */
 export interface CodeFrame {
@@ -78,6 +96,8 @@ export interface Cause {
   readonly event?: string;
   /** The event's number in the run. It differs from `faultyEvent` only if the code throws at a later event. */
   readonly eventNumber?: number;
+  /** In a table row, the call's number. */
+  readonly callNumber?: number;
   readonly did?: string;
   readonly should?: string;
   /** An action that the call omitted and that the failing case needs, as a verb phrase: "restart the election timer". */

@@ -1,6 +1,6 @@
 import { short } from '../kernel/short.ts';
 import type { Message } from '../node/node.ts';
-import type { StateCopy } from '../trace/events.ts';
+import type { StateCopy, EmittedEffect } from '../trace/events.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 
 /**
@@ -26,8 +26,13 @@ export interface DiagramAdapter {
   readonly acceptance?: (reply: unknown, from: string) => ReceivedVote | undefined;
   /** Returns a node's row in the cluster view's grid, for a state or for disk contents. The default is its `fields`. */
   readonly summary?: (state: StateCopy, eraOf: EraOf, node: string) => NodeSummary | undefined;
-  /** Lists a step's important changes as phrases that follow the node's name, such as `commits entry 4`. */
+  /**
+   * Lists a step's important changes as phrases that follow the node's name, such as `commits entry 4`. One that starts
+   * with `then` follows the step's applies and decisions.
+   */
   readonly outcomes?: (step: StepEvent) => readonly string[];
+  /** Likewise for the application of an entry, if no formatter has words for it. */
+  readonly applied?: (effect: Extract<EmittedEffect, { kind: 'apply' }>) => string | undefined;
   /** How a message and a reply look on their way. The default is a `signal` with the message's type. */
   readonly token?: (message: Message, nameOf: DigestNamer) => MessageToken | undefined;
   readonly replyToken?: (request: Message, reply: unknown) => MessageToken | undefined;
@@ -45,6 +50,8 @@ export interface NodeSummary {
   readonly tallyLegend?: string | undefined;
   /** A few words at the end of the row. */
   readonly note?: string | undefined;
+  /** The note for the small picture in a report, if the log or the columns don't already show it. */
+  readonly keyNote?: string | undefined;
   /** While the node leads, these replace the notes of its followers. */
   readonly peerNotes?: Readonly<Record<string, string>> | undefined;
 }
@@ -103,6 +110,8 @@ export interface ReceivedVote {
   readonly place: string;
   readonly value: string;
   readonly voter: string;
+  /** Set if the leader doesn't cast this kind of vote, because its proposal counts as one. */
+  readonly exemptsLeader?: boolean;
 }
 
 /** Formats a field's value, or returns undefined if the field is missing. */

@@ -54,6 +54,8 @@ export interface StuckNode {
   readonly values?: string;
   /** The deliveries to `node` that `situation` refers to. Reports show the last of them. */
   readonly evidence?: readonly Pick<Delivery, 'number'>[];
+  /** The message of `node` whose answers it needs. The default is its last request or vote. */
+  readonly awaits?: Content | undefined;
 }
 
 /** Returns undefined if the protocol has nothing to say about this node. May throw on a malformed state. */

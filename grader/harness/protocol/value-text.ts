@@ -1,4 +1,5 @@
 import { canonicalText, isRecord } from '../kernel/plain.ts';
+import { short } from '../kernel/short.ts';
 import { findInPresentations } from './registry.ts';
 
 /** A digest or signature. A number's digits alone are not taken for one. */
@@ -9,21 +10,65 @@ const BARE_KEY = /^(?:[A-Za-z_$][\w$]*|\d+)$/;
 /** These fields say what a message or command is, so they come first. */
 const TAG_FIELDS = ['type', 'op'];
 
+/** How many levels of nesting are shown, how many items of a collection, and how many fields of an object. */
+interface Detail {
+  readonly depth: number;
+  readonly items: number;
+  readonly fields: number;
+  /** Returns a shorter form of a value, if it has one. */
+  readonly abbreviate?: ((value: unknown) => string | undefined) | undefined;
+}
+
+const MOST_DETAILED_FIRST: readonly Detail[] = [
+  { depth: 6, items: 8, fields: 12 },
+  { depth: 4, items: 2, fields: 12 },
+  { depth: 3, items: 1, fields: 12 },
+  { depth: 2, items: 1, fields: 12 },
+  { depth: 1, items: 1, fields: 12 },
+];
+const INLINE_LENGTH_MAX = 80;
+
 /**
  * Formats plain data like a JavaScript literal, with ballots and digests as transcripts show them. Collections nested
  * deeper than `depth` are abbreviated.
  */
 export function valueText(value: unknown, depth = Infinity): string {
+  return format(value, { depth, items: Infinity, fields: Infinity });
+}
+
+/** Like `valueText`, in as much detail as fits in `lengthMax`. An object's own fields are shown even if they don't. */
+export function fittedText(value: unknown, lengthMax: number, abbreviate?: Detail['abbreviate']): string {
+  let text = '';
+  for (const detail of MOST_DETAILED_FIRST) {
+    text = format(value, { ...detail, abbreviate });
+    if (text.length <= lengthMax) break;
+  }
+  return text;
+}
+
+/** Formats a value for a sentence or a cell, where a name such as `S1` or `leader` needs no quotes. */
+export function inlineValue(value: unknown): string {
+  if (typeof value !== 'object') return short(value);
+  const text = fittedText(value, INLINE_LENGTH_MAX);
+  return text.length > INLINE_LENGTH_MAX ? `${text.slice(0, INLINE_LENGTH_MAX - 1)}…` : text;
+}
+
+function format(value: unknown, detail: Detail): string {
+  const abbreviated = detail.abbreviate?.(value);
+  if (abbreviated !== undefined) return abbreviated;
   if (typeof value === 'string') return HASH.test(value) ? withShortHashes(value) : quote(value);
   if (typeof value !== 'object' || value === null) return canonicalText(value);
-  const inner = (item: unknown): string => valueText(item, depth - 1);
-  const list = <Item>(items: readonly Item[], format: (item: Item) => string): string =>
-    depth === 0 && items.length > 0 ? '…' : Array.from(items, format).join(', ');
+  const inner = (item: unknown): string => format(item, { ...detail, depth: detail.depth - 1 });
+  const list = <Item>(items: readonly Item[], formatItem: (item: Item) => string, count = detail.items): string => {
+    if (detail.depth === 0 && items.length > 0) return '…';
+    const rest = items.length > count ? [`… ${items.length - count} more`] : [];
+    return [...Array.from(items.slice(0, count), formatItem), ...rest].join(', ');
+  };
   if (Array.isArray(value)) return `[${list(value, inner)}]`;
   if (value instanceof Set) return `Set {${list([...value], inner)}}`;
   if (value instanceof Map) return `Map {${list([...value], ([key, item]) => `${inner(key)} => ${inner(item)}`)}}`;
   const fields = Object.entries(value).sort(([a], [b]) => TAG_FIELDS.indexOf(b) - TAG_FIELDS.indexOf(a));
-  return notationOf(value) ?? `{${list(fields, ([key, item]) => `${keyText(key)}: ${inner(item)}`)}}`;
+  return notationOf(value) ?? `{${list(fields, ([key, item]) => `${keyText(key)}: ${inner(item)}`, detail.fields)}}`;
 }
 
 /** Returns a protocol's own notation for the value, if there is one. */

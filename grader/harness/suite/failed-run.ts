@@ -1,13 +1,14 @@
 import { explainHistory, failedIn, operationsIn } from '../checkers/linearizability/index.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode, type Json } from '../kernel/codec.ts';
+import type { Story } from '../localize/findings.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
 import { explainStall, type Stall } from '../localize/explain-stall.ts';
-import { selectKeyEvents } from '../localize/events/key-events.ts';
+import { storyOf } from '../localize/events/key-events.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 import type { Failure } from './outcome.ts';
 import type { Session } from './session.ts';
@@ -115,10 +116,10 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
 }
 
 /** Selecting the key events costs about as much as the run, and only the counterexample's are shown. */
-function evidenceOf(run: Run, mayBeReported: boolean): Pick<Failure, 'keyEvents' | 'trace'> {
+function evidenceOf(run: Run, mayBeReported: boolean): Story & Pick<Failure, 'trace'> {
   const events = run.trace.events.slice(0, run.broken?.step);
   return mayBeReported
-    ? { keyEvents: selectKeyEvents(run), trace: encodeTraceTail(events) }
+    ? { ...storyOf(run), trace: encodeTraceTail(events) }
     : { trace: encodeTraceTail(events, BRIEF_TRACE_LENGTH_MAX) };
 }
 

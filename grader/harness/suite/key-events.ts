@@ -1,2 +1,8 @@
 // Deprecated import path, kept for third-party protocols.
-export * from '../localize/events/key-events.ts';
+import type { Run } from '../cluster/simulation.ts';
+import { storyOfAttack } from '../localize/events/key-events.ts';
+import type { CondensedEvent } from '../transcript/scenes.ts';
+
+export function selectEventfulSteps(run: Run): readonly CondensedEvent[] {
+  return storyOfAttack(run).keyEvents ?? [];
+}

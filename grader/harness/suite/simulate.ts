@@ -6,6 +6,7 @@ import { replay } from '../cluster/replay.ts';
 import type { Scenario } from '../cluster/scenario.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, runScenario, type Run, type SimulationOptions } from '../cluster/simulation.ts';
+import { storyOfDivergence } from '../localize/events/key-events.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { withoutOutput } from '../transcript/clip-output.ts';
 import { narrate, summarizeRun } from '../transcript/narrate.ts';
@@ -291,6 +292,7 @@ function checkDeterminism(run: Run, repetition: Run, scenario: Scenario): string
     finding: 'G-HIDDEN-STATE',
     ...(at >= 0 && { expected: describeEvent(run.trace.events[at]), got: describeEvent(repetition.trace.events[at]) }),
     schedule: summarizeRun(run.trace.events.slice(0, at + 1), 12),
+    ...(at > 0 && storyOfDivergence(run.trace.events.slice(0, at + 1))),
     trace: encodeTraceTail(run.trace.events.slice(0, at + 1)),
   });
 }

@@ -1,10 +1,13 @@
 import { isRecord } from '../kernel/plain.ts';
 import { short } from '../kernel/short.ts';
 import type { Message } from '../node/node.ts';
+import { fittedText } from '../protocol/value-text.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import { collectFromPresentations, presentationOf, findInPresentations } from '../protocol/registry.ts';
 import type { TraceFormatter } from '../protocol/trace-formatter.ts';
 import { describeOutcome as describeKvOutcome } from './narrate-kv.ts';
+
+const DECISION_LENGTH_MAX = 80;
 
 /** Returns the formatter of the protocol that recognizes this state. */
 export function formatterOf(state: StateCopy): TraceFormatter {
@@ -52,7 +55,7 @@ export function describeApplied(effect: Extract<EmittedEffect, { kind: 'apply' }
 export function describeDecision({ value }: Extract<EmittedEffect, { kind: 'decide' }>): string {
   return (
     describeDecisionByProtocol(value) ??
-    `decides ${short(isRecord(value) && 'value' in value ? value['value'] : value)}`
+    `decides ${fittedText(isRecord(value) && 'value' in value ? value['value'] : value, DECISION_LENGTH_MAX)}`
   );
 }
 

@@ -12,7 +12,7 @@ export function traceTail(events: readonly TraceEvent[], length: number): readon
   const before = events.slice(0, -length);
   const states: Record<NodeId, StateCopy> = { ...begin.states };
   const disks: Record<NodeId, StateCopy> = { ...begin.disks };
-  const stopped = new Map<NodeId, 'crash' | 'pause'>();
+  const stopped = new Map<NodeId, 'crash' | 'pause'>(Object.entries(begin.after?.stopped ?? {}));
   for (const event of before) {
     if (event.kind === 'step') states[event.node] = event.after;
     if (event.kind === 'restart') states[event.node] = event.state;
@@ -29,7 +29,10 @@ export function traceTail(events: readonly TraceEvent[], length: number): readon
       at,
       states,
       disks,
-      after: { events: before.filter(isNumberedEvent).length, stopped: Object.fromEntries(stopped) },
+      after: {
+        events: (begin.after?.events ?? 0) + before.filter(isNumberedEvent).length,
+        stopped: Object.fromEntries(stopped),
+      },
     },
     ...(links?.cut.length ? [{ ...links, at }] : []),
     ...events.slice(-length),

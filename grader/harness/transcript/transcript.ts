@@ -1,7 +1,7 @@
 import { isClient, type NodeEvent } from '../node/node.ts';
+import { inlineValue } from '../protocol/value-text.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
-import { short } from '../kernel/short.ts';
 import {
   describeClientReply,
   describeApplied,
@@ -100,7 +100,7 @@ export function formatRawChanges(event: StepEvent): readonly string[] {
 }
 
 function formatField(state: StateCopy, field: string): string {
-  return field in state ? short(state[field]) : '(none)';
+  return field in state ? inlineValue(state[field]) : '(none)';
 }
 
 export function formatEmittedEffect(node: string, effect: EmittedEffect): string {

@@ -1,4 +1,4 @@
-import { selectEventfulSteps } from '../../harness/localize/events/key-events.ts';
+import { storyOfAttack } from '../../harness/localize/events/key-events.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
@@ -77,7 +77,7 @@ export function defineLoneAttack(session: Session) {
         servers: run.servers.length,
         seed: run.seed,
         schedule: summarizeRun(run.trace.events, 60),
-        keyEvents: selectEventfulSteps(run),
+        ...storyOfAttack(run),
       };
       throw new TestFailure('fail', {
         during,

@@ -99,7 +99,12 @@ export const lockDiagram: DiagramAdapter = {
   summary: (state, eraOf, node) => {
     if (isReplica(state)) return raftSummary(state, eraOf, node);
     const { values, fences, lockPhase, token } = state;
-    if (values !== undefined) return { role: 'storage', note: `fences: ${formatByLock(fences)}` };
+    if (values !== undefined)
+      return {
+        role: 'storage',
+        note: `fences: ${formatByLock(fences)}`,
+        keyNote: `storage: ${describeStorage(state)}`,
+      };
     return { role: typeof token === 'number' ? `client, token ${token}` : formatIfDefined(lockPhase) };
   },
   outcomes: (step) => (changesStorage(step) ? [`stores ${describeStorage(step.after)}`] : raftOutcomes(step)),

@@ -67,7 +67,8 @@ export const membershipDiagram: DiagramAdapter = {
   summary: (state, eraOf, node) => {
     const summary = raftSummary(state, eraOf, node);
     const members = 'configuration' in state ? configurationOf(state) : storedConfigurationOf(state);
-    return { ...summary, note: `members ${formatMembers(members.servers)}`, peerNotes: undefined };
+    const note = `members ${formatMembers(members.servers)}`;
+    return { ...summary, note, keyNote: note, peerNotes: undefined };
   },
   outcomes: (step) => [
     ...raftOutcomes(step),

@@ -1,9 +1,9 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
 import { spansOf, type Entry } from '../../harness/protocol/entry-spans.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { emptyLabel, ballotStatus, ballotLabel, voteCell } from '../paxos/diagram.ts';
-import { commandText } from './formatter.ts';
+import { commandText } from '../raft/command-text.ts';
 import type { ReplicaState } from './state.ts';
 
 /** Diagrams show only this many of the highest slots. */
@@ -58,36 +58,59 @@ export const multiPaxosDiagram: DiagramAdapter = {
   },
   outcomes: ({ changed, ...step }) => {
     const [before, after] = [step.before as Partial<ReplicaState>, step.after as Partial<ReplicaState>];
-    const changedSlots = (field: 'accepted' | 'chosen'): string =>
-      changed.includes(field) ? formatChangedSlots(before[field] ?? {}, after[field] ?? {}) : '';
-    const [accepted, chosen] = [changedSlots('accepted'), changedSlots('chosen')];
+    const accepted = changed.includes('accepted')
+      ? formatChangedSlots(before.accepted, after.accepted, ({ v }) => v)
+      : '';
+    const chosen = changed.includes('chosen')
+      ? formatChangedSlots(before.chosen, after.chosen, (command) => command)
+      : '';
     const isNewRole = changed.includes('role') || changed.includes('ballot');
     return [
       isNewRole && after.role === 'leader' && `becomes the leader with ballot ${ballotLabel(after.ballot)}`,
       isNewRole && after.role === 'candidate' && `starts ballot ${ballotLabel(after.ballot)}`,
       changed.includes('role') && after.role === 'follower' && 'becomes a follower',
-      changed.includes('promised') && `promises ballot ${ballotLabel(after.promised)}`,
-      accepted !== '' && `accepts a value for ${accepted}`,
-      chosen !== '' && `learns what is chosen in ${chosen}`,
+      changed.includes('promised') &&
+        !(isNewRole && after.role === 'candidate') &&
+        `promises ballot ${ballotLabel(after.promised)}`,
+      accepted !== '' && `accepts ${accepted}`,
+      chosen !== '' && `learns ${chosen}`,
     ].filter((outcome) => outcome !== false);
+  },
+  label: (message) =>
+    (message.type === 'accept' || message.type === 'decide') && 'slot' in message && 'n' in message
+      ? `${message.type}(${ballotLabel(message.n)}, slot ${inlineValue(message.slot)})`
+      : undefined,
+  replyLabel: (_request, reply) => {
+    const { type, n, accepted, values = accepted } = isRecord(reply) ? reply : {};
+    if ((type !== 'promise' && type !== 'known') || !Array.isArray(values) || values.length < 2) return undefined;
+    return `${type}(${ballotLabel(n)}, values for ${formatSlots(values.map(({ slot }: { slot: number }) => slot))})`;
   },
   token: (message) => {
     if (message.type === 'heartbeat') return { kind: 'heartbeat', text: message.type };
     if (!('slot' in message) || (message.type !== 'accept' && message.type !== 'decide')) return undefined;
-    return { kind: message.type === 'accept' ? 'value' : 'signal', text: `${message.type} ${short(message.slot)}` };
+    return {
+      kind: message.type === 'accept' ? 'value' : 'signal',
+      text: `${message.type} ${inlineValue(message.slot)}`,
+    };
   },
 };
 
 /** Names a command by its key, or a no-op by a dash. */
 function commandName(command: unknown): string {
-  return isRecord(command) && 'key' in command ? short(command['key']) : emptyLabel;
+  return isRecord(command) && 'key' in command ? inlineValue(command['key']) : emptyLabel;
 }
 
-function formatChangedSlots(
-  before: Readonly<Record<number, unknown>>,
-  after: Readonly<Record<number, unknown>>,
+/** Returns `put x 1 in slot 2`, or `values in slots 2, 3`. Empty if no slot has a new value. */
+function formatChangedSlots<Item>(
+  before: Readonly<Record<number, Item>> | undefined,
+  after: Readonly<Record<number, Item>> | undefined,
+  commandOf: (item: Item) => unknown,
 ): string {
-  const slots = Object.keys(after).filter((slot) => before[Number(slot)] !== after[Number(slot)]);
-  if (slots.length <= 1) return slots.map((slot) => `slot ${slot}`).join();
+  const changed = Object.entries(after ?? {}).filter(([slot, item]) => before?.[Number(slot)] !== item);
+  if (changed.length > 1) return `values in ${formatSlots(changed.map(([slot]) => slot))}`;
+  return changed.map(([slot, item]) => `${commandText(commandOf(item))} in slot ${slot}`).join();
+}
+
+function formatSlots(slots: readonly (number | string)[]): string {
   return slots.length > MAX_SLOTS_SHOWN ? `${slots.length} slots` : `slots ${slots.join(', ')}`;
 }

@@ -1,9 +1,9 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
+import { commandText } from '../raft/command-text.ts';
 import type { AcceptSlot, CatchUp, Decide, Heartbeat, MultiPaxosReply, PrepareSlots } from './messages.ts';
 import type { ReplicaState, Vote } from './state.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { ballotText } from '../paxos/ballots.ts';
-import type { Command } from '../raft/state.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
@@ -19,22 +19,6 @@ export function isReplicaState(state: StateCopy): boolean {
 
 /** Only this many of the highest slots are listed; earlier ones are counted. */
 const MAX_SLOTS_LISTED = 6;
-
-/** Formats a command, for example `put x a (c1, request 3)`. */
-export function commandText(command: Command | undefined): string {
-  if (!isRecord(command)) return short(command);
-  const { op, key, value, expected, clientId, seq } = command as Partial<
-    Record<'op' | 'key' | 'value' | 'expected' | 'clientId' | 'seq', unknown>
-  >;
-  if (typeof op !== 'string') return short(command);
-  const operands =
-    op === 'cas'
-      ? ` ${short(expected)}→${short(value)}`
-      : op === 'put' && value !== undefined && value !== key
-        ? ` ${short(value)}`
-        : '';
-  return `${op}${key === undefined ? '' : ` ${short(key)}`}${operands}${clientId === undefined ? '' : ` (${short(clientId)}, request ${short(seq)})`}`;
-}
 
 const voteText = ({ n, v }: Vote): string => `${ballotText(n)} ${commandText(v)}`;
 

@@ -170,7 +170,7 @@ describe('promises and acceptances per slot', () => {
       summaryOf('SLOT-PROMISE-MONO', trace().stepAndPersist('S2', { accepted: { 6: { n: ballot3, v: x } } })),
     ).toBeUndefined();
     expect(summaryOf('SLOT-PROMISE-MONO', trace().stepAndPersist('S2', { promised: ballot1 }))).toContain(
-      'the promise on its disk is now lower',
+      'the promise on its disk is lower',
     );
   });
 

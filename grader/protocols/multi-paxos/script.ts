@@ -2,8 +2,8 @@ import type { ScriptStep } from '../../harness/cluster/scenario.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Ballot } from '../paxos/state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
+import { commandText } from '../raft/command-text.ts';
 import type { Command } from '../raft/state.ts';
-import { commandText } from './formatter.ts';
 import { multiPaxosRules } from './rules.ts';
 import { stepsWithin } from '../raft/script.ts';
 

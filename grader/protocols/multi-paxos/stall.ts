@@ -68,6 +68,7 @@ function describeLeader(leader: Replica, slot: number): StuckNode {
         : `For slot ${slot} under this ballot, it has sent ${leader.sent.some(isProposal) ? 'an accept, but received no reply' : 'no accept'}.`,
       describeGap(leader, slot),
     ],
+    awaits: leader.sent.findLast(isProposal),
     evidence: replies,
   };
 }

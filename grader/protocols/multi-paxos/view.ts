@@ -45,7 +45,8 @@ function describeRequestProgress(
   const [first] = slots;
   if (!first) return 'no acceptor has accepted the command in any slot';
   const slot = Number(first[0]);
-  return describeStages(`the command is in slot ${slot}`, servers, {
+  const retries = slots.some(([other]) => Number(other) !== slot) ? ' (its retries are in other slots)' : '';
+  return describeStages(`the command is in slot ${slot}${retries}`, servers, {
     'accepted by': ({ state }) => isEqual(state.accepted[slot]?.v, command),
     'on the disk of': ({ disk }) => isEqual(disk.accepted[slot]?.v, command),
     'learned as chosen by': ({ state }) => isEqual(state.chosen[slot], command),

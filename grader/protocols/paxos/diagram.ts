@@ -1,11 +1,16 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
 import type { Cell, EraOf, DiagramAdapter, EraRole } from '../../harness/protocol/diagram-adapter.ts';
+import { inlineValue, fittedText } from '../../harness/protocol/value-text.ts';
 import { ballotText } from './ballots.ts';
 import type { ProposerState } from './state.ts';
 import type { AcceptorDisk } from './trace-types.ts';
 
 export const emptyLabel = '–';
+const VALUE_LENGTH_MAX = 60;
+
+/** Quotes a string, as messages and lessons do. */
+const valueLabel = (value: unknown): string => fittedText(value, VALUE_LENGTH_MAX);
+
 export const ballotLabel = (ballot: unknown): string =>
   ballot === null || ballot === undefined ? emptyLabel : ballotText(ballot);
 
@@ -21,29 +26,29 @@ export const paxosDiagram: DiagramAdapter = {
       const { promised, acceptedN, acceptedV } = state as AcceptorDisk;
       return {
         promised: ballotLabel(promised),
-        accepted: acceptedN === null ? emptyLabel : [voteCell(acceptedN, short(acceptedV), eraOf)],
+        accepted: acceptedN === null ? emptyLabel : [voteCell(acceptedN, valueLabel(acceptedV), eraOf)],
       };
     }
     const { lastBallot, ballot, proposal, promises = {}, chosen } = state as Partial<ProposerState>;
     return {
       lastBallot: ballotLabel(lastBallot),
-      proposal: proposal ? short(proposal.v) : undefined,
+      proposal: proposal ? valueLabel(proposal.v) : undefined,
       ballot: ballot === undefined ? undefined : ballotLabel(ballot),
       promises:
         Object.values(promises)
           .map(
             ({ from, acceptedN, acceptedV }) =>
-              `${from}${acceptedN === null ? '' : ` with ${short(acceptedV)} (${ballotText(acceptedN)})`}`,
+              `${from}${acceptedN === null ? '' : ` with ${valueLabel(acceptedV)} (${ballotText(acceptedN)})`}`,
           )
           .join(', ') || undefined,
-      chosen: chosen ? short(chosen.v) : undefined,
+      chosen: chosen ? valueLabel(chosen.v) : undefined,
     };
   },
   standing: ({ promised, ballot }, eraOf) => ballotStatus(promised, ballot, ballot ? 'runs' : 'follows', eraOf),
   replyLabel: (_request, reply) => {
     if (!isRecord(reply)) return undefined;
     if (reply['type'] === 'nack') return `nack, promised ${ballotText(reply['promised'])}`;
-    return reply['type'] === 'accepted' ? `accepted ${ballotText(reply['n'])}` : undefined;
+    return reply['type'] === 'accepted' && !('slot' in reply) ? `accepted ${ballotText(reply['n'])}` : undefined;
   },
   // Extracts the vote in an `accepted` reply. The diagram tallies votes under the label `place`.
   acceptance: (reply, from) =>
@@ -59,19 +64,19 @@ export const paxosDiagram: DiagramAdapter = {
   outcomes: ({ after, changed }) => {
     const { promised, acceptedN, acceptedV, ballot } = after;
     if (changed.includes('acceptedN') || changed.includes('acceptedV'))
-      return [`accepts ${short(acceptedV)} in ballot ${ballotLabel(acceptedN)}`];
+      return [`accepts ${valueLabel(acceptedV)} in ballot ${ballotLabel(acceptedN)}`];
     if (changed.includes('promised')) return [`promises ballot ${ballotLabel(promised)}`];
     return changed.includes('ballot') && ballot ? [`starts ballot ${ballotLabel(ballot)}`] : [];
   },
   token: (message) =>
     message.type === 'accept' && isRecord(message) && !('slot' in message)
-      ? { kind: 'value', text: `accept ${short(message['v'])}` }
+      ? { kind: 'value', text: `accept ${inlineValue(message['v'])}` }
       : undefined,
   replyToken: (_request, reply) => {
     if (!isRecord(reply)) return undefined;
     const { type, acceptedN, acceptedV } = reply;
     if (type === 'nack') return { kind: 'refusal', text: type };
-    if (type === 'promise' && acceptedN) return { kind: 'value', text: `promise, ${short(acceptedV)}` };
+    if (type === 'promise' && acceptedN) return { kind: 'value', text: `promise, ${inlineValue(acceptedV)}` };
     return type === 'promise' || type === 'accepted' ? { kind: 'signal', text: type } : undefined;
   },
 };

@@ -1,6 +1,6 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { describeRequest } from '../../harness/transcript/describe.ts';
 import { primaryOf } from './assemble.ts';
 import { isBallot, isPbftMessage } from './messages.ts';
@@ -17,7 +17,7 @@ export const pbftDiagram: DiagramAdapter = {
         view: formatIfDefined(view),
         seq: formatIfDefined(seq),
         lastExecuted: formatIfDefined(lastExecuted),
-        machine: machine && Object.keys(machine).length > 0 ? short(machine) : undefined,
+        machine: machine && Object.keys(machine).length > 0 ? inlineValue(machine) : undefined,
       };
     const { timestamp, request } = state as Partial<PbftClientState>;
     return { timestamp: formatIfDefined(timestamp), pending: request ? describeRequest(request) : undefined };
@@ -43,21 +43,22 @@ export const pbftDiagram: DiagramAdapter = {
     if (message.type === 'evidence') return message.type;
     if (!isPbftMessage(message)) return undefined;
     if (message.type === 'request') return `request ${formatOperation(message.op)}`;
-    return message.type === 'reply' ? `reply ${short(message.result)}` : undefined;
+    return message.type === 'reply' ? `reply ${inlineValue(message.result)}` : undefined;
   },
   // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
     if (!isPbftMessage(message) || (message.type !== 'prepare' && message.type !== 'commit')) return undefined;
     const place = `${message.type}s, seq ${message.seq}${message.view === 0 ? '' : `, view ${message.view}`}`;
-    return { place, value: nameOf(message.digest), voter: message.signer };
+    return { place, value: nameOf(message.digest), voter: message.signer, exemptsLeader: message.type === 'prepare' };
   },
   summary: (state, eraOf, node) => {
     if (!('view' in state)) return {};
     const role = pbftDiagram.standing(state, eraOf, node)?.role === 'leads' ? 'primary' : 'backup';
     const { quorum } = (state as Partial<PbftState>).config ?? {};
     const tallyLegend =
-      quorum === undefined ? undefined : `A quorum is ${quorum}; the pre-prepare counts as the primary’s prepare.`;
-    return { role, tallyLegend, note: `lastExecuted ${short(state['lastExecuted'])}` };
+      quorum === undefined ? undefined : `A quorum is ${quorum}; add the pre-prepare as the primary’s prepare.`;
+    const note = `lastExecuted ${inlineValue(state['lastExecuted'])}`;
+    return { role, tallyLegend, note, keyNote: state['lastExecuted'] === 0 ? undefined : note };
   },
   token: (message, nameOf) => {
     if (!isPbftMessage(message)) return undefined;
@@ -68,7 +69,7 @@ export const pbftDiagram: DiagramAdapter = {
 };
 
 function formatOperation(op: unknown): string {
-  if (!isRecord(op)) return short(op);
+  if (!isRecord(op)) return inlineValue(op);
   const { type, key, value } = op;
-  return [type, key, ...(value === undefined ? [] : [value])].map(short).join(' ');
+  return [type, key, ...(value === undefined ? [] : [value])].map(inlineValue).join(' ');
 }

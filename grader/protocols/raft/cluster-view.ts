@@ -1,5 +1,4 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
 import { isKvRequest } from '../../harness/node/kv.ts';
 import type { Message } from '../../harness/node/node.ts';
 import {
@@ -10,9 +9,10 @@ import {
   type NodeSummary,
 } from '../../harness/protocol/diagram-adapter.ts';
 import { formatEntryRange, spansOf } from '../../harness/protocol/entry-spans.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { firstDifference, lastIndexOf, snapshotIndexOf, type RaftStateCopy } from './accessors.ts';
+import { firstDifference, lastIndexOf, snapshotIndexOf, type RaftStateCopy, termOf } from './accessors.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 
 export function raftSummary(state: StateCopy, eraOf: EraOf, node: string): NodeSummary | undefined {
@@ -26,14 +26,15 @@ export function raftSummary(state: StateCopy, eraOf: EraOf, node: string): NodeS
     matchIndex,
   } = state as Partial<RaftStateCopy>;
   if (log === undefined) return undefined;
-  const vote = role === 'leader' || !votedFor ? '' : `, votedFor ${short(votedFor)}`;
+  const vote = role === 'leader' || !votedFor ? '' : `, votedFor ${inlineValue(votedFor)}`;
   const peerNotes = Object.entries(nextIndex ?? {}).map(
-    ([peer, next]) => [peer, `${node} thinks: match ${short(matchIndex?.[peer])}, next ${short(next)}`] as const,
+    ([peer, next]) =>
+      [peer, `${node} thinks: match ${inlineValue(matchIndex?.[peer])}, next ${inlineValue(next)}`] as const,
   );
   return {
     role: formatIfDefined(role),
     log: termLogRow(log, lastDiscardedIndex, commitIndex ?? 0, eraOf),
-    note: commitIndex === undefined ? undefined : `commitIndex ${short(commitIndex)}${vote}`,
+    note: commitIndex === undefined ? undefined : `commitIndex ${inlineValue(commitIndex)}${vote}`,
     peerNotes: role === 'leader' && log.length + lastDiscardedIndex > 0 ? Object.fromEntries(peerNotes) : undefined,
   };
 }
@@ -47,7 +48,10 @@ function termLogRow(
 ): LogRow {
   // A long log has few terms.
   const looks = new Map(
-    [...new Set(log.map(({ term }) => term))].map((term) => [term, { text: short(term), era: eraOf(`term ${term}`) }]),
+    [...new Set(log.map(({ term }) => term))].map((term) => [
+      term,
+      { text: inlineValue(term), era: eraOf(`term ${term}`) },
+    ]),
   );
   const spans = spansOf(
     log.map(({ term }, i) => {
@@ -81,20 +85,27 @@ export function raftOutcomes({ node, changed, ...step }: StepEvent): readonly st
   }
   if ((isNewTerm || changed.includes('votedFor')) && votedFor !== null && votedFor !== node)
     outcomes.push(`votes for ${votedFor}`);
-  if (changed.includes('snapshot')) outcomes.push(`stores a snapshot up to entry ${snapshotIndexOf(after)}`);
+  if (changed.includes('snapshot'))
+    outcomes.push(
+      `${step.event.kind === 'message' ? 'installs' : 'then takes'} a snapshot up to entry ${snapshotIndexOf(after)}`,
+    );
   else if (changed.includes('log')) outcomes.push(...describeLogChange(before, after));
+  if (changed.includes('snapshot') && lastIndexOf(after) < lastIndexOf(before))
+    outcomes.push(`deletes ${formatEntryRange(lastIndexOf(after) + 1, lastIndexOf(before))}`);
   if (commitIndex > before.commitIndex) {
     const range = formatEntryRange(before.commitIndex + 1, commitIndex);
     outcomes.push(role === 'leader' ? `commits ${range}` : `marks ${range} as committed`);
-  } else if (changed.includes('commitIndex')) outcomes.push(`sets commitIndex to ${short(commitIndex)}`);
+  } else if (changed.includes('commitIndex')) outcomes.push(`sets commitIndex to ${inlineValue(commitIndex)}`);
   return outcomes;
 }
 
 function describeLogChange(before: RaftStateCopy, after: RaftStateCopy): readonly string[] {
   const first = firstDifference(before, after);
+  const term = termOf(after, first);
+  const ofTerm = term === termOf(after, lastIndexOf(after)) ? ` of term ${inlineValue(term)}` : '';
   return [
     ...(first <= lastIndexOf(before) ? [`deletes ${formatEntryRange(first, lastIndexOf(before))}`] : []),
-    ...(first <= lastIndexOf(after) ? [`appends ${formatEntryRange(first, lastIndexOf(after))}`] : []),
+    ...(first <= lastIndexOf(after) ? [`appends ${formatEntryRange(first, lastIndexOf(after))}${ofTerm}`] : []),
   ];
 }
 

@@ -1,6 +1,8 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
 import { formatIfDefined, type Cell, type EraOf, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { describeClientReply } from '../../harness/transcript/describe.ts';
 import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
+import { commandText } from './command-text.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 import type { RaftStateCopy } from './accessors.ts';
 import { raftOutcomes, raftReplyToken, raftSummary, raftToken } from './cluster-view.ts';
@@ -57,6 +59,11 @@ export const raftDiagram: DiagramAdapter = {
   },
   summary: raftSummary,
   outcomes: raftOutcomes,
+  applied: ({ index, entry, result }) => {
+    const command = isRecord(entry) ? entry['command'] : undefined;
+    if (!isRecord(command) || !('key' in command)) return undefined;
+    return `applies entry ${index}, ${commandText(command)}: ${describeClientReply(result)}`;
+  },
   token: raftToken,
   replyToken: raftReplyToken,
 };

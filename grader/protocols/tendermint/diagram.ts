@@ -1,5 +1,5 @@
-import { short } from '../../harness/kernel/short.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { digest } from '../../harness/signing/digest.ts';
 import { isTendermintMessage } from './messages.ts';
 import { proposerOf } from './accessors.ts';
@@ -19,7 +19,7 @@ export const tendermintDiagram: DiagramAdapter = {
       decisions,
     } = state as Partial<ValidatorState>;
     const formatValue = (value: unknown, since: number): string =>
-      since === -1 ? '–' : `${short(value)} (round ${since})`;
+      since === -1 ? '–' : `${inlineValue(value)} (round ${since})`;
     return {
       height: formatIfDefined(height),
       round: formatIfDefined(round),
@@ -29,7 +29,7 @@ export const tendermintDiagram: DiagramAdapter = {
       decided:
         decisions &&
         (Object.entries(decisions)
-          .map(([at, value]) => `${at}: ${short(value)}`)
+          .map(([at, value]) => `${at}: ${inlineValue(value)}`)
           .join(', ') ||
           undefined),
     };
@@ -49,12 +49,12 @@ export const tendermintDiagram: DiagramAdapter = {
   // A proposal reveals the value behind a digest, which gives the digest a readable name.
   explains: (message) =>
     isTendermintMessage(message) && message.type === 'proposal'
-      ? [digest(message.value), short(message.value)]
+      ? [digest(message.value), inlineValue(message.value)]
       : undefined,
   label: (message, nameOf) => {
     if (message.type === 'gossip') return message.type;
     if (!isTendermintMessage(message)) return undefined;
-    return `${message.type} r${message.round}: ${message.type === 'proposal' ? short(message.value) : nameOf(message.id)}`;
+    return `${message.type} r${message.round}: ${message.type === 'proposal' ? inlineValue(message.value) : nameOf(message.id)}`;
   },
   // Extracts a vote, which the diagram tallies under the label `place`.
   vote: (message, nameOf) => {
@@ -63,21 +63,25 @@ export const tendermintDiagram: DiagramAdapter = {
     return { place, value: nameOf(message.id), voter: message.signer };
   },
   summary: (state, eraOf, node) => {
-    const { height, locked, decided = '–' } = tendermintDiagram.fields(state, eraOf);
+    const note = state['height'] === 1 ? undefined : `height ${inlineValue(state['height'])}`;
+    const { locked, decided = '–' } = tendermintDiagram.fields(state, eraOf);
     const isProposer = tendermintDiagram.standing(state, eraOf, node)?.role === 'leads';
     return {
       role: isProposer ? 'proposer' : 'validator',
       tallyLegend: 'A quorum has more than two thirds of the voting power.',
-      columns: { height: state['height'] === 1 ? undefined : height, locked, decided },
+      columns: { locked, decided },
+      keyNote: note,
+      note,
     };
   },
   outcomes: ({ after, changed }) => {
-    const { height, round, lockedRound, lockedValue } = after as Partial<ValidatorState>;
+    const { round, lockedRound, lockedValue } = after as Partial<ValidatorState>;
     const isLocking = changed.includes('lockedRound') && lockedRound !== -1;
     return [
-      ...(isLocking ? [`locks ${short(lockedValue)} in round ${short(lockedRound)}`] : []),
-      ...(changed.includes('height') ? [`starts height ${short(height)}`] : []),
-      ...(changed.includes('round') && !changed.includes('height') ? [`starts round ${short(round)}`] : []),
+      ...(isLocking ? [`locks ${inlineValue(lockedValue)} in round ${inlineValue(lockedRound)}`] : []),
+      ...(changed.includes('height') ? [`then starts height ${inlineValue(after['height'])}`] : []),
+      ...(changed.includes('lockedRound') && !isLocking && !changed.includes('height') ? ['gives up its lock'] : []),
+      ...(changed.includes('round') && !changed.includes('height') ? [`starts round ${inlineValue(round)}`] : []),
     ];
   },
   token: (message, nameOf) => {

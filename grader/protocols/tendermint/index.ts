@@ -4,6 +4,7 @@ import { tendermintCheckers } from './checkers/index.ts';
 import { tendermintFactory } from './factory.ts';
 import { tendermintDiagram } from './diagram.ts';
 import { isTendermintState, tendermintFormatter } from './formatter.ts';
+import { explainDisagreement } from './lock-history.ts';
 import { observeTendermint } from './observations.ts';
 import { explainTendermintStall } from './stall.ts';
 
@@ -17,6 +18,7 @@ export const tendermint = {
     formatter: tendermintFormatter,
     diagram: tendermintDiagram,
     explainStall: defineStallExplainer(explainTendermintStall),
+    explainViolation: explainDisagreement,
     observe: ({ traces }) => ({ tendermint: observeTendermint(traces) }),
   },
 } satisfies Protocol;

@@ -109,7 +109,7 @@ export const vrDiagram: DiagramAdapter = {
     if (!isReplica(after)) return [];
     return [
       ...(changesStatus(step) ? [`is now ${describeStatus(after)}`] : []),
-      ...(changed.includes('log') ? [`has a log of length ${after.log.length}`] : []),
+      ...(changed.includes('log') ? [`now has the log ${formatLog(after.log)}`] : []),
       ...(changed.includes('commitNumber') ? [`commits up to operation ${after.commitNumber}`] : []),
     ];
   },

@@ -55,7 +55,7 @@ export function gradingInputs(root: string, task: string): Promise<string> {
 export async function diagnosisInputs(root: string, task: string): Promise<string> {
   const diagnosis = await readInputs(root, {
     required: [
-      'grader/{authoring,cli/commands/dev,diagnosis,report/terminal,report/views}/**/*.ts',
+      'grader/{authoring,cli/commands/dev,diagnosis,report/diagram,report/terminal,report/views}/**/*.ts',
       `{solutions,tasks}/${taskSubpath(task)}/**/*.ts`,
     ],
     optional: ['tasks/shared-mistakes/**/*.ts'],

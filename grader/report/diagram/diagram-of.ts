@@ -1,5 +1,6 @@
 import { decode, type Json } from '../../harness/kernel/codec.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
+import { spansOperation } from '../../harness/localize/faulty-event.ts';
 import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
 import { condenseTrace } from '../../harness/transcript/scenes.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
@@ -15,7 +16,7 @@ import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import '../../protocols/index.ts';
 
-type Fault = Pick<Failure, 'faultyEvent' | 'cause'>;
+type Fault = Pick<Failure, 'faultyEvent' | 'cause' | 'valueNames'>;
 
 /**
  * Returns the sequence diagram of a failing run (only its end, if it is long), or null if the failure has no trace, as
@@ -61,7 +62,7 @@ function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, fault: 
 /** Draws a whole trace, or the tail of one. Returns null if it has no beginning. */
 export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEnding, fault?: Fault): Diagram | null {
   if (events[0]?.kind !== 'begin') return null;
-  const names = new ValueNames(events);
+  const names = new ValueNames(events, fault?.valueNames);
   const drawn = drawRun(events, names);
   const { firstRow: _firstRow, firstArrow: _firstArrow, lastRowByNode: _lastRowByNode, ...run } = drawn;
   const faultyCall = ending && fault && locateFault(events, run.moments, fault, names);
@@ -92,6 +93,7 @@ function locateFault(
 }
 
 function legacyMarkOf(events: readonly TraceEvent[], { cause }: Fault): FaultMark | undefined {
+  if (spansOperation(cause)) return undefined;
   const event = cause && matchLegacyFaultyEvent(condenseTrace(events), cause)?.number;
   return cause && event !== undefined ? { event, cause } : undefined;
 }

@@ -209,7 +209,7 @@ describe.runIf(report)('a run in a report', () => {
     await page.locator('.viewer:has-text("diagram is damaged") + details .schedule').waitFor();
     await expect.poll(() => rowsIn(page)).toEqual([earlierDiagram.fault?.moment]);
     expect(await page.locator('.cluster-caption').textContent()).toMatch(/nextCommitIndex.*receives success/);
-    expect(await page.locator('.ring-node.is-leads').count()).toBeGreaterThan(0);
+    await expect.poll(() => page.locator('.ring-node.is-leads').count()).toBeGreaterThan(0);
     expect(await page.locator('.log-grid thead').textContent()).toContain('commitIndex');
     expect(await page.locator('.log-grid .era-cell').count()).toBeGreaterThan(0);
     await click(page, 'Timeline');

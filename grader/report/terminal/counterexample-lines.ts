@@ -2,15 +2,12 @@ import type { CounterexampleView } from '../views/counterexample-view.ts';
 import type { FrameRow, FrameView } from '../views/frame-view.ts';
 import { blankLine, linesOf, type Block } from './blocks.ts';
 import type { ReportOptions } from './paint.ts';
+import { pictureLines } from './picture-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
 
 type Layout = Pick<ReportOptions, 'width' | 'paint'>;
 
-/** Formats a counterexample like a compiler's diagnostic. Long lines are wrapped, never cut. */
-export function counterexampleLines(view: CounterexampleView, layout: Layout): readonly string[] {
-  return linesOf(counterexampleBlocks(view, layout));
-}
-
+/** Formats a counterexample: a row's example, or a run's story and picture. Long lines are wrapped, never cut. */
 export function counterexampleBlocks(
   view: CounterexampleView,
   layout: Layout,
@@ -19,8 +16,8 @@ export function counterexampleBlocks(
   const { width, paint } = layout;
   const { headline, isExample, frame, bestMark } = view;
   const setting: Block = {
-    kind: 'setting',
-    section: isExample ? 'the example' : 'the run',
+    kind: isExample ? 'setting' : 'source',
+    section: isExample ? 'the example' : 'the rule',
     lines: wrapAfter('  ', view.setting, width),
   };
   return [
@@ -30,36 +27,46 @@ export function counterexampleBlocks(
       lines: wrapAfter('', headline, width - 2).map((line, i) => `${i === 0 ? mark : ' '} ${paint.strong(line)}`),
     },
     blankLine(),
-    setting,
-    ...stepBlocks(view, setting, layout),
+    ...(isExample ? [setting] : []),
+    ...stepBlocks(view, isExample ? { section: 'the example', needs: setting } : { section: 'the run' }, layout),
+    ...pictureBlocks(view, layout),
     ...factBlocks(view, width),
+    { kind: 'source', section: 'the rule', lines: view.rule === '' ? [] : wrapAfter('  Rule: ', view.rule, width) },
+    ...(isExample ? [] : [setting]),
     ...(frame ? [blankLine(), ...frameBlocks(frame, bestMark, layout)] : []),
   ];
 }
 
 function stepBlocks(
-  { steps, hasLinePerChange }: CounterexampleView,
-  setting: Block,
+  { steps, isExample }: CounterexampleView,
+  place: Pick<Block, 'section' | 'needs'>,
   { width, paint }: Layout,
 ): readonly Block[] {
   const numberWidth = Math.max(0, ...steps.map(({ number }) => number.length));
   const prefixOf = (marker: string, number: string): string =>
     `  ${marker} ${numberWidth === 0 ? '' : `${number.padStart(numberWidth)} `}`;
-  return steps.map(({ number, text, changes, isFaulty, isCited }, i) => {
+  return steps.map(({ number, text, details, isFaulty, isCited }, i) => {
     const prefix = prefixOf(isFaulty ? '▶' : ' ', number);
     const indent = ' '.repeat(widthOf(prefix) + 2);
-    const lines = hasLinePerChange
-      ? [text, ...changes].flatMap((line, n) => wrapAfter(n === 0 ? prefix : indent, line, width, `${indent}  `))
-      : wrapAfter(prefix, [text, ...changes].join(' · '), width, indent);
+    const lines = [
+      ...wrapAfter(prefix, text, width, isExample || numberWidth === 0 ? indent : undefined),
+      ...details.flatMap((line) => wrapAfter(indent, line, width, `${indent}  `)),
+    ];
     const isOuter = i === 0 || i === steps.length - 1;
     return {
-      ...setting,
+      ...place,
       kind: isFaulty || isCited ? 'faulty-event' : isOuter ? 'outer-event' : 'middle-event',
       lines: isFaulty ? lines.map(paint.strong) : lines,
-      needs: setting,
       gap: paint.dim(`${prefixOf(' ', '')}…`),
     };
   });
+}
+
+function pictureBlocks(view: CounterexampleView, { width, paint }: Layout): readonly Block[] {
+  const indent = '    ';
+  const lines = pictureLines(view, { width: width - indent.length, paint }).map((line) => line && indent + line);
+  if (lines.length > 0) return [blankLine(), { kind: 'picture', section: 'the picture', lines }, blankLine()];
+  return view.isExample || view.steps.length === 0 ? [] : [blankLine()];
 }
 
 function factBlocks({ facts, missing }: CounterexampleView, width: number): readonly Block[] {

@@ -17,13 +17,21 @@ const FRAME_WIDTH = '├────┤'.length;
 const TAIL = 4;
 
 /**
- * Draws a non-linearizable client history as one bar per operation, followed by its explanation. Uses the first layout
- * that fits: one lane per client, one bar per line, or plain text.
+ * Draws a non-linearizable client history as one bar per operation, followed by its explanation.
  */
 export function historyLines(view: HistoryDiagram, { width, paint }: HistoryOptions): readonly string[] {
   const limit = Math.min(width, WIDTH_MAX);
-  const picture = laneLines(view, paint, limit) ?? rowLines(view, paint, limit) ?? listLines(view, limit);
-  return [...picture, '', ...wrap(view.sentence, limit).map(paint.strong), ...wrap(view.claim, limit)];
+  return [
+    ...barLines(view, { width: limit, paint }),
+    '',
+    ...wrap(view.sentence, limit).map(paint.strong),
+    ...wrap(view.claim, limit),
+  ];
+}
+
+/** Uses the first layout that fits: one lane per client, one bar per line, or plain text. */
+export function barLines(view: HistoryDiagram, { width, paint }: HistoryOptions): readonly string[] {
+  return laneLines(view, paint, width) ?? rowLines(view, paint, width) ?? listLines(view, width);
 }
 
 /** Draws one lane per client. Returns undefined if that exceeds `limit`. */

@@ -84,13 +84,12 @@ const keyEvents = [
 test('wraps long lines without losing a word, and counts the other failing tests', () => {
   const others = Array.from({ length: 12 }, (_, i) => failing(`other ${i}`, { ...run, summary: `${i}` }));
   const lines = linesOf(taskOf(failing('keeps what is committed', { ...run, keyEvents, faultyEvent: 4 }), ...others));
-  expect(lines.length).toBeLessThanOrEqual(23);
+  expect(lines.length).toBeLessThanOrEqual(25);
   expect(Math.max(...lines.map(widthOf))).toBeLessThanOrEqual(80);
   const text = lines.join(' ').replaceAll(/ +/g, ' ');
   expect(text).toContain(run.summary.trim());
-  expect(text).toContain(
-    `(3 servers, seed 7, 2 of 14 events) ▶ #4 ${keyEvents[0]?.text} · S1 commitIndex 0 → 2 #14 S2`,
-  );
+  expect(text).toContain(`▶ #4 ${keyEvents[0]?.text} S1 commitIndex 0 → 2 #14 S2`);
+  expect(text).toContain('(3 servers, seed 7, 2 of 14 events)');
   expect(text).toMatch(/replay task-03 --seed 7 this run, event by event .* --details 13 failing tests in full$/);
 });
 

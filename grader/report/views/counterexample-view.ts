@@ -1,16 +1,22 @@
 import { basename } from 'node:path';
 import type { SourceLocation } from '../../harness/cluster/code-error.ts';
-import { isWholeNodeTask } from '../../harness/protocol/registry.ts';
+import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
+import type { RunPicture } from '../../harness/diagram/picture.ts';
+import { ValueNames } from '../../harness/diagram/value-names.ts';
 import type { CodeFrame, ExampleLine, Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
+import { escapeDeep } from '../diagram/escape-deep.ts';
+import { plain } from '../terminal/paint.ts';
+import { pictureLines } from '../terminal/picture-lines.ts';
 import { describeMissingAction } from './cause-view.ts';
 import { describeDifference } from './difference.ts';
 import { describeCulprits, formatSourceLocation } from './failure-view.ts';
 import { frameView, type FrameView } from './frame-view.ts';
+import { historyView } from './history-view.ts';
 import { terminalPointers, type PointersFor } from './pointers.ts';
 import { readableText } from './readable-text.ts';
 import { titleOf } from '../../results/test-title.ts';
@@ -21,14 +27,21 @@ export interface CounterexampleView {
   readonly testIndex: number;
   /** Whether it is a table row, as opposed to a cluster run. */
   readonly isExample: boolean;
-  /** The violated rule, and how it was violated. */
+  /** Whether `steps` are a run's key events. Otherwise they are a row's calls or a transcript. */
+  readonly isStory: boolean;
+  /** What went wrong in a run, or the rule that a row violates. */
   readonly headline: string;
   /** The row's name, or the run's test, size and seed. */
   readonly setting: string;
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
-  /** Set if a step's changes are too long to share a line with it, as those of a whole node are. */
-  readonly hasLinePerChange?: true;
+  /** The violated rule, if the headline says what happened instead. Otherwise empty. */
+  readonly rule: string;
+  /** The nodes at the end of a run, or else the operations of a history that is not linearizable. */
+  readonly picture: RunPicture | null;
+  readonly history: HistoryDiagram | null;
+  /** Either of those as text, for pages. */
+  readonly pictureLines: readonly string[];
   readonly facts: readonly { readonly label: string; readonly text: string }[];
   /** The action that the faulty function omits, as a clause, or empty. */
   readonly missing: string;
@@ -42,12 +55,14 @@ export interface StepView {
   /** The number of the event or call, such as `#9` or `7.`, or empty. */
   readonly number: string;
   readonly text: string;
-  readonly changes: readonly string[];
+  readonly details: readonly string[];
   readonly isFaulty: boolean;
   /** Whether the values on the most likely line come from this call. */
   readonly isCited: boolean;
 }
 
+/** Fits the result pane of the site. */
+const PAGE_COLUMNS = 64;
 /** More output is left to the detailed report. */
 const OUTPUT_LINES_MAX = 8;
 /** An input with more lines than this, such as a whole recorded run, is shown by its start and end. */
@@ -63,21 +78,34 @@ export function counterexampleView(
   const { failure } = test;
   const marks = failure.frame?.marks ?? [];
   const { omittedLines } = pointersFor(result.task, test.suite);
+  const { rename } = new ValueNames([], failure.valueNames);
+  const history = failure.history ? historyView(failure.history) : null;
+  const picture = !history && failure.picture ? escapeDeep(failure.picture) : null;
   return {
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
-    headline: escapeText(readableText(headlineOf(test))),
+    isStory: failure.keyEvents !== undefined,
+    headline: escapeText(rename(readableText(headlineOf(test)))),
     setting: escapeText(readableText(settingOf(test))),
-    // A whole node's events already have one notation, which is not JSON.
-    steps: stepsOf(failure, omittedLines, isWholeNodeTask(result.task) ? String : readableText),
-    ...(isWholeNodeTask(result.task) && { hasLinePerChange: true }),
-    facts: factsOf(test, omittedLines),
+    steps: stepsOf(failure, omittedLines),
+    rule: isWrongRow(test) ? '' : escapeText(citationOf(test) ?? ''),
+    picture,
+    history,
+    pictureLines: pictureLines({ picture, history }, { width: PAGE_COLUMNS, paint: plain }),
+    facts: factsOf(test, omittedLines).map(({ label, text }) => ({
+      label,
+      text: label === 'printed' ? text : rename(text),
+    })),
     missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
     frame: failure.frame
-      ? frameView(withKnownCalls(failure.frame, failure), failure, result.file)
+      ? frameView(withKnownCalls(withNames(failure.frame, rename), failure), failure, result.file)
       : locationOnly(result, failure, root),
     bestMark: marks.filter(({ line }) => line < (marks[0]?.line ?? 0)).length,
   };
+}
+
+function withNames(frame: CodeFrame, rename: (text: string) => string): CodeFrame {
+  return { ...frame, marks: frame.marks.map((mark) => ({ ...mark, notes: mark.notes.map(rename) })) };
 }
 
 /** Removes the marks' call numbers if the example describes its calls in words, because the reader can't look them up. */
@@ -91,16 +119,24 @@ export function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
   return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
 }
 
-function headlineOf(test: FailedTestResult): string {
-  const { rule, violation, summary, purpose } = test.failure;
+function citationOf({ verdict, failure: { rule, purpose } }: FailedTestResult): string | undefined {
   // An error or an incidental check's failure is no violation of the rule that the test was written for.
-  if (!rule || test.verdict !== 'fail' || purpose !== undefined) return summary;
-  const citation = `${rule.name} (${rule.id}, ${rule.source})`;
-  return isWrongRow(test) ? citation : `${citation}: ${violation === undefined ? summary : `${violation}.`}`;
+  return rule && verdict === 'fail' && purpose === undefined ? `${rule.name} (${rule.id}, ${rule.source})` : undefined;
+}
+
+function headlineOf(test: FailedTestResult): string {
+  const { violation, summary } = test.failure;
+  const citation = citationOf(test);
+  if (citation === undefined) return summary;
+  if (isWrongRow(test)) return citation;
+  // A name from code keeps its case.
+  return violation === undefined
+    ? summary
+    : `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
 }
 
 function settingOf(test: FailedTestResult): string {
-  const { during, rows, servers, seed, events, keyEvents } = test.failure;
+  const { during, rows, servers, seed, events, keyEvents, faultyEvent } = test.failure;
   const title = titleOf(test);
   if (rows) return `Example: ${during ?? title}`;
   const shown = keyEvents?.filter(({ number }) => number !== undefined).length ?? events;
@@ -113,29 +149,46 @@ function settingOf(test: FailedTestResult): string {
     ...(seed === undefined ? [] : [`seed ${seed}`]),
     ...length,
   ];
-  return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
+  const key =
+    faultyEvent !== undefined && keyEvents?.some(({ number }) => number === faultyEvent)
+      ? '. The likely fault is marked.'
+      : '';
+  return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}${key}`;
 }
 
 function stepsOf(
-  { keyEvents, faultyEvent, example, frame, schedule = [] }: Failure,
+  { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] }: Failure,
   omittedLines: string,
-  rewrite: (text: string) => string,
 ): readonly StepView[] {
+  // `got` describes the last call, which may only reveal what an earlier one did.
+  const lastCall = example?.findLast(({ call }) => call !== undefined)?.call ?? 0;
+  const isCause = (call = lastCall): boolean =>
+    call < lastCall && call === cause?.callNumber && cause.did !== undefined;
   if (!keyEvents)
     return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map(({ call, text }) => ({
       number: call === undefined ? '' : `${call}.`,
-      text: escapeText(rewrite(text)),
-      changes: [],
-      isFaulty: false,
+      text: escapeText(readableText(text)),
+      details: isCause(call) ? [escapeText(readableText(`your code: ${cause?.did}`))] : [],
+      isFaulty: isCause(call),
       isCited: call !== undefined && call === frame?.marks[0]?.at,
     }));
-  return keyEvents.map(({ number, text, more, notes = [] }) => ({
+  const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }) => ({
     number: number === undefined ? '' : `#${number}`,
-    text: escapeText(rewrite(text)),
-    changes: [...more, ...notes.map((note) => `(${note})`)].map(rewrite).map(escapeText),
+    text: escapeText(readableText(sentence)),
+    details: [...(details ?? [...more, ...notes.map((note) => `(${note})`)]), ...describeCall(cause, number)]
+      .map(readableText)
+      .map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
     isCited: false,
   }));
+  const opening = { number: '', text: escapeText(premises.join(' ')), details: [], isFaulty: false, isCited: false };
+  return premises.length > 0 ? [opening, ...events] : events;
+}
+
+/** Says what the faulty call did in this event, if the event doesn't show it: its result, or that it waited. */
+function describeCall(cause: Failure['cause'], event: number | undefined): readonly string[] {
+  if (cause?.did === undefined || event === undefined || cause.eventNumber !== event) return [];
+  return cause.deviations?.every(({ kind }) => kind === 'result') ? [`your ${cause.function} ${cause.did}`] : [];
 }
 
 function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): readonly ExampleLine[] {

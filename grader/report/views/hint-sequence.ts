@@ -194,7 +194,8 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
     return `Work through the example “${during}” on paper, using only the lesson. At which step does ${code} do something else?`;
   if (violation !== undefined && step === undefined)
     return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?`;
-  if (event) return `Look at event #${event.number}: ${event.text}. What does the lesson require of ${code} here?`;
+  if (event)
+    return `Look at event #${event.number}: ${event.sentence ?? `${event.text}.`} What does the lesson require of ${code} here?`;
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
 }
 

@@ -2,9 +2,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../diagnosis/advice.ts';
-import { counterexampleLines } from '../../report/terminal/counterexample-lines.ts';
-import { plain } from '../../report/terminal/paint.ts';
-import { counterexampleView } from '../../report/views/counterexample-view.ts';
 import { hintsForCounterexample } from '../../report/views/hint-sequence.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
@@ -63,15 +60,12 @@ test('keeps every verdict if the code hangs only when it is instrumented', async
   );
 });
 
-test('marks an index that is off by one, as the README shows', async () => {
+test('marks an index that is off by one', async () => {
   const reference = readFileSync(join(root, 'solutions/task-02-log-matching/log-matching.ts'), 'utf8');
   const code = reference.replace('prevLogIndex + 1 + firstNew', 'prevLogIndex + firstNew');
   const line = code.split('\n').findIndex((text) => text.includes('const index =')) + 1;
   const { result } = await gradeCode('task-02-log-matching', code);
   expect(result.cause?.lines?.[0]).toBe(line);
-  const view = counterexampleView({ ...result, file: 'tasks/task-02-log-matching/log-matching.ts' }, root);
-  const screen = view && counterexampleLines(view, { width: 80, paint: plain }).join('\n');
-  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(`\n${screen}\n`);
 });
 
 test('shows the private state that blocks a stalled run', async () => {

@@ -49,7 +49,7 @@ export const checkpoints = [
     state.matchIndex[from] = ctx.log.lastIndex(state);`,
       },
     ],
-    shows: [/S2 ──success/, /S1 has matchIndex 3 for S2, but S2 has persisted S1.s log only up to entry 2/],
+    shows: [/success from S2/, /S1 has matchIndex 3 for S2, but S2 has persisted S1.s log only up to entry 2/],
   },
 ];
 

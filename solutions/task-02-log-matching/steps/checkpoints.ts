@@ -40,7 +40,7 @@ export const checkpoints = [
       { find: 'entries.slice(firstNew)', replace: 'entries' },
     ],
     shows: [
-      /log \[1\] → \[1 2 2\]/,
+      /appends entries 2–3/,
       /S2 no longer has entry 3 of term 2/,
       /truncated from entry 3/,
       /S2 is the leader of term 3, but lacks entry 3/,

@@ -15,7 +15,7 @@ export const checkpoints = [
   restore(state, ctx);`,
       },
     ],
-    shows: [/S1 has matchIndex 6 for S2, but/, /truncated from entry 6/],
+    shows: [/S1 has matchIndex 6 for S2, but/, /deletes entry 6/],
   },
 ];
 

@@ -12,7 +12,11 @@ export const checkpoints = [
   await ctx.propose(request, commandOf(request));`,
       },
     ],
-    shows: [/leads term 3.*finishes write x = 1/, /every valid order of the operations gives 1/, /S1 ──.* for read x/],
+    shows: [
+      /leader of term 3.*finishes write x = 1/,
+      /every valid order of the operations gives 1/,
+      /from S1 and finishes read x/,
+    ],
   },
 ];
 

@@ -19,7 +19,7 @@ export const checkpoints = [
         replace: 'const matchingVotes = Object.values(state.votes).filter((vote) => vote === text);',
       },
     ],
-    shows: [/accepted\(1.C1, "v"\)──▶ C1.*accepted\(2.C1, "v"\)──▶ C1/, /learns "v", but no value is chosen yet/],
+    shows: [/C1 receives accepted 1.C1.*C1 receives accepted 2.C1/, /learns "v", but no value is chosen yet/],
   },
 ];
 

@@ -14,7 +14,7 @@ export const checkpoints = [
   for (const ballot of ballotsIn(message)) {`,
       },
     ],
-    shows: [/accuses S2, but S2 is a correct replica/, /S4 ──evidence/, /a message with an invalid signature/],
+    shows: [/accuses S2, but S2 is a correct replica/, /evidence from S4/, /a message with an invalid signature/],
   },
 ];
 

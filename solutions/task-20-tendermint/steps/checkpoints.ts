@@ -85,7 +85,10 @@ function lockRule(`,
   return true;`,
       },
     ],
-    shows: [/S4 prevotes \w+ in round 1 of height 1, though it has precommitted/, /S2 ──proposal/],
+    shows: [
+      /S4 prevotes \w+ in round 1 of height 1, though it has precommitted/,
+      /proposal\(height 1, round 1.*?\) from S2/,
+    ],
   },
   {
     step: 2,

@@ -21,7 +21,7 @@ import type { Cause, Deviation } from '../findings.ts';
  */
 export interface StepDifference
   extends
-    Pick<StepRecord, 'node' | 'event' | 'function' | 'of' | 'stepNumber'>,
+    Pick<StepRecord, 'node' | 'event' | 'function' | 'of' | 'stepNumber' | 'callNumber'>,
     Pick<Cause, 'eventKey' | 'reply' | 'deviations'> {
   /** The actual behaviour; `should` is the other run's. Both are absent if correct solutions may differ here. */
   readonly did?: string;
@@ -100,13 +100,14 @@ export function firstDifference(
     // An extra write delays this run, so the later steps no longer line up.
     if (!difference && countWrites(step) > countWrites(other)) return undefined;
     if (!difference) continue;
-    const { node, event, eventKey, stepNumber, reply, function: called, of } = step;
+    const { node, event, eventKey, stepNumber, callNumber, reply, function: called, of } = step;
     const isForeign = hasForeignMessage(step);
     const wording = (isForeign ? undefined : narrowToComparable(step, other, difference)) ?? { fields: [] };
     return {
       event,
       ...(eventKey !== undefined && { eventKey }),
       ...(stepNumber !== undefined && { stepNumber }),
+      ...(callNumber !== undefined && { callNumber }),
       ...toBoundedJson({ reply }),
       ...(of && { of }),
       ...(node !== undefined && { node }),

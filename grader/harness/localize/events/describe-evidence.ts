@@ -45,15 +45,17 @@ export function describeLoneEffect(event: TraceEvent): CondensedEvent {
   return { at: event.at, nodes: 'node' in event ? [event.node] : [], text: formatTraceEvent(event)[0] ?? '', more: [] };
 }
 
-/** Describes the event whose handler threw, which is missing from the trace, with its changes up to the throw. */
-export function describeUnfinishedEvent(timeline: Timeline, error: NodeError): CondensedEvent | undefined {
-  const { node, event, progress } = error;
-  const last = timeline.events.at(-1);
-  if (!event || !last) return undefined;
-  const step: StepEvent = { kind: 'step', at: last.at, node, event, before: {}, after: {}, changed: [], output: [] };
+/** Returns the step whose handler threw, which is missing from the trace, with its changes up to the throw. */
+export function unfinishedStepOf(timeline: Timeline, { node, event, progress }: NodeError): StepEvent | undefined {
+  const at = timeline.events.at(-1)?.at ?? 0;
+  const state = timeline.dataBefore().get(node)?.memory ?? {};
+  return event && { kind: 'step', at, node, event, before: state, after: state, changed: [], output: [], ...progress };
+}
+
+export function describeUnfinishedStep(timeline: Timeline, step: StepEvent): CondensedEvent | undefined {
   const begin = beginningBefore(timeline, step);
-  if (!progress?.changed.length) return condenseTrace([begin], error)[1];
-  return condenseTrace([begin, { ...step, ...progress }], undefined, (one) => briefChangesOf(one, []))[1];
+  if (step.changed.length === 0) return condenseTrace([begin], step)[1];
+  return condenseTrace([begin, step], undefined, (one) => briefChangesOf(one, []))[1];
 }
 
 /** Returns the first event of a trace that continues with `event`. Only a crash's description needs a state. */
@@ -73,7 +75,10 @@ function beginningBefore(timeline: Timeline, event: TraceEvent): TraceEvent {
  * Of a step that applies several entries, keeps only the applies and the replies to clients that are evidence, and the
  * last applies of entries that mention one of the evidence's names.
  */
-function withoutOtherEntries(effects: readonly TraceEvent[], evidence: readonly Evidence[]): readonly TraceEvent[] {
+export function withoutOtherEntries(
+  effects: readonly TraceEvent[],
+  evidence: readonly Evidence[],
+): readonly TraceEvent[] {
   const effectOf = (event: TraceEvent): EmittedEffect | undefined =>
     event.kind === 'leave' ? event.departure : undefined;
   const applies = effects.filter((event) => effectOf(event)?.kind === 'apply');
@@ -91,6 +96,12 @@ function withoutOtherEntries(effects: readonly TraceEvent[], evidence: readonly 
   });
 }
 
-function briefChangesOf(step: StepEvent, names: readonly string[]): readonly string[] {
+export function briefChangesOf(step: StepEvent, names: readonly string[]): readonly string[] {
   return formatterOf(step.before).briefChanges?.(step, names) ?? narrateChanges(step);
+}
+
+export function printsOf(step: StepEvent): readonly string[] {
+  return (withOutputOnOneLine(step, PRINTED_LENGTH_MAX) as StepEvent).output.map(
+    (line) => `${step.node} prints: ${line}`,
+  );
 }

@@ -1,5 +1,6 @@
 import { isEqual } from '../../kernel/plain.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
+import { presentationOfTrace } from '../../protocol/registry.ts';
 import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
@@ -16,6 +17,8 @@ export interface Evidence {
   readonly note?: string;
   /** The fields and keys whose changes matter. */
   readonly names?: readonly string[];
+  /** Set if the event loses or misrepresents the subject, so that it is the most likely to be wrong. */
+  readonly isSuspect?: true;
   /** Set if only the step's changes matter. */
   readonly omitsEffects?: true;
 }
@@ -38,7 +41,11 @@ export function evidenceOfChange({ subject, event, node, isLoss }: ValueChange):
   const names = key === undefined && event.kind === 'step' ? fieldsAffecting(subject, event) : [key ?? []].flat();
   // The entry that a step applies explains why a key changed.
   if (!isLoss && key === undefined) return { event, names, omitsEffects: true };
-  return { event, names, ...(isLoss && name !== undefined && { note: `${node} no longer has ${name}` }) };
+  return {
+    event,
+    names,
+    ...(isLoss && name !== undefined && { note: `${node} no longer has ${name}`, isSuspect: true }),
+  };
 }
 
 function fieldsAffecting(subject: Subject, { before, after, changed }: StepEvent): readonly string[] {
@@ -57,7 +64,8 @@ export function describeCopies(timeline: Timeline, subject: Subject, event: Trac
     .map(([node]) => node)
     .filter((node) => !onDisk.includes(node));
   if (subject.name === undefined || onDisk.length + inMemory.length === 0) return undefined;
-  if (onDisk.length === 0) return `${subject.name} is in the memory of ${inMemory.join(', ')}, and on no disk`;
+  const noDisk = presentationOfTrace(timeline.events).formatter.isDiskless ? '' : ', and on no disk';
+  if (onDisk.length === 0) return `${subject.name} is in the memory of ${inMemory.join(', ')}${noDisk}`;
   const unwritten = inMemory.length > 0 ? `, and only in memory at ${inMemory.join(', ')}` : '';
   return `${subject.name} is on ${onDisk.length} of ${data.length} disks: ${onDisk.join(', ')}${unwritten}`;
 }

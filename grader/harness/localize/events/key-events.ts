@@ -1,14 +1,17 @@
 import type { Run } from '../../cluster/simulation.ts';
-import type { NodeId } from '../../node/node.ts';
+import { type NodeId, isClient } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { withoutOutput } from '../../transcript/clip-output.ts';
-import { condenseTrace, type CondensedEvent } from '../../transcript/scenes.ts';
+import { condenseTrace } from '../../transcript/scenes.ts';
 import { traceTail } from '../../transcript/trace-tail.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
 import { explainStall } from '../explain-stall.ts';
-import { describeLoneEffect, describeUnfinishedEvent } from './describe-evidence.ts';
+import type { Story } from '../findings.ts';
+import { missingTransitions } from './continuity.ts';
+import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
 import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence } from './evidence.ts';
+import { tellStory } from './narrator.ts';
 import { Selection } from './selection.ts';
 import { stallEvidence } from './stall-evidence.ts';
 import { Timeline } from './timeline.ts';
@@ -31,10 +34,14 @@ const BACKGROUND_LENGTH_MAX = 620;
 /** A run that exceeds a limit repeats itself, so only its end is read. */
 const STORM_EVENTS_MAX = 600;
 
-/** Selects and describes the few events that explain a failing run. They include the `faultyEvents`, by number. */
-export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []): readonly CondensedEvent[] {
+/**
+ * Selects and describes the few events that explain a failing run.
+ * They include the `faultyEvents`, by number, of which the first is marked.
+ */
+export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
   const { trace, broken, error, ceiling } = run;
-  const timeline = new Timeline(traceTail(trace.events.slice(0, broken?.step), ceiling ? STORM_EVENTS_MAX : Infinity));
+  const events = trace.events.slice(0, broken?.step);
+  const timeline = new Timeline(traceTail(events, ceiling ? STORM_EVENTS_MAX : Infinity));
   const stall = explainStall(run);
   // The last event of a stalled run is arbitrary, and that of a throw is not in the trace.
   const last = broken?.isInvariant === false || error?.event ? undefined : timeline.events.at(-1);
@@ -52,6 +59,11 @@ export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []):
 
   const selection = new Selection(timeline, required);
   for (const evidence of essential) selection.add(evidence, selection.size < KEY_EVENTS_MAX);
+  const unfinished = error && unfinishedStepOf(timeline, error);
+  const steps = selection.inOrder().filter((event) => event.kind === 'step');
+  const suspect = steps.find((event) => essential.some((one) => one.isSuspect && one.event === event));
+  const marked = timeline.numbered(faultyEvents[0] ?? 0) ?? unfinished ?? suspect ?? (last && timeline.ownerOf(last));
+  for (const evidence of attempt(() => marked && senderOf(timeline, marked)) ?? []) selection.add(evidence, true);
   // Prints must not affect the selection.
   const hasRoom = (): boolean =>
     selection.size < KEY_EVENTS_MAX && selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
@@ -61,13 +73,22 @@ export function selectKeyEvents(run: Run, faultyEvents: readonly number[] = []):
   if (selection.size === 0)
     for (const evidence of evidenceOf([timeline.events.findLast(isNumberedEvent)])) selection.add(evidence, true);
 
-  const described = selection.describe();
+  const told = [...selection.inOrder(), ...(unfinished ? [unfinished] : [])];
+  for (const event of missingTransitions(timeline, told)) selection.add({ event }, true);
   // A delayed effect that ends the run is repeated if other events are listed after its step.
-  const isLate = last !== undefined && selection.latest !== timeline.ownerOf(last);
-  const ending = attempt(() =>
-    error?.event ? describeUnfinishedEvent(timeline, error) : isLate ? describeLoneEffect(last) : undefined,
+  const ending = unfinished ?? (last && selection.latest !== timeline.ownerOf(last) ? last : undefined);
+  const condensed = attempt(() =>
+    unfinished ? describeUnfinishedStep(timeline, unfinished) : ending && describeLoneEffect(ending),
   );
-  return ending ? [...described, ending] : described;
+  const endings = ending && condensed ? [{ event: ending, evidence: [], isRequired: true, condensed }] : [];
+  const lastChange = steps.findLast(({ node, changed }) => node === stall?.node && changed.length > 0);
+  return tellStory(timeline, [...selection.describe(), ...endings], marked ?? lastChange);
+}
+
+/** Returns the step that sent an event's message. A client that only passes its request on adds nothing. */
+function senderOf(timeline: Timeline, event: TraceEvent): readonly Evidence[] {
+  const origin = timeline.originOf(event);
+  return origin && !(isClient(origin.node) && origin.event.kind === 'client') ? [{ event: origin }] : [];
 }
 
 /** Returns the nodes' last crash and last changes, or else the last events that they handled. */
@@ -96,9 +117,25 @@ function nodeOf(event: TraceEvent): NodeId | undefined {
   return 'node' in event ? event.node : undefined;
 }
 
-/** Selects the events of a scripted attack that failed to break anything: its first that had an effect. */
-export function selectEventfulSteps({ trace }: Run): readonly CondensedEvent[] {
-  return (attempt(() => condenseTrace(trace.events.map(withoutOutput))) ?? [])
-    .filter(({ number, isQuiet }) => number === undefined || !isQuiet)
+/** Tells a scripted attack that failed to break anything, by its first events that had an effect. */
+export function storyOfAttack({ trace: { events } }: Run): Story {
+  const timeline = new Timeline(events);
+  const eventful = (attempt(() => condenseTrace(events.map(withoutOutput))) ?? [])
+    .flatMap(({ number, isQuiet }) => (number === undefined || isQuiet ? [] : [timeline.numbered(number)]))
     .slice(0, 3 * KEY_EVENTS_MIN);
+  const selection = new Selection(timeline, []);
+  for (const evidence of evidenceOf([...eventful, ...events.filter(({ kind }) => kind === 'links')]))
+    selection.add(evidence, true);
+  return tellStory(timeline, selection.describe(), undefined);
+}
+
+/** Tells how a node reached the last event, at which two runs of the same code differ. */
+export function storyOfDivergence(events: readonly TraceEvent[]): Story {
+  const timeline = new Timeline(events);
+  const last = timeline.ownerOf(events.at(-1) as TraceEvent);
+  const selection = new Selection(timeline, [{ event: last, note: 'the two runs differ here' }]);
+  for (const evidence of attempt(() => contextOf(timeline, [nodeOf(last) ?? ''], selection)) ?? [])
+    selection.add(evidence, selection.size < KEY_EVENTS_MIN);
+  for (const event of missingTransitions(timeline, selection.inOrder())) selection.add({ event }, true);
+  return tellStory(timeline, selection.describe(), last);
 }

@@ -1,8 +1,8 @@
 import type { TraceEvent } from '../../trace/events.ts';
-import type { CondensedEvent } from '../../transcript/scenes.ts';
 import { attempt } from '../attempt.ts';
 import { describeEvent, type Detail } from './describe-evidence.ts';
 import type { Evidence } from './evidence.ts';
+import type { SelectedEvent } from './narrator.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The selected events, each with the evidence that concerns it or its effects. */
@@ -23,12 +23,12 @@ export class Selection {
   }
 
   get latest(): TraceEvent | undefined {
-    return this.#inOrder().at(-1);
+    return this.inOrder().at(-1);
   }
 
   get lengthWithoutPrints(): number {
     return this.describe('effects')
-      .flatMap(({ text, more, notes = [] }) => [text, ...more, ...notes])
+      .flatMap(({ condensed: { text, more, notes = [] } }) => [text, ...more, ...notes])
       .join('').length;
   }
 
@@ -43,19 +43,21 @@ export class Selection {
     if (known || hasRoom) this.#evidence.set(owner, [...(known ?? []), evidence]);
   }
 
-  describe(detailOfRequired: Detail = 'prints'): readonly CondensedEvent[] {
-    const events = this.#inOrder();
+  describe(detailOfRequired: Detail = 'prints'): readonly SelectedEvent[] {
+    const events = this.inOrder();
     // A crash makes the order of writes and sends matter.
     const hasCrash = events.some(({ kind }) => kind === 'crash');
     return events.flatMap((event) => {
       const evidence = this.#evidence.get(event) ?? [];
       const needsEffects = hasCrash || evidence.some(({ omitsEffects }) => !omitsEffects);
-      const detail = this.#required.has(event) ? detailOfRequired : needsEffects ? 'effects' : 'changes';
-      return attempt(() => describeEvent(this.#timeline, event, evidence, detail)) ?? [];
+      const isRequired = this.#required.has(event);
+      const detail = isRequired ? detailOfRequired : needsEffects ? 'effects' : 'changes';
+      const condensed = attempt(() => describeEvent(this.#timeline, event, evidence, detail));
+      return condensed ? { event, evidence, isRequired, condensed } : [];
     });
   }
 
-  #inOrder(): readonly TraceEvent[] {
+  inOrder(): readonly TraceEvent[] {
     return [...this.#evidence.keys()].sort((a, b) => this.#timeline.positionOf(a) - this.#timeline.positionOf(b));
   }
 }

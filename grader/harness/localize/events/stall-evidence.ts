@@ -13,7 +13,9 @@ import {
   lastOfEachKind,
   type Evidence,
   type Explanation,
+  partitionOf,
 } from './evidence.ts';
+import { missingAnswer } from './missing-answer.ts';
 import type { Timeline } from './timeline.ts';
 import { historyOf, type ValueChange } from './value-history.ts';
 
@@ -23,16 +25,22 @@ const DELIVERIES_MAX = 3;
 const LOOP_LENGTH_MAX = 8;
 
 /** Explains a stall by what the node that must act next last received, sent and changed. */
-export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Explanation {
+export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
+  const { node, evidence } = stall;
   const subjects = presentationOfTrace(timeline.events).subjectsOf?.(timeline.events, true) ?? [];
   const losses = subjects.flatMap((subject) => historyOf(subject, timeline.events).filter(({ isLoss }) => isLoss));
   const deliveries = evidence.slice(-DELIVERIES_MAX).map((number) => timeline.numbered(number));
-  const [lastChange, ...earlierChanges] = lastChangesOf(timeline, node);
+  const [lastChange, ...allEarlier] = lastChangesOf(timeline, node);
+  // What the node did before the last fault belongs to the healthy part of the run.
+  const lastFaultAt = timeline.events.findLastIndex(isFaultEvent);
+  const earlierChanges = allEarlier.filter((step) => timeline.positionOf(step) > lastFaultAt);
+  const hasActedSinceFault = lastChange !== undefined && timeline.positionOf(lastChange) > lastFaultAt;
   const lastHandled = lastOfEachKind(timeline, node);
   // A reply's delivery already shows the request and the answer.
   const showsReply = deliveries.some((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
   const handling = lastHandled.length > 0 && !showsReply ? lastHandlingElsewhere(timeline, node) : undefined;
   const essential = [
+    ...missingAnswer(timeline, stall),
     ...unprovokedLoss(
       timeline,
       losses.findLast(({ subject }) => subject.name === undefined),
@@ -48,7 +56,7 @@ export function stallEvidence(timeline: Timeline, { node, evidence }: Stall): Ex
   return {
     essential,
     background: [
-      ...evidenceOf([lastCrashOf(timeline, [node])]),
+      ...evidenceOf([lastCrashOf(timeline, [node]), hasActedSinceFault ? partitionOf(timeline, [node]) : undefined]),
       ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
       ...evidenceOf([lastChangeAtReplier(timeline, deliveries)]),
       ...earlierChanges.filter(isNewKind).map((event): Evidence => ({ event, omitsEffects: true })),

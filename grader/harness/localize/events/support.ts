@@ -1,4 +1,5 @@
 /** Finds the messages that led to a node's action, such as the votes that made it the leader. */
+import { isClient } from '../../node/node.ts';
 import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
@@ -43,7 +44,19 @@ export function supportDespiteSubject(timeline: Timeline, step: TraceEvent, subj
   const origin = supportFor(timeline, step).find(({ after }) => has(after));
   if (!origin) return undefined;
   const place = readSubject(subject, origin.after) === undefined ? ' in its snapshot' : '';
-  return { event: origin, note: `${origin.node} has ${subject.name}${place}, and ${step.node} doesn’t` };
+  return {
+    event: origin,
+    note: `${origin.node} has ${subject.name}${place}, and ${step.node} doesn’t`,
+    isSuspect: true,
+  };
+}
+
+/** If a step that relies on the subject handles a message from a node without it, returns the step that sent that. */
+export function supportWithoutSubject(timeline: Timeline, step: TraceEvent, subject: Subject): readonly Evidence[] {
+  const origin = timeline.originOf(step);
+  if (!origin || isClient(origin.node) || (step.kind === 'step' && isTakeover(step))) return [];
+  if (readSubject(subject, origin.after) !== undefined || subject.mayDiscard?.(origin.after)) return [];
+  return [{ event: origin, note: `${origin.node} doesn’t have ${subject.name}`, isSuspect: true }];
 }
 
 /** If one node supported both of two contradictory steps, as in a double vote, returns its two steps. */

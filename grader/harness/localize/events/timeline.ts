@@ -1,7 +1,8 @@
+import { findEmission } from '../../diagram/message-tracker.ts';
 import { isEqual } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import { EffectOwners } from '../../trace/effect-owners.ts';
-import type { EmittedEffect, StateCopy, TraceEvent } from '../../trace/events.ts';
+import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 
@@ -21,6 +22,7 @@ export class Timeline {
   readonly #omittedCount: number;
   /** For each effect and completed write, the step that caused it. */
   readonly #owners: ReadonlyMap<TraceEvent, StepEvent>;
+  readonly #emissions = new Map<TraceEvent, TraceEvent | undefined>();
 
   constructor(events: readonly TraceEvent[]) {
     this.events = events;
@@ -56,13 +58,17 @@ export class Timeline {
     return this.events.slice(this.positionOf(step)).filter((event) => this.#owners.get(event) === step);
   }
 
+  /** Returns the send of the message or reply that `step` handles, as a diagram's arrow shows it. */
+  emissionOf(step: TraceEvent): TraceEvent | undefined {
+    if (step.kind !== 'step') return undefined;
+    if (!this.#emissions.has(step))
+      this.#emissions.set(step, findEmission(this.events.slice(0, this.positionOf(step)), step));
+    return this.#emissions.get(step);
+  }
+
   /** Returns the step that sent the message or reply that `step` handles. */
   originOf(step: TraceEvent): StepEvent | undefined {
-    if (step.kind !== 'step' || !('from' in step.event)) return undefined;
-    const { from } = step.event;
-    const emission = this.events
-      .slice(0, this.positionOf(step))
-      .findLast((event) => event.kind === 'leave' && event.node === from && isDelivery(step, event.departure));
+    const emission = this.emissionOf(step);
     const owner = emission && this.ownerOf(emission);
     return owner?.kind === 'step' ? owner : undefined;
   }
@@ -82,10 +88,10 @@ export class Timeline {
     return this.steps.filter((step) => this.positionOf(step) < end);
   }
 
-  /** Returns each node's data just before an event. */
-  dataBefore(event: TraceEvent): ReadonlyMap<NodeId, NodeData> {
+  /** Returns each node's data just before an event, or at the end. */
+  dataBefore(event?: TraceEvent): ReadonlyMap<NodeId, NodeData> {
     const data = new Map<NodeId, NodeData>();
-    for (const earlier of this.events.slice(0, this.positionOf(event))) {
+    for (const earlier of this.events.slice(0, event && this.positionOf(event))) {
       if (earlier.kind === 'begin')
         for (const [node, memory] of Object.entries(earlier.states)) {
           const disk = earlier.disks[node];
@@ -116,11 +122,4 @@ function findOwners(events: readonly TraceEvent[]): ReadonlyMap<TraceEvent, Step
     }
   }
   return owners;
-}
-
-/** Whether a step handles this message or reply. */
-function isDelivery({ node, event }: StepEvent, effect: EmittedEffect): boolean {
-  if (!('to' in effect) || effect.to !== node) return false;
-  if (effect.kind === 'send') return event.kind === 'message' && isEqual(effect.message, event.message);
-  return event.kind === 'reply' && isEqual(effect.request, event.request) && isEqual(effect.reply, event.reply);
 }

@@ -1,9 +1,11 @@
 import type { RunViolation } from '../../cluster/judge.ts';
+import { isRecord } from '../../kernel/plain.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
 import { presentationOfTrace } from '../../protocol/registry.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { copiesOf, presenceOf, type Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
+import { describeKvReply } from '../../transcript/narrate-kv.ts';
 import {
   describeCopies,
   evidenceOf,
@@ -13,10 +15,18 @@ import {
   partitionOf,
   type Explanation,
 } from './evidence.ts';
-import { deliveriesBehind, erasureBetween, isTakeover, supportForBoth, supportDespiteSubject } from './support.ts';
+import {
+  deliveriesBehind,
+  erasureBetween,
+  isTakeover,
+  supportForBoth,
+  supportDespiteSubject,
+  supportWithoutSubject,
+} from './support.ts';
 import type { Timeline } from './timeline.ts';
 import { historyOf, type ValueChange } from './value-history.ts';
 import { findWitnesses } from './witnesses.ts';
+import { writesOfValueRead } from './written-value.ts';
 
 /** Enough for two majorities of three servers, together with the violation itself. */
 const WITNESSES_MAX = 3;
@@ -58,12 +68,18 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
   const isRoutine = ({ subject }: ValueChange): boolean => subject === named || subject.isBackground === true;
   return {
     essential: [
-      ...evidenceOf([...(explainViolation?.(events) ?? []), ...serverSteps.slice(0, 1)]),
+      ...evidenceOf([
+        ...(explainViolation?.(events) ?? []),
+        ...serverSteps.slice(0, 1),
+        ...writesOfValueRead(timeline),
+      ]),
       ...witnesses
         .slice(0, essentialCount)
         .map((event, i) => (i === 0 && copiesNote ? { event, note: copiesNote } : { event })),
       ...losses.map(evidenceOfChange),
       ...(contradiction ? [contradiction] : []),
+      ...(named && witnesses[0] ? supportWithoutSubject(timeline, timeline.ownerOf(witnesses[0]), named) : []),
+      ...evidenceOf([last, ...witnesses].flatMap((event) => repliesBeforeFailure(timeline, event))),
       ...evidenceOf([
         ...doubleSupport,
         erasureBetween(timeline, doubleSupport),
@@ -98,6 +114,20 @@ function serverStepsBehind(timeline: Timeline, last: TraceEvent): readonly StepE
   if (last.kind !== 'leave' || last.departure.kind !== 'answer' || !isClient(last.node)) return [];
   const step = timeline.ownerOf(last);
   return [timeline.originOf(step) ?? [], timeline.requestHandlingOf(step) ?? []].flat();
+}
+
+/** If the event is a client's report that its operation failed, returns the first of each different reply that it got. */
+function repliesBeforeFailure(timeline: Timeline, report: TraceEvent): readonly StepEvent[] {
+  if (report.kind !== 'leave' || report.departure.kind !== 'answer') return [];
+  const outcome = report.departure.reply;
+  if (!isRecord(outcome) || outcome['type'] !== 'fail') return [];
+  const steps = timeline.stepsBefore(report).filter(({ node }) => node === report.node);
+  const attempts = steps.slice(steps.findLastIndex(isInvocation) + 1);
+  // A timeout counts as a reply, because it also leaves the outcome unknown.
+  const replies = attempts.map(({ event }) =>
+    event.kind === 'reply' ? describeKvReply(event.reply) : event.kind === 'timer' && event.name === 'rpc timeout',
+  );
+  return attempts.filter((_, i) => replies[i] && replies.indexOf(replies[i]) === i);
 }
 
 /** A violation that names no subject is about the entry or value that its event applies or decides. */

@@ -3,7 +3,7 @@ import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { RerunOutcome } from '../cause/trials.ts';
 import { findFaultyTurn, type FaultyTurn } from '../faulty-event.ts';
 import type { Cause, CodeFrame, LineFindings } from '../findings.ts';
-import { selectKeyEvents } from '../events/key-events.ts';
+import { storyOf } from '../events/key-events.ts';
 import { bestRepairs } from './best-repairs.ts';
 import { buildFrame } from './build-frame.ts';
 import type { CaseLog, FailedTest } from './case-log.ts';
@@ -101,7 +101,7 @@ export async function locateLines(
     ...(outcome.run &&
       faultyEvent !== undefined && {
         faultyEvent,
-        keyEvents: selectKeyEvents(outcome.run, [faultyEvent, ...markedEvents]),
+        ...storyOf(outcome.run, [faultyEvent, ...markedEvents]),
       }),
   };
 }

@@ -69,7 +69,7 @@ function checkLearned(memory: CheckerState, node: NodeId, value: Plain): Checker
     summary: `${node} learns ${canonicalText(value)}, ${chosen === null ? 'but no value is chosen yet' : `but the chosen value is ${canonicalText(chosen.v)}`}`,
     got: canonicalText(value),
     expected:
-      chosen === null ? 'a value that a majority of acceptors has accepted under one ballot' : canonicalText(chosen.v),
+      chosen === null ? 'a value that a majority has accepted and persisted under one ballot' : canonicalText(chosen.v),
     nodes: [node],
   });
 }

@@ -20,7 +20,7 @@ const afterPromise = (n: Ballot) =>
 describe('A promise is kept (Paxos Made Simple §2.2, P1a)', () => {
   test('reports a promise on disk that is lower than one already sent, in every ballot format', () => {
     expect(afterPromise(ballot2).stepAndPersist('S1', { promised: ballot1 }).violation(promiseKept)).toMatchObject({
-      summary: 'S1 has promised ballot 2.C1, but the promise on its disk is now lower: 1.C1',
+      summary: 'S1 has promised or accepted ballot 2.C1, but the promise on its disk is lower: 1.C1',
       nodes: ['S1'],
     });
     expect(afterPromise(203).stepAndPersist('S1', { promised: 102 }).violation(promiseKept)).toBeDefined();

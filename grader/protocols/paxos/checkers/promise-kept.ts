@@ -51,7 +51,7 @@ function checkWrite(memory: CheckerState, node: NodeId, { promised, acceptedN }:
   const isNew = acceptedN !== null && (before === null || orderOf(acceptedN, before) !== 0);
   if (highestSent !== undefined && isBelow(promised, highestSent)) {
     return new Broken({
-      summary: `${node} has promised ballot ${ballotText(highestSent)}, but the promise on its disk is now lower: ${ballotText(promised)}`,
+      summary: `${node} has promised or accepted ballot ${ballotText(highestSent)}, but the promise on its disk is lower: ${ballotText(promised)}`,
       got: `promised ${ballotText(promised)}`,
       expected: `${ballotText(highestSent)} or higher`,
       nodes: [node],

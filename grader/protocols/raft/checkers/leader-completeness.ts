@@ -4,7 +4,7 @@ import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { entrySubject, indexSubject } from './subjects.ts';
+import { entrySubject, indexSubject, lastEntrySubject } from './subjects.ts';
 
 interface CommittedEntry {
   readonly index: Index;
@@ -82,6 +82,10 @@ function missingEntryViolation(leader: ElectedLeader, entry: CommittedEntry): Br
         : `entry ${entry.index} of ${leader.node} has term ${actualTerm}`,
     expected: `entry ${entry.index} of term ${entry.term} in the log of every later leader`,
     nodes: [entry.by, leader.node],
-    subjects: [entrySubject(entry.index, entry.term), indexSubject(entry.index, [leader.node])],
+    subjects: [
+      entrySubject(entry.index, entry.term),
+      indexSubject(entry.index, [leader.node]),
+      lastEntrySubject(leader.node, leader.term),
+    ],
   });
 }

@@ -27,3 +27,9 @@ export function commandSubject(command: unknown): Subject {
   };
   return subject;
 }
+
+/** Follows the last entry that a node had before it led `term`, by which the voters judged its log. */
+export function lastEntrySubject(node: NodeId, term: Term): Subject {
+  const subject: Subject<RaftDisk> = { nodes: [node], read: ({ log }) => log.findLast((entry) => entry.term < term) };
+  return subject;
+}

@@ -1,11 +1,14 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Message } from '../../../harness/node/node.ts';
 import type { DiagramAdapter, MessageToken } from '../../../harness/protocol/diagram-adapter.ts';
+import { inlineValue } from '../../../harness/protocol/value-text.ts';
 import { logCells } from '../../raft/diagram.ts';
 import { isNewLeader, isWrappedMessage, nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { formatKey, formatValue } from './format-value.ts';
+import { isServer, type Step } from './step-changes.ts';
 
 const FIELD_LENGTH_MAX = 48;
+const TERMS_MAX = 8;
 const LABEL_LENGTH_MAX = 34;
 
 export const wholeRaftDiagram: DiagramAdapter = {
@@ -48,20 +51,40 @@ export const wholeRaftDiagram: DiagramAdapter = {
         spans: applied.last > 0 ? [applied] : [],
       },
       columns,
+      keyNote: `lastApplied ${$status.lastApplied}`,
     };
   },
-  outcomes: ({ before, after }) => {
-    const [old, now] = [(before as WholeRaftTypes['state']).$status, (after as WholeRaftTypes['state']).$status];
-    if (!old || !now) return [];
-    if (isNewLeader(old, now)) return [`becomes the leader of term ${now.term}`];
-    return [
-      ...(old.isLeader && !now.isLeader ? ['steps down'] : []),
-      ...(now.term === old.term ? [] : [`enters term ${now.term}`]),
-    ];
-  },
+  outcomes: (step) => [...describeStatusChange(step), ...describeLogChange(step)],
   token: tokenOf,
   replyToken: (request) => (tokenOf(request)?.kind === 'heartbeat' ? { kind: 'heartbeat', text: 'reply' } : undefined),
 };
+
+function describeStatusChange({ before, after, changed }: Step): readonly string[] {
+  const [old, now] = [before.$status, after.$status];
+  if (!old || !now) return [];
+  if (isNewLeader(old, now)) return [`becomes the leader of term ${now.term}`];
+  const isNewTerm = now.term !== old.term;
+  // A persistent field that names a server is most likely the vote.
+  const votes = (after.$durable ?? []).filter((field) => isServer(after[field]));
+  return [
+    ...(old.isLeader && !now.isLeader ? ['steps down'] : []),
+    ...(isNewTerm ? [`enters term ${now.term}`] : []),
+    ...votes.flatMap((field) => {
+      if (changed.includes(field)) return `sets ${field} to ${inlineValue(after[field])}`;
+      return isNewTerm ? `has ${field} ${inlineValue(after[field])} as before` : [];
+    }),
+  ];
+}
+
+/** Describes the first field that looks like a log by its entries' terms, because their indexes are unknown. */
+function describeLogChange({ before, after, changed }: Step): readonly string[] {
+  const field = changed.find((name) => isLog(before[name]) || isLog(after[name]));
+  const log = field === undefined ? undefined : after[field];
+  if (isEqual(log, [])) return [`empties ${field}`];
+  if (!isLog(log)) return [];
+  const terms = [...(log.length > TERMS_MAX ? ['…'] : []), ...log.slice(-TERMS_MAX).map(({ term }) => term)];
+  return [`changes ${field} to terms [${terms.join(' ')}]`];
+}
 
 /** A message with entries carries a value, and one with an empty list is taken for a heartbeat. */
 function tokenOf(message: Message): MessageToken | undefined {

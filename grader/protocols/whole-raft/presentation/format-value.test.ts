@@ -5,12 +5,12 @@ const write = (value: unknown) => ({ type: 'write', key: 'x', value, clientId: '
 
 test.each([
   [{ term: 2, granted: true }, '{term: 2, granted: true}'],
-  [['S1', '1', '', 'null', null, 1n], '[S1, "1", "", "null", null, 1n]'],
+  [['S1', '1', '', 'null', null, 1n], '["S1", "1", "", "null", null, 1n]'],
   [[1336.4501621583477, 0.001], '[1336.45, 0.001]'],
-  [new Map([['S2', new Set([1])]]), 'Map{S2 => Set{1}}'],
+  [new Map([['S2', new Set([1])]]), 'Map {"S2" => Set {1}}'],
   ['7'.padEnd(1000, '.'), '"7.......…"'],
   [write('7'.padEnd(1000, '.')), 'write x = 7.......… (C1, request 2)'],
-  [{ type: 'read', key: 'x', round: 4 }, '{type: read, key: x, round: 4}'],
+  [{ type: 'read', key: 'x', round: 4 }, '{type: "read", key: "x", round: 4}'],
   [Array.from({ length: 30 }, (_, term) => ({ term })), '[{term: 0}, {term: 1}, … 28 more]'],
 ])('formats value %#', (value, text) => {
   expect(formatValue(value)).toBe(text);

@@ -34,7 +34,7 @@ test('a wrong entry is shown with the message that stores it', async () => {
 
 test('a leader that deposes itself is the server that a stall shows', async () => {
   const story = await storyOf({ find: "ctx.cancelTimer('election');", replace: '' });
-  expect(story).toMatch(/(S\d): its election timer fires\n\1 .*role leader → candidate/);
+  expect(story).toMatch(/(S\d): its election timer fires\n\1 .*role "leader" → "candidate"/);
 });
 
 test('a needless election shows how recently the follower heard from the leader', async () => {
@@ -66,7 +66,7 @@ test('a throw is shown with the changes that came before it', async () => {
     find: 'state.votedFor = candidate;',
     replace: "state.votedFor = candidate; JSON.parse('');",
   });
-  expect(story).toMatch(/RequestVote.*▶ (S\d)\n\1 currentTerm 0 → 1 · votedFor null → S\d$/);
+  expect(story).toMatch(/RequestVote.*▶ (S\d)\n\1 currentTerm 0 → 1 · votedFor null → "S\d"$/);
 });
 
 test('a vote is shown if the voter has the lost entry only in its snapshot', async () => {

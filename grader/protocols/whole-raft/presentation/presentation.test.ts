@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { coverageOfSend, describeMessage, describeReply } from '../../../harness/transcript/describe.ts';
-import { acceptanceIn, labelOf, voteIn } from '../../../harness/diagram/labels.ts';
+import { labelOf, voteOf } from '../../../harness/diagram/labels.ts';
 import { fieldsOf } from '../../../harness/diagram/node-state.ts';
 import '../../index.ts';
 
@@ -10,10 +10,14 @@ test.each(['AppendEntries', 'RequestVote', 'prevote', 'proposal', 'prepare', 'co
     const message = { type, $message: { type, term: 2 } };
     const reply = { type: 'accepted', n: 1 };
     expect(describeMessage(message)).toBe(`${type}(term: 2)`);
-    expect(describeReply(message, reply)).toBe(`{type: accepted, n: 1} for ${type}(term: 2)`);
+    expect(describeReply(message, reply)).toBe(`{type: "accepted", n: 1} for ${type}(term: 2)`);
     expect(labelOf(message, String)).toBe(`${type}(term: 2)`);
     expect(coverageOfSend(message)).toEqual([]);
-    expect([voteIn(message, String), acceptanceIn(message, reply, 'S2')]).toEqual([undefined, undefined]);
+    const deliveries = [
+      { kind: 'message', message },
+      { kind: 'reply', request: message, reply, from: 'S2' },
+    ];
+    expect(deliveries.map((event) => voteOf({ kind: 'step', event } as never, String))).toEqual([undefined, undefined]);
   },
 );
 
@@ -21,8 +25,8 @@ test('a diagram shows fields with other protocols’ names as they are', () => {
   const state = { currentTerm: 1, log: 'none', own: { b: 1, a: 2 }, status: 'up', $status: null, $durable: [] };
   expect(fieldsOf(state, () => 0, String)).toEqual({
     currentTerm: '1',
-    log: 'none',
+    log: '"none"',
     own: '{b: 1, a: 2}',
-    status: 'up',
+    status: '"up"',
   });
 });

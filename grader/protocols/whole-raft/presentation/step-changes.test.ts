@@ -11,14 +11,14 @@ function describeStep(before: object, after: object, kind = 'message') {
 }
 
 test.each([
-  [['a'], ['a', 'b'], 'x gains b (length 1 → 2)'],
-  [['a', 'b', 'c'], ['a'], 'x loses [b, c] at its end (length 3 → 1)'],
-  [['a', 'b'], ['a', 'c'], 'x loses b at its end and gains c (length 2)'],
-  [['a', 'b', 'c'], ['c', 'd'], 'x loses its first 2 items and gains d (length 3 → 2)'],
-  [['a', 'b', 'c'], ['a', 'd', 'c'], 'x[1] b → d'],
-  [new Set(['S1']), new Set(['S1', 'S2']), 'x Set{S1} → Set{S1, S2}'],
-  [new Map([['S2', { next: 1 }]]), new Map([['S2', { next: 2 }]]), 'x[S2].next 1 → 2'],
-  [new Map(), new Map([['k', 'v']]), 'x[k] = v'],
+  [['a'], ['a', 'b'], 'x gains "b" (length 1 → 2)'],
+  [['a', 'b', 'c'], ['a'], 'x loses ["b", "c"] at its end (length 3 → 1)'],
+  [['a', 'b'], ['a', 'c'], 'x loses "b" at its end and gains "c" (length 2)'],
+  [['a', 'b', 'c'], ['c', 'd'], 'x loses its first 2 items and gains "d" (length 3 → 2)'],
+  [['a', 'b', 'c'], ['a', 'd', 'c'], 'x[1] "b" → "d"'],
+  [new Set(['S1']), new Set(['S1', 'S2']), 'x Set {"S1"} → Set {"S1", "S2"}'],
+  [new Map([['S2', { next: 1 }]]), new Map([['S2', { next: 2 }]]), 'x["S2"].next 1 → 2'],
+  [new Map(), new Map([['k', 'v']]), 'x["k"] = "v"'],
   [{ a: 'v' }, {}, 'x.a is deleted'],
   [{}, { S2: 1, S3: 1 }, 'x {} → {S2: 1, S3: 1}'],
 ])('describes a change: %#', (before, after, text) => {
@@ -47,6 +47,6 @@ test('shows the numbers of a step that changes a durable field or the status', (
 test('prefers other changes to counters if a step has too many', () => {
   const counters = (value: number) => Object.fromEntries('a b c d e f g h i j'.split(' ').map((name) => [name, value]));
   const { shown, omitted } = describeStep({ ...counters(0), role: 'x' }, { ...counters(1), role: 'y' });
-  expect(shown.at(-1)).toBe('role x → y');
+  expect(shown.at(-1)).toBe('role "x" → "y"');
   expect(omitted).toEqual(['h 0 → 1', 'i 0 → 1', 'j 0 → 1']);
 });

@@ -109,7 +109,7 @@ function isCounterOrFlag(value: unknown): boolean {
   return value === null || ['number', 'boolean', 'undefined'].includes(typeof value);
 }
 
-const isServer = (value: unknown): boolean => typeof value === 'string' && /^S\d+$/.test(value);
+export const isServer = (value: unknown): boolean => typeof value === 'string' && /^S\d+$/.test(value);
 
 /** Whether the change is to an array whose items each have a server's name and a message, or a reply to a client. */
 function isMessageQueue({ before, after }: Change): boolean {

@@ -110,7 +110,7 @@ test('the write scene says what the screen shows', async () => {
   expect(logs()).toBe('[1] [1] [1?]');
 
   expect((await proceed()).match(/S1 receives.*/g)).toEqual([
-    expect.stringMatching(/commits entry 1, applies entry 1.*returns ok/),
+    expect.stringMatching(/commits entry 1, applies entry 1.*replies to the client.*: ok/),
   ]);
   expect(logs()).toBe('[1*] [1] [1]');
 
@@ -142,7 +142,7 @@ test('the partition scene says what the screen shows', async () => {
   events += await proceed();
   expect(guide.beat.text).toContain('S1 saw a higher term and stepped down, and S2’s entry 2');
   expect(screen()).toEqual(['S1 follower term 2 [1* 2*]', ...majority('[1* 2*]')]);
-  expect(events.match(/^S1 .*returns.*/gm)).toEqual([expect.stringContaining('returns not ok')]);
+  expect(events.match(/^S1 .*replies to the client.*/gm)).toEqual([expect.stringContaining(': not ok')]);
   expect(guide.beat.next).toBeUndefined();
 });
 

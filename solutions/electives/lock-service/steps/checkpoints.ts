@@ -13,9 +13,9 @@ export const checkpoints = [
       { find: 'StorageRead | StorageWrite, ctx', replace: 'StorageWrite, ctx' },
     ],
     shows: [
-      /C2 ──read a with token/,
+      /read a with token \d+ from C2/,
       /C2 with token \d+ overwrites the increment of C1/,
-      /C1 ──write a = 1 with token 2──▶ S4.* C2 ──write a = 1 with token 7──▶ S4/,
+      /S4 receives write a = 1 with token 2 from C1.* S4 receives write a = 1 with token 7 from C2/,
     ],
   },
   {

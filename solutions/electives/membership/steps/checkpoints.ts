@@ -14,7 +14,7 @@ export const checkpoints = [
     ],
     shows: [
       /S1 is the leader of term 3, but lacks entry \d+ of term 2, which S2 committed/,
-      /configuration \{S1 S3 S4\}.*configuration \{S2 S3 S4\}/,
+      /members \{S1 S3 S4\}.*members \{S2 S3 S4\}/,
     ],
   },
   {

@@ -13,8 +13,8 @@ export const checkpoints = [
     shows: [
       /S3 crashes.*S3 no longer has operation 1/,
       /S2 is in view 1 but lacks operation 1/,
-      /S3 ──PrepareOk/,
-      /S3 ──DoViewChange\(view 1, log \[\]/,
+      /PrepareOk\(.*?\) from S3/,
+      /from S3.*DoViewChange\(view 1, log \[\]/,
     ],
   },
   {

@@ -1,0 +1,185 @@
+import { isClient } from '../node/node.ts';
+import type { LogRow, DiagramValue } from '../protocol/diagram-adapter.ts';
+import type { TraceEvent } from '../trace/events.ts';
+import { traceTail } from '../transcript/trace-tail.ts';
+import { DiagramIndex } from './diagram-index.ts';
+import { indexOfEvents } from './excerpt.ts';
+import { gridAt, type Grid, type GridEntry, type GridRow, spanAt } from './grid-model.ts';
+import type { Tally, DiagramNode } from './diagram.ts';
+import { voteOf } from './labels.ts';
+import { ValueNames } from './value-names.ts';
+import { VoteTallies, formatTally } from './vote-tallies.ts';
+
+/** The cluster view's grid at the end of a run, reduced to a small table of text. */
+export interface RunPicture {
+  /** The first column names the nodes, and the last has remarks. */
+  readonly header: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  readonly legend: string;
+}
+
+const INDEXES_MAX = 8;
+const PLACES_MAX = 2;
+/** Of more nodes than this, only those in the story are shown. */
+const NODES_MAX = 7;
+/** A log without known indexes shows this many of its last entries. */
+const CELLS_MAX = 12;
+
+/** Some columns of the picture. */
+interface Section {
+  readonly header: readonly string[];
+  readonly cellsOf: (row: GridRow) => readonly string[];
+  readonly legend: readonly string[];
+}
+
+/** Draws the nodes after the last event. The votes are those of the `told` events' rounds. */
+export function drawPicture(
+  events: readonly TraceEvent[],
+  told: readonly TraceEvent[],
+  names: ValueNames,
+): RunPicture | undefined {
+  const isTold = (id: string): boolean => told.some((event) => 'node' in event && event.node === id);
+  const index = indexOfEvents(traceTail(events, 1), names);
+  const grid = gridAt(index, index.last, indexesAroundDifference);
+  const sections =
+    grid.log && grid.valueNames.length === 0
+      ? [logSection(grid)]
+      : [valueSection(grid), voteSection(grid, events, told, names)];
+  // Logs say nothing about a story in which no node has one.
+  const hasLog = ({ id }: DiagramNode, node: number): boolean =>
+    isTold(id) &&
+    index.segmentsOf(node, 0, index.last).some(({ nodeState }) => nodeState.summary?.log ?? nodeState.diskSummary?.log);
+  if (grid.log && !index.diagram.nodes.some(hasLog)) return undefined;
+  const serverCount = grid.rows.filter(({ id }) => !isClient(id)).length;
+  // The votes that a test sends for a faulty node are missing from that node's tallies.
+  const isFaulty = (id: string): boolean => index.diagram.nodes.some((node) => node.id === id && node.faulty);
+  const rows = grid.rows
+    .filter(({ id }) => grid.log || !isFaulty(id))
+    .filter(({ id }) => isTold(id) || (!isClient(id) && serverCount <= NODES_MAX))
+    .map((row) => [row.id, ...sections.flatMap(({ cellsOf }) => cellsOf(row)), remarkOf(index, row)]);
+  const header = [
+    grid.valueNames.length === 0 && grid.indexes.length > 0 ? (grid.log?.unit ?? '') : '',
+    ...sections.flatMap((one) => one.header),
+    '',
+  ];
+  const isUsed = (_: string, i: number): boolean =>
+    (grid.log !== undefined && grid.valueNames.length === 0) ||
+    i === header.length - 1 ||
+    rows.some((row) => row[i] !== '' && row[i] !== '–');
+  const shown = mergeEqualRows(
+    rows.map((row) => row.filter(isUsed)).filter((row) => grid.log || row.slice(1, -1).some(Boolean)),
+  );
+  // A picture shows how nodes differ.
+  if (shown.length < 2) return undefined;
+  return {
+    header: header.filter(isUsed),
+    rows: shown,
+    legend: sections.flatMap(({ legend }) => legend).join(' '),
+  };
+}
+
+/** Chooses the last indexes, or those from just before the first at which two logs conflict or one has a gap. */
+function indexesAroundDifference(lastIndex: number, logs: readonly LogRow[]): readonly number[] {
+  const isNotable = (at: number): boolean => {
+    const spans = logs.filter((log) => (log.spans.at(-1)?.last ?? 0) >= at).map((log) => spanAt(log, at));
+    const texts = spans.flatMap((span) => span?.text || []);
+    const isOvertaken = (log: LogRow): boolean =>
+      spanAt(log, at)?.status === 'uncommitted' && spanAt(log, at + 1)?.status === 'committed';
+    return spans.includes(undefined) || new Set(texts).size > 1 || logs.some(isOvertaken);
+  };
+  const edges = logs.flatMap(({ spans }) => spans.flatMap(({ first }) => [first - 1, first])).filter((at) => at > 0);
+  const first = Math.max(1, Math.min(lastIndex - INDEXES_MAX + 1, ...edges.filter(isNotable).map((at) => at - 1)));
+  return Array.from({ length: Math.min(INDEXES_MAX, lastIndex) }, (_, i) => first + i);
+}
+
+function logSection({ log, indexes, lastIndex, rows }: Grid): Section {
+  const statuses = new Set(rows.flatMap(({ entries }) => entries.map((entry) => entry?.status)));
+  const meanings = {
+    committed: `[ ] ${log?.committedName}`,
+    unwritten: '* not on disk',
+    snapshot: '~ in a snapshot',
+    omitted: '? not shown',
+  };
+  const key = Object.entries(meanings).flatMap(([status, meaning]) =>
+    statuses.has(status as GridEntry['status']) ? meaning : [],
+  );
+  const rest = (indexes.at(-1) ?? 0) < lastIndex ? [`The longest log ends at ${lastIndex}.`] : [];
+  return {
+    header: indexes.map((at) => ` ${at}`),
+    cellsOf: ({ entries }) => entries.map(formatEntry),
+    legend: indexes.length === 0 ? [] : [log?.legend ?? '', ...(key.length > 0 ? [`${key.join(', ')}.`] : []), ...rest],
+  };
+}
+
+function formatEntry(entry: GridEntry | undefined): string {
+  if (!entry) return '';
+  const { text, status } = entry;
+  return { committed: `[${text}]`, uncommitted: ` ${text}`, unwritten: ` ${text}*`, snapshot: ' ~', omitted: ' ?' }[
+    status
+  ];
+}
+
+function valueSection({ valueNames, places }: Grid): Section {
+  const format = (value: DiagramValue = ''): string =>
+    typeof value === 'string'
+      ? value
+      : [...(value.length > CELLS_MAX ? ['…'] : []), ...value.slice(-CELLS_MAX).map(({ text }) => text)].join(' ');
+  // A node without a summary lists its tallies among its values.
+  const isValue = (_: unknown, i: number): boolean => !places.includes(valueNames[i] ?? '');
+  return {
+    header: valueNames.filter(isValue),
+    cellsOf: ({ values }) => values.filter(isValue).map(format),
+    legend: [],
+  };
+}
+
+function voteSection(
+  { tallyLegend }: Grid,
+  events: readonly TraceEvent[],
+  told: readonly TraceEvent[],
+  { nameOf }: ValueNames,
+): Section {
+  const latestFirst = told.flatMap((event) => voteOf(event, nameOf)?.place ?? []).reverse();
+  // The tail of a run may lack some of the votes.
+  const isTail = events[0]?.kind === 'begin' && events[0].after !== undefined;
+  const places = isTail ? [] : [...new Set(latestFirst)].slice(0, PLACES_MAX).reverse();
+  const tallies = new VoteTallies();
+  for (const event of places.length === 0 ? [] : events) {
+    const vote = voteOf(event, nameOf);
+    if (vote && 'node' in event && places.includes(vote.place)) tallies.record(event.node, vote);
+    if (event.kind === 'crash') tallies.forget(event.node);
+  }
+  const sinceRestart = events.some(({ kind }) => kind === 'restart') ? ', since any restart' : '';
+  const format = (tally: Tally | undefined): string => (tally ? formatTally(tally) : '');
+  return {
+    header: places,
+    cellsOf: ({ id }) => places.map((place) => format(tallies.latest(id).find((tally) => tally.place === place))),
+    legend:
+      places.length > 0 && tallyLegend !== undefined
+        ? [`Votes sent or directly received${sinceRestart}.`, tallyLegend]
+        : [],
+  };
+}
+
+function remarkOf(index: DiagramIndex, { id, isDown, note }: GridRow): string {
+  const column = index.diagram.nodes.findIndex((node) => node.id === id);
+  const { eraRole, condition, summary } = index.at(column, index.last);
+  if (isDown) return note;
+  const remarks = [
+    index.diagram.nodes[column]?.faulty !== undefined && 'faulty',
+    condition === 'paused' && condition,
+    summary?.log ? eraRole?.text : eraRole?.role === 'leads' && summary?.role,
+    summary?.keyNote,
+  ];
+  return remarks.filter(Boolean).join(', ');
+}
+
+/** Gives nodes that look alike one row. */
+function mergeEqualRows(rows: readonly (readonly string[])[]): RunPicture['rows'] {
+  const merged = new Map<string, readonly string[]>();
+  for (const [id = '', ...cells] of rows) {
+    const key = JSON.stringify(cells);
+    merged.set(key, [`${merged.get(key)?.[0] ?? ''} ${id}`.trim(), ...cells]);
+  }
+  return [...merged.values()];
+}

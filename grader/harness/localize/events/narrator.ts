@@ -1,0 +1,173 @@
+import { sentenceOfEvents } from '../../diagram/excerpt.ts';
+import { voteOf } from '../../diagram/labels.ts';
+import { outcomesOf } from '../../diagram/node-state.ts';
+import { drawPicture } from '../../diagram/picture.ts';
+import { ValueNames, messageIn } from '../../diagram/value-names.ts';
+import type { NodeId } from '../../node/node.ts';
+import type { TraceEvent } from '../../trace/events.ts';
+import { describeBehaviour } from '../../transcript/narrate-behaviour.ts';
+import type { CondensedEvent } from '../../transcript/scenes.ts';
+import { isNumberedEvent } from '../../transcript/transcript.ts';
+import { attempt } from '../attempt.ts';
+import type { Story, KeyEvent } from '../findings.ts';
+import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
+import { type Evidence, evidenceOf } from './evidence.ts';
+import { takesOver, leadingTitleOf } from './leading-title.ts';
+import { markedDetails, namedChanges, describeLateWrite } from './step-details.ts';
+import type { Timeline } from './timeline.ts';
+import type { StepEvent } from '../../trace/typed-events.ts';
+
+/** A selected event, with the evidence that concerns it or its effects. */
+export interface SelectedEvent {
+  readonly event: TraceEvent;
+  readonly evidence: readonly Evidence[];
+  /** Whether it is the faulty or the last event, or one whose values the code frame shows. */
+  readonly isRequired: boolean;
+  readonly condensed: CondensedEvent;
+}
+
+/** Tells the selected events in order, in the cluster view's sentences. Only the `marked` one shows all its fields. */
+export function tellStory(
+  timeline: Timeline,
+  selected: readonly SelectedEvent[],
+  marked: TraceEvent | undefined,
+): Story {
+  const run = timeline.events;
+  const names = attempt(() => new ValueNames(run)) ?? new ValueNames([]);
+  const narrator = new Narrator(timeline, selected, names);
+  const keyEvents = selected.map((one) => ({
+    ...one.condensed,
+    ...attempt(() => narrator.tell(one, one.event === marked)),
+  }));
+  const picture = attempt(() =>
+    drawPicture(
+      run,
+      selected.flatMap(({ event }) => [event, ...timeline.consequencesOf(event)]),
+      names,
+    ),
+  );
+  const words = new Set(keyEvents.flatMap(({ sentence = '' }) => sentence.split(/\W+/)));
+  const aliases = names.aliases
+    .filter(({ name }) => words.has(name))
+    .map(({ name, value }) => `${name} stands for “${value}”.`);
+  const premises = [...describeFaultyNodes(run[0]), ...aliases];
+  return {
+    keyEvents,
+    ...(premises.length > 0 && { premises }),
+    ...(picture && { picture }),
+    ...(names.stored.length > 0 && { valueNames: names.stored }),
+  };
+}
+
+function describeFaultyNodes(begin: TraceEvent | undefined): readonly string[] {
+  const nodesByBehaviour = new Map<string, readonly NodeId[]>();
+  for (const [node, behaviour] of Object.entries((begin?.kind === 'begin' && begin.adversaries) || {})) {
+    const text = describeBehaviour(behaviour);
+    nodesByBehaviour.set(text, [...(nodesByBehaviour.get(text) ?? []), node]);
+  }
+  return [...nodesByBehaviour].map(
+    ([text, nodes]) => `${nodes.length > 1 ? 'Each of ' : ''}${nodes.join(', ')} is faulty: ${text}.`,
+  );
+}
+
+class Narrator {
+  readonly #timeline: Timeline;
+  readonly #names: ValueNames;
+  readonly #nodes: readonly NodeId[];
+  readonly #events: readonly TraceEvent[];
+  /** The leading role that the reader last saw each node in. */
+  readonly #titles = new Map<NodeId, string | undefined>();
+
+  constructor(timeline: Timeline, selected: readonly SelectedEvent[], names: ValueNames) {
+    this.#timeline = timeline;
+    this.#names = names;
+    this.#events = selected.map(({ event }) => event);
+    const [begin] = timeline.events;
+    this.#nodes = Object.keys(begin?.kind === 'begin' ? begin.states : {});
+  }
+
+  /** Call it for each event in order. */
+  tell(selected: SelectedEvent, isMarked: boolean): Pick<KeyEvent, 'sentence' | 'details'> {
+    const {
+      event,
+      condensed: { more, notes = [] },
+    } = selected;
+    const effects = this.#effectsOf(selected, isMarked);
+    const sentence = this.#withTitle(event, sentenceOfEvents(this.#nodes, [event, ...effects], this.#names));
+    const fields =
+      event.kind === 'step' ? this.#detailsOf(event, selected, sentence, isMarked) : more.map(this.#names.rename);
+    const prints = event.kind === 'step' && selected.isRequired ? printsOf(event) : [];
+    return {
+      sentence,
+      details: [
+        ...fields,
+        ...prints,
+        ...[...this.#describeArrival(event), ...notes].map((note) => `(${this.#names.rename(note)})`),
+      ],
+    };
+  }
+
+  /** Of a step that is told for its changes, keeps only the effects that the story depends on. */
+  #effectsOf({ event, evidence }: SelectedEvent, isMarked: boolean): readonly TraceEvent[] {
+    if (event.kind !== 'step') return [];
+    const delivered = evidenceOf(this.#events.map((other) => this.#timeline.emissionOf(other)));
+    const effects = withoutOtherEntries(this.#timeline.consequencesOf(event), [...evidence, ...delivered]);
+    if (outcomesOf(event).length === 0) return effects;
+    const needed = [...evidence, ...delivered].map((one) => one.event).filter((one) => effects.includes(one));
+    const neededTypes = needed.map((one) => messageIn(one)?.type);
+    const messageCount = effects.filter(messageIn).length;
+    return effects.filter((effect) => {
+      const kind = effect.kind === 'leave' && effect.departure.kind;
+      // A whole node reports an election as a decision, which the sentence already has.
+      if (kind === 'decide') return !takesOver(event);
+      if (kind === 'apply')
+        return (
+          isMarked || needed.includes(effect) || evidence.some(({ names, omitsEffects }) => names && !omitsEffects)
+        );
+      if (kind !== 'send' || (isMarked && !takesOver(event))) return true;
+      // A single message is usually an answer.
+      return messageCount === 1 || neededTypes.includes(messageIn(effect)?.type) || voteOf(effect, String);
+    });
+  }
+
+  /** Points out a duplicate, and a message that is older than the last thing that the story says of its sender. */
+  #describeArrival(event: TraceEvent): readonly string[] {
+    const timeline = this.#timeline;
+    const [emission, origin] = [timeline.emissionOf(event), timeline.originOf(event)];
+    if (!emission || !origin) return [];
+    const numberOf = (told: TraceEvent): string => `#${timeline.countBefore(told) + 1}`;
+    const earlier = this.#events.slice(0, this.#events.indexOf(event)).filter(isNumberedEvent);
+    const original = earlier.find((other) => timeline.emissionOf(other) === emission);
+    if (original) return [`the same message as in ${numberOf(original)}`];
+    const overtaking = earlier.find(
+      (other) =>
+        'node' in other && other.node === origin.node && timeline.positionOf(other) > timeline.positionOf(emission),
+    );
+    return overtaking ? [`${origin.node} sent this before ${numberOf(overtaking)}`] : [];
+  }
+
+  #detailsOf(step: StepEvent, { evidence }: SelectedEvent, sentence: string, isMarked: boolean): readonly string[] {
+    const names = evidence.flatMap((one) => one.names ?? []);
+    const told = { timeline: this.#timeline, step, names, sentence, rename: this.#names.rename };
+    const crashesLater = this.#events
+      .slice(this.#events.indexOf(step))
+      .some((event) => event.kind === 'crash' && event.node === step.node);
+    return [
+      ...(isMarked ? markedDetails(told) : namedChanges(told)),
+      ...(crashesLater ? describeLateWrite(told, isMarked) : []),
+    ];
+  }
+
+  /** Mentions a leading role that the node has gained or lost in events that the story leaves out. */
+  #withTitle(event: TraceEvent, sentence: string): string {
+    if (event.kind === 'crash') this.#titles.delete(event.node);
+    if (event.kind !== 'step') return sentence;
+    const { node, before, after } = event;
+    const [told, title] = [this.#titles.get(node), leadingTitleOf(before, node)];
+    this.#titles.set(node, leadingTitleOf(after, node));
+    if (title === told || takesOver(event)) return sentence;
+    const subject = `${node}, ${title ?? `no longer ${told}`},`;
+    const rest = sentence.slice(node.length);
+    return rest.startsWith('’s ') ? `At ${subject} the${rest.slice('’s'.length)}` : subject + rest;
+  }
+}

@@ -1,0 +1,127 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readMutants } from '../../../authoring/mutant-files.ts';
+import { diagramOf } from '../../../report/diagram/diagram-of.ts';
+import { plain } from '../../../report/terminal/paint.ts';
+import { explanationLines } from '../../../report/terminal/screen-lines.ts';
+import { widthOf } from '../../../report/terminal/wrap.ts';
+import { taskView } from '../../../report/views/view.ts';
+import type { Task } from '../../../results/model.ts';
+import { gradeCode, root } from '../../../testing/grade-code.ts';
+import { discover } from '../../../workbook/discover.ts';
+import { referenceIn } from '../../../workbook/reference-in.ts';
+import { DiagramIndex } from '../../diagram/diagram-index.ts';
+import { sentenceOf } from '../../diagram/sentence.ts';
+import { applyMutant } from '../../../authoring/mutant.ts';
+import type { Failure } from '../../suite/outcome.ts';
+
+const { tasks } = await discover(root);
+const taskOf = (id: string) => tasks.find((task) => task.id.startsWith(id)) as Task;
+const referenceOf = (id: string) => readFileSync(referenceIn(root, taskOf(id).id) ?? '', 'utf8');
+
+async function withMistake(id: string, mistake: string) {
+  const mutant = (await readMutants(root, taskOf(id).id)).find((one) => one.mistake === mistake && !one.design);
+  const mutated = mutant && (await applyMutant(referenceOf(id), mutant));
+  if (!mutated || 'problem' in mutated) throw new Error(`${mistake} has no mutant of the reference.`);
+  return mutated.code;
+}
+
+/** Grades the tests with a matching title, or those of a step, and checks that the screen fits a narrow terminal. */
+async function explain(id: string, code: string, selection: RegExp | number) {
+  const task = taskOf(id);
+  const names = task.manifest.tests
+    .filter(({ name, title = name, step }) =>
+      typeof selection === 'number' ? step === selection : selection.test(title),
+    )
+    .map(({ name }) => name);
+  const { result, failure } = await gradeCode(task.id, code, {
+    wanted: (name) => names.includes(name),
+    options: { seeds: null, firstSeed: 1 },
+  });
+  const view = taskView({ ...result, file: `tasks/${task.id}/${task.manifest.file}` }, root);
+  const linesAt = (width: number) => explanationLines(view, { root, width, paint: plain });
+  expect(linesAt(60).filter((line) => widthOf(line) > 60)).toEqual([]);
+  return { failure: failure as Failure, screen: linesAt(80).join('\n'), text: linesAt(500).join('\n') };
+}
+
+test('the README shows the screen of a leader that waits before it appends', async () => {
+  const code = `export async function onElected(state, ctx) {
+  const term = state.currentTerm;
+  await ctx.persist();
+  if (state.log.at(-1)?.term === term) return;
+  state.log.push({ term, command: { op: 'noop' } });
+  void ctx.persist();
+}
+${referenceOf('task-08').replace('export function onElected', 'function unused')}`;
+  const { screen } = await explain('task-08', code, 1);
+  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(`\`\n${screen}\n\``);
+});
+
+test('tells how the longer log arose and who led meanwhile, in the cluster view’s sentences', async () => {
+  const code = await withMistake('task-05', 'L5-LONGER-WINS');
+  const { text, failure } = await explain('task-05', code, /never elects a server that is missing/);
+  expect(text).toMatch(
+    /S1 .* appends entry 2 of term 1[^]*S2, the leader of term 2, .* commits entry 1[^]*sends RequestVote.*\n +▶/,
+  );
+  expect(text).toMatch(/S1 +1 +1 +leads term 3\n +S2 +\[2\] /);
+  const diagram = diagramOf(failure);
+  const inView = sentenceOf(new DiagramIndex(diagram ?? undefined), diagram?.fault?.moment ?? 0);
+  expect(text).toContain(`▶ #${failure.faultyEvent} ${inView}\n`);
+});
+
+test('a crashed validator restarts before it acts, and the story says what it lost', async () => {
+  const { text } = await explain('task-20', await withMistake('task-20', 'L20-LOCK-VOLATILE'), 6);
+  expect(text).toMatch(
+    /S2 is faulty[^]* locks A [^]*S4 crashes\.\n.*S4 restarts.*\n.*gives up its lock[^]*S4 receives/,
+  );
+  expect(text).not.toMatch(/\b[0-9a-f]{6}\b/);
+});
+
+test('a wrong read comes with the write of its value', async () => {
+  const { text } = await explain('task-10', await withMistake('task-10', 'L10-RETRY-TWICE'), /retr/);
+  expect(text).toMatch(/put x 1 [^]*finishes write x = 0[^]*applies entry \d+, put x 1 [^]*┝━+read x → 1/);
+});
+
+test('a client’s wrong report of failure comes with the replies that it got', async () => {
+  const code = referenceOf('task-10').replace(
+    'if (error?.code !== NOT_LEADER) mayTakeEffect',
+    'if (!error) mayTakeEffect',
+  );
+  const { text } = await explain('task-10', code, /does not report failure/);
+  expect(text).toMatch(/receives error 13 \(outcome unknown\)[^]*definitely failed/);
+  expect(text).not.toMatch(/▶.* is asked to/);
+});
+
+test('shows the acknowledgement of an entry that the follower lacks', async () => {
+  const code = referenceOf('whole-raft').replace(
+    'state.log.push(...entries.slice(firstNew));',
+    'return { term: state.currentTerm, success: true };',
+  );
+  const { text } = await explain('whole-raft', code, /one leader per term under partitions/);
+  expect(text).toMatch(/(S\d) receives AppendEntries.*success: true[^#]*\(\1 doesn’t have the entry/);
+});
+
+test('marks the earlier call of an example in which the state went wrong', async () => {
+  const code = `${referenceOf('task-09').replace(/export ((?:async )?function) compact/, '$1 compactLog')}
+export function compact(state, ctx) {
+  if (state.role === 'leader' && !state.snapshot) state.nextIndex.S2 = state.lastApplied + 1;
+  return compactLog(state, ctx);
+}`;
+  const { text } = await explain('task-09', code, 5);
+  expect(text).toMatch(/▶ 1\. compact\(\)\n +your code: nextIndex\[S2\] becomes 25/);
+});
+
+test('a reply that was overtaken says when it was sent', async () => {
+  const { text } = await explain('task-09', await withMistake('task-09', 'L9-DROP-SUFFIX'), /snapshot arrives late/);
+  expect(text).toMatch(/▶ (#\d+) S2 .* deletes entry[^]*receives success from S2.*\n +\(S2 sent this before \1\)/);
+});
+
+test('two decisions come with the prevote that contradicts an earlier lock', async () => {
+  const { text } = await explain(
+    'task-20',
+    await withMistake('task-20', 'L20-NIL-UNLOCK'),
+    /keeps its lock when later/,
+  );
+  expect(text).toMatch(/S4 .* gives up its lock[^]*#\d+ S4 .* sends prevote\(height 1, round 2: B\)[^]*decides B/);
+});
