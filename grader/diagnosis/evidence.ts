@@ -1,6 +1,7 @@
 import { decode } from '../harness/kernel/codec.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
+import { isTail } from '../harness/transcript/trace-tail.ts';
 import { failedTestsOf } from '../results/counterexample.ts';
 import type { Cause, TaskResult } from '../results/model.ts';
 import { presentationOfTrace } from '../harness/protocol/registry.ts';
@@ -96,11 +97,6 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
     found: (finding) => failures.some((one) => one.failure.finding === finding),
     cause,
   };
-}
-
-/** Whether a trace is the end of a longer run, whose earlier events are unknown. */
-function isTail([begin]: readonly TraceEvent[]): boolean {
-  return begin?.kind === 'begin' && begin.after !== undefined;
 }
 
 /**

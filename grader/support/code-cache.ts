@@ -11,7 +11,7 @@ const CHECKSUM_BYTES = 4;
 /**
  * Loads a large CommonJS file into `require.cache`, using the bytecode that an earlier process stored in `folder`.
  * Returns a function that stores it. Call that after using the module, so that lazily compiled functions are included.
- * Node.js 20 has no compile cache, and that of later versions leaves those functions out.
+ * Node.js 20 has no built-in compile cache.
  */
 export function loadWithCodeCache(file: string, folder: string): () => Promise<void> {
   const source = readFileSync(file);

@@ -171,7 +171,7 @@ export class DiagramBuilder {
       firstRow,
       moments: this.#rows.slice(firstRow).map(({ rawLines, results, ...row }) => ({
         ...row,
-        ...(results && { outcomes: [...(row.outcomes ?? []), ...results].sort(laterLast) }),
+        ...(results && { outcomes: [...(row.outcomes ?? []), ...results].sort(compareOutcomes) }),
         ...(row.effect !== undefined && { effect: this.#names.rename(row.effect) }),
         lines: [...row.lines, ...rawLines.map((line) => RAW_INDENT + line)],
       })),
@@ -416,7 +416,7 @@ export class DiagramBuilder {
   }
 }
 
-function laterLast(a: string, b: string): number {
+function compareOutcomes(a: string, b: string): number {
   return Number(a.startsWith('then ')) - Number(b.startsWith('then '));
 }
 

@@ -6,7 +6,7 @@ import { sentenceOf } from './sentence.ts';
 import { ValueNames } from './value-names.ts';
 
 /** Draws some events of a run, after a `begin` event that lists its nodes. */
-export function indexOfEvents([begin, ...events]: readonly TraceEvent[], names: ValueNames): DiagramIndex {
+export function diagramIndexOf([begin, ...events]: readonly TraceEvent[], names: ValueNames): DiagramIndex {
   const builder = new DiagramBuilder(names, () => true);
   if (begin) builder.add(begin);
   builder.endStep(0, []);
@@ -17,5 +17,5 @@ export function indexOfEvents([begin, ...events]: readonly TraceEvent[], names: 
 /** Returns the cluster view's sentence for an event and some of its effects, without drawing the run before it. */
 export function sentenceOfEvents(nodes: readonly NodeId[], events: readonly TraceEvent[], names: ValueNames): string {
   const states = Object.fromEntries(nodes.map((node) => [node, {}]));
-  return sentenceOf(indexOfEvents([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names), 1);
+  return sentenceOf(diagramIndexOf([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names), 1);
 }

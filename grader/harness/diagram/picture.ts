@@ -1,9 +1,9 @@
 import { isClient } from '../node/node.ts';
 import type { LogRow, DiagramValue } from '../protocol/diagram-adapter.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { traceTail } from '../transcript/trace-tail.ts';
+import { traceTail, isTail } from '../transcript/trace-tail.ts';
 import { DiagramIndex } from './diagram-index.ts';
-import { indexOfEvents } from './excerpt.ts';
+import { diagramIndexOf } from './excerpt.ts';
 import { gridAt, type Grid, type GridEntry, type GridRow, spanAt } from './grid-model.ts';
 import type { Tally, DiagramNode } from './diagram.ts';
 import { voteOf } from './labels.ts';
@@ -39,12 +39,10 @@ export function drawPicture(
   names: ValueNames,
 ): RunPicture | undefined {
   const isTold = (id: string): boolean => told.some((event) => 'node' in event && event.node === id);
-  const index = indexOfEvents(traceTail(events, 1), names);
+  const index = diagramIndexOf(traceTail(events, 1), names);
   const grid = gridAt(index, index.last, indexesAroundDifference);
-  const sections =
-    grid.log && grid.valueNames.length === 0
-      ? [logSection(grid)]
-      : [valueSection(grid), voteSection(grid, events, told, names)];
+  const showsLog = grid.log !== undefined && grid.valueNames.length === 0;
+  const sections = showsLog ? [logSection(grid)] : [valueSection(grid), voteSection(grid, events, told, names)];
   // Logs say nothing about a story in which no node has one.
   const hasLog = ({ id }: DiagramNode, node: number): boolean =>
     isTold(id) &&
@@ -63,9 +61,7 @@ export function drawPicture(
     '',
   ];
   const isUsed = (_: string, i: number): boolean =>
-    (grid.log !== undefined && grid.valueNames.length === 0) ||
-    i === header.length - 1 ||
-    rows.some((row) => row[i] !== '' && row[i] !== '–');
+    showsLog || i === header.length - 1 || rows.some((row) => row[i] !== '' && row[i] !== '–');
   const shown = mergeEqualRows(
     rows.map((row) => row.filter(isUsed)).filter((row) => grid.log || row.slice(1, -1).some(Boolean)),
   );
@@ -141,8 +137,7 @@ function voteSection(
 ): Section {
   const latestFirst = told.flatMap((event) => voteOf(event, nameOf)?.place ?? []).reverse();
   // The tail of a run may lack some of the votes.
-  const isTail = events[0]?.kind === 'begin' && events[0].after !== undefined;
-  const places = isTail ? [] : [...new Set(latestFirst)].slice(0, PLACES_MAX).reverse();
+  const places = isTail(events) ? [] : [...new Set(latestFirst)].slice(0, PLACES_MAX).reverse();
   const tallies = new VoteTallies();
   for (const event of places.length === 0 ? [] : events) {
     const vote = voteOf(event, nameOf);

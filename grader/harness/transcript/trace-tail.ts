@@ -38,3 +38,8 @@ export function traceTail(events: readonly TraceEvent[], length: number): readon
     ...events.slice(-length),
   ];
 }
+
+/** Whether a trace is the end of a longer run, whose earlier events are unknown. */
+export function isTail([begin]: readonly TraceEvent[]): boolean {
+  return begin?.kind === 'begin' && begin.after !== undefined;
+}

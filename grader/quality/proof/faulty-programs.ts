@@ -24,7 +24,7 @@ export async function sampleMistakes(context: TaskInWorkbook, count: number): Pr
 
 /** Returns the mutants of the reference, each with its own step or else its mistake's. */
 export async function referenceMutants({ root, task }: TaskInWorkbook): Promise<readonly Mutant[]> {
-  const mistakes = (await loadMistakes(root)).filter((mistake) => mistake.task === task.id);
+  const mistakes = (await loadMistakes(root, [task.id])).filter((mistake) => mistake.task === task.id);
   return (await readMutants(root, task.id))
     .filter(({ design = REFERENCE }) => design === REFERENCE)
     .map((mutant) => {

@@ -127,14 +127,14 @@ function speedSection({ speed }: Tallies): readonly string[] {
     '## Speed',
     'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook. Only the last row uses cached results; its memory is that of the round that fills the cache.',
     ['```', ...(speed?.lines ?? ['Not measured.']), '```'].join('\n'),
-    'A failure is explained before its grading ends. `npm run proof -- speed failures` timed that once each for a seeded mistake in twelve tasks (the odd ones, task 20 and `whole-raft`), in the checkpoint of its step. An empty `vitest run` took about 1.4 s on those two cores. Late steps are the slowest, because the earlier steps’ tests run first.',
+    'A failure is explained before its grading ends. `npm run proof -- speed failures` timed that once each for a seeded mistake in twelve tasks (the odd ones, task 20 and `whole-raft`), in the checkpoint of its step. That was a separate run on two cores, in which an empty `vitest run` took about 1.4 s. Late steps are the slowest, because the earlier steps’ tests run first.',
     table(
       ['Time', 'Relative to', 'Median', 'Slowest'],
       [
         ['From a save to the explanation', 'an empty `vitest run`', 1.17, 2.59],
         ['From `grade` to the explanation', 'a passing grading', 0.59, 1.54],
         ['The whole grading', 'a passing grading', 0.89, 1.66],
-      ].map((row) => row.map(String)),
+      ],
       '---',
     ),
     'Rejecting a history as not linearizable means ruling out every order, and an operation with an unknown outcome may take effect at any later point. With 50 clients on one key, that can take about a minute (`npm run proof -- speed linearizability`). Task 10’s scenarios have at most five clients.',

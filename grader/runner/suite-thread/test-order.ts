@@ -15,11 +15,11 @@ export interface CollectedTest {
  * Sorts tests by lesson step, so that the learner's failure is known before later steps run. A step begins with its
  * tables and its example. A search for any failure keeps the suites' order, because their quick tables come first.
  */
-export function inRunningOrder<Test extends Pick<CollectedTest, 'name'>>(
-  tests: readonly Test[],
+export function inRunningOrder(
+  tests: readonly CollectedTest[],
   unit: Pick<JobUnit, 'tests' | 'steps'>,
   { untilFailure }: Pick<SuiteOptions, 'untilFailure'>,
-): readonly Test[] {
+): readonly CollectedTest[] {
   if (untilFailure) return tests;
   const ranked = tests.map((test) => {
     const listed = unit.tests.find(({ name }) => name === test.name);

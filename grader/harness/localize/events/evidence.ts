@@ -127,3 +127,7 @@ export function partitionOf({ events }: Timeline, nodes: readonly NodeId[]): Tra
   const last = events.findLast((event) => event.kind === 'links');
   return last?.cut.some((link) => link.some((node) => nodes.includes(node))) ? last : undefined;
 }
+
+export function isInvocation(event: TraceEvent): boolean {
+  return event.kind === 'step' && isClient(event.node) && event.event.kind === 'client';
+}

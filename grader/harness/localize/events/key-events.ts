@@ -1,5 +1,5 @@
 import type { Run } from '../../cluster/simulation.ts';
-import { type NodeId, isClient } from '../../node/node.ts';
+import type { NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { withoutOutput } from '../../transcript/clip-output.ts';
 import { condenseTrace } from '../../transcript/scenes.ts';
@@ -10,7 +10,7 @@ import { explainStall } from '../explain-stall.ts';
 import type { Story } from '../findings.ts';
 import { missingTransitions } from './continuity.ts';
 import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
-import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence } from './evidence.ts';
+import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence, isInvocation } from './evidence.ts';
 import { tellStory } from './narrator.ts';
 import { Selection } from './selection.ts';
 import { stallEvidence } from './stall-evidence.ts';
@@ -63,7 +63,7 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
   const steps = selection.inOrder().filter((event) => event.kind === 'step');
   const suspect = steps.find((event) => essential.some((one) => one.isSuspect && one.event === event));
   const marked = timeline.numbered(faultyEvents[0] ?? 0) ?? unfinished ?? suspect ?? (last && timeline.ownerOf(last));
-  for (const evidence of attempt(() => marked && senderOf(timeline, marked)) ?? []) selection.add(evidence, true);
+  for (const evidence of attempt(() => marked && sendingStepOf(timeline, marked)) ?? []) selection.add(evidence, true);
   // Prints must not affect the selection.
   const hasRoom = (): boolean =>
     selection.size < KEY_EVENTS_MAX && selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
@@ -86,9 +86,9 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
 }
 
 /** Returns the step that sent an event's message. A client that only passes its request on adds nothing. */
-function senderOf(timeline: Timeline, event: TraceEvent): readonly Evidence[] {
+function sendingStepOf(timeline: Timeline, event: TraceEvent): readonly Evidence[] {
   const origin = timeline.originOf(event);
-  return origin && !(isClient(origin.node) && origin.event.kind === 'client') ? [{ event: origin }] : [];
+  return origin && !isInvocation(origin) ? [{ event: origin }] : [];
 }
 
 /** Returns the nodes' last crash and last changes, or else the last events that they handled. */

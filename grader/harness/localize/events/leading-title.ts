@@ -13,7 +13,7 @@ export function leadingTitleOf(state: StateCopy, node: NodeId): string | undefin
   return `the ${summary.role ?? 'leader'} of ${eras[standing.era]}`;
 }
 
-export function takesOver({ node, before, after }: StepEvent): boolean {
+export function startsLeading({ node, before, after }: StepEvent): boolean {
   const title = leadingTitleOf(after, node);
   return title !== undefined && title !== leadingTitleOf(before, node);
 }

@@ -29,11 +29,11 @@ export function missingAnswer(timeline: Timeline, { node, peers = [], awaits }: 
       ? [{ event, ...event.departure }]
       : [],
   );
-  const early = sends.filter(({ event }) => event.at <= (events.at(-1)?.at ?? 0) - ANSWER_MS);
+  const answerable = sends.filter(({ event }) => event.at <= (events.at(-1)?.at ?? 0) - ANSWER_MS);
   // A trace ends with its last event, which may be long before the deadline if nodes only wait for votes.
-  const old = early.length > 0 ? early : sends.filter(({ event }) => placeOf(event));
-  const awaited = awaits ?? (old.findLast(({ event }) => placeOf(event)) ?? old.at(-1))?.message;
-  const copies = old.filter(({ message }) => isEqual(message, awaited));
+  const candidates = answerable.length > 0 ? answerable : sends.filter(({ event }) => placeOf(event));
+  const awaited = awaits ?? (candidates.findLast(({ event }) => placeOf(event)) ?? candidates.at(-1))?.message;
+  const copies = candidates.filter(({ message }) => isEqual(message, awaited));
   const last = copies.at(-1);
   if (!last) return [];
   const receivers = [...new Set(copies.map(({ to }) => to))];

@@ -12,7 +12,7 @@ import { attempt } from '../attempt.ts';
 import type { Story, KeyEvent } from '../findings.ts';
 import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
 import { type Evidence, evidenceOf } from './evidence.ts';
-import { takesOver, leadingTitleOf } from './leading-title.ts';
+import { startsLeading, leadingTitleOf } from './leading-title.ts';
 import { markedDetails, namedChanges, describeLateWrite } from './step-details.ts';
 import type { Timeline } from './timeline.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
@@ -119,12 +119,12 @@ class Narrator {
     return effects.filter((effect) => {
       const kind = effect.kind === 'leave' && effect.departure.kind;
       // A whole node reports an election as a decision, which the sentence already has.
-      if (kind === 'decide') return !takesOver(event);
+      if (kind === 'decide') return !startsLeading(event);
       if (kind === 'apply')
         return (
           isMarked || needed.includes(effect) || evidence.some(({ names, omitsEffects }) => names && !omitsEffects)
         );
-      if (kind !== 'send' || (isMarked && !takesOver(event))) return true;
+      if (kind !== 'send' || (isMarked && !startsLeading(event))) return true;
       // A single message is usually an answer.
       return messageCount === 1 || neededTypes.includes(messageIn(effect)?.type) || voteOf(effect, String);
     });
@@ -165,7 +165,7 @@ class Narrator {
     const { node, before, after } = event;
     const [told, title] = [this.#titles.get(node), leadingTitleOf(before, node)];
     this.#titles.set(node, leadingTitleOf(after, node));
-    if (title === told || takesOver(event)) return sentence;
+    if (title === told || startsLeading(event)) return sentence;
     const subject = `${node}, ${title ?? `no longer ${told}`},`;
     const rest = sentence.slice(node.length);
     return rest.startsWith('’s ') ? `At ${subject} the${rest.slice('’s'.length)}` : subject + rest;

@@ -5,7 +5,7 @@ import { isClient } from '../../node/node.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { formatterOf, describeReply } from '../../transcript/describe.ts';
 import { briefChangesOf } from './describe-evidence.ts';
-import { takesOver } from './leading-title.ts';
+import { startsLeading } from './leading-title.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A step of a story. The lines below its sentence leave out what the sentence says. */
@@ -36,7 +36,7 @@ export function markedDetails(told: ToldStep): readonly string[] {
 /** Returns another step's changes of the failure's subject, if no sentence can describe them. */
 export function namedChanges(told: ToldStep): readonly string[] {
   const { step, names, sentence } = told;
-  if (!isFreeForm(step) || takesOver(step)) return [];
+  if (!isFreeForm(step) || startsLeading(step)) return [];
   const untold = names.filter((name) => !sentence.includes(`changes ${name} `));
   return changesLine(told, (change) => untold.some((name) => change.includes(name)));
 }

@@ -14,6 +14,7 @@ import {
   lastCrashWithUnwrittenChange,
   partitionOf,
   type Explanation,
+  isInvocation,
 } from './evidence.ts';
 import {
   deliveriesBehind,
@@ -103,10 +104,6 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
       ...histories.flatMap((history) => history.slice(0, 1)).map(evidenceOfChange),
     ],
   };
-}
-
-function isInvocation(event: TraceEvent): boolean {
-  return event.kind === 'step' && isClient(event.node) && event.event.kind === 'client';
 }
 
 /** If a client's result is the violation, returns the steps in which a server replied and received the request. */
