@@ -17,7 +17,7 @@ import { votesOn } from '../protocols/tendermint/script.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { summarizeStall, summarizeRun } from '../harness/transcript/narrate.ts';
 import { reachOf } from '../harness/transcript/reach.ts';
-import { condenseTrace } from '../harness/transcript/scenes.ts';
+import { condenseTrace } from '../harness/transcript/condense-trace.ts';
 import { formatTranscript } from '../harness/transcript/transcript.ts';
 import { drawRun } from '../harness/diagram/draw-run.ts';
 import { replyTokenOf, tokenOf } from '../harness/diagram/labels.ts';

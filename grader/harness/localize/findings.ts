@@ -3,7 +3,7 @@ import type { CallAction } from '../cluster/trial-data.ts';
 import type { RunPicture } from '../diagram/picture.ts';
 import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
-import type { CondensedEvent } from '../transcript/scenes.ts';
+import type { CondensedEvent } from '../transcript/condense-trace.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */
 export interface FailureFacts extends LineFindings {

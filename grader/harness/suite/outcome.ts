@@ -5,7 +5,7 @@ import type { Schedule } from '../cluster/schedule.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { LineFindings } from '../localize/findings.ts';
 import type { RunSetup } from '../protocol/stage.ts';
-import type { CondensedEvent } from '../transcript/scenes.ts';
+import type { CondensedEvent } from '../transcript/condense-trace.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
 import type { Stall } from '../localize/explain-stall.ts';

@@ -2,7 +2,7 @@ import { decode, type Json } from '../../harness/kernel/codec.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import { spansOperation } from '../../harness/localize/faulty-event.ts';
 import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
-import { condenseTrace } from '../../harness/transcript/scenes.ts';
+import { condenseTrace } from '../../harness/transcript/condense-trace.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';

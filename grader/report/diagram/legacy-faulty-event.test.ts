@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
 import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
 
 const scene = (number: number, text: string, eventKey: string, ...changed: string[]): CondensedEvent => ({

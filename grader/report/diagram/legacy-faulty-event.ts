@@ -1,4 +1,4 @@
-import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
 import type { Cause } from '../../results/model.ts';
 
 /**

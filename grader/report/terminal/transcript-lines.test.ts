@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
-import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
 import { plain } from './paint.ts';
 import { runTranscriptLines, transcriptLine } from './transcript-lines.ts';
 

@@ -1,5 +1,5 @@
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
-import type { CondensedEvent } from '../../harness/transcript/scenes.ts';
+import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
 import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import type { FaultMark } from '../views/fault-mark.ts';

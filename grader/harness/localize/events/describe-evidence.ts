@@ -6,7 +6,7 @@ import type { StepEvent } from '../../trace/typed-events.ts';
 import { withOutputOnOneLine, withoutOutput } from '../../transcript/clip-output.ts';
 import { formatterOf } from '../../transcript/describe.ts';
 import { narrateChanges } from '../../transcript/narrate.ts';
-import { condenseTrace, type CondensedEvent } from '../../transcript/scenes.ts';
+import { condenseTrace, type CondensedEvent } from '../../transcript/condense-trace.ts';
 import { formatTraceEvent } from '../../transcript/transcript.ts';
 import type { Evidence } from './evidence.ts';
 import type { Timeline } from './timeline.ts';

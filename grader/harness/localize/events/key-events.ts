@@ -2,7 +2,7 @@ import type { Run } from '../../cluster/simulation.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { withoutOutput } from '../../transcript/clip-output.ts';
-import { condenseTrace } from '../../transcript/scenes.ts';
+import { condenseTrace } from '../../transcript/condense-trace.ts';
 import { traceTail } from '../../transcript/trace-tail.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';

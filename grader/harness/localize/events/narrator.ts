@@ -6,7 +6,7 @@ import { ValueNames, messageIn } from '../../diagram/value-names.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { describeBehaviour } from '../../transcript/narrate-behaviour.ts';
-import type { CondensedEvent } from '../../transcript/scenes.ts';
+import type { CondensedEvent } from '../../transcript/condense-trace.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
 import type { Story, KeyEvent } from '../findings.ts';

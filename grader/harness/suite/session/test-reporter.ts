@@ -1,6 +1,6 @@
 import type { Run } from '../../cluster/simulation.ts';
 import { encode } from '../../kernel/codec.ts';
-import { condenseTrace } from '../../transcript/scenes.ts';
+import { condenseTrace } from '../../transcript/condense-trace.ts';
 import { formatTranscript } from '../../transcript/transcript.ts';
 import type { Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
 import { endingOf } from '../run-ending.ts';

@@ -5,7 +5,7 @@ import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
 import { runScenario } from '../cluster/simulation.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { condenseTrace } from './scenes.ts';
+import { condenseTrace } from './condense-trace.ts';
 import '../../protocols/index.ts';
 
 const scenario: Scenario = {
@@ -31,10 +31,10 @@ const { trace } = await runScenario({
   checkers: [],
 });
 const { events } = trace;
-const sceneAt = (text: string) => condenseTrace(events).find((scene) => scene.text.includes(text));
+const entryWith = (text: string) => condenseTrace(events).find((entry) => entry.text.includes(text));
 
 test('groups a vote with its request, after the write that it waited for', () => {
-  const request = sceneAt('RequestVote(');
+  const request = entryWith('RequestVote(');
   expect(request?.nodes).toEqual(['S2', 'S1']);
   expect(request?.more).toEqual([
     'S2 currentTerm 0 → 1 · votedFor null → S1',
@@ -43,24 +43,24 @@ test('groups a vote with its request, after the write that it waited for', () =>
 });
 
 test('shows the unpersisted state lost in a crash', () => {
-  expect(sceneAt('S1 crashes')?.more).toEqual([
+  expect(entryWith('S1 crashes')?.more).toEqual([
     'in memory: term 1, vote S1, log [1]',
     'on disk: term 1, vote S1, log []',
   ]);
 });
 
 test('shows a write interrupted by a crash as only begun', () => {
-  expect(sceneAt('client ──put x')?.more.at(-1)).toMatch(/begins to write to disk/);
+  expect(entryWith('client ──put x')?.more.at(-1)).toMatch(/begins to write to disk/);
 });
 
 test('marks a heartbeat that changes nothing as quiet, but not an election', () => {
-  expect(sceneAt('success(term 1)')?.isQuiet).toBe(true);
-  expect(sceneAt('election timer')?.isQuiet).toBeUndefined();
+  expect(entryWith('success(term 1)')?.isQuiet).toBe(true);
+  expect(entryWith('election timer')?.isQuiet).toBeUndefined();
 });
 
 test('appends the event whose handler failed, with the next number', () => {
-  const scenes = condenseTrace(events, { node: 'S2', event: { kind: 'timer', name: 'election' } });
-  const [before, last] = scenes.slice(-2);
+  const entries = condenseTrace(events, { node: 'S2', event: { kind: 'timer', name: 'election' } });
+  const [before, last] = entries.slice(-2);
   expect(last).toMatchObject({ text: 'S2: its election timer fires', number: (before?.number ?? 0) + 1 });
 });
 
@@ -69,8 +69,8 @@ test('repeats a delayed reply at the end if it is the last event', () => {
   const request = events.findIndex((event) => event.kind === 'step' && event.event.kind === 'message');
   const reply = events.findIndex(isReply);
   const heartbeat: TraceEvent = { kind: 'note', at: 9, text: 'meanwhile' };
-  const scenes = condenseTrace([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
-  expect(scenes.slice(-2).map(({ text }) => text)).toEqual(['— plan: meanwhile', 'S2 replies vote(term 1) to S1']);
+  const entries = condenseTrace([...events.slice(0, request + 1), heartbeat, ...events.slice(request + 1, reply + 1)]);
+  expect(entries.slice(-2).map(({ text }) => text)).toEqual(['— plan: meanwhile', 'S2 replies vote(term 1) to S1']);
 });
 
 test('keeps effects with their own event if another event arrives during the write', async () => {
