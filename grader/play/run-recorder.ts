@@ -4,7 +4,7 @@ import { nodeOf, type ScheduleStep } from '../harness/cluster/schedule.ts';
 import type { Run } from '../harness/cluster/simulation.ts';
 import { endingOf } from '../harness/suite/run-ending.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
-import { formatTrigger } from '../harness/transcript/transcript.ts';
+import { formatTrigger } from '../harness/transcript/narrate.ts';
 import { diagramEndingOf } from '../report/diagram/diagram-ending.ts';
 import { DiagramBuilder } from '../harness/diagram/draw-run.ts';
 import { escapeDeep } from '../report/diagram/escape-deep.ts';

@@ -2,14 +2,8 @@ import type { Message, Milliseconds, NodeEvent, NodeId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 import { describeDisk, describeMessage, formatterOf } from './describe.ts';
-import { narrate, narrateChanges } from './narrate.ts';
-import {
-  isNumberedEvent,
-  isNumberedNodeEvent,
-  formatTrigger,
-  formatEmittedEffect,
-  formatTraceEvent,
-} from './transcript.ts';
+import { formatTrigger, narrate, narrateChanges } from './narrate.ts';
+import { isNumberedEvent, isNumberedNodeEvent, formatEmittedEffect, formatTraceEvent } from './transcript.ts';
 import { EffectOwners } from '../trace/effect-owners.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 

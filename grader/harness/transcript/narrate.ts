@@ -95,22 +95,26 @@ function listLinks(links: readonly Link[]): string {
 }
 
 function narrateTrigger(node: string, event: NodeEvent): string[] {
+  if (event.kind === 'start' || event.kind === 'durable') return [];
+  if (event.kind === 'timer' && event.name === 'heartbeat') return [];
+  if (event.kind === 'client' && isClient(node)) return [`${node} begins: ${describeRequest(event.message)}`];
+  return [formatTrigger(node, event)];
+}
+
+export function formatTrigger(node: string, event: NodeEvent): string {
   switch (event.kind) {
     case 'message':
-      return [`${event.from} ──${describeMessage(event.message)}──▶ ${node}`];
+      return `${event.from} ──${describeMessage(event.message)}──▶ ${node}`;
     case 'reply':
-      return [`${event.from} ──${describeReply(event.request, event.reply)}──▶ ${node}`];
+      return `${event.from} ──${describeReply(event.request, event.reply)}──▶ ${node}`;
     case 'timer':
-      return event.name === 'heartbeat' ? [] : [describeTimer(node, event.name)];
+      return describeTimer(node, event.name);
     case 'client':
-      return [
-        isClient(node)
-          ? `${node} begins: ${describeRequest(event.message)}`
-          : `client ──${describeRequest(event.message)}──▶ ${node}`,
-      ];
+      return `client ──${describeRequest(event.message)}──▶ ${node}`;
     case 'start':
+      return `${node} starts`;
     case 'durable':
-      return [];
+      return `${node}: its write completes`;
   }
 }
 

@@ -13,7 +13,7 @@ import {
   describeRequest,
   formatterOf,
 } from './describe.ts';
-import { describeNetworkFault, describeTimer, narrate, narrateChanges } from './narrate.ts';
+import { describeNetworkFault, formatTrigger, narrate, narrateChanges } from './narrate.ts';
 
 /** Formats every event of a trace, with timestamps and the event numbers that reports use. */
 export function formatTranscript(events: readonly TraceEvent[]): string[] {
@@ -57,23 +57,6 @@ export function formatTraceEvent(event: TraceEvent): readonly string[] {
       return [describeNetworkFault(event)];
     default:
       return narrate(event);
-  }
-}
-
-export function formatTrigger(node: string, event: NodeEvent): string {
-  switch (event.kind) {
-    case 'message':
-      return `${event.from} ──${describeMessage(event.message)}──▶ ${node}`;
-    case 'reply':
-      return `${event.from} ──${describeReply(event.request, event.reply)}──▶ ${node}`;
-    case 'timer':
-      return describeTimer(node, event.name);
-    case 'client':
-      return `client ──${describeRequest(event.message)}──▶ ${node}`;
-    case 'start':
-      return `${node} starts`;
-    case 'durable':
-      return `${node}: its write completes`;
   }
 }
 

@@ -8,7 +8,7 @@ import {
   describeReply,
   formatterOf,
 } from '../../transcript/describe.ts';
-import { formatTrigger } from '../../transcript/transcript.ts';
+import { formatTrigger } from '../../transcript/narrate.ts';
 import type { StepRecord } from './step-record.ts';
 import { delayMatchingSends, hoistDelayedSends, withoutOmissions } from './normalize-steps.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';

@@ -1,6 +1,6 @@
 import type { Breakpoint } from '../../cluster/calls.ts';
 import { formatterOf } from '../../transcript/describe.ts';
-import { formatTrigger } from '../../transcript/transcript.ts';
+import { formatTrigger } from '../../transcript/narrate.ts';
 import type { Cause } from '../findings.ts';
 import type { StepDifference } from './compare-steps.ts';
 import { describeSuspiciousOrder } from './action-order.ts';
