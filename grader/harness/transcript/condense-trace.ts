@@ -76,8 +76,7 @@ class TraceCondenser {
       case 'begin':
         this.#number = event.after?.events ?? 0;
         for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        return this.#addDraft({
-          ...emptyDraftAt(event),
+        return this.#addDraft(event, {
           nodes: [],
           text: 'The run starts',
           changes: [...describeDisks(event.disks), ...narrate(event)],
@@ -94,22 +93,15 @@ class TraceCondenser {
         this.#written.add(this.#writing.get(event.node));
         return;
       case 'crash':
-        return this.#addDraft(
-          {
-            ...emptyDraftAt(event),
-            nodes: [event.node],
-            text: textOf(event),
-            changes: describeLostState(this.#states.get(event.node), event.disk),
-          },
-          event,
-        );
+        return this.#addDraft(event, {
+          nodes: [event.node],
+          text: textOf(event),
+          changes: describeLostState(this.#states.get(event.node), event.disk),
+        });
       default: {
         const [text] = narrate(event);
         if (text !== undefined)
-          this.#addDraft(
-            { ...emptyDraftAt(event), nodes: 'node' in event ? [event.node] : [], text, changes: [] },
-            event,
-          );
+          this.#addDraft(event, { nodes: 'node' in event ? [event.node] : [], text, changes: [] });
       }
     }
   }
@@ -118,7 +110,7 @@ class TraceCondenser {
     // A final delayed effect or write is listed separately if other events came in between.
     const isLate =
       last && (last.kind === 'leave' || last.kind === 'written') && this.#lastOwner !== this.#drafts.at(-1);
-    if (isLate) this.#drafts.push({ ...emptyDraftAt(last), nodes: [last.node], text: textOf(last), changes: [] });
+    if (isLate) this.#addDraft(last, { nodes: [last.node], text: textOf(last), changes: [] });
     if (failed?.event) {
       const number = isNumberedNodeEvent(failed.event) ? { number: this.#number + 1 } : {};
       this.#drafts.push({
@@ -148,31 +140,24 @@ class TraceCondenser {
     if (writer) return this.#owners.addStep(event, writer);
     const nodes = 'from' in cause ? [node, cause.from] : [node];
     const request = cause.kind === 'message' ? { request: cause.message } : {};
-    this.#addDraft(
-      {
-        ...emptyDraftAt(event),
-        nodes,
-        text: formatTrigger(node, cause),
-        eventKey: eventKeyOf(cause),
-        changed: event.changed,
-        changes,
-        effectsMax: formatterOf(after).effectsMax,
-        ...request,
-        ...(cause.kind === 'start' && { isStart: true }),
-      },
-      event,
-    );
+    this.#addDraft(event, {
+      nodes,
+      text: formatTrigger(node, cause),
+      eventKey: eventKeyOf(cause),
+      changed: event.changed,
+      changes,
+      effectsMax: formatterOf(after).effectsMax,
+      ...request,
+      ...(cause.kind === 'start' && { isStart: true }),
+    });
   }
 
-  #addDraft(draft: Draft, event?: TraceEvent): void {
-    const added = event && isNumberedEvent(event) ? { ...draft, number: ++this.#number } : draft;
-    this.#drafts.push(added);
-    if (event?.kind === 'step') this.#owners.addStep(event, added);
+  #addDraft(event: TraceEvent, content: Omit<Draft, 'number' | 'at' | 'effects'>): void {
+    const number = isNumberedEvent(event) ? { number: ++this.#number } : {};
+    const draft: Draft = { ...content, ...number, at: event.at, effects: [] };
+    this.#drafts.push(draft);
+    if (event.kind === 'step') this.#owners.addStep(event, draft);
   }
-}
-
-function emptyDraftAt({ at }: TraceEvent): Pick<Draft, 'at' | 'effects'> {
-  return { at, effects: [] };
 }
 
 function textOf(event: TraceEvent): string {
