@@ -7,6 +7,7 @@ import { logOf } from '../../protocols/raft/data.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import { describeMessage } from './describe.ts';
 import { summarizeStall, narrate, summarizeRun } from './narrate.ts';
+import { parseSchedule } from './schedule-text.ts';
 import { changedFields } from '../trace/trace.ts';
 import '../../protocols/index.ts';
 
@@ -382,4 +383,15 @@ describe('summarizeStall', () => {
   test('omits events that involve only other nodes', () => {
     expect(summarizeStall([received('S1', 1)], ['S3'])).toEqual([]);
   });
+});
+
+test.each([0, 99_999, 1_000_000])('a summary of events at %i ms parses back into its parts', (at) => {
+  const timeout = step({ kind: 'timer', name: 'election' }, {}, { currentTerm: 1, role: 'candidate' }, at);
+  const [text, ...changes] = narrate(timeout).map((line) => line.trimStart());
+  expect(changes).not.toEqual([]);
+  expect(parseSchedule(summarizeRun([{ kind: 'note', at, text: 'wait' }, timeout], 1))).toEqual([
+    { at: `${at} ms`, text: '— plan: wait', changes: [], isRemark: true },
+    { at: '', text: '… the last events in full', changes: [], isRemark: false },
+    { at: `${at} ms`, text, changes, isRemark: false },
+  ]);
 });

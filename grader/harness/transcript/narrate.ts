@@ -17,6 +17,7 @@ import {
   formatterOf,
 } from './describe.ts';
 import { withClippedOutput } from './clip-output.ts';
+import { timeColumn } from './schedule-text.ts';
 import { presentationOf } from '../protocol/registry.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
@@ -241,12 +242,12 @@ function involves(event: TraceEvent, nodes: readonly string[]): boolean {
 }
 
 function omissionLine(text: string): string {
-  return `${''.padStart(8)}  … ${text}`;
+  return `${timeColumn()}… ${text}`;
 }
 
 function narrateWithTime(event: TraceEvent): string[] {
   return narrate(withClippedOutput(event, PRINTED_LINES)).map(
-    (line, n) => `${(n === 0 ? `${event.at} ms` : '').padStart(8)}  ${line}`,
+    (line, n) => timeColumn(n === 0 ? `${event.at} ms` : '') + line,
   );
 }
 

@@ -14,13 +14,14 @@ import {
   formatterOf,
 } from './describe.ts';
 import { describeNetworkFault, formatTrigger, narrate, narrateChanges } from './narrate.ts';
+import { timeColumn } from './schedule-text.ts';
 
 /** Formats every event of a trace, with timestamps and the event numbers that reports use. */
 export function formatTranscript(events: readonly TraceEvent[]): string[] {
   let number = 0;
   return events.flatMap((event) => {
     const label = isNumberedEvent(event) ? `#${++number}` : '';
-    const head = `${label.padStart(6)} ${`${event.at} ms`.padStart(8)}  `;
+    const head = `${label.padStart(6)} ${timeColumn(`${event.at} ms`)}`;
     return formatTraceEvent(event).map((line, n) => (n === 0 ? head : ' '.repeat(head.length)) + line);
   });
 }

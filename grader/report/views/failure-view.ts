@@ -1,5 +1,6 @@
 import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
 import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
+import { parseSchedule, timeColumn, type ScheduleEntry } from '../../harness/transcript/schedule-text.ts';
 import { isElective, shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { historyLines } from '../terminal/history-lines.ts';
@@ -22,7 +23,7 @@ export interface FailureView {
   readonly picture: readonly string[];
   /** Servers, seed and length of the run; empty for a table test. */
   readonly circumstances: string;
-  readonly schedule: readonly ScheduleEventView[];
+  readonly schedule: readonly ScheduleEntry[];
   /** Whether the schedule's events have times. A table row's calls don't. */
   readonly isTimed: boolean;
   readonly output: readonly string[];
@@ -42,21 +43,11 @@ export interface OtherRow {
   readonly expected: string;
 }
 
-/** One event of a schedule and what it changed. */
-export interface ScheduleEventView {
-  /** Virtual time, such as `11 ms`, or empty. */
-  readonly at: string;
-  readonly text: string;
-  readonly changes: readonly string[];
-  /** Whether this is a narrative note from the test scenario rather than an event. */
-  readonly isRemark: boolean;
-}
-
 /** Width in columns of a history drawn for HTML and Markdown reports. */
 const PICTURE_WIDTH = 96;
 
 export function failureView(failure: Failure, root: string): FailureView {
-  const schedule = parseSchedule(failure.schedule ?? []);
+  const schedule = parseSchedule((failure.schedule ?? []).map(escapeText));
   const history = failure.history ? historyView(failure.history) : null;
   return {
     summary: escapeText(readableText(failure.summary)),
@@ -124,23 +115,6 @@ function lengthOf({ step, events, shrunkFrom }: Failure): string {
   return events === undefined ? `step ${step}` : `step ${step} of ${plural(events, 'event')}`;
 }
 
-const TIME_WIDTH = 8;
-const TIMED = /^ *(\d+ ms) {2}(.*)$/s;
-const UNTIMED = /^ {10}(.*)$/s;
-
-/** Parses schedule lines. Each event has a time column, and its state changes are indented below it. */
-function parseSchedule(lines: readonly string[]): readonly ScheduleEventView[] {
-  const entries: (ScheduleEventView & { readonly changes: string[] })[] = [];
-  for (const line of lines.map(escapeText)) {
-    const [, at = '', timed] = TIMED.exec(line) ?? [];
-    const text = timed ?? UNTIMED.exec(line)?.[1] ?? line;
-    const last = entries.at(-1);
-    if (last && at === '' && text !== line && text.startsWith('  ')) last.changes.push(text.slice(2));
-    else entries.push({ at, text, changes: [], isRemark: text.startsWith('— ') });
-  }
-  return entries;
-}
-
 /**
  * Whether the failure comes from a cluster run. Times alone don't show that, because a table row may take a trace as
  * input.
@@ -151,7 +125,7 @@ export function isRun({ isTimed, circumstances }: FailureView): boolean {
 
 /** Formats the schedule as a time column and an event column. */
 export function scheduleLines({ schedule, isTimed }: FailureView): readonly string[] {
-  const column = (at: string): string => (isTimed ? `${at.padStart(TIME_WIDTH)}  ` : '');
+  const column = (at: string): string => (isTimed ? timeColumn(at) : '');
   return schedule.flatMap(({ at, text, changes }) => [
     column(at) + text,
     ...changes.map((change) => `${column('')}  ${change}`),
