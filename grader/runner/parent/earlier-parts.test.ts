@@ -9,8 +9,15 @@ const second = 'task-02-second';
 const capstone = 'task-03-capstone';
 const own = Object.fromEntries([first, second].map((task) => [task, { file: `/${task}.ts`, url: '' }]));
 
+/** A name such as `a2` puts a test in lesson step 2. */
 function ledgerOf(...names: string[]): TestLedger {
-  const tests = names.map((name) => ({ name, suite: 'cluster', points: 1, source: 'Raft §5' }));
+  const tests = names.map((name) => ({
+    name,
+    suite: 'cluster',
+    points: 1,
+    source: 'Raft §5',
+    step: Number(name[1] ?? 1),
+  }));
   const manifest = {
     title: 'T',
     subtrack: 'S',
@@ -181,4 +188,32 @@ test('retries a failing table only if its test has also run a cluster', () => {
     return ledger.record({ kind: 'test', unit: 0, suite: 'cluster', line });
   };
   expect([isFinal({}), isFinal({ rows: 3 }), isFinal({ 'elections won': 1 })]).toEqual([true, true, false]);
+});
+
+test('settles the first unexplained failure with references before later steps run', () => {
+  const ledger = ledgerOf('a1', 'b2');
+  begin(ledger);
+  finishTest(ledger, 'a1', 'fail', {});
+  expect([ledger.retryTiming(), begin(ledger), pendingTests(ledger)]).toEqual(['at once', [], ['a1']]);
+  expect(finishTest(ledger, 'a1', 'fail', {})).toBe(true);
+  ledger.finish({ kind: 'final', suiteLoadErrors: [] });
+  expect([begin(ledger), pendingTests(ledger)]).toEqual([[first, second], ['b2']]);
+  finishTest(ledger, 'b2');
+  expect([verdicts(ledger), replacedTasks(ledger)]).toEqual([['fail', 'pass'], []]);
+});
+
+test('lets a later step single out the faulty part if the early retry passes', () => {
+  const ledger = ledgerOf('a1', 'b2');
+  begin(ledger);
+  finishTest(ledger, 'a1', 'fail', {});
+  begin(ledger);
+  expect(finishTest(ledger, 'a1')).toBe(false);
+  ledger.finish({ kind: 'final', suiteLoadErrors: [] });
+  expect(begin(ledger)).toEqual([first, second]);
+  finishTest(ledger, 'b2', 'fail', { culprits: [second] });
+  for (const name of ['b2', 'a1']) {
+    expect([begin(ledger), pendingTests(ledger)]).toEqual([[first], [name]]);
+    finishTest(ledger, name);
+  }
+  expect([verdicts(ledger), replacedTasks(ledger)]).toEqual([['pass', 'pass'], [second]]);
 });

@@ -32,21 +32,25 @@ export class EarlierParts {
   readonly #deferred = new Map<string, DeferredFailure>();
   #all: readonly string[] = [];
   #inUse: PartFiles = {};
-  #retries = new Set<string>();
+  #hasRetries = false;
   #isOutdated = false;
+  /** The deferred test that runs next with references only. If it passes, it stays deferred. */
+  #earlyRetry: string | undefined;
 
   /** Call before a process runs `tests`. Returns the learner's parts that it should use. */
   begin(parts: PartFiles, tests: readonly string[]): PartFiles {
     this.#all = Object.keys(parts);
+    if (tests[0] !== this.#earlyRetry) this.#earlyRetry = undefined;
     const chosen = this.#chooseParts(tests);
     this.#inUse = Object.fromEntries(Object.entries(parts).filter(([task]) => chosen.includes(task)));
-    this.#retries = new Set();
+    this.#hasRetries = false;
     this.#isOutdated = false;
     return this.#inUse;
   }
 
   /** Deferred tests run without the parts replaced since they failed, then without those that threw, then with none. */
   #chooseParts(tests: readonly string[]): readonly string[] {
+    if (this.#earlyRetry !== undefined) return [];
     const remaining = this.#all.filter((task) => !this.#replaced.has(task));
     const failures = tests.flatMap((test) => this.#deferred.get(test) ?? []);
     if (failures.length === 0 || failures.length < tests.length) return remaining;
@@ -55,8 +59,18 @@ export class EarlierParts {
     return [remaining, withoutThrowers].find(({ length }) => length < lastCount) ?? [];
   }
 
-  /** Schedules a retry with references if earlier parts may have caused the failure. Returns whether it did. */
-  scheduleRetry(test: string, verdict: Verdict, failure: Failure | undefined): boolean {
+  /** Returns the `unfinished` tests that the next process should run. */
+  selectNext(unfinished: readonly string[]): readonly string[] {
+    if (this.#earlyRetry !== undefined && unfinished.includes(this.#earlyRetry)) return [this.#earlyRetry];
+    const undeferred = unfinished.filter((test) => !this.#deferred.has(test));
+    return undeferred.length > 0 ? undeferred : unfinished;
+  }
+
+  /**
+   * Schedules a retry with references if earlier parts may have caused the failure. Returns whether it did.
+   * `isUrgent` means that the failure would spare later lesson steps their explanations, if it is the graded file's.
+   */
+  scheduleRetry(test: string, verdict: Verdict, failure: Failure | undefined, isUrgent: boolean): boolean {
     const inUse = Object.keys(this.#inUse);
     if (inUse.length === 0) return false;
     const fails = { test, summary: failure?.summary ?? verdict, ...(failure?.finding && { finding: failure.finding }) };
@@ -64,11 +78,12 @@ export class EarlierParts {
       const suspects = this.#suspects(verdict, failure);
       if (suspects?.length === 0) return false;
       for (const task of suspects ?? []) this.#replaced.set(task, fails);
-      this.#isOutdated = suspects !== undefined;
+      if (!suspects && isUrgent && this.#deferred.size === 0) this.#earlyRetry = test;
+      this.#isOutdated = suspects !== undefined || this.#earlyRetry === test;
       if (!suspects)
         this.#deferred.set(test, { fails, partCount: inUse.length, thrower: this.#partAt(failure?.location) });
     }
-    this.#retries.add(test);
+    this.#hasRetries = true;
     return true;
   }
 
@@ -91,28 +106,31 @@ export class EarlierParts {
     return Object.entries(this.#inUse).find(([, { file }]) => file === location?.file)?.[0];
   }
 
-  /** If a deferred test passes, the parts that were left out for it are blamed together. */
-  recordPass(test: string): void {
+  /** Returns whether the pass counts. If a deferred test passes, the parts left out for it are blamed together. */
+  recordPass(test: string): boolean {
+    if (test === this.#earlyRetry) {
+      // Later tests may yet single out the faulty part.
+      this.#earlyRetry = undefined;
+      this.#isOutdated = true;
+      return false;
+    }
     const fails = this.#deferred.get(test)?.fails;
-    if (!fails) return;
+    if (!fails) return true;
     for (const task of this.#all)
       if (!(task in this.#inUse) && !this.#replaced.has(task)) this.#replaced.set(task, fails);
+    return true;
   }
 
-  /** Whether the test will be retried in another process. */
-  awaitsRetry(test: string): boolean {
-    return this.#retries.has(test);
-  }
-
-  isDeferred(test: string): boolean {
-    return this.#deferred.has(test);
+  /** Whether the running process is not expected to give the test its verdict. */
+  awaitsAnotherProcess(test: string): boolean {
+    return this.#isOutdated || this.#earlyRetry !== undefined || this.#deferred.has(test);
   }
 
   get hasRetries(): boolean {
-    return this.#retries.size > 0;
+    return this.#hasRetries;
   }
 
-  /** Whether the running process still uses a part that has been replaced. */
+  /** Whether the running process uses other parts than the next test needs. */
   get isOutdated(): boolean {
     return this.#isOutdated;
   }

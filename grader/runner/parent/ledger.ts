@@ -24,7 +24,7 @@ export interface TestLedger {
    */
   readonly begin: (parts: JobUnit['own']) => JobUnit['own'];
   /**
-   * Records a message from the child. Returns false if it is a failure that is discarded because the test will be
+   * Records a message from the child. Returns false if it is a verdict that is discarded because the test will be
    * retried.
    */
   readonly record: (line: UnitLine) => boolean;
@@ -98,9 +98,11 @@ export function createLedger(
   };
 
   const scheduleRetry = (entry: Entry, verdict: Verdict, failure?: Failure): boolean => {
-    if (limits.untilFailure || !earlierParts.scheduleRetry(entry.test.name, verdict, failure)) return false;
+    const { name, step = Infinity } = entry.test;
+    const isUrgent =
+      entries.every(({ result }) => !result?.failure) && unsettled().some(({ test }) => (test.step ?? 0) > step);
+    if (limits.untilFailure || !earlierParts.scheduleRetry(name, verdict, failure, isUrgent)) return false;
     entry.running = false;
-    entry.transcripts.length = 0;
     return true;
   };
 
@@ -112,13 +114,17 @@ export function createLedger(
     if (line.kind === 'start') {
       delete entry.findings;
       delete entry.provisional;
+      entry.transcripts.length = 0;
     }
     // `told` carries a run's transcript, `ended` a provisional verdict, and `end` the final result.
     if (line.kind === 'told') entry.transcripts.push(line.run);
     if (line.kind === 'ended') entry.provisional = line;
     if (line.kind !== 'end') return true;
-    if (line.verdict === 'pass') earlierParts.recordPass(line.test);
-    else if (!isOwnFailure(task, line) && scheduleRetry(entry, line.verdict, line.failure)) return false;
+    const isFinal =
+      line.verdict === 'pass'
+        ? earlierParts.recordPass(line.test)
+        : isOwnFailure(task, line) || !scheduleRetry(entry, line.verdict, line.failure);
+    if (!isFinal) return false;
     entry.result = {
       ...entry.test,
       verdict: line.verdict,
@@ -147,8 +153,8 @@ export function createLedger(
 
   const pending = (): readonly JobSuite[] => {
     const all = unsettled().map(({ test }) => test);
-    const first = all.filter(({ name }) => !earlierParts.isDeferred(name));
-    const selected = first.length > 0 ? first : all;
+    const next = earlierParts.selectNext(all.map(({ name }) => name));
+    const selected = all.filter(({ name }) => next.includes(name));
     return [...new Set(selected.map(({ suite }) => suite))].map((name) => ({
       name,
       tests: selected.filter(({ suite }) => suite === name).map((test) => test.name),
@@ -190,9 +196,7 @@ export function createLedger(
   };
 
   const finish = (finalMessage: NonNullable<ChildExit['finalMessage']>): void => {
-    for (const entry of unsettled().filter(
-      ({ test }) => !earlierParts.awaitsRetry(test.name) && !earlierParts.isDeferred(test.name),
-    )) {
+    for (const entry of unsettled().filter(({ test }) => !earlierParts.awaitsAnotherProcess(test.name))) {
       const loadError = finalMessage.suiteLoadErrors.find(
         (one) => one.unit === unitIndex && one.suite === entry.test.suite,
       );

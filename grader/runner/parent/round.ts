@@ -253,8 +253,7 @@ function withPendingTests(job: Job, units: readonly Unit[]): Job {
 }
 
 function countPending(units: readonly Unit[]): number {
-  const pending = units.flatMap(({ ledger }) => ledger.pending());
-  return pending.reduce((total, { tests }) => total + tests.length, 0);
+  return units.reduce((total, { ledger }) => total + ledger.unfinished().length, 0);
 }
 
 function describeStartFailure({ kind, output }: ChildExit): string {
