@@ -1,3 +1,6 @@
+import { sentenceOfEvents } from '../diagram/excerpt.ts';
+import { ValueNames } from '../diagram/value-names.ts';
+import { attempt } from '../localize/attempt.ts';
 import { checkersNamed } from '../protocol/registry.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import { clientsOf } from '../cluster/circumstances.ts';
@@ -10,8 +13,7 @@ import type { Transition } from '../explore/local-state.ts';
 import type { Goal, Model } from '../explore/model.ts';
 import { MAX_STEPS_PER_EVENT } from '../explore/node-run.ts';
 import { canonicalText } from '../kernel/plain.ts';
-import { withoutOutput } from '../transcript/clip-output.ts';
-import { narrate, summarizeRun } from '../transcript/narrate.ts';
+import { summarizeRun } from '../transcript/narrate.ts';
 import { reachOf } from '../transcript/reach.ts';
 import { digestOf } from '../trace/trace.ts';
 import { repeatRun } from '../localize/cause/repeat-run.ts';
@@ -153,10 +155,16 @@ function hiddenStateFailure(
 }
 
 function describeTransition({ events, fault }: Transition): string {
-  const after = events.findLast((event) => event.kind === 'step')?.after;
+  const steps = events.filter((event) => event.kind === 'step');
+  const nodes = events.flatMap((event) => [
+    ...('node' in event ? [event.node] : []),
+    ...(event.kind === 'step' && 'from' in event.event ? [event.event.from] : []),
+    ...(event.kind === 'leave' && 'to' in event.departure ? [event.departure.to] : []),
+  ]);
+  const sentence = attempt(() => sentenceOfEvents([...new Set(nodes)], events, new ValueNames([])));
   return [
-    ...events.map(withoutOutput).flatMap(narrate),
-    fault?.summary ?? `then its state is ${canonicalText(after)}`,
+    ...(steps.length > 0 && sentence ? [sentence.replace(/\.$/, '')] : []),
+    fault?.summary ?? `then its state is ${canonicalText(steps.at(-1)?.after)}`,
   ].join('; ');
 }
 

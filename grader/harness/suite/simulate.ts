@@ -6,7 +6,7 @@ import { replay } from '../cluster/replay.ts';
 import type { Scenario } from '../cluster/scenario.ts';
 import type { Schedule } from '../cluster/schedule.ts';
 import { hasFailed, runScenario, type Run, type SimulationOptions } from '../cluster/simulation.ts';
-import { storyOfDivergence } from '../localize/events/key-events.ts';
+import { storyOfDivergence, tellEvent } from '../localize/events/key-events.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { withoutOutput } from '../transcript/clip-output.ts';
 import { narrate, summarizeRun } from '../transcript/narrate.ts';
@@ -290,11 +290,19 @@ function checkDeterminism(run: Run, repetition: Run, scenario: Scenario): string
     events: run.handled,
     summary: `The same seed gave a different run with separately loaded copies of the code and the states. ${HIDDEN_STATE_EXPLANATION}`,
     finding: 'G-HIDDEN-STATE',
-    ...(at >= 0 && { expected: describeEvent(run.trace.events[at]), got: describeEvent(repetition.trace.events[at]) }),
+    ...(at >= 0 && contrastRuns(run, repetition, at)),
     schedule: summarizeRun(run.trace.events.slice(0, at + 1), 12),
     ...(at > 0 && storyOfDivergence(run.trace.events.slice(0, at + 1))),
     trace: encodeTraceTail(run.trace.events.slice(0, at + 1)),
   });
+}
+
+/** Tells the event at which two runs differ. The transcript's notation shows a difference that the sentences omit. */
+function contrastRuns(run: Run, repetition: Run, at: number): Record<'expected' | 'got', string> {
+  const [expected, got] = [run, repetition].map(({ trace }) => tellEvent(trace.events, at));
+  return expected !== undefined && got !== undefined && expected !== got
+    ? { expected, got }
+    : { expected: describeEvent(run.trace.events[at]), got: describeEvent(repetition.trace.events[at]) };
 }
 
 function describeEvent(event: Run['trace']['events'][number] | undefined): string {

@@ -8,6 +8,7 @@ import type { ReplicaState } from './state.ts';
 
 /** Diagrams show only this many of the highest slots. */
 const MAX_SLOTS_SHOWN = 8;
+const CELL_LENGTH_MAX = 4;
 
 /** Labels Multi-Paxos replicas in diagrams. `eraOf` numbers the ballots, so that each gets a colour. */
 export const multiPaxosDiagram: DiagramAdapter = {
@@ -49,7 +50,7 @@ export const multiPaxosDiagram: DiagramAdapter = {
       role: formatIfDefined(role),
       log: {
         unit: 'slot',
-        legend: 'Slots show their command’s key.',
+        legend: 'Slots show the value written, or else the operation.',
         committedName: 'known chosen',
         spans: spansOf(entries),
       },
@@ -95,9 +96,11 @@ export const multiPaxosDiagram: DiagramAdapter = {
   },
 };
 
-/** Names a command by its key, or a no-op by a dash. */
+/** Names a command by the value that it writes if that is short, or else by its operation, and a no-op by a dash. */
 function commandName(command: unknown): string {
-  return isRecord(command) && 'key' in command ? inlineValue(command['key']) : emptyLabel;
+  if (!isRecord(command) || !('key' in command)) return emptyLabel;
+  const written = inlineValue(command['value'] ?? command['to'] ?? command['op']);
+  return written !== '' && written.length <= CELL_LENGTH_MAX ? written : inlineValue(command['op']);
 }
 
 /** Returns `put x 1 in slot 2`, or `values in slots 2, 3`. Empty if no slot has a new value. */

@@ -2,7 +2,7 @@ import type { Run } from '../../cluster/simulation.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { withoutOutput } from '../../transcript/clip-output.ts';
-import { condenseTrace } from '../../transcript/condense-trace.ts';
+import { condenseTrace, type CondensedEvent } from '../../transcript/condense-trace.ts';
 import { traceTail } from '../../transcript/trace-tail.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
@@ -120,8 +120,14 @@ function nodeOf(event: TraceEvent): NodeId | undefined {
 /** Tells a scripted attack that failed to break anything, by its first events that had an effect. */
 export function storyOfAttack({ trace: { events } }: Run): Story {
   const timeline = new Timeline(events);
-  const eventful = (attempt(() => condenseTrace(events.map(withoutOutput))) ?? [])
-    .flatMap(({ number, isQuiet }) => (number === undefined || isQuiet ? [] : [timeline.numbered(number)]))
+  const faulty = Object.keys((events[0]?.kind === 'begin' && events[0].adversaries) || {});
+  const entries = attempt(() => condenseTrace(events.map(withoutOutput))) ?? [];
+  // What a faulty node ignores explains why its attack fails.
+  const isNewToFaultyNode = (entry: CondensedEvent): boolean =>
+    faulty.includes(entry.nodes[0] ?? '') && entries.find(({ text }) => text === entry.text) === entry;
+  const eventful = entries
+    .filter((entry) => !entry.isQuiet || isNewToFaultyNode(entry))
+    .flatMap(({ number }) => (number === undefined ? [] : [timeline.numbered(number)]))
     .slice(0, 3 * KEY_EVENTS_MIN);
   const selection = new Selection(timeline, []);
   for (const evidence of evidenceOf([...eventful, ...events.filter(({ kind }) => kind === 'links')]))
@@ -138,4 +144,18 @@ export function storyOfDivergence(events: readonly TraceEvent[]): Story {
     selection.add(evidence, selection.size < KEY_EVENTS_MIN);
   for (const event of missingTransitions(timeline, selection.inOrder())) selection.add({ event }, true);
   return tellStory(timeline, selection.describe(), last);
+}
+
+/** Tells the event at this position in one line, with the fields that it changed. */
+export function tellEvent(events: readonly TraceEvent[], position: number): string | undefined {
+  if (position === 0 || position >= events.length) return undefined;
+  const timeline = new Timeline(events.slice(0, position + 1));
+  const last = events[position] as TraceEvent;
+  const event = timeline.ownerOf(last);
+  const selection = new Selection(timeline, [
+    { event, names: event.kind === 'step' ? event.changed : [] },
+    { event: last },
+  ]);
+  const { sentence, details = [] } = tellStory(timeline, selection.describe(), undefined).keyEvents?.[0] ?? {};
+  return sentence && `${event.at} ms: ${sentence}${details.length > 0 ? ` (${details.join('; ')})` : ''}`;
 }

@@ -125,3 +125,14 @@ test('two decisions come with the prevote that contradicts an earlier lock', asy
   );
   expect(text).toMatch(/S4 .* gives up its lock[^]*#\d+ S4 .* sends prevote\(height 1, round 2: B\)[^]*decides B/);
 });
+
+test('tells both sides of a divergence in sentences', async () => {
+  const { failure } = await explain('task-08', await withMistake('task-08', 'G-HIDDEN-STATE'), /before its no-op/);
+  expect(failure.expected).toMatch(/receives vote.* becomes the leader .* appends entry/);
+  expect(failure.got).toMatch(/receives vote.* becomes the leader of term \d+\.$/);
+});
+
+test('a failed attack shows the request that the faulty node ignored', async () => {
+  const { text } = await explain('task-16', await withMistake('task-16', 'L16-WEAK-ADVERSARY'), 3);
+  expect(text).toMatch(/S3 receives RequestVote.* from S1[^]*S3 receives RequestVote.* from S2/);
+});
