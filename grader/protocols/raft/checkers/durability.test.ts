@@ -156,8 +156,7 @@ describe('A snapshot is on disk before it is acknowledged (Raft §7, Fig. 13)', 
   test('reports a reply while the snapshot is only in memory', () => {
     const trace = inTerm2().step('S2', installed).reply('S2', 'S1', install(), { term: 2 });
     expect(trace.violation(durability)).toMatchObject({
-      summary:
-        'S2 replied to S1 before it had persisted the entries up to 5 and term 2; a crash now would lose that state',
+      summary: 'S2 replied to S1 before it had persisted the entries up to 5; a crash now would lose that state',
       got: "S2's disk holds entries up to 1, currentTerm 2",
     });
   });

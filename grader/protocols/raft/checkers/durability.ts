@@ -101,7 +101,10 @@ function findUnpersistedSnapshot(
   const persistedThrough = Math.max(snapshotIndexOf(disk), lastIndexOf(disk));
   if (persistedThrough >= lastIncludedIndex && disk.currentTerm === request.term) return undefined;
   return {
-    claim: `the entries up to ${lastIncludedIndex} and term ${request.term}`,
+    claim: [
+      ...(persistedThrough < lastIncludedIndex ? [`the entries up to ${lastIncludedIndex}`] : []),
+      ...(disk.currentTerm < request.term ? [`term ${request.term}`] : []),
+    ].join(' and '),
     onDisk: `entries up to ${persistedThrough}, currentTerm ${disk.currentTerm}`,
     fields: ['currentTerm'],
   };
