@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findTests, nameOfTest, titleNamed } from './test-title.ts';
+import { findTests, nameOfTest, titleNamed, queryFor } from './test-title.ts';
 
 const tests = [
   { name: 'heeds terms', title: 'steps down on a higher term' },
@@ -29,4 +29,13 @@ test('converts between titles and names, and falls back to the name', () => {
     'steps down on a higher term',
     'untitled',
   ]);
+});
+
+test('shortens the query for titles that differ only late', () => {
+  const tests = [
+    'applies the same entries under crashes',
+    'applies the same entries under partitions',
+    'elects a leader under crashes',
+  ].map((name) => ({ name }));
+  expect(tests.map((one) => queryFor(one, tests))).toEqual(['entries under c', 'partitions', 'elects']);
 });

@@ -26,3 +26,21 @@ export function findTests<Test extends Titled>(query: string, tests: readonly Te
   const byName = tests.filter(({ name }) => contains(name));
   return byName.length === 1 ? byName : tests.filter((test) => contains(test.name) || contains(titleOf(test)));
 }
+
+/** A longer query would wrap its command, which then can't be copied. */
+const QUERY_LENGTH_MAX = 24;
+
+/** Returns a short value of `--test` that selects only this test: its first words, or else a part of them. */
+export function queryFor(test: Titled, tests: readonly Titled[]): string {
+  const isUnique = (query: string): boolean => findTests(query, tests).every((found) => found === test);
+  const words = titleOf(test).split(' ');
+  const prefix = words.map((_, i) => words.slice(0, i + 1).join(' ')).find(isUnique) ?? titleOf(test);
+  if (prefix.length <= QUERY_LENGTH_MAX) return prefix;
+  const lastWords =
+    prefix
+      .split(' ')
+      .map((_, i, all) => all.slice(i).join(' '))
+      .findLast(isUnique) ?? prefix;
+  if (!lastWords.includes(' ')) return lastWords;
+  return Array.from(lastWords, (_, i) => lastWords.slice(0, i + 1)).find(isUnique) ?? lastWords;
+}

@@ -16,7 +16,7 @@ import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
-import { findTests, titleNamed, titleOf } from '../../results/test-title.ts';
+import { queryFor, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
 import { formatTypeErrors, relevantTypeErrorViews } from './type-errors-view.ts';
@@ -299,14 +299,9 @@ export function failuresFirst<Test extends TestView>(tests: readonly Test[]): re
 }
 
 function replayCommandFor(result: TaskResult, test: TestResult): string {
-  const selectsOnlyThis = (query: string): boolean => findTests(query, result.tests).every((found) => found === test);
-  // Use the shortest prefix of whole words.
-  const prefixes = titleOf(test)
-    .split(' ')
-    .map((_, i, words) => words.slice(0, i + 1).join(' '));
-  const prefix = prefixes.find(selectsOnlyThis) ?? titleOf(test);
+  const query = queryFor(test, result.tests);
   const seed = test.failure?.seed === undefined ? '' : ` --seed ${test.failure.seed}`;
-  return escapeText(`npx grade replay ${rerunArgumentsOf(result)}${seed} --test "${prefix}"`);
+  return escapeText(`npx grade replay ${rerunArgumentsOf(result)}${seed} --test "${query}"`);
 }
 
 /** Returns a test's element id, given its index in the task. */
