@@ -21,6 +21,8 @@ export interface FuzzOutcome extends FuzzProgress {
   /** The result of the worker that failed, or else of the first one. A failure in it is not shrunk. */
   readonly result: RunResult;
   readonly failingSeed: number | undefined;
+  /** The seeds of the cases that the reference fails too, in ascending order. */
+  readonly discardedSeeds: readonly number[];
   /** The submission's lines with code that no passing case ran, in ascending order. */
   readonly unreachedLines: readonly number[];
 }
@@ -28,7 +30,10 @@ export interface FuzzOutcome extends FuzzProgress {
 interface Worker {
   /** The seed that is being checked. */
   seed?: number;
-  passed: number;
+  isDiscarded?: boolean;
+  /** The cases that have ended without a failure, the saved ones first. */
+  checkedCount: number;
+  readonly passed: { cases: number; savedCases: number };
   isDone?: boolean;
   unreached?: readonly UnreachedCode[];
 }
@@ -38,10 +43,11 @@ export async function searchForFailure(request: FuzzRequest): Promise<FuzzOutcom
   const { task, workers: count, firstSeed, seeds, savedSeeds, signal, isTimeUp, onProgress, ...environment } = request;
   // Separate objects, because a message's task identifies its worker.
   const tasks = Array.from({ length: count }, () => ({ ...task }));
-  const workers = tasks.map((): Worker => ({ passed: 0 }));
+  const workers = tasks.map((): Worker => ({ checkedCount: 0, passed: { cases: 0, savedCases: 0 } }));
+  const discardedSeeds = new Set<number>();
   const progress = (): FuzzProgress => ({
-    cases: workers.reduce((sum, { passed }) => sum + Math.max(0, passed - savedSeeds.length), 0),
-    savedCases: Math.min(savedSeeds.length, Math.max(...workers.map(({ passed }) => passed))),
+    cases: workers.reduce((sum, { passed }) => sum + passed.cases, 0),
+    savedCases: Math.max(...workers.map(({ passed }) => passed.savedCases)),
   });
   const stop = new AbortController();
   const { interrupted: _, ...all } = await run({
@@ -54,10 +60,11 @@ export async function searchForFailure(request: FuzzRequest): Promise<FuzzOutcom
     onAbnormalExit: () => stop.abort(),
     onTest: (one, line) => {
       const worker = workers[tasks.indexOf(one)] as Worker;
-      record(worker, line);
+      record(worker, line, savedSeeds.length);
+      if (line.kind === 'discarded') discardedSeeds.add(line.seed);
       if (line.kind !== 'case' && line.kind !== 'end') return;
       onProgress?.(progress());
-      worker.isDone = line.kind === 'end' || (worker.passed > savedSeeds.length && isTimeUp?.() === true);
+      worker.isDone = line.kind === 'end' || (worker.checkedCount > savedSeeds.length && isTimeUp?.() === true);
       if ((line.kind === 'end' && line.verdict !== 'pass') || workers.every(({ isDone }) => isDone)) stop.abort();
     },
   });
@@ -66,14 +73,20 @@ export async function searchForFailure(request: FuzzRequest): Promise<FuzzOutcom
     ...progress(),
     result: { ...all, tasks: all.tasks.filter((_task, i) => i === Math.max(0, failed)) },
     failingSeed: workers[failed]?.seed,
+    discardedSeeds: [...discardedSeeds].sort((a, b) => a - b),
     unreachedLines: unreachedByAll(workers),
   };
 }
 
-function record(worker: Worker, line: TestLine): void {
+function record(worker: Worker, line: TestLine, savedCount: number): void {
   const endsCase = line.kind === 'case' || (line.kind === 'end' && line.verdict === 'pass');
-  if (endsCase && worker.seed !== undefined) worker.passed++;
+  if (endsCase && worker.seed !== undefined) {
+    if (!worker.isDiscarded) worker.passed[worker.checkedCount < savedCount ? 'savedCases' : 'cases']++;
+    worker.checkedCount++;
+    worker.isDiscarded = false;
+  }
   if (line.kind === 'case') worker.seed = line.seed;
+  if (line.kind === 'discarded') worker.isDiscarded = true;
   if (line.kind === 'coverage') worker.unreached = line.unreached;
 }
 

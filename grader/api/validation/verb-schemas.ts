@@ -265,6 +265,7 @@ const scenario: Schema = object<Scenario>({
   ),
   workload: optional(object<Workload>({ burst: optional(positive), everyMs: required, command: required })),
   reactions: optional(),
+  search: optional(),
   settleWithinMs: optional(),
   mustAnswer: optional(),
   idle: optional(
@@ -280,13 +281,13 @@ const scenario: Schema = object<Scenario>({
 });
 
 function simulationProblems(
-  { scenario: { name, script = [], faults, reactions, settleWithinMs, idle }, checkers }: Simulated,
+  { scenario: { name, script = [], faults, reactions, search, settleWithinMs, idle }, checkers }: Simulated,
   { path }: Context,
 ): readonly string[] {
   if (idle && settleWithinMs === undefined)
     return [`${path} ends idle in “${name}”, but sets no time limit for converging. Add \`settleWithinMs\`.`];
   if (settleWithinMs !== undefined || script.some((step) => step.do === 'until' || step.do === 'expect')) return [];
-  if (script.length === 0 && !faults && !reactions)
+  if (script.length === 0 && !faults && !reactions && !search)
     return [`${path} runs nothing in “${name}”. Add a \`script\`, \`faults\` or \`settleWithinMs\`.`];
   return checkers.length > 0
     ? []

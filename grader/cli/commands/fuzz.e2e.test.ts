@@ -121,3 +121,14 @@ test('rejects a bad option, and a task without targets', async () => {
   expect(code).toBe(2);
   expect(err).toContain('no fuzz targets for task-03');
 });
+
+test('does not count a case that the reference fails too', async () => {
+  const targets = readFileSync(join(book.root, folder, 'hidden/fuzz.ts'), 'utf8');
+  book.write(`${folder}/hidden/fuzz.ts`, targets.replace('returns: index', 'returns: index > 500 ? -1 : index'));
+  writeWithLine3('');
+  const { code, out } = await grade('fuzz', '3', '--seed', '1', '--seeds', '20', '--jobs', '2');
+  const [passed = 0, discarded = 0] = [/(\d+) generated cases passed/, /(\d+) cases not counted/].map((pattern) =>
+    Number(pattern.exec(out)?.[1]),
+  );
+  expect({ code, total: passed + discarded }).toEqual({ code: 0, total: 20 });
+});

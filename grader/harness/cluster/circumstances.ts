@@ -3,6 +3,7 @@ import { randomFor, type Random } from '../kernel/random.ts';
 import type { NetworkOptions } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Scenario } from './scenario.ts';
+import { drawPhases } from './search/phase-search.ts';
 
 export interface TimedRequest {
   readonly atMs: Milliseconds;
@@ -18,6 +19,8 @@ export interface RunConditions {
   readonly faults: readonly TimedFault[];
   /** When each request is issued, and by which client if the scenario has clients. */
   readonly requests: readonly TimedRequest[];
+  /** In a search, the seed of each phase. */
+  readonly phases?: readonly number[];
 }
 
 export function generateRunConditions(scenario: Scenario, seed: number): RunConditions {
@@ -30,6 +33,7 @@ export function generateRunConditions(scenario: Scenario, seed: number): RunCond
       ? generateFaults(faults, serversOf(scenario), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario))
       : [],
     requests: generateWorkload(scenario, forMs, random),
+    ...(scenario.search && { phases: drawPhases(randomFor(seed, 'phases')) }),
   };
   if (!idle) return conditions;
   const { outage, laterOutage, busyMs } = idle;

@@ -53,6 +53,8 @@ export class Cluster implements FleetEnvironment {
   readonly fleet: Fleet;
   // Set once the run exceeds a limit.
   ceiling: RunLimitExceeded | null = null;
+  /** Decides whether an arriving message is delivered. */
+  admits: ((envelope: Envelope) => boolean) | undefined;
   readonly #options: ClusterOptions;
   readonly #queue = new EventQueue<Scheduled>();
   readonly #network: Network<Envelope>;
@@ -121,6 +123,8 @@ export class Cluster implements FleetEnvironment {
     if (pending.kind === 'call') return pending.run();
     if (pending.kind === 'envelope' && this.#network.isCut(pending.envelope.from, pending.envelope.to))
       return this.#recordNetworkEvent('cut', pending.envelope);
+    if (pending.kind === 'envelope' && this.admits?.(pending.envelope) === false)
+      return this.#recordNetworkEvent('held', pending.envelope);
     this.fleet.handle(pending);
   }
 

@@ -3,9 +3,11 @@ import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule, Violation } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { ScriptStep } from './script-step.ts';
+import type { Envelope } from './fleet-environment.ts';
 
 /** A read-only view of a run in progress. */
 export interface ObservedRun {
+  readonly seed: number;
   readonly servers: readonly NodeId[];
   /** The trace so far. It grows as the run continues. */
   readonly events: readonly TraceEvent[];
@@ -25,6 +27,10 @@ export type Reaction =
   | { readonly do: 'await'; readonly isReached: () => boolean; readonly withinMs: Milliseconds }
   /** Ends the run with an unmet expectation. */
   | ({ readonly do: 'fail'; readonly rule: Rule } & Violation)
+  /** Asks `admits` about each arriving message from now on, and withholds those that it refuses. */
+  | { readonly do: 'filter'; readonly admits: ((envelope: Envelope) => boolean) | undefined }
+  /** Delivers a message that `admits` has seen. */
+  | { readonly do: 'deliver'; readonly envelope: Envelope }
   /** Makes the network reliable, and disks and state machines fast. */
   | { readonly do: 'stabilize' };
 

@@ -10,6 +10,7 @@ import type { MachineOptions } from './fleet.ts';
 import type { Reactions } from './reactions.ts';
 import type { ScriptStep } from './script-step.ts';
 import type { ServerSnapshot } from './stages.ts';
+import type { Search } from './search/search-target.ts';
 
 export type { ScriptStep };
 
@@ -69,6 +70,8 @@ export interface Scenario {
   readonly workload?: Workload;
   /** Runs during phase 2, beside the random faults and the workload. The phase lasts until both have ended. */
   readonly reactions?: Reactions;
+  /** Searches for bugs (`search/phase-search.ts`), after the script and before any random faults. */
+  readonly search?: Search;
   /** Phase 3: all faults are healed, and a final command must reach every correct server within this time. */
   readonly settleWithinMs?: Milliseconds;
   /**

@@ -20,6 +20,8 @@ import type { ObservedRun, Reaction, Reactions } from './reactions.ts';
 import type { Schedule } from './schedule.ts';
 import type { ProtocolView, Scenario, ScriptStep } from './scenario.ts';
 import { LivenessCheck, runningServers, type LivenessCheckOptions } from './liveness-check.ts';
+import { searchByPhases } from './search/phase-search.ts';
+import { searchTiming } from './search/phase.ts';
 
 /**
  * The result of a run. At most one of `broken` (a rule was violated), `error` (node code failed) and `ceiling` (a limit
@@ -86,6 +88,7 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
   const { scenario, seed, open, checkers } = options;
   validateAdversaries(scenario.adversaries ?? {}, serversOf(scenario), scenario.f);
   const circumstances = options.circumstances ?? generateRunConditions(scenario, seed);
+  const timing = scenario.search && searchTiming;
   const judge = new Judge(checkers);
   const hasSeedVersions = !options.protocol.cancelsOverdueTimers;
   const cluster = await startCluster({
@@ -96,8 +99,8 @@ export async function runScenario(options: SimulationOptions): Promise<Run> {
     adversaries: scenario.adversaries ?? {},
     open,
     start: scenario.start ?? {},
-    network: { ...calmNetwork, ...circumstances.network },
-    disk: { ...fastDisk, ...scenario.disk },
+    network: { ...calmNetwork, ...circumstances.network, ...timing?.network },
+    disk: { ...fastDisk, ...scenario.disk, ...timing?.disk },
     machine: { ...fastMachine, ...scenario.machine },
     manualTimers: scenario.manualTimers ?? [],
     doublesClients: options.protocol.doublesClients ?? false,
@@ -133,7 +136,9 @@ class Simulation {
       if (this.#isOver()) break;
       await this.#perform(step);
     }
-    const { faults, idle, reactions } = scenario;
+    const { faults, idle, reactions, search } = scenario;
+    const { phases = [] } = this.#options.circumstances;
+    if (search && !this.#isOver()) await this.#react((run) => searchByPhases(run, search(run), phases));
     if (faults || idle || reactions) await this.#runFaults((faults?.forMs ?? 0) + (idle?.busyMs ?? 0));
     if (idle && !this.#isOver()) await this.#stopClients(idle.quietMs);
     if (scenario.settleWithinMs !== undefined && !this.#isOver())
@@ -227,6 +232,7 @@ class Simulation {
   #observe(): ObservedRun {
     const { fleet } = this.#cluster;
     return {
+      seed: this.#options.seed,
       servers: this.#servers,
       events: this.#judge.trace.events,
       random: randomFor(this.#options.seed, 'reactions'),
@@ -245,6 +251,12 @@ class Simulation {
         const { do: _do, rule, ...violation } = reaction;
         return this.#judge.miss(rule, violation);
       }
+      case 'filter':
+        this.#cluster.admits = reaction.admits;
+        return;
+      case 'deliver':
+        this.#cluster.fleet.handle({ kind: 'envelope', envelope: reaction.envelope });
+        return this.#cluster.fleet.settle();
       case 'stabilize':
         return this.#cluster.stabilize();
       // Unlike a script's, these faults let no other event of the same instant come before the next reaction.

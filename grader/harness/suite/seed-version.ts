@@ -5,19 +5,25 @@
  *
  * New runs use version 2. A report encodes the version in the seed, so that the number alone replays the run. It gives
  * the plain seed if no timer expired during a pause, because both versions then generate the same run.
+ *
+ * Version 3 is version 2 with only the searches by phases. A search has more seeds than the other scenarios of its test,
+ * which could otherwise fail first in a replay, in a run that the report doesn't describe.
  */
 
-export type SeedVersion = 1 | 2;
+export type SeedVersion = 1 | 2 | 3;
+
+export const SEARCH_SEED_VERSION = 3;
 
 /** Larger than any plain seed, and leaves its digits readable. */
-const VERSION_2_OFFSET = 10_000_000_000;
+const OFFSET_PER_VERSION = 10_000_000_000;
 
 export function encodeSeed(seed: number, version: SeedVersion): number {
-  return version === 2 ? seed + VERSION_2_OFFSET : seed;
+  return seed + (version - 1) * OFFSET_PER_VERSION;
 }
 
 export function decodeSeed(encoded: number): { readonly seed: number; readonly version: SeedVersion } {
-  return encoded >= VERSION_2_OFFSET ? { seed: encoded - VERSION_2_OFFSET, version: 2 } : { seed: encoded, version: 1 };
+  const version = ([3, 2] as const).find((one) => encoded >= encodeSeed(0, one)) ?? 1;
+  return { seed: encoded - encodeSeed(0, version), version };
 }
 
 /** Whether a value is an unsigned 32-bit seed of any version. */

@@ -60,4 +60,8 @@ export class Session extends DeprecatedSession {
   get runIndex(): number {
     return this.#state.caseSeed ?? this.record.runs;
   }
+
+  get isInGeneratedCase(): boolean {
+    return this.#state.caseSeed !== undefined;
+  }
 }

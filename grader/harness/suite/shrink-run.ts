@@ -49,6 +49,7 @@ export async function shrinkFaults(
   original: RunConditions,
   { run: rerun, width }: Rerun<RunConditions>,
 ): Promise<Run | null> {
+  if (original.phases) return isShrinkable(run) ? null : shrinkPhases(run, original, { run: rerun, width });
   const isAlreadyMinimal =
     original.faults.length + original.requests.length + Object.keys(original.network).length === 0;
   if (isShrinkable(run) || isAlreadyMinimal) return null;
@@ -67,6 +68,23 @@ export async function shrinkFaults(
       return { candidate, tried: await rerun({ network, faults, requests }) };
     },
     evaluate: ({ candidate, tried }) => (progress.acceptIfSameFailure(tried) ? candidate : null),
+    isBudgetSpent: () => progress.isSpent,
+    width,
+  });
+  return progress.best;
+}
+
+/** Minimizes the phases of a search. */
+async function shrinkPhases(
+  run: Run,
+  original: RunConditions,
+  { run: rerun, width }: Rerun<RunConditions>,
+): Promise<Run | null> {
+  const progress = new ShrinkProgress(run);
+  if (progress.acceptIfSameFailure(await rerun({ ...original, phases: [] }))) return progress.best;
+  await shrinkList<number, Run>(original.phases ?? [], {
+    attempt: (phases) => rerun({ ...original, phases }),
+    evaluate: (tried) => (progress.acceptIfSameFailure(tried) ? (tried.circumstances?.phases ?? null) : null),
     isBudgetSpent: () => progress.isSpent,
     width,
   });

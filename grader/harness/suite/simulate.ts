@@ -26,6 +26,7 @@ import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import type { Session } from './session.ts';
 import { TestFailure } from './test-failure.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
+import { SEARCH_SEED_VERSION } from './seed-version.ts';
 
 export interface Simulated {
   readonly scenario: Scenario;
@@ -84,6 +85,8 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   const { scenario, seeds } = simulated;
   const { options } = session.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
+  if (options.seedVersion === SEARCH_SEED_VERSION && !scenario.search) return;
+  session.record.isSearching = scenario.search !== undefined && !session.isInGeneratedCase;
   const count = options.seeds ?? seeds;
   const { runIndex } = session;
   let done = 0;

@@ -5,6 +5,8 @@ import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { raftSpace } from '../raft/space.ts';
 import type { Command } from '../raft/state.ts';
 import { read, roundOf, swap, write } from './script.ts';
+import type { ReplicaState } from './state.ts';
+import { parseBallot } from '../paxos/ballots.ts';
 
 /**
  * Returns the only request of a client. A second one could overtake the first, and correct solutions differ on whether
@@ -20,6 +22,11 @@ function requestOf(client: number): { readonly command: Command } {
 export const multiPaxosSpace: ConfigurationSpace = {
   servers: [2, 3, 3, 3, 3, 4, 5, 5, 7],
   faults: raftSpace.faults,
+  reportOf: ({ promised, role, lastApplied = 0 }: Partial<ReplicaState>) => ({
+    term: parseBallot(promised)?.[0] ?? 0,
+    isLeader: role === 'leader',
+    lastApplied,
+  }),
   base: {
     checkers: [
       'BALLOT-UNIQUE',

@@ -5,7 +5,7 @@ import type { Ballot } from './state.ts';
  * Parses any supported ballot format into round and id; a number is a round with an empty id. Returns undefined for a
  * malformed ballot.
  */
-function parseBallot(ballot: unknown): readonly [round: number, id: NodeId] | undefined {
+export function parseBallot(ballot: unknown): readonly [round: number, id: NodeId] | undefined {
   if (typeof ballot === 'number') return [ballot, ''];
   if (typeof ballot !== 'object' || ballot === null) return undefined;
   const [round, id] = Array.isArray(ballot)

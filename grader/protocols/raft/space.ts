@@ -2,6 +2,7 @@ import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { put } from './script.ts';
+import type { RaftState } from './state.ts';
 
 /** The clusters in which Raft must work. Each task adds its checkers. */
 export const raftSpace: ConfigurationSpace = {
@@ -20,6 +21,11 @@ export const raftSpace: ConfigurationSpace = {
     'slow-disk',
     'election',
   ],
+  reportOf: ({ currentTerm = 0, role, lastApplied = 0 }: Partial<RaftState>) => ({
+    term: currentTerm,
+    isLeader: role === 'leader',
+    lastApplied,
+  }),
   base: { settleWithinMs: 20_000 },
   dimensions: {
     ...commonDimensions,

@@ -30,8 +30,16 @@ export function freshClient(): KvClient {
   return { seq: 0, leaderId: null, retries: true, attemptsMax: 12, timeoutMs: TIMEOUT_MS };
 }
 
+/** An operation, and optionally the server to ask first. */
+type AddressedOperation = KvOperation & { readonly firstServer?: NodeId };
+
 /** Performs one operation. The outcome is `fail` only if every attempt got a definite error. Raft §8. */
-export async function perform(client: KvClient, operation: KvOperation, ctx: Context): Promise<KvOutcome> {
+export async function perform(
+  client: KvClient,
+  { firstServer, ...operation }: AddressedOperation,
+  ctx: Context,
+): Promise<KvOutcome> {
+  client.leaderId = firstServer ?? client.leaderId;
   const request: KvRequest = { ...operation, clientId: ctx.id, seq: ++client.seq };
   let { timeoutMs } = client;
   let mayTakeEffect = false;

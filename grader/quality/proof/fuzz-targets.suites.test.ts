@@ -7,7 +7,8 @@ import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 
-/** whole-raft's cases take about a minute on an idle machine. */
+/** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */
+const caseCountOf = (id: string) => (id === 'whole-raft' ? 150 : 300);
 const TIMEOUT_MS = 10 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -23,7 +24,7 @@ test.each(tasks)(
       task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
       workers: 1,
       firstSeed: 10_000,
-      seeds: 300,
+      seeds: caseCountOf(task.id),
       savedSeeds: [],
     });
     const { verdict, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};

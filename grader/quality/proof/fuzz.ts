@@ -4,7 +4,7 @@ import { mapInBatches } from '../../harness/suite/in-batches.ts';
 import { searchForFailure } from '../../runner/fuzz.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
 import { realBundle } from '../../testing/workbook.ts';
-import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
+import { designsIn } from '../../workbook/designs-in.ts';
 import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { gradingInputs } from './cache.ts';
 import type { FalseFailureCount } from './designs.ts';
@@ -44,15 +44,15 @@ export async function measureFuzzing({
         savedSeeds: [],
       };
       const isTimeUp = (): boolean => performance.now() >= endsAt;
-      const { cases, failingSeed, result } = await searchForFailure({ ...request, seeds: null, isTimeUp });
+      const { cases, failingSeed, discardedSeeds, result } = await searchForFailure({
+        ...request,
+        seeds: null,
+        isTimeUp,
+      });
       if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
       else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);
       runs += cases;
-      if (name !== REFERENCE) return;
-      // A case that the reference fails is discarded, and only a search that runs to its end reports those.
-      const repeated = await searchForFailure({ ...request, seeds: cases });
-      for (const { seed } of repeated.result.tasks[0]?.tests.at(-1)?.suiteFaults ?? [])
-        failed.push(`${name}: seed ${seed}`);
+      for (const seed of discardedSeeds) failed.push(`${name}: seed ${seed}`);
     });
     return { counts: { designs: designs.length, runs, failures: failed.length }, findings: failed };
   });

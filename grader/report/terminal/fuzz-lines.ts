@@ -19,6 +19,7 @@ export interface FoundFailure {
 
 export interface PassedSearch extends FuzzProgress {
   readonly firstSeed: number;
+  readonly discardedSeeds: readonly number[];
   readonly unreached: readonly { readonly line: number; readonly text: string }[];
 }
 
@@ -53,11 +54,20 @@ export function fuzzFailureLines(
 /** Formats a search that found no failure. */
 export function fuzzSummaryLines(
   result: TaskResult,
-  { cases, savedCases, firstSeed, unreached }: PassedSearch,
+  { cases, savedCases, firstSeed, discardedSeeds, unreached }: PassedSearch,
   options: ReportOptions,
 ): readonly string[] {
   const { width, paint } = options;
-  if (cases + savedCases === 0) return headingLines(result, 'stopped before any case was checked', options);
+  const discarded = discardedSeeds.length === 0 ? [] : wrapAfter('  ! ', describeDiscarded(discardedSeeds), width);
+  if (cases + savedCases === 0)
+    return [
+      ...headingLines(
+        result,
+        discarded.length > 0 ? 'no case could be judged' : 'stopped before any case was checked',
+        options,
+      ),
+      ...discarded,
+    ];
   const passed = [
     ...(savedCases > 0 ? [`${plural(savedCases, 'earlier failure')} fixed`] : []),
     `${plural(cases, 'generated case')} passed, from seed ${firstSeed}`,
@@ -69,12 +79,17 @@ export function fuzzSummaryLines(
   return [
     ...headingLines(result, 'no failure found', options),
     ...passed.flatMap((text) => wrapAfter('  ✓ ', text, width).map(paint.good)),
+    ...discarded,
     '',
     ...wrapAfter('  ', coverage, width),
     ...unreached.flatMap(({ line, text }) =>
       wrapAfter(`${String(line).padStart(6)} | `, escapeText(text.trim()), width),
     ),
   ];
+}
+
+function describeDiscarded(seeds: readonly number[]): string {
+  return `${plural(seeds.length, 'case')} not counted, because the reference solution fails too. Please report seed ${seeds[0]} to the task’s author.`;
 }
 
 function headingLines(

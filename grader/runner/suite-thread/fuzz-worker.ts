@@ -17,6 +17,7 @@ export function asFuzzWorker(binding: SuiteBinding, search: FuzzSearch, unitInde
       coverage ??= new (await import('./line-coverage.ts')).LineCoverage(url);
       return coverage.track(await importCompiled(urlOfInstance(coverage.url, instance)));
     },
+    onDiscardedSeed: (seed) => binding.emit({ kind: 'discarded', test: FUZZ_TEST.name, seed }),
     *fuzzSeeds() {
       for (const seed of seedsOf(binding.options, search, unitIndex % search.workers)) {
         // Sent first, because the case may hang or kill the process.

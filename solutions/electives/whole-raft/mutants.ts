@@ -1040,4 +1040,29 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'compares the term of a message as text, which matters from term 10 on',
+    step: 2,
+    design: 'pre-vote',
+    edits: [{ find: 'if (message.term < state.term)', replace: 'if (String(message.term) < String(state.term))' }],
+  },
+  {
+    about: 'takes any answer for one to its latest round, so an old heartbeat’s reply confirms a read',
+    step: 2,
+    design: 'ticks',
+    edits: [{ find: 'Math.max(progress.round, answer.round)', replace: '(state.role as Leader).round' }],
+  },
+  {
+    about: 'repeats its vote of the last term for the same candidate, without comparing logs',
+    step: 2,
+    edits: [
+      {
+        find: 'if (!mayVote || !isUpToDate(state, request))',
+        replace: `const memory = state as State & { lastVote?: string };
+  const isRepeated = memory.lastVote === candidate + (request.term - 1);
+  if (mayVote && isUpToDate(state, request)) memory.lastVote = candidate + request.term;
+  else if (!mayVote || !isRepeated)`,
+      },
+    ],
+  },
 ];

@@ -192,7 +192,7 @@ export const oneReplyEach = property({ rule: raftRules.answers, row: leadershipR
 export const noEarlyReply = property({ rule: raftRules.answers, row: proposalsRow, weight: 1 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true }), weight: 3 },
+  { ...swarm(space, { converges: true, searches: true }), weight: 3 },
   timelyCommits,
   oneReplyEach,
   noEarlyReply,

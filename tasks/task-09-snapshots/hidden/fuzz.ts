@@ -58,7 +58,7 @@ export const anyReceiver = transferTarget(receiverRow, 4);
 export const anyReply = transferTarget(lateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true }), weight: 2 },
+  { ...swarm(space, { converges: true, searches: true, compacts: true }), weight: 2 },
   anyLogAccess,
   anyTrim,
   anyCompaction,

@@ -201,7 +201,7 @@ export const leaderTarget: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(multiPaxosSpace, { converges: true }), weight: 4 },
+  { ...swarm(multiPaxosSpace, { converges: true, searches: true }), weight: 4 },
   acceptorTarget,
   executionTarget([...ordinaryClients, ['constructor', 'toString', '1', '01']], 0),
   leaderTarget,

@@ -8,6 +8,7 @@ import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
 import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
 import { decodeSeed } from '../seed-version.ts';
+import { drawSearch } from './search-runs.ts';
 
 /*
  * A generated case depends only on its seed. Fuzzing processes report the seed that fails, and a new process shrinks
@@ -35,15 +36,22 @@ export function defineProperty(table: <State extends object>(table: Table<State>
   });
 }
 
-/**
- * Creates `swarm`, which makes a fuzz target that simulates configurations of a space. With `converges`, each run is
- * followed by one that ends idle.
- */
+interface SwarmOptions {
+  /** Follows each run with one that ends idle. */
+  readonly converges?: boolean;
+  /** Follows them with a search by phases. */
+  readonly searches?: boolean;
+  /** Tells that search that servers take snapshots. */
+  readonly compacts?: boolean;
+}
+
+/** Creates `swarm`, which makes a fuzz target that simulates configurations of a space. */
 export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
-  return (space: ConfigurationSpace, { converges = false }: { readonly converges?: boolean } = {}): FuzzTarget => ({
+  return (space: ConfigurationSpace, { converges, searches, compacts = false }: SwarmOptions = {}): FuzzTarget => ({
     weight: 1,
     check: (random) => simulate(simulationOf(space, drawConfiguration(space, random))),
     ...(converges && { followUp: (random) => simulate(simulationOf(space, drawIdleConfiguration(space, random))) }),
+    ...(searches && { search: (random) => simulate(drawSearch(space, compacts, random)) }),
   });
 }
 
@@ -62,18 +70,20 @@ export function defineFuzz(session: Session) {
   return async (targets: readonly FuzzTarget[]): Promise<void> => {
     const { fuzzSeeds, options } = session.binding;
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
-    const check = async (seed: number): Promise<void> => {
+    const checkSeed = async (seed: number): Promise<void> => {
       const target = randomFor(seed, 'fuzz target').pick(weighted);
-      for (const one of target.followUp ? [target, { ...target, check: target.followUp }] : [target]) {
-        const generated = new GeneratedCase(session, one, seed);
+      for (const check of [target.check, target.followUp ?? [], target.search ?? []].flat()) {
+        const generated = new GeneratedCase(session, { ...target, check }, seed);
         await generated.check();
         if (options.tell === 'whole') await generated.rerun();
       }
     };
     for (const encoded of fuzzSeeds?.() ?? [options.firstSeed]) {
       const { seed, version } = decodeSeed(encoded);
+      const discardedBefore = session.record.discardedRuns.length;
       const isSaved = options.search?.savedSeeds.includes(encoded);
-      await (isSaved ? session.caseRunner.withSeedVersion(version, () => check(seed)) : check(seed));
+      await (isSaved ? session.caseRunner.withSeedVersion(version, () => checkSeed(seed)) : checkSeed(seed));
+      if (session.record.discardedRuns.length > discardedBefore) session.binding.onDiscardedSeed?.(encoded);
     }
   };
 }

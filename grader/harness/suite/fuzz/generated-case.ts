@@ -13,6 +13,8 @@ export interface FuzzTarget {
   readonly weight: number;
   /** Checks a second case of the same seed when fuzzing, once the first has passed. Each is shrunk by itself. */
   readonly followUp?: FuzzTarget['check'];
+  /** Likewise checks a third case, with a search by phases. */
+  readonly search?: FuzzTarget['check'];
 }
 
 /** The budget for shrinking a case, in calls of the submission and in attempts per unit of the target's weight. */

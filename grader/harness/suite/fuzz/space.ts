@@ -4,6 +4,7 @@ import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import type { Simulated } from '../simulate.ts';
 import { drawSubset } from './generators.ts';
+import type { SearchTarget } from '../../cluster/search/search-target.ts';
 
 /** The fields of a scenario, flattened so that each can be overridden separately. */
 export interface Settings extends Omit<Scenario, 'name' | 'faults' | 'workload' | 'idle'>, Omit<Workload, 'command'> {
@@ -30,6 +31,8 @@ export interface ConfigurationSpace {
   readonly faults: readonly FaultKind[];
   readonly base: Partial<Omit<Settings, 'servers' | 'faults'>>;
   readonly dimensions: Readonly<Record<string, Dimension>>;
+  /** Needed for a search by phases. */
+  readonly reportOf?: SearchTarget['reportOf'];
 }
 
 /** A point in a space. The run's seed determines the schedule within it. */

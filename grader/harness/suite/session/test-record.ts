@@ -1,6 +1,7 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { digestOf } from '../../trace/trace.ts';
 import type { DeclaredCase, Measurement, Reach, SuiteFault } from '../outcome.ts';
+import { SEARCH_SEED_VERSION, type SeedVersion } from '../seed-version.ts';
 
 export type Measurer = (submission: CodeHost, reference: CodeHost | undefined) => Promise<readonly Measurement[]>;
 
@@ -13,6 +14,8 @@ export class TestRecord {
   hash = '';
   /** Seeds whose runs depend on the seed version. Copies share this set, which grows throughout a fuzz search. */
   readonly versionedSeeds = new Set<number>();
+  /** Whether the current scenario is one of the test's searches by phases. */
+  isSearching = false;
   /** Runs that don't count, because the reference fails them too. */
   readonly discardedRuns: SuiteFault[] = [];
   /** Mistakes in how the test is written. They don't affect the verdict. */
@@ -34,6 +37,12 @@ export class TestRecord {
   /** Folds a trace's hash into the test's hash. */
   addHash(hash: string): void {
     this.hash = digestOf(this.hash + hash);
+  }
+
+  /** Returns the version with which a seed of the current scenario replays. */
+  versionOf(seed: number): SeedVersion {
+    if (this.isSearching) return SEARCH_SEED_VERSION;
+    return this.versionedSeeds.has(seed) ? 2 : 1;
   }
 
   copy(): TestRecord {

@@ -68,7 +68,7 @@ export class TestReporter {
     const { seed } = reported;
     if (seed === undefined) return reported;
     const { binding, record } = this.#state;
-    const version = binding.options.seedVersion ?? (record.versionedSeeds.has(seed) ? 2 : 1);
+    const version = binding.options.seedVersion ?? record.versionOf(seed);
     return { ...reported, seed: encodeSeed(seed, version) };
   }
 

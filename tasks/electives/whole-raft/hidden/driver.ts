@@ -298,7 +298,7 @@ export class Driver {
 
   // Requests.
 
-  *begin(client: NodeId, operation: KvOperation): Steps {
+  *begin(client: NodeId, operation: KvOperation & { readonly firstServer?: NodeId }): Steps {
     this.#begunCount++;
     yield { do: 'ask', node: client, message: operation };
   }

@@ -2,15 +2,25 @@ import { swarm, type FuzzTarget, type Random } from '#harness/suite';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { runAll } from './scenario.ts';
 import { electionSpace, requestSpace, snapshotSpace } from './spaces.ts';
+import { searchUpTo, type Feature } from './search.ts';
 
 function checkMajorities(random: Random): Promise<void> {
   const servers = random.pick([3, 3, 3, 4, 5]);
   return runAll(1, random.chance(0.5) ? unevenFollowers(servers) : changingMajorities(servers, 'snapshots'));
 }
 
+function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
+  return (random) => runAll(1, ...features.map((feature) => searchUpTo(feature, random.pick([3, 3, 3, 4, 5, 5]))));
+}
+
 /** A new kind of case follows an old one, because another target would change what the released seeds draw. */
 export const targets: readonly FuzzTarget[] = [
-  swarm(electionSpace),
-  { ...swarm(requestSpace), weight: 2, followUp: checkMajorities },
-  { ...swarm(snapshotSpace, { converges: true }), weight: 2 },
+  { ...swarm(electionSpace), search: searchesOf('elections', 'replication', 'crashes') },
+  {
+    ...swarm(requestSpace),
+    weight: 2,
+    followUp: checkMajorities,
+    search: searchesOf('replication', 'crashes', 'retries'),
+  },
+  { ...swarm(snapshotSpace, { converges: true }), weight: 2, search: searchesOf('crashes', 'snapshots') },
 ];

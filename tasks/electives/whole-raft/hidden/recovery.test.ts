@@ -4,6 +4,7 @@ import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
+import { searchUpTo } from './search.ts';
 
 function powerCuts(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
@@ -133,11 +134,13 @@ test('keeps every entry that it has acknowledged', () =>
 
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
-  await runConfigurations(recoverySpace, 6, [
+  await runConfigurations(recoverySpace, 3, [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
     { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },
     { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
   await runAll(3, changingMajorities(3, 'crashes'));
+  await runAll(24, searchUpTo('crashes', 3));
+  await runAll(6, searchUpTo('crashes', 5));
 });

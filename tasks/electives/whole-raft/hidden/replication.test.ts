@@ -4,6 +4,7 @@ import { ELECTION_MS } from './driver.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
+import { searchUpTo } from './search.ts';
 
 function operations(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;
@@ -314,11 +315,12 @@ test('is not misled by late and duplicated messages', async () => {
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
   const faults = ['split', 'isolate', 'one-way', 'bridge', 'pause'] as const;
-  await runConfigurations(replicationSpace, 6, [
+  await runConfigurations(replicationSpace, 2, [
     { servers: 3, faults, levels: ['very late messages'] },
     { servers: 3, levels: [LEADER_FAULTS] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
   await runAll(2, changingMajorities(3, 'partitions'));
   await runAll(1, changingMajorities(5, 'partitions'));
+  await runAll(24, searchUpTo('replication', 3), searchUpTo('replication', 5));
 });

@@ -14,6 +14,7 @@ import {
   type ClientSettings,
 } from './scenario.ts';
 import { LEADER_FAULTS, requestSpace } from './spaces.ts';
+import { searchUpTo } from './search.ts';
 
 const retryWhilePending = scripted(
   'a client retries while its first attempt is still uncommitted',
@@ -213,9 +214,10 @@ test('gives no wrong reply when the leader changes', async () => {
 
 test('stays linearizable with retries under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'pause', 'split', 'random-links'] as const;
-  await runConfigurations(requestSpace, 5, [
+  await runConfigurations(requestSpace, 2, [
     { servers: 3, faults, levels: ['impatient clients', 'three values', 'unreliable links'] },
     { servers: 3, levels: [LEADER_FAULTS, 'five clients', 'drifting clocks'] },
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
   ]);
+  await runAll(6, searchUpTo('retries', 3));
 });

@@ -18,7 +18,7 @@ export interface Stall {
 
 type Step = Extract<ObservedRun['events'][number], { kind: 'step' }>;
 
-const statusIn = (state: Step['after']): Status =>
+export const statusIn = (state: Step['after']): Status =>
   (state['$status'] as Status | null | undefined) ?? { term: 0, isLeader: false, lastApplied: 0 };
 
 const senderOf = ({ event }: Step): NodeId | undefined => ('from' in event ? event.from : undefined);

@@ -1,0 +1,48 @@
+import type { Random } from '../../kernel/random.ts';
+import type { NodeId } from '../../node/node.ts';
+import type { Envelope } from '../fleet-environment.ts';
+
+interface ArchivedMessage {
+  readonly envelope: Envelope;
+  readonly isDelivered: boolean;
+  /** Its sender's term when it arrived. */
+  readonly term: number;
+}
+
+/** Keeps messages, so that they can arrive late or again. */
+export class MessageArchive {
+  /** By receiver, and then by type and by whether they were delivered. Otherwise nearly every draw would be a heartbeat. */
+  readonly #messages = new Map<NodeId, Map<string, ArchivedMessage[]>>();
+
+  add(message: ArchivedMessage): void {
+    const { to, label } = message.envelope;
+    const kinds = this.#messages.get(to) ?? new Map<string, ArchivedMessage[]>();
+    const kind = `${message.isDelivered} ${label}`;
+    const messages = kinds.get(kind) ?? [];
+    messages.push(message);
+    this.#messages.set(to, kinds.set(kind, messages));
+  }
+
+  /** Draws a few consecutive messages of each of some kinds. The first and the last ones are the likeliest. */
+  draw(to: NodeId, random: Random): readonly Envelope[] {
+    const share = random.pick([0.2, 0.5]);
+    return this.#kindsFor(to)
+      .filter(() => random.chance(share))
+      .flatMap((messages) => {
+        const end = random.pick([1, messages.length, messages.length, random.between(1, messages.length)]);
+        return messages.slice(Math.max(0, end - random.pick([1, 1, 2, 3])), end);
+      })
+      .map(({ envelope }) => envelope);
+  }
+
+  /** Returns the last `count` messages of each kind that can't tell of a term above `termMax`. */
+  latest(to: NodeId, count: number, termMax: number): readonly Envelope[] {
+    return this.#kindsFor(to)
+      .flatMap((messages) => messages.filter(({ term }) => term <= termMax).slice(-count))
+      .map(({ envelope }) => envelope);
+  }
+
+  #kindsFor(to: NodeId): readonly (readonly ArchivedMessage[])[] {
+    return [...(this.#messages.get(to)?.values() ?? [])];
+  }
+}

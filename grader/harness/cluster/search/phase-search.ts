@@ -1,0 +1,207 @@
+import { randomFor, shuffled, type Random } from '../../kernel/random.ts';
+import type { ObservedRun } from '../reactions.ts';
+import { MilestoneReader } from './milestones.ts';
+import { Phase, type Ending, type SearchContext } from './phase.ts';
+import type { SearchTarget } from './search-target.ts';
+import { SteeredCluster, type Steps } from './steered-cluster.ts';
+import type { NodeId } from '../../node/node.ts';
+
+/*
+ * A run is a series of short phases. Each lets one group of servers work, usually a bare majority, and interrupts it at
+ * a milestone, when its work is half done. The others are paused, so few events are spent on waiting. No timer fires
+ * early, because a correct design may rely on a lease. A phase has a seed of its own, so shrinking can remove others.
+ * Most runs do without some kinds of phase and of fault, which would hide the effects of the others.
+ */
+
+/** Returns `stuck` if a majority should have committed an entry and has not. */
+type PhaseKind = (phase: Phase) => Steps<'stuck' | undefined>;
+
+const EARLY_ENDINGS: readonly Ending[] = [
+  ['step', 3],
+  ['step', 12],
+  ['write', 3],
+];
+const ELECTION_ENDINGS: readonly Ending[] = [
+  ['term', 1],
+  ['term', 2],
+  ['write', 2],
+  ['leader', 1],
+  ['leader', 1],
+];
+const REPLICATION_ENDINGS: readonly Ending[] = [
+  ['commit', 1],
+  ['commit', 1],
+  ['commit', 1],
+  ['commit', 4],
+  ['answer', 1],
+  ['answer', 2],
+  ['catch-up', 1],
+  ['catch-up', 3],
+];
+
+const RECOVERY_ENDINGS: readonly Ending[] = [
+  ['catch-up', 1],
+  ['write', 2],
+  ['step', 8],
+  ['commit', 1],
+  ['commit', 1],
+  ['commit', 3],
+];
+
+/** Every step copies a server's state, so a long history is slow. */
+const ENTRIES_MAX = 80;
+
+/** Draws the seeds of a run's phases. */
+export function drawPhases(random: Random): readonly number[] {
+  return Array.from({ length: random.pick([4, 8, 14]) }, () => random.next());
+}
+
+/** Runs the phases with these seeds, and then requires progress of a bare majority. */
+export function* searchByPhases(run: ObservedRun, target: SearchTarget, seeds: readonly number[]): Steps {
+  const { random } = run;
+  const cluster = new SteeredCluster(run, target);
+  const context: SearchContext = {
+    cluster,
+    target,
+    milestones: new MilestoneReader(run.events, target.reportOf),
+    rates: {
+      restart: target.crashes ? random.pick([0.1, 0.4, 0.7]) : 0,
+      oldMessages: random.pick([0, 0.2, 0.6]),
+      loss: random.pick([0, 0, 0.1]),
+      sameLeader: random.pick([0.1, 0.4, 0.9]),
+    },
+  };
+  // Consecutive seeds take turns, so that even a few runs have every mix.
+  const mixes = mixesFor(target, run.servers.length);
+  const kinds = mixes[run.seed % mixes.length] ?? [];
+  yield { do: 'filter', admits: cluster.admits };
+  let isStuck = false;
+  for (const seed of seeds) {
+    const phase = new Phase(context, randomFor(seed, 'phase'));
+    isStuck = (yield* phase.random.pick(kinds)(phase)) === 'stuck';
+    // The next change of leader could hide a stall.
+    if (isStuck) break;
+    if (cluster.servers.some((server) => cluster.reportOf(server).lastApplied > ENTRIES_MAX)) break;
+  }
+  if (!isStuck) yield* cluster.switchTo(new Phase(context, random).drawMajority());
+  yield { do: 'filter', admits: undefined };
+  yield { do: 'stabilize' };
+  yield { do: 'connect', groups: [cluster.group] };
+  yield* target.requireProgress?.(cluster.group.toSorted()) ?? [];
+}
+
+/** A run draws its phases from one of these lists. */
+function mixesFor({ submit, compacts }: SearchTarget, serverCount: number): readonly (readonly PhaseKind[])[] {
+  const all = [majority, majority, succession, minority, oneWayLink, reordering, rivals, challenge];
+  if (compacts) return [[straggler], [straggler, majority], [straggler, majority, majority, reordering, challenge]];
+  if (!submit) return [all, [majority, minority], [rivals], [rivals]];
+  // Large clusters are slow, so they mostly do what three servers can't: a losing candidate also gets votes.
+  if (serverCount > 3) return [all, [majority, succession], [rivals], [rivals], [rivals]];
+  return [all, [majority], [succession], [majority, oneWayLink, reordering], [rivals]];
+}
+
+/** A bare majority runs until some milestone. */
+function* majority(phase: Phase): ReturnType<PhaseKind> {
+  const { cluster, random, target } = phase;
+  yield* cluster.switchTo(phase.drawMajority());
+  const ending = random.pick([
+    ...EARLY_ENDINGS,
+    ...(cluster.hasLeader() ? [] : ELECTION_ENDINGS),
+    ...(target.submit ? REPLICATION_ENDINGS : []),
+  ]);
+  return yield* runAndInterrupt(phase, ending);
+}
+
+function* runAndInterrupt(phase: Phase, ending: Ending): ReturnType<PhaseKind> {
+  const lastActive = yield* phase.runUntil(ending);
+  if (lastActive === undefined && ending[0] === 'commit') return 'stuck';
+  yield* phase.readAtFormerLeader();
+  yield* phase.restartSome(lastActive);
+  return undefined;
+}
+
+/** A majority without the leader elects another, which serves its clients. */
+function* succession(phase: Phase): ReturnType<PhaseKind> {
+  const { cluster, target } = phase;
+  yield* cluster.switchTo(phase.drawMajority(false));
+  if (!target.submit) return yield* runAndInterrupt(phase, ['leader', 1]);
+  if ((yield* phase.runUntil(['commit', 1])) === undefined) return 'stuck';
+  return yield* runAndInterrupt(phase, target.read ? ['answer', 2] : ['commit', 1]);
+}
+
+/** Too few servers run to elect or commit anything. */
+function* minority(phase: Phase): Steps<undefined> {
+  const { cluster, random } = phase;
+  yield* cluster.switchTo(phase.drawMajority().slice(0, Math.max(1, cluster.majority - 1)));
+  yield* phase.restartSome(yield* phase.runUntil(['step', random.between(2, 15)]));
+}
+
+/** All servers run, but one of them can only send or only receive. */
+function* oneWayLink(phase: Phase): Steps<undefined> {
+  const { cluster, random } = phase;
+  const [server, end] = [random.pick(cluster.servers), random.pick(['from', 'from', 'to'] as const)];
+  yield* cluster.switchTo(cluster.servers);
+  yield* phase.runUntil(
+    ['step', random.between(2, 15) * cluster.servers.length],
+    (envelope) => envelope[end] === server,
+  );
+}
+
+/** All servers run, and their messages overtake each other. */
+function* reordering(phase: Phase): Steps<undefined> {
+  const { cluster, random } = phase;
+  yield* cluster.switchTo(cluster.servers);
+  if (!cluster.hasLeader()) yield* phase.runUntil(['leader', 1]);
+  yield* phase.deliverInAnyOrder(random.between(10, 30), 0.1);
+}
+
+/** A follower's link fails during many commits. The leader then depends on it, and its recovery is interrupted. */
+function* straggler(phase: Phase): ReturnType<PhaseKind> {
+  const { cluster, random } = phase;
+  if (!cluster.hasLeader() || random.chance(0.5)) yield* cluster.switchTo(phase.drawMajority());
+  if (!cluster.hasLeader() && (yield* phase.runUntil(['commit', 1])) === undefined) return 'stuck';
+  const [leader] = cluster.leadersAmong(cluster.group);
+  const [follower, ...others] = shuffled(
+    cluster.servers.filter((server) => server !== leader),
+    random,
+  );
+  if (leader === undefined || follower === undefined) return undefined;
+  const end = random.pick(['from', 'to'] as const);
+  yield* cluster.switchTo(cluster.servers);
+  yield* phase.runUntil(['commit', random.between(4, 24)], (envelope) => envelope[end] === follower);
+  yield* cluster.switchTo([leader, follower, ...others].slice(0, cluster.majority));
+  if (random.chance(0.3)) yield* phase.deliverInAnyOrder(random.between(4, 16), 0.1);
+  return yield* runAndInterrupt(phase, random.pick(RECOVERY_ENDINGS));
+}
+
+/** Two servers time out together. If one wins, it commits without the loser, and is then challenged. */
+function* rivals(phase: Phase): Steps<undefined> {
+  const { cluster, target } = phase;
+  const followers = cluster.servers.filter((server) => !cluster.reportOf(server).isLeader);
+  // Silence lets the messages of the last phase arrive, which would otherwise count as timeouts.
+  yield* cluster.switchTo([]);
+  yield { do: 'wait', ms: 4 };
+  yield* cluster.switchTo(followers);
+  yield* phase.awaitTimeouts(followers, 2);
+  const candidates = cluster.delayed.map(({ from }) => from);
+  yield* cluster.switchTo(cluster.servers);
+  yield* phase.deliverInAnyOrder(5 * (cluster.servers.length - 1), 0);
+  if (target.submit && cluster.hasLeader()) yield* challenge(phase, candidates);
+}
+
+/** A bare majority commits an entry. Then a server that lacks it is the first to ask for votes. */
+function* challenge(phase: Phase, leftOut: readonly NodeId[] = []): Steps<undefined> {
+  const { cluster, random, target } = phase;
+  const ending: Ending = target.submit ? ['commit', 1] : ['step', 12];
+  yield* cluster.switchTo(phase.drawMajority(true, leftOut));
+  yield* phase.runUntil(ending);
+  const { outsiders } = cluster;
+  yield* cluster.switchTo(cluster.servers);
+  yield* phase.awaitTimeouts(outsiders, 1);
+  const term = Math.max(...cluster.servers.map((server) => cluster.reportOf(server).term));
+  for (const envelope of shuffled(cluster.delayed.splice(0), random)) yield { do: 'deliver', envelope };
+  cluster.route = () => 'delivered';
+  yield { do: 'wait', ms: 12 };
+  if (cluster.leadersAmong(outsiders).some((server) => cluster.reportOf(server).term >= term))
+    yield* phase.runUntil(ending);
+}

@@ -1,0 +1,201 @@
+import { shuffled, type Random } from '../../kernel/random.ts';
+import { isClient, type NodeId } from '../../node/node.ts';
+import type { Envelope } from '../fleet-environment.ts';
+import type { Milestone, MilestoneReader } from './milestones.ts';
+import type { SearchTarget } from './search-target.ts';
+import type { SteeredCluster, Steps } from './steered-cluster.ts';
+
+/** Probabilities that hold for a whole run. */
+export interface Rates {
+  readonly restart: number;
+  readonly oldMessages: number;
+  readonly loss: number;
+  /** That the next majority includes the leader. */
+  readonly sameLeader: number;
+}
+
+/** What the phases of one run share. */
+export interface SearchContext {
+  readonly cluster: SteeredCluster;
+  readonly target: SearchTarget;
+  readonly milestones: MilestoneReader;
+  readonly rates: Rates;
+}
+
+/** A group runs until the `count`th milestone of this kind. */
+export type Ending = readonly [kind: Milestone['kind'], count: number];
+
+/** The delays in a search. A message can overtake a write or a batching timer. */
+export const searchTiming = {
+  network: { delayMsMin: 0, delayMsMax: 1 },
+  disk: { writeMsMin: 0, writeMsMax: 2 },
+} as const;
+
+/** Longer than an election timeout that can meet a lesson's deadline. */
+const SILENCE_MS_MAX = 5000;
+/** Enough for a server to finish a write and for its message to arrive. */
+const HOP_MS = searchTiming.disk.writeMsMax + searchTiming.network.delayMsMax;
+/** Enough for a typical leader to send what it has batched. */
+const HEARTBEAT_MS = 60;
+/** How many steps each member may take while its group waits for a commit, and for anything else. */
+const STEPS_MAX = { commit: 100, other: 30 } as const;
+/** After this many steps per member without a milestone, a leader is taken to be idle. */
+const IDLE_STEPS = 3;
+
+const isRoutine = ({ kind }: Milestone): boolean => kind === 'step' || kind === 'write';
+
+/** The actions of which a phase consists. They draw from the phase's own random numbers. */
+export class Phase {
+  readonly cluster: SteeredCluster;
+  readonly target: SearchTarget;
+  readonly rates: Rates;
+  readonly random: Random;
+  readonly #milestones: MilestoneReader;
+
+  constructor({ cluster, target, milestones, rates }: SearchContext, random: Random) {
+    this.cluster = cluster;
+    this.target = target;
+    this.rates = rates;
+    this.random = random;
+    this.#milestones = milestones;
+  }
+
+  /** Prefers a majority that shares few servers with the running group. Those alone carry its commits over. */
+  drawMajority(
+    keepsLeader = this.random.chance(this.rates.sameLeader),
+    avoided: readonly NodeId[] = [],
+  ): readonly NodeId[] {
+    const { cluster, random } = this;
+    const [leader] = cluster.leadersAmong(cluster.group);
+    const members = shuffled(
+      cluster.group.filter((server) => server !== leader),
+      random,
+    );
+    const outsidersFirst = [...shuffled(cluster.outsiders, random), ...members];
+    const order = random.chance(0.3) ? shuffled(outsidersFirst, random) : outsidersFirst;
+    order.sort((a, b) => Number(avoided.includes(a)) - Number(avoided.includes(b)));
+    if (leader !== undefined) order.splice(keepsLeader ? 0 : order.length, 0, leader);
+    return order.slice(0, cluster.majority);
+  }
+
+  /** Lets the group run. Returns the node that has reached the ending, or undefined if the group ran out of steps. */
+  *runUntil([kind, count]: Ending, isCut: (envelope: Envelope) => boolean = () => false): Steps<NodeId | undefined> {
+    const { cluster, random, rates, target } = this;
+    const lossOf = ({ to }: Envelope): number => (isClient(to) && target.retries ? 0.5 : rates.loss);
+    cluster.route = (envelope) => (isCut(envelope) || random.chance(lossOf(envelope)) ? 'lost' : 'delivered');
+    this.#milestones.take();
+    for (const server of cluster.group) yield* this.#disturb(server, 0.7);
+    let remaining = count;
+    let stepsLeft = STEPS_MAX[kind === 'commit' ? kind : 'other'] * cluster.group.length;
+    while (stepsLeft > 0) {
+      const milestones = yield* this.#awaitMilestones((one) => one.kind === kind || !isRoutine(one));
+      if (milestones.length === 0) break;
+      stepsLeft -= milestones.filter((one) => one.kind === 'step').length;
+      const last = milestones.find((one) => one.kind === kind && --remaining === 0);
+      const notable = last ?? milestones.findLast((one) => !isRoutine(one));
+      if (notable)
+        yield* this.#disturb(
+          notable.node,
+          notable.kind === 'leader' || (kind === 'commit' && remaining > 3) ? 0.7 : 0.1,
+        );
+      if (last) return last.node;
+      if (notable?.kind === 'term' && random.chance(rates.restart / 3)) yield* this.#restartSoon(notable.node);
+      const isIdle = kind !== 'step' && milestones.every((one) => one.kind === 'step');
+      if (isIdle) for (const leader of cluster.leadersAmong(cluster.group)) yield* this.#request(leader, 1);
+    }
+    return undefined;
+  }
+
+  /** Runs until a milestone `isWanted`, but only for a few steps. Returns all that occurred. */
+  *#awaitMilestones(isWanted: (milestone: Milestone) => boolean): Steps<readonly Milestone[]> {
+    const milestones: Milestone[] = [];
+    const isReached = (): boolean => {
+      milestones.push(...this.#milestones.take());
+      return milestones.length >= IDLE_STEPS * this.cluster.group.length || milestones.some(isWanted);
+    };
+    yield { do: 'await', isReached, withinMs: SILENCE_MS_MAX };
+    return milestones;
+  }
+
+  /** Isolates these members until `count` of them have timed out and sent something, which is delayed. */
+  *awaitTimeouts(isolated: readonly NodeId[], count: number): Steps {
+    const { cluster } = this;
+    cluster.delayed.length = 0;
+    cluster.route = ({ from, to, reply }) => {
+      if (isolated.includes(from) && !reply) return 'delayed';
+      return isolated.includes(from) || isolated.includes(to) ? 'lost' : 'delivered';
+    };
+    let eventsLeft = STEPS_MAX.commit * cluster.group.length;
+    const isReached = (): boolean => --eventsLeft < 0 || new Set(cluster.delayed.map(({ from }) => from)).size >= count;
+    yield { do: 'await', isReached, withinMs: SILENCE_MS_MAX };
+    // The rest of the last broadcast is still on its way.
+    yield { do: 'wait', ms: 1 };
+  }
+
+  /** Delays every message, and delivers up to `count` in any order. A receiver may then restart. */
+  *deliverInAnyOrder(count: number, requestRate: number): Steps {
+    const { cluster, random, rates } = this;
+    const { delayed } = cluster;
+    cluster.route = () => 'delayed';
+    for (let left = count; left > 0; left--) {
+      for (const leader of cluster.leadersAmong(cluster.group)) yield* this.#request(leader, requestRate);
+      if (delayed.length === 0) yield { do: 'wait', ms: HOP_MS };
+      if (delayed.length === 0) continue;
+      // Taking the newest message lets one conversation run far ahead of the others.
+      const position = random.chance(0.5) ? delayed.length - 1 : random.between(0, delayed.length - 1);
+      const envelope = delayed[position] as Envelope;
+      if (!random.chance(rates.oldMessages / 2)) delayed.splice(position, 1);
+      this.#milestones.take();
+      yield { do: 'deliver', envelope };
+      if (!this.#milestones.take().every(isRoutine) && random.chance(rates.restart))
+        yield* this.#restartSoon(envelope.to);
+      yield { do: 'wait', ms: HOP_MS };
+    }
+    delayed.length = 0;
+  }
+
+  /** A leader that has missed a commit must not serve a read, whatever old replies it gets. */
+  *readAtFormerLeader(): Steps {
+    const { cluster, random, target } = this;
+    const { group } = cluster;
+    const applied = Math.max(...group.map((server) => cluster.reportOf(server).lastApplied));
+    const former = cluster
+      .leadersAmong(cluster.outsiders)
+      .find((server) => cluster.reportOf(server).lastApplied < applied);
+    if (!target.read || former === undefined) return;
+    yield* cluster.switchTo([former]);
+    yield* target.read(former);
+    yield { do: 'wait', ms: random.pick([HOP_MS, HEARTBEAT_MS]) };
+    yield* cluster.repeatLastMessages(former);
+    yield* cluster.switchTo(group);
+  }
+
+  /** May restart some members. What `lastActive` has just reported must survive that. */
+  *restartSome(lastActive: NodeId | undefined): Steps {
+    const { cluster, random, rates } = this;
+    if (!random.chance(rates.restart)) return;
+    const share = random.pick([0, 0.5, 1]);
+    yield* cluster.restart(
+      cluster.group.filter((server) => (share === 0 ? server === lastActive : random.chance(share))),
+    );
+  }
+
+  /** Restarts a server at once, or around the end of its write. */
+  *#restartSoon(server: NodeId): Steps {
+    if (this.random.chance(0.5)) yield { do: 'wait', ms: this.random.between(1, HOP_MS) };
+    yield* this.cluster.restart([server]);
+  }
+
+  /** May give a leader requests, and any server old messages. */
+  *#disturb(node: NodeId, requestRate: number): Steps {
+    if (isClient(node)) return;
+    if (this.cluster.reportOf(node).isLeader) yield* this.#request(node, requestRate);
+    if (this.random.chance(this.rates.oldMessages)) yield* this.cluster.deliverOldMessages(node, this.random);
+  }
+
+  *#request(leader: NodeId, rate: number): Steps {
+    const { random, target } = this;
+    if (random.chance(0.7 * rate)) yield* target.read?.(leader) ?? [];
+    if (random.chance(rate)) yield* target.submit?.(leader, random) ?? [];
+  }
+}

@@ -1,0 +1,75 @@
+/** Connects the harness's search by phases to a server of any design. */
+import type { Random, Scenario } from '#harness/suite';
+import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
+import { Driver, type Steps } from './driver.ts';
+import { cas, clientsWith, largeValue, read, write } from './scenario.ts';
+import { statusIn } from './stalls.ts';
+
+/** What each lesson step adds. A search asks for nothing that a later step adds. */
+const FEATURES = ['elections', 'replication', 'crashes', 'retries', 'snapshots'] as const;
+export type Feature = (typeof FEATURES)[number];
+
+const CLIENTS = ['C1', 'C2', 'C3', 'C4'];
+
+export function searchUpTo(latest: Feature, servers: number): Scenario {
+  const has = (feature: Feature): boolean => FEATURES.indexOf(feature) <= FEATURES.indexOf(latest);
+  return {
+    name: `${servers} servers run in changing groups, and get old messages${has('crashes') ? ' and restarts' : ''}`,
+    servers,
+    ...(has('replication') &&
+      clientsWith(
+        CLIENTS.length,
+        has('retries') ? { attemptsMax: 8, timeoutMs: 10 } : { attemptsMax: 1, timeoutMs: 250 },
+      )),
+    search: (run) => {
+      const driver = new Driver(run);
+      const common = {
+        crashes: has('crashes'),
+        retries: latest === 'retries' || (has('retries') && run.random.chance(0.3)),
+        compacts: has('snapshots'),
+        reportOf: statusIn,
+      };
+      // An entry's write also saves the term and the vote, so some runs with crashes have no requests.
+      if (!has('replication') || (latest === 'crashes' && run.seed % 3 === 0))
+        return { ...common, requireProgress: (members) => driver.requireStableLeader(members) };
+      const load = new Load(driver, has('snapshots'));
+      return {
+        ...common,
+        submit: (server, random) => load.submit(server, random),
+        read: (server) => load.begin(server, read()),
+        isRepeatable: ({ type }) => type === 'read',
+        requireProgress: (members) => load.requireProgress(members),
+      };
+    },
+  };
+}
+
+/** Clients' operations on x, whose history is checked, and bursts of requests that fill the log. */
+class Load {
+  readonly #driver: Driver;
+  readonly #burstSizes: readonly number[];
+  readonly #fillerOf: (n: number) => number | string;
+  #value = 0;
+
+  constructor(driver: Driver, needsSnapshots: boolean) {
+    this.#driver = driver;
+    this.#burstSizes = needsSnapshots ? [0, 1, 2, 5] : driver.run.random.pick([[0], [0, 0, 1, 2], [0, 0, 0, 12]]);
+    this.#fillerOf = needsSnapshots ? largeValue : (n) => n;
+  }
+
+  *begin(firstServer: NodeId, operation: KvOperation): Steps {
+    const client = CLIENTS.find((one) => this.#driver.run.isFree(one));
+    if (client !== undefined) yield* this.#driver.begin(client, { ...operation, firstServer });
+  }
+
+  *submit(server: NodeId, random: Random): Steps {
+    const value = ++this.#value;
+    yield* this.begin(server, random.chance(0.65) ? write(value) : cas(value - 1, value));
+    yield* this.#driver.submit(server, random.pick(this.#burstSizes), this.#fillerOf);
+  }
+
+  *requireProgress(members: readonly NodeId[]): Steps {
+    yield* this.begin(yield* this.#driver.requireCommit(members, 0), read());
+    yield* this.#driver.requireCaughtUp(members);
+  }
+}
