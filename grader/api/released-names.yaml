@@ -390,6 +390,7 @@ entryPoints:
     - historyShown
     - hold
     - idleRuns
+    - inOrder
     - inSteps
     - increment
     - initialCheckpoint

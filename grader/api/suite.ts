@@ -29,6 +29,7 @@ export type { Explored } from '../harness/suite/explore.ts';
 export type { Simulated } from '../harness/suite/simulate.ts';
 export type { Scenario, ScriptStep } from '../harness/cluster/scenario.ts';
 export { connect, crash, heal, hold, note, release, restart, say, wait } from '../harness/suite/script.ts';
+export { inOrder } from '../harness/suite/situations.ts';
 export { writesOvertaken } from '../harness/suite/writes-overtaken.ts';
 
 // Generated cases

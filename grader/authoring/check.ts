@@ -146,15 +146,14 @@ function truncateProblems(problems: readonly string[]): readonly string[] {
 }
 
 function suiteProblemsIn(graded: readonly GradedVariant[]): readonly string[] {
-  return graded
-    .filter(({ variant }) => variant.kind === 'reference')
-    .flatMap(({ variant, result }) =>
-      result.tests.flatMap(({ name, suite, suiteProblems = [] }) =>
-        truncateProblems([...new Set(suiteProblems)]).map(
-          (problem) => `${taskFolder(variant.task.id)}/hidden/${suite}.test.ts, test “${name}”: ${problem}`,
-        ),
+  return graded.filter(isDesign).flatMap(({ variant, result }) => {
+    const design = variant.kind === 'reference' ? '' : `, with ${variant.design}`;
+    return result.tests.flatMap(({ name, suite, suiteProblems = [] }) =>
+      truncateProblems([...new Set(suiteProblems)]).map(
+        (problem) => `${taskFolder(variant.task.id)}/hidden/${suite}.test.ts, test “${name}”${design}: ${problem}`,
       ),
     );
+  });
 }
 
 /** Lists the errors of the suites themselves in the reference's run. Tests that share an error report it once. */

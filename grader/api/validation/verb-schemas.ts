@@ -1,6 +1,6 @@
 import type { Condition, FieldCondition } from '../../harness/cluster/condition.ts';
 import type { MachineOptions } from '../../harness/cluster/fleet.ts';
-import type { IdleEnding, Outage, Scenario, ScriptStep, Workload } from '../../harness/cluster/scenario.ts';
+import type { IdleEnding, Outage, Scenario, ScriptStep, Situation, Workload } from '../../harness/cluster/scenario.ts';
 import type { DiskOptions } from '../../harness/disk/disk.ts';
 import type { Allowance, Goal, ForgedMessage, Possibility, SetupStep, Stale } from '../../harness/explore/model.ts';
 import type { FaultKind } from '../../harness/fault-injection/fault-schedule.ts';
@@ -253,6 +253,7 @@ const scenario: Schema = object<Scenario>({
   ),
   disk: optional(object<Partial<DiskOptions>>({ writeMsMin: optional(), writeMsMax: optional() })),
   machine: optional(object<Partial<MachineOptions>>({ workMsMin: optional(), workMsMax: optional() })),
+  situations: optional(list(object<Situation>({ text: required, isReached: required }))),
   manualTimers: optional(),
   script: optional(list(scriptStep)),
   faults: optional(

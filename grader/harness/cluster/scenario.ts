@@ -40,11 +40,21 @@ export interface IdleEnding {
   readonly quietMs: Milliseconds;
 }
 
+/** Something that must happen in a scenario, or else it doesn't test what it is meant to. */
+export interface Situation {
+  /** A sentence, such as "the write ended before the read began". */
+  readonly text: string;
+  /** Receives the whole trace of a passing run. */
+  readonly isReached: (events: readonly TraceEvent[]) => boolean;
+}
+
 /** Everything that determines a run, apart from the seed. */
 export interface Scenario {
   readonly name: string;
   /** Stable labels by which the definitions of known learner mistakes refer to this scenario. */
   readonly tags?: readonly string[];
+  /** `grade dev check` requires that each correct design reaches each of these in some run. Grading ignores them. */
+  readonly situations?: readonly Situation[];
   /** The number of servers, named S1, S2, ... */
   readonly servers: number;
   /** The number of clients, named C1, C2, ... Partitions don't affect them, but their messages may be lost. */

@@ -104,6 +104,8 @@ export interface SuiteOptions {
   readonly onlyScripts?: true;
   /** Validates the suites themselves while these files are graded. `grade dev check` passes the reference solutions. */
   readonly validateWith?: readonly string[];
+  /** Reports the scenarios' situations that these files miss. `grade dev check` passes the correct designs. */
+  readonly checkSituationsWith?: readonly string[];
   readonly search?: FuzzSearch;
 }
 

@@ -83,13 +83,14 @@ export function defineTraces(session: Session) {
 
 async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run) => void): Promise<void> {
   const { scenario, seeds } = simulated;
-  const { options } = session.binding;
+  const { options, submissionFile } = session.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
   if (options.seedVersion === SEARCH_SEED_VERSION && !scenario.search) return;
   session.record.isSearching = scenario.search !== undefined && !session.isInGeneratedCase;
   const count = options.seeds ?? seeds;
   const { runIndex } = session;
   let done = 0;
+  let unreached = options.checkSituationsWith?.includes(submissionFile) ? (scenario.situations ?? []) : [];
   // Load three separate copies (instances) of the submission. Ordinary runs use instance 0.
   const host = await session.loader.loadSubmission([0, 1, 2]);
   host.during = scenario.name;
@@ -132,9 +133,14 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       if (again) session.record.addHash(checkDeterminism(run, again, scenario));
       session.record.addRun(run.handled, reachOf(run.trace.events));
       session.reporter.progress(done, count);
+      unreached = unreached.filter(({ isReached }) => !isReached(run.trace.events));
       onRun(run);
     }
   }
+  for (const { text } of unreached)
+    session.record.suiteProblems.push(
+      `the scenario “${scenario.name}” passes without reaching “${text}”. Make it wait for the events that it assumes.`,
+    );
 }
 
 /** Returns the configuration needed to replay a run. */

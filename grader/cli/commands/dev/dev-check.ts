@@ -218,12 +218,15 @@ function runVariants(
 ): Promise<RunResult> {
   // The suites check their own definitions while they run on these files.
   const validateWith = variants.filter(({ kind }) => kind === 'reference').map(({ task }) => task.submission);
+  const checkSituationsWith = variants
+    .filter(({ kind }) => kind === 'reference' || kind === 'accepted')
+    .map(({ task }) => task.submission);
   // A variant that is graded in full takes longer than the start of a process.
   const children = jobs ?? (options.untilFailure ? undefined : availableParallelism());
   return runWithStatus(
     session,
     variants.map(({ task }) => task),
-    { ...options, validateWith },
+    { ...options, validateWith, checkSituationsWith },
     {
       ...(host && { host }),
       ...(progress && { onTest: progress(variants, options) }),

@@ -1,0 +1,57 @@
+import { expect, test, vi } from 'vitest';
+import { bindTo } from '../../testing/harness/fake-binding.ts';
+import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
+import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
+import type { Situation } from '../cluster/scenario.ts';
+import type { TestLine } from './outcome.ts';
+import { crash, wait } from './script.ts';
+import { inOrder } from './situations.ts';
+
+const file = import.meta.filename;
+
+const crashed = (node: string): Situation => ({
+  text: `${node} crashed`,
+  isReached: (events) => events.some((event) => event.kind === 'crash' && event.node === node),
+});
+
+async function resultWith(
+  situations: readonly Situation[],
+  checkSituationsWith: readonly string[] = [file],
+): Promise<TestLine | undefined> {
+  const { runTest, simulate, lines } = bindTo(() => ({ ...allReferenceParts.commitment }), file, {
+    options: { seeds: null, firstSeed: 1, checkSituationsWith },
+  });
+  const scenario = { name: 'a crash', servers: 3, script: [wait(10), crash('S1')], situations };
+  await runTest(() => simulate({ scenario, checkers: ['SMS'], seeds: 3 }));
+  return lines.at(-1);
+}
+
+test('reports a missed situation once, and changes neither the verdict nor the hash', async () => {
+  expect(await resultWith([crashed('S1'), crashed('S2')])).toEqual({
+    ...(await resultWith([])),
+    verdict: 'pass',
+    suiteProblems: [expect.stringContaining('“a crash” passes without reaching “S2 crashed”')],
+  });
+});
+
+test('accepts a situation that only one of the runs reaches', async () => {
+  let runs = 0;
+  expect(await resultWith([{ text: 'rare', isReached: () => ++runs === 2 }])).not.toHaveProperty('suiteProblems');
+});
+
+test('evaluates no situation for other files', async () => {
+  const isReached = vi.fn<Situation['isReached']>();
+  expect(await resultWith([{ text: 'never', isReached }], [])).not.toHaveProperty('suiteProblems');
+  expect(isReached).not.toHaveBeenCalled();
+});
+
+test('inOrder needs a separate event for each milestone, in the given order', () => {
+  const { events } = new TraceBuilder({ S1: {}, S2: {} }).step('S1', { commitIndex: 1 }).step('S2', { commitIndex: 1 });
+  const commitInOrder = (...nodes: readonly string[]): boolean =>
+    inOrder('commits', ...nodes.map((node) => ({ node, field: 'commitIndex', is: 1 }))).isReached(events);
+  expect([commitInOrder('S1', 'S2'), commitInOrder('S2', 'S1'), commitInOrder('S1', 'S1')]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
