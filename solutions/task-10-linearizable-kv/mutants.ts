@@ -22,6 +22,19 @@ const readsWithoutLog = (confirm: string, declarations = '') => [
   { find: 'export function toReply(', replace: `${declarations}\nexport function toReply(` },
 ];
 
+// A client's free choices. They are correct on their own, and must not hide a bug.
+const asksFirst = (server: number) => ({
+  find: 'let peerCounter = state.seq;',
+  replace: `let peerCounter = ${server - 1};`,
+});
+const forgetsLeader = { find: '      state.leaderId = server;', replace: '      state.leaderId = null;' };
+const timesOutAfter = (ms: number) => ({
+  find: 'const ATTEMPT_TIMEOUT_MS = 250;',
+  replace: `const ATTEMPT_TIMEOUT_MS = ${ms};`,
+});
+
+const VOTE_GUARD = 'ctx.now() - state.heardAtMs >= raftTiming.electionTimeoutMsMin';
+
 /** Bugs injected into the reference and the accepted designs. The hidden suites must detect each of them. */
 export const mutants = [
   {
@@ -536,5 +549,180 @@ export const mutants = [
     }`,
       'export const admitsVote = (state: RaftState, _: unknown, ctx: StoreContext) => ctx.now() - state.heardAtMs >= 150;',
     ),
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    design: 'lease-reads',
+    edits: [{ find: 'export function admitsVote(', replace: 'function admitsVote(' }, asksFirst(1)],
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    design: 'lease-reads',
+    edits: [
+      {
+        find: 'Math.floor(raftTiming.electionTimeoutMsMin / clockDriftMax)',
+        replace: 'raftTiming.electionTimeoutMsMin',
+      },
+      asksFirst(3),
+      forgetsLeader,
+    ],
+  },
+  {
+    mistake: 'L10-LEASE-SKEW',
+    design: 'lease-reads',
+    edits: [
+      { find: 'untilMs: sentAtMs + LEASE_MS', replace: 'untilMs: ctx.now() + LEASE_MS' },
+      asksFirst(1),
+      timesOutAfter(1000),
+    ],
+  },
+  {
+    about: 'denies votes only for the length of a lease, by its own clock',
+    step: 5,
+    design: 'lease-reads',
+    edits: [{ find: VOTE_GUARD, replace: 'ctx.now() - state.heardAtMs >= LEASE_MS' }],
+  },
+  {
+    about: 'grants votes right after a restart, because it knows no leader',
+    step: 5,
+    design: 'lease-reads',
+    edits: [{ find: VOTE_GUARD, replace: `state.leaderId === null || ${VOTE_GUARD}` }],
+  },
+  {
+    about: 'denies votes whenever it knows a leader',
+    step: 4,
+    design: 'lease-reads',
+    edits: [{ find: VOTE_GUARD, replace: `state.leaderId === null && ${VOTE_GUARD}` }],
+  },
+  {
+    about: 'extends its lease with every read that it serves',
+    step: 5,
+    design: 'lease-reads',
+    edits: [
+      {
+        find: '  const index = state.commitIndex;',
+        replace:
+          "  const index = state.commitIndex;\n  if (holdsLease(state, ctx)) state.own['lease'] = { term: state.currentTerm, untilMs: ctx.now() + LEASE_MS };",
+      },
+    ],
+  },
+  {
+    about: 'uses a lease before a majority has confirmed it',
+    step: 5,
+    design: 'lease-reads',
+    edits: [
+      {
+        find: '  const sentAtMs = ctx.now();',
+        replace: "  const sentAtMs = ctx.now();\n  state.own['lease'] = { term, untilMs: sentAtMs + LEASE_MS };",
+      },
+      asksFirst(3),
+      forgetsLeader,
+    ],
+  },
+  {
+    about: 'keeps its lease after it has voted for another server',
+    step: 5,
+    design: 'lease-reads',
+    edits: [
+      { find: "state.role === 'leader' && lease?.term === state.currentTerm &&", replace: 'lease !== undefined &&' },
+      {
+        find: 'parts.noop?.canServeRead(state, ctx) === true',
+        replace: '(holdsLease(state, ctx) || parts.noop?.canServeRead(state, ctx) === true)',
+      },
+    ],
+  },
+  {
+    mistake: 'L10-READINDEX-STALE-ACK',
+    design: 'read-index',
+    edits: [
+      {
+        find: "return reply.term === term && state.currentTerm === term && state.role === 'leader';",
+        replace: 'return true;',
+      },
+      asksFirst(1),
+      timesOutAfter(1000),
+    ],
+  },
+  {
+    mistake: 'L10-READINDEX-STALE-ACK',
+    design: 'read-index',
+    edits: [
+      { find: 'const round = rounds.begun + 1;', replace: 'const round = rounds.begun + (rounds.isUnderWay ? 0 : 1);' },
+      asksFirst(1),
+    ],
+  },
+  {
+    about: 'takes one peer’s confirmation for a majority',
+    step: 5,
+    design: 'read-index',
+    edits: [{ find: 'Math.floor((ctx.peers.length + 1) / 2) + 1', replace: 'Math.min(2, ctx.peers.length + 1)' }],
+  },
+  {
+    about: 'serves a read before the state machine has reached the read index',
+    step: 5,
+    design: 'read-index',
+    edits: [{ find: '  while (state.lastApplied < index) await ctx.after(2);\n', replace: '' }, asksFirst(3)],
+  },
+  {
+    mistake: 'L10-DEFINITE-RETRY',
+    edits: [
+      { find: 'if (error?.code !== NOT_LEADER) mayTakeEffect', replace: 'if (!error) mayTakeEffect' },
+      asksFirst(1),
+      timesOutAfter(80),
+    ],
+  },
+  {
+    mistake: 'L10-CLIENT-DROPS-INFO',
+    edits: [
+      { find: "mayTakeEffect ? { type: 'info' } :", replace: "mayTakeEffect ? { type: 'fail', code: 0 } :" },
+      timesOutAfter(1000),
+    ],
+  },
+  {
+    about: 'the client retries after errors 20 and 22, as if they were no results',
+    step: 4,
+    edits: [{ find: ' || reply.code === KEY_MISSING || reply.code === VALUE_DIFFERS', replace: '' }],
+  },
+  {
+    about: 'the client asks S3 first, and then the server after the one that timed out',
+    step: 4,
+    edits: [
+      {
+        find: 'error?.leaderId ?? null;',
+        replace: 'error?.leaderId ?? (ctx.peers[(ctx.peers.indexOf(server) + 1) % ctx.peers.length] as NodeId);',
+      },
+      asksFirst(3),
+      forgetsLeader,
+    ],
+  },
+  {
+    about: 'leaves out the leader hint',
+    step: 3,
+    edits: [{ find: "...('leaderId' in outcome && { leaderId: outcome.leaderId }),", replace: '' }],
+  },
+  {
+    about: 'replies to a read of a missing key with the value null',
+    step: 3,
+    edits: [{ find: 'return value === null ?', replace: 'return value === undefined ?' }],
+  },
+  {
+    about: 'models a read of a missing key as a success',
+    step: 1,
+    edits: [{ find: 'result: value === undefined ?', replace: 'result: value === null ?' }],
+  },
+  {
+    about: 'compares values as JSON text, so the order of their fields matters',
+    step: 1,
+    edits: [
+      {
+        find: '!isDeepEqual(value, operation.from)',
+        replace: 'JSON.stringify(value) !== JSON.stringify(operation.from)',
+      },
+    ],
+  },
+  {
+    about: 'compares a field named __proto__ with the other value’s prototype',
+    step: 1,
+    edits: [{ find: 'Object.hasOwn(bFields, name) && ', replace: '' }],
   },
 ];

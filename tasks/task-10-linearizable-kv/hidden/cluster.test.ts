@@ -3,6 +3,7 @@ import {
   connect,
   hold,
   idleRuns,
+  inOrder,
   logOf,
   note,
   raftRules,
@@ -17,8 +18,45 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
+import {
+  deposedDuringRound,
+  leaseScenarios,
+  outdatedConfirmation,
+  readsAfterRestart,
+  rejectedConfirmation,
+  requestInMinority,
+  simulateDirectly,
+  slowLeaderClockRates,
+} from './direct-reads.ts';
+import {
+  appendsUpdate,
+  becomes,
+  begins,
+  commits,
+  crashes,
+  finishes,
+  receives,
+  receivesReply,
+  sends,
+  successFor,
+  undelivered,
+} from './events.ts';
 import { checkers, LEASE_EXPIRY_MS, space, takeOver } from './fuzz.ts';
+import {
+  deposedThenLeaderless,
+  deposedThenRetried,
+  duplicatedResult,
+  failover,
+  overwrittenBeforeRetry,
+  resultLostThenRejected,
+  resultLostThenSilence,
+  twoResultsAtOnce,
+} from './retries.ts';
 import { cas, read, write } from './rows.ts';
+
+// The scripts in this file wait for fixed times, and must stay as they are so that released seeds replay. Their
+// situations state only what every design reaches. The scenarios of direct-reads.ts and retries.ts follow them, and
+// reach the rest with any client.
 
 const { until, elect } = stepsWithin(20_000);
 
@@ -85,6 +123,9 @@ const isolatedLeader: Scenario = {
   ...threeServers,
   clients: 3,
   name: 'the leader is partitioned, and a new leader commits a write; two clients read from the old leader',
+  situations: [
+    inOrder('S1 got a read after S2 had taken over', becomes('S2', 'leader'), receives('S1', 'C1', read('x'))),
+  ],
   script: [
     ...startWithBothClients,
     submit('C3', read('x')),
@@ -104,6 +145,9 @@ const isolatedLeader: Scenario = {
 const isolatedFollower: Scenario = {
   ...threeServers,
   name: 'a partitioned follower misses a write; a client reads from that follower',
+  situations: [
+    inOrder('the write was executed before the read began', successFor('C2', write('x', 1)), begins('C1', read('x'))),
+  ],
   script: [
     ...startWithBothClients,
     partition([['S1', 'S2'], ['S3']], { C1: ['S3'], C2: ['S1', 'S2'] }),
@@ -124,6 +168,9 @@ const noChangeAtStaleLeader = (operation: KvOperation): Scenario => ({
   name:
     `the leader is partitioned, and a new leader commits a write; the old leader gets a ${operation.type} that ` +
     'would not change its stale state',
+  situations: [
+    inOrder('the operation began after S2 had taken over', becomes('S2', 'leader'), begins('C1', operation)),
+  ],
   script: [
     ...startWithBothClients,
     partition([['S1'], ['S2', 'S3']], { C1: ['S1'], C2: ['S2', 'S3'] }),
@@ -142,6 +189,10 @@ test('never serves a stale read from a partitioned server', async () => {
   for (const scenario of [isolatedLeader, isolatedFollower]) await simulate({ scenario, checkers, seeds: 2 });
   for (const operation of [write('x', 0), cas('x', 1, 2)])
     await simulate({ scenario: noChangeAtStaleLeader(operation), checkers, seeds: 1 });
+  await simulateDirectly(
+    ...[read('x'), write('x', 0), cas('x', 1, 2)].map((operation) => requestInMinority('S1', operation)),
+    requestInMinority('S2', read('x')),
+  );
 });
 
 /** A fixed delay makes the script's timing exact. */
@@ -200,6 +251,14 @@ const allRestart: Scenario = {
   clients: 5,
   network: fixedDelay,
   name: 'all servers restart, and clients read as soon as one of them leads',
+  situations: [
+    inOrder(
+      'a read began after the write and the restart',
+      successFor('C1', write('x', 1)),
+      crashes('S1'),
+      begins('C2'),
+    ),
+  ],
   script: [
     ...startWithC1,
     note('the readers reach S1 alone, and find it'),
@@ -231,6 +290,9 @@ const deposedBetweenReads: Scenario = {
   clients: 3,
   network: fixedDelay,
   name: 'the leader sees a higher term while two reads are pending',
+  situations: [
+    inOrder('S1 stepped down after the reads began', becomes('S2', 'leader'), begins('C3'), becomes('S1', 'follower')),
+  ],
   script: [
     ...startWithBothClients,
     ...submitReads('C3'),
@@ -257,11 +319,16 @@ test('confirms its leadership with a majority before it serves a read', async ()
   await simulate({ scenario: lateConfirmation(8), checkers, seeds: 1 });
   await simulate({ scenario: allRestart, checkers, seeds: 3 });
   await simulate({ scenario: deposedBetweenReads, checkers, seeds: 1 });
+  await simulateDirectly(
+    outdatedConfirmation(0),
+    outdatedConfirmation(8),
+    rejectedConfirmation,
+    deposedDuringRound,
+    readsAfterRestart,
+  );
 });
 
-// Clock drift. These rates stay within the permitted bound.
-
-const slowLeaderClockRates = { S1: 0.8, S2: 1.2, S3: 1.2 } as const;
+// Clock drift.
 
 /** S2 starts an election as early as its clock allows. C2 then writes, and C1 reads from S1 immediately afterwards. */
 const earliestTakeover: readonly ScriptStep[] = [
@@ -357,6 +424,7 @@ const eagerCandidate: Scenario = {
 
 test("serves no stale read when the servers' clocks run at different speeds", async () => {
   for (const scenario of [slowClock, slowReplies, eagerCandidate]) await simulate({ scenario, checkers, seeds: 2 });
+  await simulateDirectly(...leaseScenarios);
 });
 
 // Definite and indefinite failures.
@@ -370,6 +438,15 @@ const deposedWithPendingCommand = (operation: KvOperation, leaderlessMs = LEADER
   name:
     `the leader steps down with a ${operation.type} in its log, and a later leader commits ` +
     `it${leaderlessMs < LEADERLESS_MS ? ' while the client is still retrying' : ''}`,
+  situations: [
+    inOrder(
+      'S1 stepped down with the command in its log, and S3 committed it',
+      appendsUpdate('S1'),
+      becomes('S1', 'follower'),
+      becomes('S3', 'leader'),
+      commits('S3'),
+    ),
+  ],
   script: [
     ...startWithBothClients,
     note('what S1 appends reaches S3, but S1 does not learn of that'),
@@ -444,6 +521,7 @@ const forwardedOnce: Scenario = {
   ...allHoldEntry1(serverIds),
   clients: 2,
   name: 'a client sends one request to a follower; if the follower forwards it, the leader’s reply is lost',
+  situations: [inOrder('S2 got the request before S1 crashed', receives('S2', 'C2'), crashes('S1'))],
   script: [
     ...startWithC1,
     { do: 'cut', links: [['S1', 'S2']] },
@@ -478,6 +556,14 @@ const forwardedTwice: Scenario = {
   name:
     'a follower may forward a write to a former leader, which rejects it; a duplicate arrives when that server ' +
     'leads again',
+  situations: [
+    inOrder(
+      'the write began between S1’s two terms as leader',
+      becomes('S1', 'follower'),
+      begins('C1', write('x', 1)),
+      becomes('S1', 'leader'),
+    ),
+  ],
   script: [
     ...deposeS1WithoutTellingS2,
     submit('C1', write('x', 1)),
@@ -497,6 +583,14 @@ const duplicateAfterRejection: Scenario = {
   clients: 2,
   network: { duplication: 1, lateMsMax: GIVE_UP_MS },
   name: 'a client sends one request to a follower; a forwarded copy is rejected, but its duplicate reaches a leader',
+  situations: [
+    inOrder(
+      'S2 got the request between S1’s two terms as leader',
+      becomes('S1', 'follower'),
+      receives('S2', 'C2'),
+      becomes('S1', 'leader'),
+    ),
+  ],
   script: [...deposeS1WithoutTellingS2, sendOnceToS2, wait(60), healNetwork, ...takeOver('S1'), wait(GIVE_UP_MS)],
 };
 
@@ -510,12 +604,21 @@ test('does not report failure for a command that may still commit', async () => 
     duplicateAfterRejection,
   ])
     await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
+  await simulate({ scenario: deposedThenLeaderless, checkers: clientCheckers, seeds: 1 });
 });
 
 /** The operation executes but its reply is lost. Another client writes before a reply gets through. */
 const repliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `the reply to a ${operation.type} is lost, and the client retries after another client has written`,
+  situations: [
+    inOrder(
+      'C1 retried after a reply was lost and C2 had begun to write',
+      undelivered('C1'),
+      begins('C2', write('x', 0)),
+      sends('C1'),
+    ),
+  ],
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -542,6 +645,9 @@ const repliesLost = (operation: KvOperation): Scenario => ({
 const ownReplyLost: Scenario = {
   ...threeServers,
   name: 'the reply to a cas is lost, and the client retries',
+  situations: [
+    inOrder('C1 retried after its result was lost', successFor('C1', cas('x', 0, 1)), undelivered('C1'), sends('C1')),
+  ],
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -561,6 +667,15 @@ const ownReplyLost: Scenario = {
 const simultaneousReplies: Scenario = {
   ...threeServers,
   name: 'the replies to several attempts of a write arrive at once, and the client’s disk is slow',
+  situations: [
+    inOrder(
+      'two attempts succeeded before C1 got a reply',
+      successFor('C1', write('x', 1)),
+      successFor('C1', write('x', 1)),
+      receivesReply('C1'),
+      finishes('C1'),
+    ),
+  ],
   script: [
     ...startWithBothClients,
     ...hold(serverIds, ['C1']),
@@ -605,12 +720,24 @@ test('executes an operation once, even if the client retries', async () => {
   await simulate({ scenario: simultaneousReplies, checkers: clientCheckers, seeds: 2 });
   // A crashed leader can't serve the stale reads that step 5 is about.
   await simulate({ scenario: lateReply({ do: 'crash', node: 'S1' }), checkers: clientCheckers, seeds: 1 });
+  await simulateAll({
+    scenarios: [
+      overwrittenBeforeRetry(write('x', 1)),
+      overwrittenBeforeRetry(cas('x', 0, 1)),
+      deposedThenRetried,
+      duplicatedResult,
+      twoResultsAtOnce,
+    ],
+    checkers: clientCheckers,
+    seeds: 1,
+  });
 });
 
 /** The leader commits the operation and crashes before a reply gets through. A long period without a leader follows. */
 const leaderCrashesAfterCommit: Scenario = {
   ...threeServers,
   name: 'the first attempt gets no reply, and then the cluster has no leader',
+  situations: [inOrder('the write was executed before S1 crashed', successFor('C1', write('x', 1)), crashes('S1'))],
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -628,12 +755,15 @@ const leaderCrashesAfterCommit: Scenario = {
   ],
 };
 
-test('does not report failure when an earlier attempt got no reply', () =>
-  simulate({ scenario: leaderCrashesAfterCommit, checkers: clientCheckers, seeds: 3 }));
+test('does not report failure when an earlier attempt got no reply', async () => {
+  await simulate({ scenario: leaderCrashesAfterCommit, checkers: clientCheckers, seeds: 3 });
+  await simulate({ scenario: resultLostThenRejected, checkers: clientCheckers, seeds: 1 });
+});
 
 const allRepliesLost = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `a ${operation.type} is submitted, and all replies are lost`,
+  situations: [inOrder('the result was lost', successFor('C1', operation), undelivered('C1'))],
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -649,6 +779,7 @@ const allRepliesLost = (operation: KvOperation): Scenario => ({
 const neverArrives = (operation: KvOperation): Scenario => ({
   ...threeServers,
   name: `a ${operation.type} reaches no server`,
+  situations: [inOrder('C1 began the operation before C2 read', begins('C1', operation), successFor('C2', read('x')))],
   script: [
     ...startWithBothClients,
     partition([serverIds], { C1: [] }),
@@ -664,6 +795,7 @@ const neverArrives = (operation: KvOperation): Scenario => ({
 test('reports an operation as unknown when no reply arrives', async () => {
   for (const scenario of [allRepliesLost(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
     await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
+  await simulate({ scenario: resultLostThenSilence, checkers: clientCheckers, seeds: 1 });
 });
 
 // Progress.
@@ -768,6 +900,12 @@ test('makes progress with a majority and catches up after a partition', async ()
     seeds: 2,
   });
   await simulate({ scenario: staleLeaderHint, checkers: clientCheckers, seeds: 1 });
+  // The runs above lose S1, which a client may never ask.
+  await simulateAll({
+    scenarios: [failover('S2', 'S3', 'S1'), failover('S3', 'S4', 'S2'), failover('S5', 'S1', 'S3')],
+    checkers: clientCheckers,
+    seeds: 1,
+  });
 });
 
 // Combined faults.

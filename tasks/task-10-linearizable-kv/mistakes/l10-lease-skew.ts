@@ -1,33 +1,33 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const CLOCK_DRIFT_TEST = 'serves no read when another server may lead, however fast the clocks run';
-
 /** Longer than any lease. A leader that no majority has acknowledged for this long can't be relying on one. */
 const LEASE_MS_MAX = 400;
 
-/** Whether a recently acknowledged leader served a read immediately, without putting it in the log. */
+/** Whether a replaced but recently acknowledged leader served a read immediately, without putting it in the log. */
 const servesReadFromLease = ({ clients }: Evidence): boolean =>
   clients.reads.some(
-    ({ test, isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
-      test === CLOCK_DRIFT_TEST && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LEASE_MS_MAX,
+    ({ wasReplaced, isLogged, isAtOnce, wasLeader, confirmedMsAgo }) =>
+      wasReplaced && !isLogged && isAtOnce && wasLeader && confirmedMsAgo <= LEASE_MS_MAX,
   );
 
 export const mistake: Mistake = {
   id: 'L10-LEASE-SKEW',
-  title: 'the lease is still valid when the other servers can already elect a new leader',
+  title: 'a new leader can be elected during the lease: it ends too late, or admitsVote doesn’t protect it',
   symptom:
     'After a majority confirms it, the leader serves reads locally until its lease expires. Before that, a new ' +
     'leader is elected and commits a write. For a few milliseconds, the old leader serves stale reads.',
   why:
     'By the leader’s own clock, the lease has not expired. But the followers measure their election timeouts ' +
-    'with their own clocks. Their timers also started before their replies reached the leader.',
+    'with their own clocks. Their timers also started before their replies reached the leader. And unless ' +
+    'admitsVote stops it, a follower votes for any candidate whose own timer has expired.',
   fix:
     'Start the lease when you send the heartbeats. Its length is the minimum election timeout divided by ' +
     'clockDriftMax. A server must reject RequestVote for the minimum election timeout after it starts or hears ' +
     'from a leader. After the lease expires, a read needs a new round of heartbeats.',
   hints: [
     'A follower’s election timeout runs on its own clock, from when it received your message. Suppose your ' +
-      'lease runs on your clock, from when you received the reply. Which ends first if your clock is slow?',
+      'lease runs on your clock, from when you received the reply. Which ends first if your clock is slow? ' +
+      'And what keeps that follower from voting for another server in the meantime?',
     'A lease begins when the heartbeats are sent, not when they are acknowledged. It lasts the minimum election timeout divided by the bound on clock drift. Voters must disregard RequestVotes within a minimum election timeout of hearing from a leader (thesis §6.4.1, §4.2.3).',
     'Read ctx.now() before you send the first message of the round, and add electionTimeoutMsMin / ' +
       'clockDriftMax. At each read, compare that expiry time with ctx.now(). In admitsVote, return false while ' +
@@ -35,7 +35,7 @@ export const mistake: Mistake = {
   ],
   source: 'Thesis §4.2.3, §6.4.1',
   step: 5,
-  affects: ['onRequest'],
+  affects: ['onRequest', 'admitsVote'],
   signals: [
     {
       kind: 'trace',

@@ -25,6 +25,7 @@ import { applyResultChecker } from './result.ts';
 import { replyShape } from './reply-shape.ts';
 import { roles } from './roles.ts';
 import { linearizability } from '../../../harness/checkers/linearizability/fold.ts';
+import { serverLinearizability } from './server-linearizability.ts';
 import { snapshotCoverage } from './snapshot.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 import { termDurability } from './term-durability.ts';
@@ -65,7 +66,12 @@ const invariants = {
 } as const satisfies Record<string, Checker>;
 
 /** Checkers of client-visible behaviour, for clusters with client nodes. */
-const clientCheckers = { DEFINITE: definiteErrors, OUTCOME: clientOutcomes, LIN: linearizability() };
+const clientCheckers = {
+  DEFINITE: definiteErrors,
+  OUTCOME: clientOutcomes,
+  LIN: linearizability(),
+  'SERVER-LIN': serverLinearizability,
+};
 
 /** All Raft checkers. The server invariants are wrapped to ignore client nodes. */
 export const raftCheckers: Readonly<Record<keyof typeof invariants | keyof typeof clientCheckers, Checker>> = {

@@ -100,12 +100,20 @@ describe('client operations', () => {
 describe('served reads', () => {
   const readOk: KvReply = { type: 'read_ok', value: 1 };
 
+  test('records that a later leader had been elected', () => {
+    const elected = step(20, 'S2', { kind: 'durable' }, { role: 'leader', currentTerm: 3 });
+    expect(observe(elected, receivesRequest(50, read()), replies(50, read(), readOk)).reads).toMatchObject([
+      { wasLeader: true, wasReplaced: true },
+    ]);
+  });
+
   test('records a read served immediately from memory', () => {
     expect(observe(...heartbeatRound(5, 10), receivesRequest(50, read()), replies(50, read(), readOk)).reads).toEqual([
       {
         test: 'a test',
         node: 'S1',
         wasLeader: true,
+        wasReplaced: false,
         isLogged: false,
         isAtOnce: true,
         isConfirmed: false,

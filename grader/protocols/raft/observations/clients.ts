@@ -50,6 +50,8 @@ export interface Attempt {
 
 export interface ServedRead extends ObservationSite {
   readonly wasLeader: boolean;
+  /** Whether a leader of a later term had been elected. */
+  readonly wasReplaced: boolean;
   /** Whether the read was appended to any server's log. */
   readonly isLogged: boolean;
   /** Whether the server replied in the step that received the request. */
@@ -94,6 +96,7 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
   readonly #lastArrivals = new Map<NodeId, PendingRequest>();
   readonly #loggedReads = new Set<string>();
   #confirmations = new Confirmations(0);
+  #latestLeaderTerm = 0;
 
   read(event: TypedEvent<RaftTypes>): void {
     const emission = emissionOf(event);
@@ -145,6 +148,7 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
   #readServerStep(step: StepEvent<RaftTypes>): void {
     const { node, event, before, after, changed } = step;
     this.#states.set(node, after);
+    if (after.role === 'leader') this.#latestLeaderTerm = Math.max(this.#latestLeaderTerm, after.currentTerm);
     this.#lastArrivals.delete(node);
     if (changed.includes('log')) this.#readLog(after);
     if (event.kind === 'reply') this.#confirmations.recordReply(node, event.from, event.request, event.reply, after);
@@ -197,6 +201,7 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
       this.reads.push({
         ...this.at(node),
         wasLeader: this.#states.get(node)?.role === 'leader',
+        wasReplaced: (this.#states.get(node)?.currentTerm ?? 0) < this.#latestLeaderTerm,
         isLogged: this.#loggedReads.has(requestIdOf(request)),
         isAtOnce: this.#lastArrivals.get(node) === served,
         isConfirmed: confirmedMs >= served.arrivedMs,

@@ -1,0 +1,316 @@
+import {
+  allHoldEntry1,
+  connect,
+  crash,
+  hold,
+  inOrder,
+  logOf,
+  note,
+  release,
+  restart,
+  simulateAll,
+  stepsWithin,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
+import {
+  becomes,
+  commits,
+  crashes,
+  receives,
+  replyTo,
+  sends,
+  successFor,
+  undelivered,
+  waitFor,
+  type ObservedRun,
+  type Situation,
+  type Steps,
+} from './events.ts';
+import { checkers, LEASE_EXPIRY_MS, takeOver } from './fuzz.ts';
+import { read, write } from './rows.ts';
+
+// A server must be correct with any client, and a stale read may be possible for only a few milliseconds. So these
+// scenarios hand each request directly to a server, and the solution's own client takes no part. C2 writes, and C1 and
+// C3 read.
+
+const { elect } = stepsWithin(20_000);
+
+const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
+const clientIds: readonly NodeId[] = ['C1', 'C2', 'C3'];
+
+/** How long a scenario waits for a server, which may never reply without a majority. */
+const REPLY_MS = 600;
+/** The network's delay is fixed, and disks take no time. */
+const ROUND_TRIP_MS = 2;
+const ELECTION_RETRY_MS = 6;
+
+const readX = read('x');
+const newWrite = write('x', 1);
+
+export const simulateDirectly = (...scenarios: readonly Scenario[]): Promise<void> =>
+  simulateAll({ scenarios, checkers: [...checkers, 'SERVER-LIN'], seeds: 1 });
+
+/** S1 leads term 2. The client nodes are paused, so that they get no replies to requests that they didn't send. */
+const ledByS1 = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 'name'> => ({
+  ...allHoldEntry1(servers),
+  clients: clientIds.length,
+  network: { delayMsMin: 1, delayMsMax: 1 },
+  disk: { writeMsMin: 0, writeMsMax: 0 },
+  script: [...clientIds.map((node): ScriptStep => ({ do: 'pause', node })), wait(LEASE_EXPIRY_MS), ...elect('S1', 2)],
+});
+
+function request(run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): ScriptStep {
+  const seq = run.servers.flatMap((id) => run.events.filter(receives(id, client))).length + 1;
+  const message: KvRequest = { ...operation, clientId: client, seq };
+  return { do: 'inject', from: client, to: server, message };
+}
+
+const call = (run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): Steps =>
+  waitFor(run, replyTo(client), REPLY_MS, request(run, client, server, operation));
+
+/** Writes at a server that has just won its election, and leaves time for the reply and another client's request. */
+function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Steps {
+  // A leader may refuse requests until it has committed its no-op.
+  yield* waitFor(run, commits(server), REPLY_MS);
+  yield* call(run, 'C2', server, operation);
+  yield wait(ROUND_TRIP_MS);
+}
+
+/** Sets x to 0 on every server, and lets any lease expire that this has earned. */
+function* initialize(run: ObservedRun): Steps {
+  yield* writeAt(run, 'S1', write('x', 0));
+  yield wait(LEASE_EXPIRY_MS);
+}
+
+/** S3 starts elections until it wins, which is as soon as the solution's voters allow it. Then it sets x to 1. */
+function* replaceLeader(run: ObservedRun, beforeElection?: () => ScriptStep): Steps {
+  const endMs = run.now() + REPLY_MS;
+  while (run.state('S3')?.['role'] !== 'leader' && run.now() < endMs) {
+    if (beforeElection) yield beforeElection();
+    yield* waitFor(run, becomes('S3', 'leader'), ELECTION_RETRY_MS, { do: 'timeout', node: 'S3', timer: 'election' });
+  }
+  yield* writeAt(run, 'S3', newWrite);
+}
+
+/** The second read catches a server that trusts the round that the first has only started. */
+function* readTwice(run: ObservedRun, server: NodeId): Steps {
+  yield request(run, 'C3', server, readX);
+  yield* call(run, 'C1', server, readX);
+}
+
+const isolateS1 = connect(['S1'], ['S2', 'S3']);
+const separateS1FromS3 = connect(['S1', 'S2'], ['S2', 'S3']);
+
+/** S3's log stays current, but no lease can rest on its replies. It may therefore start an election at any time. */
+const muteS3: ScriptStep = { do: 'cut', links: [['S3', 'S1']] };
+
+const arrivesAfterWrite = (server: NodeId, operation: KvOperation = readX): Situation =>
+  inOrder(
+    `the write ended before the ${operation.type} reached ${server}`,
+    successFor('C2', newWrite),
+    receives(server, 'C1', operation),
+  );
+
+// Partitions.
+
+export const requestInMinority = (server: NodeId, operation: KvOperation): Scenario => ({
+  ...ledByS1([...serverIds, 'S4', 'S5']),
+  name: `the leader and S2 are partitioned from three servers, which commit a write; ${server} gets a ${operation.type}`,
+  situations: [arrivesAfterWrite(server, operation)],
+  *reactions(run) {
+    yield* initialize(run);
+    yield connect(['S1', 'S2'], ['S3', 'S4', 'S5']);
+    yield wait(2 * LEASE_EXPIRY_MS);
+    yield* replaceLeader(run);
+    yield* call(run, 'C1', server, operation);
+    yield* call(run, 'C2', 'S3', readX);
+  },
+});
+
+// Confirmations.
+
+/** S1 gets a read and contacts S2, whose replies are held back. Afterwards, only those replies can reach S1. */
+function* holdConfirmation(run: ObservedRun): Steps {
+  yield muteS3;
+  yield* hold(['S2'], ['S1']);
+  yield* waitFor(run, sends('S1'), REPLY_MS, request(run, 'C3', 'S1', readX));
+  yield wait(ROUND_TRIP_MS);
+  yield {
+    do: 'cut',
+    links: [
+      ['S1', 'S2'],
+      ['S1', 'S3'],
+      ['S3', 'S1'],
+    ],
+  };
+}
+
+export const outdatedConfirmation = (readsBefore: number): Scenario => ({
+  ...ledByS1(),
+  name: `S2 confirms the leader for read ${readsBefore + 1}; its reply arrives after a new leader’s write and another read`,
+  situations: [
+    inOrder(
+      'S2 replied before the write, which ended before the next read reached S1',
+      receives('S1', 'C3'),
+      receives('S2', 'S1'),
+      undelivered('S1'),
+      successFor('C2', newWrite),
+      receives('S1', 'C1'),
+    ),
+  ],
+  *reactions(run) {
+    yield* initialize(run);
+    for (let i = 0; i < readsBefore; i++) yield* call(run, 'C3', 'S1', readX);
+    yield* holdConfirmation(run);
+    yield* replaceLeader(run);
+    yield* waitFor(run, replyTo('C1'), REPLY_MS, request(run, 'C1', 'S1', readX), release);
+  },
+});
+
+/** S1 stays cut off from the new leader, whose messages would bring its state machine up to date. */
+export const rejectedConfirmation: Scenario = {
+  ...ledByS1(),
+  name: 'a replaced leader gets two reads, and S2 rejects its messages with a higher term',
+  situations: [
+    inOrder(
+      'the write ended before the read reached S1, and only then did S1 step down',
+      successFor('C2', newWrite),
+      receives('S1', 'C1'),
+      becomes('S1', 'follower'),
+    ),
+  ],
+  *reactions(run) {
+    yield* initialize(run);
+    yield isolateS1;
+    yield wait(LEASE_EXPIRY_MS);
+    yield* replaceLeader(run);
+    yield note('S1 reaches S2 again, but not S3');
+    yield separateS1FromS3;
+    yield* readTwice(run, 'S1');
+  },
+};
+
+/** A round that S1 starts as a follower would overwrite S2's entry with S1's own. */
+export const deposedDuringRound: Scenario = {
+  ...ledByS1(),
+  name: 'a replaced leader has an uncommitted entry, and steps down while two reads are pending',
+  situations: [
+    inOrder(
+      'S1 stepped down after both reads had arrived',
+      becomes('S3', 'leader'),
+      receives('S1', 'C3'),
+      receives('S1', 'C1'),
+      becomes('S1', 'follower'),
+    ),
+  ],
+  *reactions(run) {
+    yield* initialize(run);
+    yield isolateS1;
+    yield request(run, 'C2', 'S1', newWrite);
+    yield* takeOver('S3');
+    yield separateS1FromS3;
+    yield* readTwice(run, 'S1');
+    yield wait(LEASE_EXPIRY_MS);
+  },
+};
+
+export const readsAfterRestart: Scenario = {
+  ...ledByS1(),
+  // The state machine lags just as the indices reach two digits, which catches indices compared as strings.
+  start: Object.fromEntries(serverIds.map((id) => [id, { currentTerm: 1, log: logOf(1, 1, 1, 1, 1, 1) }])),
+  name: 'all servers restart; the new leader gets one read before its first commit, and one right after it',
+  situations: [
+    inOrder(
+      'after the write and the restart, S1 got a read before and after its first commit',
+      successFor('C2', newWrite),
+      crashes('S1'),
+      receives('S1', 'C3'),
+      commits('S1'),
+      receives('S1', 'C1'),
+    ),
+  ],
+  *reactions(run) {
+    yield* initialize(run);
+    yield* call(run, 'C2', 'S1', newWrite);
+    yield* serverIds.map(crash);
+    yield* serverIds.map(restart);
+    yield wait(LEASE_EXPIRY_MS);
+    yield { do: 'slow-machine', node: 'S1', byMs: 20 };
+    yield* elect('S1', 3);
+    yield* waitFor(run, commits('S1'), REPLY_MS, request(run, 'C3', 'S1', readX));
+    yield* call(run, 'C1', 'S1', readX);
+  },
+};
+
+// Leases.
+
+/** These rates stay within the permitted bound. */
+export const slowLeaderClockRates = { S1: 0.8, S2: 1.2, S3: 1.2 } as const;
+
+/** The minimum election timeout on S1's slow clock: a lease that ignores clock drift lasts this long. */
+const UNSAFE_LEASE_MS = 150 / slowLeaderClockRates.S1;
+
+const readsWithinUnsafeLease: Situation = {
+  text: 'S1 got its last read within an election timeout of its first',
+  isReached: (events) =>
+    (events.findLast(receives('S1', 'C1'))?.at ?? Infinity) <
+    (events.find(receives('S1', 'C3'))?.at ?? 0) + UNSAFE_LEASE_MS,
+};
+
+/** In `replace`, S1 gets a read, which may earn it a lease, and S3 replaces it. S1 gets further reads right afterwards. */
+const leaseScenario = (name: string, replace: (run: ObservedRun) => Steps): Scenario => ({
+  ...ledByS1(),
+  clockRates: slowLeaderClockRates,
+  name,
+  situations: [arrivesAfterWrite('S1'), readsWithinUnsafeLease],
+  *reactions(run) {
+    yield* initialize(run);
+    yield* replace(run);
+    yield* readTwice(run, 'S1');
+  },
+});
+
+function* confirmThenIsolate(run: ObservedRun): Steps {
+  yield muteS3;
+  yield* call(run, 'C3', 'S1', readX);
+  // A solution may renew its lease in the background.
+  yield wait(ROUND_TRIP_MS);
+  yield isolateS1;
+}
+
+export const leaseScenarios: readonly Scenario[] = [
+  leaseScenario('S2 confirms a leader with a slow clock; S3 takes over as soon as S2 grants its vote', function* (run) {
+    yield* confirmThenIsolate(run);
+    yield* replaceLeader(run);
+  }),
+  leaseScenario(
+    'S2’s confirmation reaches the leader late; S3 takes over as soon as S2 grants its vote',
+    function* (run) {
+      yield* holdConfirmation(run);
+      // Longer than a takeover, and shorter than the time between two heartbeats.
+      yield wait(40);
+      yield release;
+      yield* replaceLeader(run);
+    },
+  ),
+  leaseScenario('S2 confirms the leader and restarts; S3 takes over as soon as S2 grants its vote', function* (run) {
+    yield* confirmThenIsolate(run);
+    yield crash('S2');
+    yield restart('S2');
+    yield* replaceLeader(run);
+  }),
+  leaseScenario('a partitioned leader keeps getting reads while S3 takes over', function* (run) {
+    yield* confirmThenIsolate(run);
+    yield* replaceLeader(run, () => request(run, 'C3', 'S1', readX));
+  }),
+  leaseScenario('S2 confirms the leader; S3 asks that leader for its vote, and takes over', function* (run) {
+    yield* confirmThenIsolate(run);
+    yield { do: 'cut', links: [['S1', 'S2']] };
+    yield* waitFor(run, becomes('S3', 'leader'), ELECTION_RETRY_MS, { do: 'timeout', node: 'S3', timer: 'election' });
+    yield isolateS1;
+    yield* replaceLeader(run);
+  }),
+];

@@ -1,0 +1,293 @@
+import {
+  allHoldEntry1,
+  connect,
+  crash,
+  heal,
+  hold,
+  inOrder,
+  note,
+  raftRules,
+  release,
+  restart,
+  stepsWithin,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { KvOperation, NodeId } from '#tasks/task-10-linearizable-kv';
+import {
+  appendsUpdate,
+  becomes,
+  begins,
+  commits,
+  crashes,
+  finishes,
+  receivesReply,
+  sends,
+  successFor,
+  undelivered,
+  waitFor,
+  type EventTest,
+  type ObservedRun,
+  type Steps,
+} from './events.ts';
+import { LEASE_EXPIRY_MS, takeOver } from './fuzz.ts';
+import { cas, read, write } from './rows.ts';
+
+// Each fault in these scenarios follows an event of C1's operation, so it strikes at the same point whichever server
+// the client asks first, and whatever its timeouts.
+
+const { elect } = stepsWithin(20_000);
+
+const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
+
+/** How long a scenario waits for a client. */
+const CLIENT_MS = 120_000;
+/** A client that tries one server per operation needs several operations to find the leader. */
+const OPERATIONS_MAX = 5;
+
+const ledByS1: Omit<Scenario, 'name'> = {
+  ...allHoldEntry1(serverIds),
+  clients: 2,
+  network: { delayMsMin: 2, delayMsMax: 2 },
+  script: [wait(LEASE_EXPIRY_MS), ...elect('S1', 2)],
+};
+
+const dropRepliesToC1: ScriptStep = { do: 'cut', links: serverIds.map((server) => [server, 'C1'] as const) };
+
+/** Submits the operation and waits for the event. Submits it again if the client gives up before that. */
+function* submitUntil(run: ObservedRun, client: NodeId, message: KvOperation, isAwaited: EventTest): Steps {
+  const start = run.events.length;
+  const isOver: EventTest = (event) => isAwaited(event) || finishes(client)(event);
+  for (let i = 0; i < OPERATIONS_MAX && run.isFree(client) && !run.events.slice(start).some(isAwaited); i++)
+    yield* waitFor(run, isOver, CLIENT_MS, { do: 'ask', node: client, message });
+}
+
+function* finish(run: ObservedRun, client: NodeId): Steps {
+  if (!run.isFree(client)) yield* waitFor(run, finishes(client), CLIENT_MS);
+}
+
+function* complete(run: ObservedRun, client: NodeId, operation: KvOperation): Steps {
+  yield* submitUntil(run, client, operation, successFor(client, operation));
+  yield* finish(run, client);
+}
+
+/** Sets x to 0. Then C1's operation is executed, and its reply is lost. */
+function* loseResult(run: ObservedRun, operation: KvOperation): Steps {
+  yield* complete(run, 'C1', write('x', 0));
+  yield* submitUntil(run, 'C1', operation, successFor('C1', operation));
+  yield* waitFor(run, undelivered('C1'), CLIENT_MS, dropRepliesToC1);
+}
+
+/** Sets x to 0. Then S1 appends C1's operation, and steps down before it learns that S3 has it too. */
+function* deposeAfterAppend(run: ObservedRun, operation: KvOperation): Steps {
+  yield* complete(run, 'C1', write('x', 0));
+  yield* submitUntil(run, 'C1', operation, appendsUpdate('S1'));
+  yield* waitFor(run, appendsUpdate('S3'), LEASE_EXPIRY_MS, {
+    do: 'cut',
+    links: [
+      ['S1', 'S2'],
+      ['S3', 'S1'],
+    ],
+  });
+  yield note('S2 lacks the entry, so its election only makes S1 step down');
+  yield { do: 'timeout', node: 'S2', timer: 'election' };
+  yield* waitFor(run, becomes('S1', 'follower'), LEASE_EXPIRY_MS, { do: 'cut', links: [['S3', 'S1']] });
+  yield heal;
+}
+
+/** If S3 has disregarded S2's election, its first term is one in which S2 has already voted. */
+const electS3: readonly ScriptStep[] = [...takeOver('S3'), ...takeOver('S3')];
+
+export const deposedThenLeaderless: Scenario = {
+  ...ledByS1,
+  name: 'the leader steps down right after it appends a write; the next leader commits it once the client has given up',
+  situations: [
+    inOrder(
+      'S1 stepped down with the write in its log, and C1 got a reply before S3 took over',
+      appendsUpdate('S1'),
+      becomes('S1', 'follower'),
+      receivesReply('C1'),
+      becomes('S3', 'leader'),
+      commits('S3'),
+    ),
+  ],
+  *reactions(run) {
+    yield* deposeAfterAppend(run, write('x', 1));
+    yield* finish(run, 'C1');
+    yield* electS3;
+  },
+};
+
+export const deposedThenRetried: Scenario = {
+  ...ledByS1,
+  name: 'the leader steps down right after it appends a cas; the next leader commits it before the client retries',
+  situations: [
+    inOrder(
+      'S1 stepped down with the cas in its log, and S3 committed it before C1 finished',
+      appendsUpdate('S1'),
+      becomes('S1', 'follower'),
+      becomes('S3', 'leader'),
+      commits('S3'),
+      finishes('C1'),
+    ),
+  ],
+  *reactions(run) {
+    yield* deposeAfterAppend(run, cas('x', 0, 1));
+    yield* waitFor(run, receivesReply('C1'), LEASE_EXPIRY_MS);
+    yield { do: 'pause', node: 'C1' };
+    yield* electS3;
+    yield { do: 'resume', node: 'C1' };
+    yield* finish(run, 'C1');
+  },
+};
+
+export const overwrittenBeforeRetry = (operation: KvOperation): Scenario => ({
+  ...ledByS1,
+  name: `the result of a ${operation.type} is lost, and its client is paused while another client reads and writes`,
+  situations: [
+    inOrder(
+      'C2 overwrote the value between the lost result and the retry, and then read it',
+      successFor('C1', operation),
+      undelivered('C1'),
+      successFor('C2', write('x', 2)),
+      sends('C1'),
+      finishes('C1'),
+      successFor('C2', read('x')),
+    ),
+  ],
+  *reactions(run) {
+    yield* loseResult(run, operation);
+    yield { do: 'pause', node: 'C1' };
+    yield heal;
+    yield* complete(run, 'C2', read('x'));
+    yield* complete(run, 'C2', write('x', 2));
+    yield { do: 'resume', node: 'C1' };
+    yield* finish(run, 'C1');
+    yield* complete(run, 'C2', read('x'));
+  },
+});
+
+export const duplicatedResult: Scenario = {
+  ...ledByS1,
+  name: 'a copy of the reply to an earlier read arrives just after the client has started its next read',
+  situations: [
+    inOrder(
+      'the write ended between the two reads of C1',
+      successFor('C1', read('x')),
+      successFor('C2', write('x', 1)),
+      finishes('C2'),
+      begins('C1'),
+      receivesReply('C1'),
+    ),
+  ],
+  *reactions(run) {
+    yield* complete(run, 'C1', write('x', 0));
+    for (const from of serverIds) yield { do: 'hold', from, to: 'C1', duplicates: true };
+    yield* complete(run, 'C1', read('x'));
+    yield* complete(run, 'C2', write('x', 1));
+    yield { do: 'ask', node: 'C1', message: read('x') };
+    yield release;
+    yield* finish(run, 'C1');
+  },
+};
+
+/** Catches a client that awaits after a reply, and so completes its operation once per reply. */
+export const twoResultsAtOnce: Scenario = {
+  ...ledByS1,
+  name: 'the results of two attempts reach a client with a slow disk at once, and it starts its next operation',
+  situations: [
+    inOrder(
+      'two attempts succeeded before C1 finished',
+      successFor('C1', write('x', 1)),
+      successFor('C1', write('x', 1)),
+      finishes('C1'),
+      begins('C1', read('x')),
+    ),
+  ],
+  *reactions(run) {
+    yield* hold(serverIds, ['C1']);
+    yield* submitUntil(run, 'C1', write('x', 1), successFor('C1'));
+    if (!run.isFree('C1')) yield* waitFor(run, (event) => successFor('C1')(event) || finishes('C1')(event), CLIENT_MS);
+    yield { do: 'slow-disk', node: 'C1', byMs: 20 };
+    yield release;
+    yield* finish(run, 'C1');
+    yield* complete(run, 'C1', read('x'));
+    yield wait(100);
+  },
+};
+
+export const resultLostThenRejected: Scenario = {
+  ...ledByS1,
+  name: 'the result of a write is lost; all servers restart, and reject the retries',
+  situations: [
+    inOrder(
+      'C1 got a reply after its result was lost and the leader had crashed',
+      successFor('C1', write('x', 1)),
+      undelivered('C1'),
+      crashes('S1'),
+      receivesReply('C1'),
+    ),
+  ],
+  *reactions(run) {
+    yield* loseResult(run, write('x', 1));
+    yield* serverIds.map(crash);
+    yield* serverIds.map(restart);
+    yield heal;
+    yield* finish(run, 'C1');
+  },
+};
+
+export const resultLostThenSilence: Scenario = {
+  ...ledByS1,
+  name: 'all replies to a write are lost, and the servers crash once it is executed',
+  situations: [
+    inOrder('the write was executed before the servers crashed', successFor('C1', write('x', 1)), crashes('S1')),
+  ],
+  *reactions(run) {
+    yield* complete(run, 'C1', write('x', 0));
+    yield dropRepliesToC1;
+    yield* submitUntil(run, 'C1', write('x', 1), successFor('C1', write('x', 1)));
+    yield* serverIds.map(crash);
+    yield* finish(run, 'C1');
+  },
+};
+
+/** Far more operations than the few in which a client must find the leader. */
+const FAILOVER_OPERATIONS = 15;
+
+/** `follower` keeps hinting at `oldLeader`, which never replies. Only finished operations count, so a slow client passes. */
+export function failover(oldLeader: NodeId, follower: NodeId, newLeader: NodeId): Scenario {
+  const servers = [...serverIds, 'S4', 'S5'];
+  const majority = servers.filter((id) => id !== oldLeader && id !== follower);
+  return {
+    ...ledByS1,
+    ...allHoldEntry1(servers),
+    name: `the leader ${oldLeader} crashes, and ${follower} is cut off from the new leader ${newLeader}`,
+    script: [wait(LEASE_EXPIRY_MS), ...elect(oldLeader, 2)],
+    situations: [
+      inOrder('C1 wrote under both leaders', successFor('C1'), crashes(oldLeader), successFor('C1', write('x', 1))),
+    ],
+    *reactions(run) {
+      yield* complete(run, 'C1', write('x', 0));
+      yield wait(LEASE_EXPIRY_MS);
+      yield crash(oldLeader);
+      yield connect(majority);
+      yield wait(LEASE_EXPIRY_MS);
+      yield* elect(newLeader, 3);
+      for (let i = 0; i < FAILOVER_OPERATIONS; i++) {
+        yield { do: 'ask', node: 'C1', message: write('x', 1) };
+        yield* finish(run, 'C1');
+        if (!run.isFree('C1') || run.events.some(successFor('C1', write('x', 1)))) return;
+      }
+      yield {
+        do: 'fail',
+        rule: raftRules.clientRetries,
+        summary: `C1 must find the new leader, so that ${newLeader} applies one of its writes`,
+        got: `${FAILOVER_OPERATIONS} operations without a result`,
+        expected: 'a result within a few operations',
+        nodes: ['C1', newLeader],
+      };
+    },
+  };
+}
