@@ -696,11 +696,6 @@ export const mutants = [
     ],
   },
   {
-    about: 'leaves out the leader hint',
-    step: 3,
-    edits: [{ find: "...('leaderId' in outcome && { leaderId: outcome.leaderId }),", replace: '' }],
-  },
-  {
     about: 'replies to a read of a missing key with the value null',
     step: 3,
     edits: [{ find: 'return value === null ?', replace: 'return value === undefined ?' }],

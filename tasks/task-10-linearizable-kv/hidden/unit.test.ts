@@ -306,6 +306,16 @@ test('specifies read, write and cas on a single register', async () => {
         cas('x', withProtoField({ a: 2 }), 1),
       ),
       successRow('a write to the key __proto__', 1, write('__proto__', 2), 2, 'write_ok'),
+      failedCasRow(
+        'a cas that finds a field named __proto__ in place of another',
+        withProtoField({}),
+        cas('x', { a: {}, b: 1 }, 1),
+      ),
+      failedCasRow(
+        'a cas that expects a field named __proto__ in place of another',
+        { a: {}, b: 1 },
+        cas('x', withProtoField({}), 1),
+      ),
     ],
   });
   await sample(anyOperation, 80);

@@ -35,7 +35,6 @@ export const mistake: Mistake = {
   ],
   source: 'Thesis §4.2.3, §6.4.1',
   step: 5,
-  affects: ['onRequest', 'admitsVote'],
   signals: [
     {
       kind: 'trace',
