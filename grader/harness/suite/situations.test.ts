@@ -3,6 +3,7 @@ import { bindTo } from '../../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
 import type { Situation } from '../cluster/scenario.ts';
+import type { TraceEvent } from '../trace/events.ts';
 import type { TestLine } from './outcome.ts';
 import { crash, wait } from './script.ts';
 import { inOrder } from './situations.ts';
@@ -48,10 +49,22 @@ test('evaluates no situation for other files', async () => {
 test('inOrder needs a separate event for each milestone, in the given order', () => {
   const { events } = new TraceBuilder({ S1: {}, S2: {} }).step('S1', { commitIndex: 1 }).step('S2', { commitIndex: 1 });
   const commitInOrder = (...nodes: readonly string[]): boolean =>
-    inOrder('commits', ...nodes.map((node) => ({ node, field: 'commitIndex', is: 1 }))).isReached(events);
+    inOrder('commits', ...nodes.map((node) => ({ node, after: { commitIndex: 1 } }))).isReached(events);
   expect([commitInOrder('S1', 'S2'), commitInOrder('S2', 'S1'), commitInOrder('S1', 'S1')]).toEqual([
     true,
     false,
     false,
   ]);
+});
+
+test('isWriting holds from the start of a node’s write until it ends or is lost', () => {
+  const begun: TraceEvent = { kind: 'leave', at: 0, node: 'S1', departure: { kind: 'persist' } };
+  const written: TraceEvent = { kind: 'written', at: 0, node: 'S1', disk: {} };
+  const lost: TraceEvent = { kind: 'crash', at: 0, node: 'S1', unsent: 0, disk: {} };
+  const paused: TraceEvent = { kind: 'pause', at: 0, node: 'S1' };
+  const { isReached } = inOrder('paused during a write', { kind: 'pause', isWriting: true });
+  expect(isReached([begun, paused])).toBe(true);
+  expect(isReached([begun, written, paused])).toBe(false);
+  expect(isReached([begun, lost, paused])).toBe(false);
+  expect(isReached([{ ...begun, node: 'S2' }, paused])).toBe(false);
 });

@@ -4,6 +4,7 @@ import {
   figure7Peers,
   figure7Start,
   idleRuns,
+  inOrder,
   logOf,
   note,
   overtakenByTerm,
@@ -116,6 +117,13 @@ test('does not count entries appended after the request was sent', () =>
     scenario: {
       ...allHoldEntry1(['S1', 'S2', 'S3']),
       name: 'a new command arrives while the reply for the previous one is in flight',
+      situations: [
+        inOrder('S1 counted entry 2 after it had appended entry 3', {
+          node: 'S1',
+          before: { log: { length: 3 }, matchIndex: { S2: 1 } },
+          after: { matchIndex: { S2: 2 } },
+        }),
+      ],
       script: [
         connect(['S1', 'S2']),
         ...elect('S1', 2),
@@ -160,6 +168,13 @@ const rejectionBurst = (order: 'oldest-first' | 'newest-first'): Scenario => ({
   manualTimers: ['election'],
   start: { S1: { currentTerm: 1, log: logOf(1, 1, 1) }, S2: { currentTerm: 1, log: logOf(1, 1, 1) } },
   name: `S3's log is empty; all its rejections arrive at once, ${order}`,
+  situations: [
+    inOrder(
+      'several rejections were held back',
+      { what: 'held', from: 'S3', to: 'S1', message: 'AppendEntries reply' },
+      { what: 'held', from: 'S3', to: 'S1', message: 'AppendEntries reply' },
+    ),
+  ],
   script: [
     { do: 'hold', from: 'S3', to: 'S1' },
     ...elect('S1', 2),
@@ -198,6 +213,13 @@ test('ignores a successful reply from its previous term as leader', () =>
     scenario: {
       ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
       name: 'a successful reply from term 2 arrives after S1 is re-elected in term 4',
+      situations: [
+        inOrder('S1 got a success of term 2 in term 4', {
+          node: 'S1',
+          event: { from: 'S2', reply: { term: 2, success: true } },
+          before: { currentTerm: 4 },
+        }),
+      ],
       script: [
         ...elect('S1', 2),
         wait(25),
@@ -258,6 +280,13 @@ const heartbeatOfTerm3: AppendEntries = {
 const deposedWhileWriting = (outcome: string, ending: readonly ScriptStep[]): Scenario => ({
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: `S1 is deposed while it writes a new entry to disk; ${outcome}`,
+  situations: [
+    inOrder('S1 heard of term 3 during its write', {
+      node: 'S1',
+      event: { from: 'S3', message: { term: 3 } },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     until(
@@ -335,6 +364,13 @@ const deposedByReply: Scenario = {
 const twoHigherTerms: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 has a slow disk; it sees term 3 in a reply, and term 4 right after that',
+  situations: [
+    inOrder(
+      'term 4 arrived while S1 wrote term 3',
+      { node: 'S1', event: { from: 'S2', reply: { term: 3 } } },
+      { node: 'S1', event: { message: { term: 4 } }, isWriting: true },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     wait(25),
@@ -356,6 +392,13 @@ const twoHigherTerms: Scenario = {
 const successBurst: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'several successful replies from S2 arrive at once, the newest first',
+  situations: [
+    inOrder(
+      'S2’s replies were held back until S1 had both entries',
+      { what: 'held', from: 'S2', to: 'S1' },
+      { node: 'S1', event: { kind: 'reply', from: 'S2' }, before: { log: { length: 3 }, matchIndex: { S2: 1 } } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     until(

@@ -4,6 +4,7 @@ import {
   figure7Peers,
   figure7Start,
   idleRuns,
+  inOrder,
   logOf,
   note,
   put,
@@ -73,6 +74,13 @@ test('repairs a log with missing, extra or conflicting entries', () =>
 const shorterMessageLast: Scenario = {
   ...threeServers,
   name: 'the shorter of two messages arrives last',
+  situations: [
+    inOrder(
+      'S2 got entry 2 alone after entries 2 and 3',
+      { node: 'S2', event: { message: { entries: { length: 2 } } } },
+      { node: 'S2', event: { message: { prevLogIndex: 1, entries: { length: 1 } } } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     wait(20),
@@ -98,6 +106,13 @@ const shorterMessageLast: Scenario = {
 const staleLeaderLast: Scenario = {
   ...threeServers,
   name: 'a message from the old leader arrives after messages from the new leader',
+  situations: [
+    inOrder('S2 got S1’s entry in term 3', {
+      node: 'S2',
+      event: { from: 'S1', message: { entries: { length: 1 } } },
+      before: { currentTerm: 3 },
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     wait(20),
@@ -133,6 +148,13 @@ const staleLeaderLast: Scenario = {
 const voteWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 receives a RequestVote while it writes entry 2 to disk',
+  situations: [
+    inOrder('the RequestVote arrived during S3’s write', {
+      node: 'S3',
+      event: { message: { type: 'RequestVote' } },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     wait(20),
@@ -163,6 +185,13 @@ const voteWhileWriting: Scenario = {
 const staleLeaderInQueue: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
   name: 'while S2 writes to disk, messages arrive from the new leader and then from the old leader',
+  situations: [
+    inOrder(
+      'both leaders’ messages arrived during S2’s write',
+      { node: 'S2', event: { from: 'S3', kind: 'message' }, isWriting: true },
+      { node: 'S2', event: { from: 'S1', kind: 'message' }, isWriting: true },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     wait(20),
@@ -205,6 +234,13 @@ const staleLeaderInQueue: Scenario = {
 const twoTermsAtOnce: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3', 'S4', 'S5']),
   name: 'S2 receives entry 2 from the leaders of terms 2 and 3 at the same time',
+  situations: [
+    inOrder(
+      'S3’s entry arrived during the write for S1’s',
+      { node: 'S2', event: { from: 'S1', message: { entries: { length: 1 } } } },
+      { node: 'S2', event: { from: 'S3', message: { entries: { length: 1 } } }, isWriting: true },
+    ),
+  ],
   script: [
     connect(['S1', 'S3', 'S4', 'S5']),
     ...elect('S1', 2),
@@ -420,6 +456,13 @@ const crashAfterHeartbeat: Scenario = {
 const higherTermWhileWriting: Scenario = {
   ...threeServers,
   name: 'S3 votes in term 3 while its disk write for a message from term 2 is pending',
+  situations: [
+    inOrder('the RequestVote arrived during S3’s write', {
+      node: 'S3',
+      event: { from: 'S2', message: { type: 'RequestVote' } },
+      isWriting: true,
+    }),
+  ],
   script: [
     connect(['S1', 'S2']),
     ...elect('S1', 2),

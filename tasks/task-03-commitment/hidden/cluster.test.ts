@@ -1,5 +1,6 @@
 import {
   idleRuns,
+  inOrder,
   logOf,
   raftRules,
   sample,
@@ -114,6 +115,13 @@ test('does not commit an older entry that a later leader replaces', async () => 
     scenario: {
       ...figure8,
       name: 'a later leader overwrites entry 2 (Raft Fig. 8d)',
+      situations: [
+        inOrder(
+          'S5’s entry 2 replaced S1’s on S3',
+          { node: 'S3', after: { log: { 1: { term: 2 } } } },
+          { node: 'S3', after: { log: { 1: { term: 3 } } } },
+        ),
+      ],
       script: [
         ...upToFigure8c,
         { do: 'note', text: 'Fig. 8(d): S5 is back, wins term 5, and overwrites entry 2' },
@@ -156,6 +164,9 @@ test('does not commit an entry that a leader crash could lose', async () => {
   await simulate({
     scenario: {
       name: 'the leader crashes before its own disk write finishes',
+      situations: [
+        inOrder('S1 crashed without entry 2 on its disk', { node: 'S1', kind: 'crash', disk: { log: { length: 1 } } }),
+      ],
       servers: 3,
       manualTimers: ['election'],
       start: Object.fromEntries(['S1', 'S2', 'S3'].map((id) => [id, { currentTerm: 1, log: logOf(1) }])),

@@ -2,6 +2,7 @@ import {
   allHoldEntry1,
   connect,
   idleRuns,
+  inOrder,
   note,
   raftRules,
   sample,
@@ -62,6 +63,13 @@ const replacedAtFollower: Scenario = {
 const replacedAtLeader: Scenario = {
   ...allHoldEntry1(threeServers),
   name: 'a leader is partitioned from the others and keeps accepting commands',
+  situations: [
+    inOrder(
+      'S1’s entry 3 was replaced',
+      { node: 'S1', after: { log: { 2: { term: 2 } } } },
+      { node: 'S1', after: { log: { 2: { term: 3 } } } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     ask('S1', set('x', 1)),
@@ -179,6 +187,14 @@ const isolatedWhileApplying: Scenario = {
 const isolatedWhileWriting: Scenario = {
   ...allHoldEntry1(threeServers),
   name: 'S2 has a slow disk; it learns of two commits in a row, and then is isolated',
+  situations: [
+    inOrder('S2 learned of the second commit during a write', {
+      node: 'S2',
+      after: { commitIndex: 3 },
+      before: { commitIndex: 2 },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     wait(20),

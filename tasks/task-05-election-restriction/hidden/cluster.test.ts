@@ -1,6 +1,7 @@
 import {
   connect,
   idleRuns,
+  inOrder,
   logOf,
   note,
   overtakenByTerm,
@@ -84,6 +85,13 @@ test('elects a leader when all logs are equal', async () => {
 const duplicatedVotes: Scenario = {
   ...clusterInTerm(fiveServers, 1),
   name: 'every message is duplicated',
+  situations: [
+    inOrder(
+      'S2 sent its vote twice',
+      { node: 'S2', departure: { to: 'S1', reply: { voteGranted: true } } },
+      { node: 'S2', departure: { to: 'S1', reply: { voteGranted: true } } },
+    ),
+  ],
   network: { duplication: 1, lateMsMax: 10 },
   script: [
     note('S1 hears S2 alone; S3 hears S4 and S5'),
@@ -104,6 +112,13 @@ const evenSplit: Scenario = {
 const staleVotes: Scenario = {
   ...clusterInTerm(fiveServers, 1),
   name: 'votes from an earlier term arrive late',
+  situations: [
+    inOrder(
+      'S2’s reply was held back before S5 won',
+      { what: 'held', from: 'S2', to: 'S1' },
+      { node: 'S5', after: { role: 'leader' } },
+    ),
+  ],
   script: [
     note('S1 starts an election in term 2 and asks S2 and S3; their answers are under way'),
     connect(['S1', 'S2', 'S3']),
@@ -130,6 +145,13 @@ const staleVotes: Scenario = {
 const requestToLoser: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a candidate loses, and then gets a RequestVote in the same term',
+  situations: [
+    inOrder(
+      'S1 got S3’s RequestVote after its AppendEntries',
+      { node: 'S1', event: { from: 'S3', message: { type: 'AppendEntries' } } },
+      { node: 'S1', event: { from: 'S3', message: { type: 'RequestVote' } } },
+    ),
+  ],
   script: [
     note('S3 wins a term with S2; what it sends to S1 is held back'),
     { do: 'hold', from: 'S3', to: 'S1' },
@@ -147,6 +169,13 @@ const requestToLoser: Scenario = {
 const requestToLeader: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'the leader gets a RequestVote for its own term',
+  situations: [
+    inOrder('S1 got the RequestVote as the leader', {
+      node: 'S1',
+      event: { from: 'S3', message: { type: 'RequestVote' } },
+      before: { role: 'leader' },
+    }),
+  ],
   script: [
     note('S1 and S3 stand for election; what S3 sends is held back'),
     { do: 'hold', from: 'S3', to: 'S1' },
@@ -177,6 +206,13 @@ const s1CampaignsIn = (term: Term): readonly ScriptStep[] => [
 const repliesFromOtherTerms: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a candidate gets a vote from an earlier term, and then a rejection with a higher term',
+  situations: [
+    inOrder('S1 got a vote of term 2 in term 3', {
+      node: 'S1',
+      event: { from: 'S3', reply: { term: 2, voteGranted: true } },
+      before: { currentTerm: 3 },
+    }),
+  ],
   script: [
     connect(['S1', 'S3']),
     ...s1CampaignsIn(2),
@@ -218,6 +254,14 @@ const repliesFromOtherTerms: Scenario = {
 const replyThenNewLeader = (replyDescription: string, before: readonly ScriptStep[]): Scenario => ({
   ...clusterInTerm(threeServers, 1),
   name: `a candidate with a slow disk gets ${replyDescription}, and then hears from the leader of a higher term`,
+  situations: [
+    inOrder(
+      'S1 got the reply as a candidate, before term 4',
+      { what: 'held', from: 'S2', to: 'S1' },
+      { node: 'S1', event: { kind: 'reply', from: 'S2' }, before: { role: 'candidate' } },
+      { node: 'S1', event: { message: { term: 4 } } },
+    ),
+  ],
   script: [
     connect(['S1', 'S2']),
     wait(300),
@@ -228,6 +272,31 @@ const replyThenNewLeader = (replyDescription: string, before: readonly ScriptSte
     ...overtakenByTerm('S1', 'S3', 4),
   ],
 });
+
+/** With PreVote, no election begins in `evenSplit`. Here the partition waits for one. */
+const splitDuringElection: Scenario = {
+  ...clusterInTerm(fiveServers.slice(0, 4), 1),
+  name: 'a partition splits four servers into two halves just as S1 requests their votes',
+  situations: [
+    inOrder(
+      'S1 got S2’s vote',
+      { node: 'S2', after: { votedFor: 'S1' } },
+      { node: 'S1', event: { reply: { voteGranted: true } } },
+    ),
+  ],
+  script: [
+    wait(300),
+    ...s1CampaignsIn(2),
+    connect(['S1', 'S2'], ['S3', 'S4']),
+    wait(60),
+    {
+      do: 'expect',
+      all: [{ node: 'S1', field: 'leaderId', is: null }],
+      otherwise: 'S1 must know of no leader: two votes of four are not a majority',
+      rule: raftRules.votesCounted,
+    },
+  ],
+};
 
 test('never elects two leaders in the same term', async () => {
   for (const scenario of [duplicatedVotes, evenSplit, staleVotes, requestToLoser, requestToLeader]) {
@@ -240,6 +309,7 @@ test('never elects two leaders in the same term', async () => {
   ]) {
     await simulate({ scenario, checkers: ['ES', 'ONE-VOTE'], seeds: 2 });
   }
+  await simulate({ scenario: splitDuringElection, checkers: ['ES', 'ONE-VOTE'], seeds: 1 });
 });
 
 /**
@@ -272,6 +342,13 @@ function crashWhileVoting(afterEffects: number): Scenario {
 const requestsWhileWriting: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'two candidates request S2’s vote while its disk is slow',
+  situations: [
+    inOrder('a RequestVote arrived during S2’s write', {
+      node: 'S2',
+      event: { message: { type: 'RequestVote' } },
+      isWriting: true,
+    }),
+  ],
   script: [
     { do: 'slow-disk', node: 'S2', byMs: 60 },
     connect(['S1', 'S2'], ['S2', 'S3']),
@@ -284,6 +361,7 @@ const requestsWhileWriting: Scenario = {
 const ownVoteNotPersisted: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a candidate crashes before its own vote is on its disk',
+  situations: [inOrder('S1 crashed during its write', { node: 'S1', kind: 'crash', isWriting: true })],
   script: [
     note("S1's disk is slow; S1 stands for election, and hears S2"),
     { do: 'slow-disk', node: 'S1', byMs: 2000 },
@@ -303,6 +381,13 @@ const ownVoteNotPersisted: Scenario = {
 const winnerCrashes: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'the winner of an election crashes, and another candidate of that term asks for its vote',
+  situations: [
+    inOrder(
+      'S1 got the RequestVote after its crash',
+      { node: 'S1', kind: 'crash' },
+      { node: 'S1', event: { from: 'S3', message: { type: 'RequestVote' } } },
+    ),
+  ],
   script: [
     connect(['S1', 'S2']),
     timeout('S1'),
@@ -319,6 +404,13 @@ const winnerCrashes: Scenario = {
 const higherTermWhileWriting: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'a higher term begins while a candidate writes its own vote to disk',
+  situations: [
+    inOrder('S3’s RequestVote arrived during S1’s write', {
+      node: 'S1',
+      event: { from: 'S3', message: { type: 'RequestVote' } },
+      isWriting: true,
+    }),
+  ],
   // S2 and S3 have already voted in term 2. If S1 could win that term, S3 might never campaign in term 3.
   start: {
     S1: { currentTerm: 1, log: logOf(1) },
@@ -354,6 +446,13 @@ function requestVoteFromS2(candidateId: NodeId, term: Term): ScriptStep {
 const requestsInTwoTerms: Scenario = {
   ...clusterInTerm(threeServers, 1),
   name: 'S2 gets a RequestVote for term 3 while its disk write for term 2 is pending',
+  situations: [
+    inOrder('S3’s RequestVote arrived during S2’s write', {
+      node: 'S2',
+      event: { from: 'S3', message: { type: 'RequestVote' } },
+      isWriting: true,
+    }),
+  ],
   script: [
     connect(['S2']),
     // With leader stickiness, a server may reject all vote requests just after startup.
@@ -378,6 +477,13 @@ const entryDuringVote: Scenario = {
   ...clusterInTerm(threeServers, 1),
   network: { delayMsMax: 2 },
   name: 'S2 has a slow disk; it gets a RequestVote, and a new entry right after that',
+  situations: [
+    inOrder(
+      'the entry arrived during the write for the RequestVote',
+      { node: 'S2', event: { from: 'S3', message: { type: 'RequestVote' } } },
+      { node: 'S2', event: { from: 'S1', message: { entries: { length: 1 } } }, isWriting: true },
+    ),
+  ],
   script: [
     timeout('S1'),
     untilLeader('S1'),

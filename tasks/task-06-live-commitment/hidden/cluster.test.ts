@@ -2,6 +2,7 @@ import {
   allHoldEntry1,
   connect,
   idleRuns,
+  inOrder,
   logOf,
   note,
   put,
@@ -150,6 +151,13 @@ const majorityOnLastReply: Scenario = {
 const majorityOnPartialReply: Scenario = {
   ...threeServers,
   name: 'S3 is down; S2 confirms entry 2 after S1 has appended entry 3, and then sends no more replies',
+  situations: [
+    inOrder('S1 committed entry 2 with entry 3 in its log', {
+      node: 'S1',
+      after: { commitIndex: 2 },
+      before: { commitIndex: 0, log: { length: 3 } },
+    }),
+  ],
   network: { delayMsMin: 1, delayMsMax: 1 },
   script: [
     { do: 'crash', node: 'S3' },
@@ -474,6 +482,13 @@ test('never reports success for a command that could still be lost', async () =>
 const staleReplyFromTerm2: Scenario = {
   ...fiveServers,
   name: 'S1 leads terms 2 and 4; a reply from term 2 arrives in term 4',
+  situations: [
+    inOrder('S1 got a success of term 2 in term 4', {
+      node: 'S1',
+      event: { from: 'S2', reply: { term: 2, success: true } },
+      before: { currentTerm: 4 },
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     wait(70),
@@ -532,6 +547,14 @@ const sameIndexConfirmedAgain = deposedInMinority(
 const deposedWhileWriting: Scenario = {
   ...threeServers,
   name: 'S1 is deposed while it writes entry 2',
+  situations: [
+    inOrder('S1 stepped down during its write', {
+      node: 'S1',
+      after: { role: 'follower' },
+      before: { role: 'leader' },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     wait(70),
@@ -562,6 +585,13 @@ const deposedWhileWriting: Scenario = {
 const deposedRightAfterCommand: Scenario = {
   ...threeServers,
   name: 'S1 gets a command, and at the same time learns that S2 leads term 3',
+  situations: [
+    inOrder(
+      'S1 got the command as a replaced leader',
+      { node: 'S2', after: { commitIndex: 2 } },
+      { node: 'S1', event: { kind: 'client' }, before: { role: 'leader' } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     wait(70),
@@ -635,6 +665,13 @@ test('ignores old replies and stops acting as leader after it steps down', async
 const indexReused: Scenario = {
   ...threeServers,
   name: 'clients wait for entries that another leader overwrites, and then S1 is re-elected',
+  situations: [
+    inOrder(
+      'S1’s entry 2 was replaced',
+      { node: 'S1', after: { log: { 1: { term: 2 } } } },
+      { node: 'S1', after: { log: { 1: { term: 3 } } } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     wait(70),
@@ -712,6 +749,13 @@ const firstRequestOfC1: ScriptStep = {
 const retryWhileWaiting: Scenario = {
   ...threeServers,
   name: 'a client retries while its first request is still waiting',
+  situations: [
+    inOrder(
+      'the retry arrived before the commit',
+      { node: 'S1', event: { kind: 'client' } },
+      { node: 'S1', event: { kind: 'client' }, before: { commitIndex: 0 } },
+    ),
+  ],
   script: [...elect('S1', 2), wait(70), firstRequestOfC1, wait(1), firstRequestOfC1, wait(200)],
   settleWithinMs: 3000,
   mustAnswer: true,

@@ -2,6 +2,7 @@ import {
   allHoldEntry1,
   connect,
   idleRuns,
+  inOrder,
   note,
   raftRules,
   sample,
@@ -340,6 +341,13 @@ const firstCopyIsLost: Scenario = {
 const retriedBeforeCommit: Scenario = {
   ...allHoldEntry1(threeServers),
   name: 'requests and their retries are in the log together before anything is committed',
+  situations: [
+    inOrder('the retries arrived before the first commit', {
+      node: 'S1',
+      event: { message: { command: { clientId: 'c3' } } },
+      before: { commitIndex: 0 },
+    }),
+  ],
   machine: { workMsMin: 10, workMsMax: 10 },
   script: [
     ...elect('S1', 2),
@@ -374,6 +382,18 @@ const startWithRequests: NonNullable<Scenario['start']> = Object.fromEntries(
 function crashInABatch(afterEffects: number): Scenario {
   return {
     name: `S2 has ten entries to apply, and crashes after ${afterEffects} effects (such as writes or sends); then all servers crash`,
+    // S2's first two effects store and acknowledge entry 11.
+    situations:
+      afterEffects > 2
+        ? [
+            inOrder(
+              'S2 crashed after it had begun to apply',
+              { node: 'S2', departure: { kind: 'apply' } },
+              { node: 'S2', kind: 'crash' },
+              { node: 'S1', kind: 'crash' },
+            ),
+          ]
+        : [],
     servers: 3,
     manualTimers: ['election'],
     start: startWithRequests,

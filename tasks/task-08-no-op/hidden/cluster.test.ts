@@ -2,6 +2,7 @@ import {
   allHoldEntry1,
   connect,
   idleRuns,
+  inOrder,
   logOf,
   note,
   put,
@@ -245,6 +246,13 @@ test('returns a read index that covers every entry committed before the read', a
     scenario: {
       ...allHoldEntry1(['S1', 'S2', 'S3']),
       name: 'a new leader gets a read before it knows the previous leader’s commitIndex',
+      situations: [
+        inOrder('S2 got a read as the leader, with commitIndex 2', {
+          node: 'S2',
+          event: { kind: 'client' },
+          before: { role: 'leader', commitIndex: 2 },
+        }),
+      ],
       script: [
         ...elect('S1', 2),
         until(
@@ -306,6 +314,14 @@ const s2WinsWhileS1Writes: readonly ScriptStep[] = [
 const deposedWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 wins term 2, and S2 wins term 3 while S1 is still writing to disk',
+  situations: [
+    inOrder('S1 stepped down during its write', {
+      node: 'S1',
+      after: { role: 'follower' },
+      before: { role: 'leader' },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...s2WinsWhileS1Writes,
     wait(800),
@@ -327,6 +343,14 @@ const deposedWhileWriting: Scenario = {
 const candidateWhileWriting: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 is still writing its no-op of term 2 when it starts an election in term 4',
+  situations: [
+    inOrder('S1 began term 4 during a write', {
+      node: 'S1',
+      after: { currentTerm: 4 },
+      before: { currentTerm: 3 },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...s2WinsWhileS1Writes,
     until(
@@ -346,6 +370,14 @@ const candidateWhileWriting: Scenario = {
 const deposedImmediately: Scenario = {
   ...allHoldEntry1(['S1', 'S2', 'S3']),
   name: 'S1 wins term 2, and at the same time learns that S3 leads term 3',
+  situations: [
+    inOrder(
+      'S1 won term 2 after S3 had won term 3',
+      { node: 'S3', after: { role: 'leader' } },
+      { node: 'S1', after: { role: 'leader' } },
+      { node: 'S1', after: { currentTerm: 3 } },
+    ),
+  ],
   script: [
     { do: 'hold', from: 'S2', to: 'S1' },
     { do: 'hold', from: 'S3', to: 'S1' },

@@ -2,6 +2,7 @@ import {
   allHoldEntry1,
   connect,
   idleRuns,
+  inOrder,
   note,
   overtakenByTerm,
   put,
@@ -127,6 +128,7 @@ function laggingFollower([name, disconnect, reconnect]: Absence): Scenario {
   return {
     ...threeServers,
     name: `S3 ${name} for a while`,
+    situations: [inOrder('S3 got a snapshot', { node: 'S3', event: { message: { type: 'InstallSnapshot' } } })],
     network: { duplication: 0.2, late: 0.1 },
     script: [
       ...leaveS3Behind(disconnect),
@@ -173,6 +175,13 @@ const rejectedInHigherTerm: Scenario = {
 const rejectionThenNewLeader: Scenario = {
   ...threeServers,
   name: 'S1 has a slow disk; it sees term 3 in an InstallSnapshot reply, and term 4 right afterwards',
+  situations: [
+    inOrder(
+      'term 4 arrived while S1 wrote term 3',
+      { node: 'S1', event: { kind: 'reply', from: 'S3', request: { type: 'InstallSnapshot' } } },
+      { node: 'S1', event: { message: { term: 4 } }, isWriting: true },
+    ),
+  ],
   script: [
     ...leaveS3Behind(),
     { do: 'timeout', node: 'S3', timer: 'election' },
@@ -187,6 +196,13 @@ const rejectionThenNewLeader: Scenario = {
 const snapshotThenNewLeader: Scenario = {
   ...threeServers,
   name: 'S3 has a slow disk; it sees term 2 in an InstallSnapshot, and term 3 right afterwards',
+  situations: [
+    inOrder(
+      'term 3 arrived during the write for the snapshot',
+      { node: 'S3', event: { message: { type: 'InstallSnapshot' } } },
+      { node: 'S3', event: { message: { term: 3 } }, isWriting: true },
+    ),
+  ],
   script: [
     connect(['S1', 'S2']),
     ...elect('S1', 2),
@@ -216,6 +232,13 @@ test('uses a snapshot to update a follower that is far behind', async () => {
 const snapshotOfPrefix: Scenario = {
   ...threeServers,
   name: 'a snapshot reaches S2, which has already acknowledged later entries',
+  situations: [
+    inOrder(
+      'S2 got a snapshot after its replies had been held back',
+      { what: 'held', from: 'S2', to: 'S1' },
+      { node: 'S2', event: { message: { type: 'InstallSnapshot' } } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     untilApplied(servers, 2),
@@ -245,6 +268,13 @@ const snapshotOfPrefix: Scenario = {
 const duplicateSnapshots: Scenario = {
   ...threeServers,
   name: 'duplicates of a snapshot arrive late',
+  situations: [
+    inOrder(
+      'S3 got a snapshot after it had applied later entries',
+      { node: 'S3', after: { lastApplied: 3 + MANY_COMMANDS } },
+      { node: 'S3', event: { message: { type: 'InstallSnapshot' } } },
+    ),
+  ],
   network: { duplication: 0.6, late: 0.5 },
   script: [
     ...leaveS3Behind(),
@@ -266,6 +296,13 @@ const simultaneousSnapshots = (first: 'oldest' | 'newest'): Scenario => ({
   name:
     'the leader of term 2 receives several snapshots from term 3 at the same ' +
     `time${first === 'newest' ? ', the newest first' : ''}`,
+  situations: [
+    inOrder(
+      'a second snapshot arrived during the write for the first',
+      { node: 'S3', event: { message: { type: 'InstallSnapshot' } } },
+      { node: 'S3', event: { message: { type: 'InstallSnapshot' } }, isWriting: true },
+    ),
+  ],
   script: [
     ...elect('S3', 2),
     untilApplied(servers, 2),
@@ -300,6 +337,13 @@ const simultaneousSnapshots = (first: 'oldest' | 'newest'): Scenario => ({
 const supersededSnapshot: Scenario = {
   ...threeServers,
   name: 'the leader’s snapshot reaches S3 while S3 is writing its own, older snapshot',
+  situations: [
+    inOrder('the snapshot arrived during S3’s write', {
+      node: 'S3',
+      event: { message: { type: 'InstallSnapshot' } },
+      isWriting: true,
+    }),
+  ],
   script: [
     ...elect('S1', 2),
     untilApplied(servers, 2),
@@ -405,6 +449,7 @@ test('never persists a compacted log without its snapshot', async () => {
 const slowWrites: Scenario = {
   ...threeServers,
   name: 'slow disks while commands stream in, then all servers restart',
+  situations: [inOrder('a server crashed during a write', { kind: 'crash', isWriting: true })],
   machine: { workMsMin: 1, workMsMax: 4 },
   script: [
     ...elect('S1', 2),
@@ -449,6 +494,13 @@ const initialPut: object = { command: { op: 'put', key: 'k', value: 0, clientId:
 const retryAcrossSnapshot: Scenario = {
   ...threeServers,
   name: 'S3 catches up from a snapshot, and then a client retries its last request there',
+  situations: [
+    inOrder(
+      'S3 got a snapshot before the retry',
+      { node: 'S3', event: { message: { type: 'InstallSnapshot' } } },
+      { node: 'S3', event: { kind: 'client' } },
+    ),
+  ],
   script: [
     ...elect('S1', 2),
     s3HasTwoEntries,

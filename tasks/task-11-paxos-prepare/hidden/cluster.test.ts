@@ -2,6 +2,7 @@ import {
   asks,
   heal,
   hold,
+  inOrder,
   learns,
   note,
   onlyHears,
@@ -132,7 +133,17 @@ const rejectedWhileWriting = scripted(
     asks('C1', 'c'),
     wait(100),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'S1 got C1’s prepare after C2’s, and before the retries',
+        { node: 'S1', event: { from: 'C2', message: { type: 'prepare' } } },
+        { node: 'S1', event: { from: 'C1', message: { type: 'prepare' } } },
+        { node: 'C1', event: { name: 'retry' } },
+      ),
+    ],
+  },
 );
 
 /** Catches code that records a new ballot only after a write, lowering lastBallot if a nack has raised it meanwhile. */
@@ -162,7 +173,16 @@ const rejectedWhileStartingBallot = scripted(
     ...[1, 2].flatMap(() => [wait(150), retry('C1')]),
     wait(150),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'C1 retried during a write',
+        { node: 'S1', event: { from: 'C1', message: { type: 'prepare' } } },
+        { node: 'C1', event: { name: 'retry' }, isWriting: true },
+      ),
+    ],
+  },
 );
 
 const simultaneousStart = scripted('C1 and C2 start at the same time', [asks('C1', 'a'), asks('C2', 'b'), wait(100)]);
@@ -212,7 +232,16 @@ function crashWhilePromising(afterEffects: number): Scenario {
       retry('C2'),
       wait(50),
     ],
-    manualRetry,
+    {
+      ...manualRetry,
+      situations: [
+        inOrder(
+          'S2 got C1’s prepare after its crash',
+          { node: 'S2', kind: 'crash' },
+          { node: 'S2', event: { from: 'C1', message: { type: 'prepare' } } },
+        ),
+      ],
+    },
   );
 }
 
@@ -230,7 +259,16 @@ function slowDisk(first: NodeId, second: NodeId, apartMs: number): Scenario {
       release,
       wait(300),
     ],
-    manualRetry,
+    {
+      ...manualRetry,
+      situations: [
+        inOrder('a prepare arrived during S2’s write', {
+          node: 'S2',
+          event: { message: { type: 'prepare' } },
+          isWriting: true,
+        }),
+      ],
+    },
   );
 }
 
@@ -248,7 +286,16 @@ const acceptWhileWriting = scripted(
     release,
     wait(1000),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'C1’s accept request followed C2’s prepare during S2’s write',
+        { node: 'S2', event: { from: 'C2', message: { type: 'prepare' } } },
+        { node: 'S2', event: { from: 'C1', message: { type: 'accept' } }, isWriting: true },
+      ),
+    ],
+  },
 );
 
 const acceptorRestarts = scripted('C1 proposes "a" to S1 and S2; S2 restarts, and C2 proposes "b" to S2 and S3', [
@@ -289,7 +336,16 @@ const duplicatePromise = scripted(
     retry('C2'),
     wait(40),
   ],
-  withDuplicates,
+  {
+    ...withDuplicates,
+    situations: [
+      inOrder(
+        'a reply to C2 was duplicated before S1 got its prepare',
+        { what: 'doubled', to: 'C2' },
+        { node: 'S1', event: { from: 'C2', message: { type: 'prepare' } } },
+      ),
+    ],
+  },
 );
 
 const duplicatePromisesOfFive: Scenario = {
@@ -326,7 +382,17 @@ const latePromise = scripted(
     release,
     wait(30),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'S2’s reply arrived after the retry',
+        { what: 'held', from: 'S2', to: 'C1' },
+        { node: 'C1', event: { name: 'retry' } },
+        { node: 'C1', event: { from: 'S2' } },
+      ),
+    ],
+  },
 );
 
 const latePromiseWhileWriting = scripted(
@@ -346,7 +412,16 @@ const latePromiseWhileWriting = scripted(
     connectProposers({ C1: ['S1'] }),
     wait(300),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'S2’s reply arrived during the write for the retry',
+        { node: 'C1', event: { name: 'retry' } },
+        { node: 'C1', event: { from: 'S2' }, isWriting: true },
+      ),
+    ],
+  },
 );
 
 const evenSplit: Scenario = {
@@ -382,7 +457,10 @@ const chosenValueAtOneAcceptor = scripted(
     retry('C2'),
     wait(60),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [inOrder('C2 reached phase 2', { node: 'C2', departure: { message: { type: 'accept' } } })],
+  },
 );
 
 /**
@@ -415,16 +493,20 @@ const competitorCrashed = scripted('C2 is told to retry many times, and crashes;
   learns('C1', 'a'),
 ]);
 
-const acceptRequestsLost = scripted('C1 gets its promises, but its next messages are lost; then the network heals', [
-  ...hold(threeAcceptors, ['C1']),
-  asks('C1', 'a'),
-  wait(30),
-  { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
-  release,
-  wait(50),
-  heal,
-  learns('C1', 'a'),
-]);
+const acceptRequestsLost = scripted(
+  'C1 gets its promises, but its next messages are lost; then the network heals',
+  [
+    ...hold(threeAcceptors, ['C1']),
+    asks('C1', 'a'),
+    wait(30),
+    { do: 'cut', links: threeAcceptors.map((to) => ['C1', to] as const) },
+    release,
+    wait(50),
+    heal,
+    learns('C1', 'a'),
+  ],
+  { situations: [inOrder('an accept request was lost', { what: 'cut', from: 'C1', message: 'accept' })] },
+);
 
 test('retries until a majority promises, and never replaces a chosen value', () =>
   runWithoutDurability([

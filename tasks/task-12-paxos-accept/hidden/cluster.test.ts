@@ -2,6 +2,7 @@ import {
   asks,
   heal,
   hold,
+  inOrder,
   learns,
   note,
   onlyHears,
@@ -172,6 +173,14 @@ const lateAccept: Scenario = scripted(
       S2: { promised: ballot(1, 'C1') },
       C1: { lastBallot: ballot(1, 'C1') },
     },
+    situations: [
+      inOrder(
+        'C2 reached phase 2 before C1’s accept request arrived, and C3 afterwards',
+        { node: 'C2', departure: { message: { type: 'accept' } } },
+        { node: 'S1', event: { from: 'C1', message: { type: 'accept' } } },
+        { node: 'C3', departure: { message: { type: 'accept' } } },
+      ),
+    ],
   },
 );
 
@@ -226,7 +235,18 @@ const acrossBallots = scripted(
     retry('C2'),
     learns('C2', 'w'),
   ],
-  { ...manualRetry, start: { C3: { lastBallot: ballot(5, 'C1') } } },
+  {
+    ...manualRetry,
+    start: { C3: { lastBallot: ballot(5, 'C1') } },
+    situations: [
+      inOrder(
+        'S1, S3 and S2 accepted "v", "w" and "v"',
+        { node: 'S1', after: { acceptedV: 'v' } },
+        { node: 'S3', after: { acceptedV: 'w' } },
+        { node: 'S2', after: { acceptedV: 'v' } },
+      ),
+    ],
+  },
 );
 
 const duplicateAcceptance = scripted(
@@ -239,7 +259,17 @@ const duplicateAcceptance = scripted(
     retry('C2'),
     wait(60),
   ],
-  { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } },
+  {
+    ...manualRetry,
+    network: { duplication: 1, lateMsMax: 10 },
+    situations: [
+      inOrder(
+        'S1’s acceptance was duplicated',
+        { node: 'S1', after: { acceptedV: 'a' } },
+        { what: 'doubled', from: 'S1', to: 'C1' },
+      ),
+    ],
+  },
 );
 
 const acceptedByTwoOfFour = scripted(
@@ -258,7 +288,11 @@ const acceptedByTwoOfFour = scripted(
     release,
     wait(60),
   ],
-  { ...manualRetry, servers: 4 },
+  {
+    ...manualRetry,
+    servers: 4,
+    situations: [inOrder('S2 accepted the value', { node: 'S2', after: { acceptedV: 'a' } })],
+  },
 );
 
 /** A reply must count for the ballot of its request, even if the proposer has started another ballot since. */
@@ -285,7 +319,19 @@ const lateAcceptance = scripted(
     retry('C1'),
     learns('C1', 'v'),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'S1’s acceptance arrived after the retry',
+        { node: 'S1', after: { acceptedV: 'v' } },
+        { node: 'C1', event: { name: 'retry' } },
+        { node: 'C1', event: { from: 'S1' } },
+        { node: 'S2', after: { acceptedV: 'v' } },
+        { node: 'C1', event: { name: 'retry' } },
+      ),
+    ],
+  },
 );
 
 test('does not learn a value before it is chosen', () =>
@@ -331,7 +377,16 @@ const promiseWhileWriting = (afterMs: number): Scenario =>
       retry('C2'),
       wait(600),
     ],
-    manualRetry,
+    {
+      ...manualRetry,
+      situations: [
+        inOrder('C2’s prepare arrived during S2’s write', {
+          node: 'S2',
+          event: { from: 'C2', message: { type: 'prepare' } },
+          isWriting: true,
+        }),
+      ],
+    },
   );
 
 /**
@@ -406,6 +461,13 @@ const promiseWhileWaiting = scripted(
       S3: { promised: ballot(1, 'C2'), acceptedN: ballot(1, 'C2'), acceptedV: 'b' },
       C3: { lastBallot: ballot(1, 'C2') },
     },
+    situations: [
+      inOrder('C3’s prepare arrived during S1’s write', {
+        node: 'S1',
+        event: { from: 'C3', message: { type: 'prepare' } },
+        isWriting: true,
+      }),
+    ],
   },
 );
 
@@ -482,7 +544,16 @@ const lateResend = scripted(
     heal,
     wait(5000),
   ],
-  manualRetry,
+  {
+    ...manualRetry,
+    situations: [
+      inOrder(
+        'an accept request and then a prepare were lost',
+        { what: 'cut', message: 'accept' },
+        { what: 'cut', message: 'prepare' },
+      ),
+    ],
+  },
 );
 
 test('chooses one value despite crashes, lost messages and other proposers', async () => {

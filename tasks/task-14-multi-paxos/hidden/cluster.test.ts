@@ -5,6 +5,7 @@ import {
   heal,
   hold,
   idleRuns,
+  inOrder,
   multiPaxosRules,
   multiPaxosSpace,
   noop,
@@ -287,7 +288,17 @@ const latePromise = scripted(
     asksFor('S1', command(1)),
     executed(fiveServers, 1),
   ],
-  { servers: 5 },
+  {
+    servers: 5,
+    situations: [
+      inOrder(
+        'S2 replied before S1’s second election, and S1 heard from it afterwards',
+        { what: 'held', from: 'S2', to: 'S1' },
+        { node: 'S1', event: { name: 'election' } },
+        { node: 'S1', event: { from: 'S2' } },
+      ),
+    ],
+  },
 );
 
 /**
@@ -320,19 +331,27 @@ test('steps down when another server starts a higher ballot', () =>
 // Lagging replicas.
 
 /** Only S1 has accepted its value, and a different one is chosen for the slot. */
-const staleVote = scripted('S1 is cut off and gets "a", while S2 gets "b" and reaches S3; then the partition heals', [
-  ...elect('S1'),
-  connect(['S1'], ['S2', 'S3']),
-  asksFor('S1', write('a', 'c1')),
-  wait(60),
-  ...elect('S2'),
-  asksFor('S2', write('b', 'c2')),
-  executed(['S2', 'S3'], 1),
-  heal,
-  executed(threeServers, 1),
-  asksFor('S2', read('c3')),
-  executed(threeServers, 2),
-]);
+const staleVote = scripted(
+  'S1 is cut off and gets "a", while S2 gets "b" and reaches S3; then the partition heals',
+  [
+    ...elect('S1'),
+    connect(['S1'], ['S2', 'S3']),
+    asksFor('S1', write('a', 'c1')),
+    wait(60),
+    ...elect('S2'),
+    asksFor('S2', write('b', 'c2')),
+    executed(['S2', 'S3'], 1),
+    heal,
+    executed(threeServers, 1),
+    asksFor('S2', read('c3')),
+    executed(threeServers, 2),
+  ],
+  {
+    situations: [
+      inOrder('S1 accepted "a" for slot 1', { node: 'S1', after: { accepted: { 1: { v: write('a', 'c1') } } } }),
+    ],
+  },
+);
 
 /** Two of five servers have accepted values that were not chosen. They rejoin one after the other. */
 const staleVotesOfFive = scripted(
@@ -396,6 +415,7 @@ const lostAccepts = scripted(
     asksFor('S1', command(3)),
     executed(threeServers, 3),
   ],
+  { situations: [inOrder('an accept request was lost', { what: 'cut', from: 'S1', message: 'accept' })] },
 );
 
 const lostLastAccepts = scripted(
@@ -465,14 +485,20 @@ test('executes a request once when its client retries', () =>
 // Crashes and new ballots during pending work.
 
 /** S1 must not reuse its ballot after the restart, since promises for it may still be in flight. */
-const electionAfterCrash = scripted('S1 starts an election, crashes soon after, and starts another election', [
-  timeout('S1'),
-  wait(30),
-  crash('S1'),
-  restart('S1'),
-  timeout('S1'),
-  wait(60),
-]);
+const electionAfterCrash = scripted(
+  'S1 starts an election, crashes soon after, and starts another election',
+  [timeout('S1'), wait(30), crash('S1'), restart('S1'), timeout('S1'), wait(60)],
+  {
+    situations: [
+      inOrder(
+        'S1 sent a prepare before and after its crash',
+        { node: 'S1', departure: { message: { type: 'prepare' } } },
+        { node: 'S1', kind: 'crash' },
+        { node: 'S1', departure: { message: { type: 'prepare' } } },
+      ),
+    ],
+  },
+);
 
 /**
  * Catches code that awaits a write before proposing, and doesn't notice that its ballot was replaced during the write.
@@ -492,6 +518,15 @@ const newBallotDuringWrite = (afterMs: number): Scenario =>
       wait(600),
       { do: 'slow-disk', node: 'S1', byMs: 0 },
     ],
+    {
+      situations: [
+        inOrder('S2’s prepare arrived during S1’s write', {
+          node: 'S1',
+          event: { from: 'S2', message: { type: 'prepare' } },
+          isWriting: true,
+        }),
+      ],
+    },
   );
 
 /**
@@ -538,21 +573,33 @@ const promisedByAccepting = scripted(
  * Catches code that awaits between checking the ballot and accepting, and meanwhile sends a promise that omits the
  * value.
  */
-const acceptThenPrepare = scripted('an accept request from S1 and a higher prepare from S3 reach S2 at the same time', [
-  ...elect('S1'),
-  wait(60),
-  keepOnlyLinks(threeServers, ['S1', 'S2'], ['S2', 'S3']),
-  ...hold(['S1', 'S3'], ['S2']),
-  asksFor('S1', v1),
-  wait(60),
-  timeout('S3'),
-  wait(15),
-  { do: 'slow-disk', node: 'S2', byMs: 2 },
-  release,
-  wait(60),
-  asksFor('S3', v2),
-  wait(60),
-]);
+const acceptThenPrepare = scripted(
+  'an accept request from S1 and a higher prepare from S3 reach S2 at the same time',
+  [
+    ...elect('S1'),
+    wait(60),
+    keepOnlyLinks(threeServers, ['S1', 'S2'], ['S2', 'S3']),
+    ...hold(['S1', 'S3'], ['S2']),
+    asksFor('S1', v1),
+    wait(60),
+    timeout('S3'),
+    wait(15),
+    { do: 'slow-disk', node: 'S2', byMs: 2 },
+    release,
+    wait(60),
+    asksFor('S3', v2),
+    wait(60),
+  ],
+  {
+    situations: [
+      inOrder(
+        'the prepare arrived during the write for the accept request',
+        { node: 'S2', event: { from: 'S1', message: { type: 'accept' } } },
+        { node: 'S2', event: { from: 'S3', message: { type: 'prepare' } }, isWriting: true },
+      ),
+    ],
+  },
+);
 
 const preemptedWhileWriting = scripted(
   'S1 and S2 start elections at once; S1 has a slow disk, and its messages reach only S3',
@@ -571,6 +618,15 @@ const preemptedWhileWriting = scripted(
     asksFor('S1', v1),
     wait(100),
   ],
+  {
+    situations: [
+      inOrder('S2’s prepare arrived during S1’s write', {
+        node: 'S1',
+        event: { from: 'S2', message: { type: 'prepare' } },
+        isWriting: true,
+      }),
+    ],
+  },
 );
 
 // Random faults.

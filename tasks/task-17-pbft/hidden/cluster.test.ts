@@ -1,5 +1,6 @@
 import {
   ballots,
+  inOrder,
   invoke,
   invokes,
   hold,
@@ -292,6 +293,13 @@ test('keeps replicas in agreement when the primary equivocates', () =>
 
 const lateVotes: Scenario = {
   name: 'the votes for a request reach S3 late',
+  situations: [
+    inOrder(
+      'S3 executed the request after its votes had been held back',
+      { what: 'held', from: 'S2', to: 'S3' },
+      { node: 'S3', after: { lastExecuted: 1 } },
+    ),
+  ],
   servers: 4,
   clients: 2,
   script: [
@@ -333,6 +341,13 @@ const reversedDelivery: Scenario = {
 /** The request is delayed until C1 times out and resends it to all replicas. */
 const clientRetries: Scenario = {
   name: 'a client retries a slow request several times',
+  situations: [
+    inOrder(
+      'C1 retried before S1 executed its request',
+      { node: 'S2', event: { from: 'C1', kind: 'message' } },
+      { node: 'S1', after: { lastExecuted: 1 }, before: { lastExecuted: 0 } },
+    ),
+  ],
   servers: 4,
   clients: 2,
   adversaries: {},
@@ -372,6 +387,14 @@ test('executes in the same order on all replicas despite late messages', () =>
 
 const forgedReplyFirst: Scenario = {
   name: 'the Byzantine replica replies at once, and the correct replicas reply late',
+  situations: [
+    inOrder(
+      'S4’s reply arrived before C1 finished its first request',
+      { node: 'C1', event: { from: 'S4' } },
+      { node: 'C1', departure: { kind: 'answer' } },
+      { node: 'C1', event: { kind: 'client' } },
+    ),
+  ],
   servers: 4,
   clients: 1,
   adversaries: { S4: { do: 'forge-ack' } },
@@ -394,6 +417,13 @@ const forgedReplyFirst: Scenario = {
  */
 const simultaneousReplies: Scenario = {
   name: 'all replies arrive at once at a client with a slow disk, which then sends its next request',
+  situations: [
+    inOrder(
+      'C1 began its second request',
+      { node: 'C1', event: { kind: 'client' } },
+      { node: 'C1', event: { kind: 'client' } },
+    ),
+  ],
   servers: 4,
   clients: 1,
   script: [

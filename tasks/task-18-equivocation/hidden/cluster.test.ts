@@ -1,6 +1,7 @@
 import {
   ballots,
   hold,
+  inOrder,
   invoke,
   invokes,
   pbftRules,
@@ -90,6 +91,7 @@ test('accuses no replica unless one equivocates', () =>
       { ...underLoad, ...mustComplete, name: 'four replicas, two clients', servers: 4 },
       {
         name: 'seven replicas, and three requests',
+        situations: [inOrder('S2 executed all three requests', { node: 'S2', after: { lastExecuted: 3 } })],
         servers: 7,
         clients: 1,
         script: [1, 2, 3].flatMap((n) => [invokes('C1', putOp('x', n)), wait(100)]),

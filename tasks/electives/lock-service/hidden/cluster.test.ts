@@ -2,6 +2,7 @@ import {
   crash,
   hold,
   increment,
+  inOrder,
   lockInvariants,
   lockRules,
   lockSpace,
@@ -76,13 +77,23 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
     checkers: lockInvariants,
     seeds: 3,
     scenarios: [
-      scripted('C1 retries its acquire, and renews too late', [
-        ...hold(['S1'], ['C1']),
-        startIncrement('C1'),
-        wait(600),
-        release,
-        untilPhase('C1', 'idle'),
-      ]),
+      {
+        ...scripted('C1 retries its acquire, and renews too late', [
+          ...hold(['S1'], ['C1']),
+          startIncrement('C1'),
+          wait(600),
+          release,
+          untilPhase('C1', 'idle'),
+        ]),
+        situations: [
+          inOrder(
+            'S1 got a retry while its reply was held back',
+            { what: 'held', from: 'S1', to: 'C1' },
+            { node: 'S1', event: { from: 'C1', kind: 'message' } },
+            { what: 'held', from: 'S1', to: 'C1' },
+          ),
+        ],
+      },
       scripted('the holder and the leader crash', [
         startIncrement('C1'),
         untilPhase('C1', 'read'),

@@ -2,6 +2,7 @@ import {
   ballots,
   connect,
   heal,
+  inOrder,
   invokes,
   note,
   putOp,
@@ -114,6 +115,9 @@ test('carries committed requests into the new view', () =>
       ]),
       {
         name: 'the new primary has missed a checkpoint',
+        situations: [
+          inOrder('S3 executed five requests in view 0', { node: 'S3', after: { view: 0, lastExecuted: 5 } }),
+        ],
         servers: 4,
         clients: 1,
         manualTimers: ['view'],
@@ -137,15 +141,24 @@ test('does not let one faulty replica force or forge a view change', () => {
     checkers,
     seeds: 1,
     scenarios: [
-      scripted('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
-        ...say(
-          'S2',
-          others,
-          four.newView(1, [viewChangeOfS2, viewChangeOfS2, viewChangeOfS2]),
-          four.prePrepare(1, 1, B),
-        ),
-        wait(50),
-      ]),
+      {
+        ...scripted('S2 invents a NEW-VIEW that swaps two requests', 'S2', [
+          ...say(
+            'S2',
+            others,
+            four.newView(1, [viewChangeOfS2, viewChangeOfS2, viewChangeOfS2]),
+            four.prePrepare(1, 1, B),
+          ),
+          wait(50),
+        ]),
+        situations: [
+          inOrder('S3 had executed both requests before S2’s messages arrived', {
+            node: 'S3',
+            event: { from: 'S2', kind: 'message' },
+            before: { lastExecuted: 2 },
+          }),
+        ],
+      },
       scripted('S2 demands one view change after another', 'S2', [
         ...say('S2', others, viewChangeOfS2, viewChangeOfS2, four.viewChange('S2', 2), four.viewChange('S2', 5)),
         wait(50),
