@@ -1007,4 +1007,109 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'keeps its record of started vote timeouts when it skips rounds',
+    step: 3,
+    edits: [
+      { find: 'const key = `${step} ${round}`;', replace: 'const key = step;' },
+      {
+        find: "if (step === 'precommit') startRound(state, round + 1, ctx);",
+        replace:
+          "if (step === 'precommit') state.own = {}; if (step === 'precommit') startRound(state, round + 1, ctx);",
+      },
+    ],
+  },
+  {
+    about: 'starts no propose timeout when it skips from a round in which it has voted',
+    step: 3,
+    edits: [
+      {
+        find: 'startRound(state, Math.max(...laterRounds), ctx);',
+        replace:
+          "const round = Math.max(...laterRounds); if (state.step === 'propose' || ctx.proposer(state.height, round) === ctx.id) startRound(state, round, ctx); else Object.assign(state, { round, step: 'propose' });",
+      },
+    ],
+  },
+  {
+    about: 'clears its record of started timeouts only in rounds that another validator proposes',
+    step: 3,
+    edits: [
+      { find: 'const key = `${step} ${round}`;', replace: 'const key = step;' },
+      {
+        find: 'state.round = round;',
+        replace: 'state.round = round; if (ctx.proposer(height, round) !== ctx.id) state.own = {};',
+      },
+    ],
+  },
+  {
+    about: 'clears its record of started timeouts only when the round number changes',
+    step: 3,
+    edits: [
+      { find: 'state.own = {};', replace: '' },
+      { find: 'state.round = round;', replace: 'if (round !== state.round) state.own = {}; state.round = round;' },
+    ],
+  },
+  {
+    about: 'starts no vote timeout if one value has a quorum, even without its proposal',
+    step: 3,
+    edits: [
+      {
+        find: 'state.own[key] = true;',
+        replace:
+          'if (Object.entries(votes).some(([id, voters]) => id !== NIL && isQuorum(voters, ctx))) return; state.own[key] = true;',
+      },
+    ],
+  },
+  {
+    about: 'starts no vote timeout in the call that skips rounds',
+    step: 3,
+    edits: [
+      { find: 'const rules =', replace: 'const { round } = state; const rules =' },
+      {
+        find: "startVoteTimeout(state, 'prevote', ctx);",
+        replace: "if (state.round > round) return; startVoteTimeout(state, 'prevote', ctx);",
+      },
+    ],
+  },
+  {
+    about: 'does not start the precommit timeout in the step prevote',
+    step: 3,
+    edits: [
+      {
+        find: "startVoteTimeout(state, 'precommit', ctx);",
+        replace: "if (state.step !== 'prevote') startVoteTimeout(state, 'precommit', ctx);",
+      },
+    ],
+  },
+  {
+    about: 'checks the precommit timeout before the rules add its own precommit',
+    step: 3,
+    edits: [
+      { find: "startVoteTimeout(state, 'precommit', ctx);", replace: '' },
+      {
+        find: 'const rules =',
+        replace: "skipRule(state, ctx); startVoteTimeout(state, 'precommit', ctx); const rules =",
+      },
+    ],
+  },
+  {
+    about: 'does not try the rules after its prevote timeout',
+    step: 3,
+    edits: [
+      {
+        find: "state.step === 'prevote') vote(state, 'precommit', null, ctx);",
+        replace: "state.step === 'prevote') return vote(state, 'precommit', null, ctx);",
+      },
+    ],
+  },
+  {
+    about: 'counts validators instead of power to start a vote timeout',
+    step: 3,
+    edits: [
+      {
+        find: '!isQuorum([...new Set(Object.values(votes).flat())], ctx)',
+        replace: '3 * new Set(Object.values(votes).flat()).size <= 2 * (ctx.peers.length + 1)',
+      },
+    ],
+  },
 ];

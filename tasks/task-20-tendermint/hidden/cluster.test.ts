@@ -21,11 +21,11 @@ import {
   type Simulated,
 } from '#harness/suite';
 import type { NodeId, Plain, Signed, TendermintMessage } from '#tasks/task-20-tendermint';
+import { timeoutsAfterRestart, timeoutsInEveryRound, timeoutsWithValidRound } from './due-timeouts.ts';
 import { restarts, validatorInputs } from './fuzz.ts';
+import { amongPuppets, deliver, untilTimeout } from './puppets.ts';
 
 const { until } = stepsWithin(5000);
-/** Waits for a timeout to fire. The limit is generous, because the solution chooses the timeout's duration. */
-const { until: untilTimeout } = stepsWithin(600_000);
 
 const checkers = ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] as const satisfies Simulated['checkers'];
 const checkersWithoutLocks = ['TM-NO-EQUIV', 'QUORUM'] as const satisfies Simulated['checkers'];
@@ -210,6 +210,7 @@ test('decides a value after the network becomes stable again', async () => {
     3,
   );
   await runScenarios([precommitTimeoutGrows], 1);
+  await runScenarios(timeoutsWithValidRound, 1);
 });
 
 // Scripted scenarios with manual timers. A puppet is a Byzantine validator that sends only the script's messages. The
@@ -359,29 +360,6 @@ const nilQuorumWhileLocked = scripted(
 );
 
 // Scenarios with only one correct validator. The script controls every message that this validator receives.
-
-const amongPuppets = (
-  node: NodeId,
-  {
-    powers,
-    lastHeight = 1,
-    ...overrides
-  }: Pick<Scenario, 'name' | 'script' | 'manualTimers'> & {
-    readonly powers?: readonly number[];
-    readonly lastHeight?: number;
-  },
-): Scenario => ({
-  servers: 4,
-  f: 3,
-  start: startWith(4, { lastHeight, ...(powers && { powers }) }),
-  adversaries: Object.fromEntries(
-    puppets.slice(0, 4).flatMap((id) => (id === node ? [] : [[id, { do: 'puppet' } as const]])),
-  ),
-  ...overrides,
-});
-
-const deliver = (node: NodeId, ...messages: readonly Signed<TendermintMessage>[]): readonly ScriptStep[] =>
-  messages.flatMap((message) => say(message.signer, [node], message));
 
 /** The propose timeout must run even if a proposal has arrived, because the prevotes that justify it may never come. */
 const earlyUnjustifiedProposal = amongPuppets('S4', {
@@ -698,6 +676,7 @@ test('starts timeouts that grow with the round, and decides in any round', async
       lastToVote,
       ...slowDiskScenarios,
       slowNetwork,
+      ...timeoutsInEveryRound,
     ],
     checkers: checkersWithoutLocks,
     seeds: 1,
@@ -979,8 +958,8 @@ const powerFailures: readonly Scenario[] = [
   ),
 ];
 
-test('keeps its votes and its lock after a restart', () =>
-  runScenarios(
+test('keeps its votes and its lock after a restart', async () => {
+  await runScenarios(
     [
       restartAfterPrevote,
       restartAfterNilPrevote,
@@ -1008,7 +987,9 @@ test('keeps its votes and its lock after a restart', () =>
       },
     ],
     4,
-  ));
+  );
+  await runScenarios(timeoutsAfterRestart, 1);
+});
 
 /** With S2 silent, progress needs all three others, so S4 must resend its lost prevote after restarting. */
 const lostPrevote: Scenario = {

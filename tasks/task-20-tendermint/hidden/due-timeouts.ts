@@ -1,0 +1,275 @@
+// Scenarios for the rule that every due timeout is started (Algorithm 1, lines 21, 34 and 47).
+//
+// In each scenario, only the timeout under test can expire by itself. So no other timeout can hide that it is missing,
+// and a solution may choose any durations, or start its timeouts early.
+
+import {
+  stepsWithin,
+  tendermintRules,
+  timersOf,
+  timeUp,
+  votesOn,
+  wait,
+  type Scenario,
+  type ScriptStep,
+} from '#harness/suite';
+import type { NodeId, Plain, Step } from '#tasks/task-20-tendermint';
+import { amongPuppets, deliver, untilTimeout } from './puppets.ts';
+
+type Script = readonly ScriptStep[];
+
+/** A script that brings S4 into a round. The default is round 0 of height 1, with equal voting power. */
+interface Situation {
+  readonly name: string;
+  readonly script: Script;
+  readonly height?: number;
+  readonly round?: number;
+  readonly powers?: readonly number[];
+}
+
+const { until } = stepsWithin(5000);
+/** Leaves time for deferred work, but less than the suggested duration of a timeout. */
+const settle = wait(60);
+
+const voteSteps =
+  (type: 'prevote' | 'precommit') =>
+  (values: Readonly<Record<NodeId, Plain>>, round = 0, height = 1): Script => [
+    ...deliver('S4', ...Object.entries(values).map(([id, value]) => votesOn(value, round, { height })[type](id))),
+    settle,
+  ];
+const prevotes = voteSteps('prevote');
+const precommits = voteSteps('precommit');
+
+const proposerOf = (round: number, height: number): NodeId => `S${((height - 1 + round) % 4) + 1}`;
+const proposal = (value: Plain, round = 0, { height = 1, validRound = -1 } = {}): Script => [
+  ...deliver('S4', votesOn(value, round, { height, validRound }).proposal(proposerOf(round, height))),
+  settle,
+];
+const expire = (step: Step, round = 0, height = 1): Script => [...timeUp(['S4'], step, round, height), settle];
+
+const twoForA = { S1: 'A', S2: 'A' };
+const split = { ...twoForA, S3: null };
+const allFor = (value: Plain) => ({ S1: value, S2: value, S3: value });
+
+const requirements: Readonly<Record<Step, { readonly reason: string; readonly action: string }>> = {
+  propose: { reason: 'it has no proposal to vote on', action: 'prevote' },
+  prevote: { reason: 'it has a quorum of any prevotes, including its own', action: 'precommit' },
+  precommit: { reason: 'it has a quorum of any precommits', action: 'begin the next round' },
+};
+
+/** Requires the timeout of `step` to expire after the script, without any further message. */
+function timesOut(step: Step, { name, script, height = 1, round = 0, powers }: Situation): Scenario {
+  const { reason, action } = requirements[step];
+  const timers = Array.from({ length: height }, (_, i) => timersOf(6, i + 1)).flat();
+  return amongPuppets('S4', {
+    name: `${name}; then it needs its ${step} timeout`,
+    lastHeight: height,
+    ...(powers && { powers }),
+    manualTimers: timers.filter((timer) => timer !== `${step} ${height}/${round}`),
+    script: [
+      ...script,
+      until(
+        [
+          { node: 'S4', field: 'height', is: height },
+          { node: 'S4', field: 'round', atLeast: round },
+        ],
+        `S4 must reach round ${round} of height ${height}`,
+        tendermintRules.rounds,
+      ),
+      untilTimeout(
+        [
+          step === 'precommit'
+            ? { node: 'S4', field: 'round', atLeast: round + 1 }
+            : { node: 'S4', field: 'step', is: action },
+        ],
+        `S4 must start its ${step} timeout for round ${round} of height ${height}, because ${reason}. It must ${action} when that timeout expires`,
+        tendermintRules.waiting,
+      ),
+    ],
+  });
+}
+
+/** Tests each timeout of the round that the script enters. */
+function eachTimeout(entry: Situation): readonly Scenario[] {
+  const { script, height = 1, round = 0 } = entry;
+  const isProposer = proposerOf(round, height) === 'S4';
+  const prevoted = isProposer ? script : [...script, ...expire('propose', round, height)];
+  return [
+    ...(isProposer ? [] : [timesOut('propose', entry)]),
+    timesOut('prevote', { ...entry, script: [...prevoted, ...prevotes(twoForA, round, height)] }),
+    timesOut('precommit', { ...entry, script: [...script, ...precommits(split, round, height)] }),
+  ];
+}
+
+/** Makes all three timeouts of a round due, so that a solution's record of them is stale in the next round. */
+const startAllTimeouts = (round = 0, height = 1): Script => [
+  ...prevotes(split, round, height),
+  ...expire('propose', round, height),
+  ...precommits(split, round, height),
+];
+/** Completes a quorum of precommits after `startAllTimeouts`. */
+const decide = (round = 0, height = 1): Script => [
+  ...proposal('A', round, { height }),
+  ...precommits({ S3: 'A' }, round, height),
+];
+
+/** The calls of StartRound in lines 54, 56 and 67. Each skip ends with a quorum, because a solution may wait for one. */
+const roundEntries: readonly Situation[] = [
+  { name: 'S4 skips from round 0 to round 2', round: 2, script: [...startAllTimeouts(), ...prevotes(split, 2)] },
+  {
+    name: 'S4 gets precommits and prevotes for round 1, and skips to it',
+    round: 1,
+    script: [...startAllTimeouts(), ...precommits(twoForA, 1), ...prevotes(split, 1)],
+  },
+  {
+    name: 'S4 skips to round 3, where it is the proposer',
+    round: 3,
+    script: [...startAllTimeouts(), ...prevotes(split, 3)],
+  },
+  {
+    name: 'round 0 times out before S4 has precommitted',
+    round: 1,
+    script: [...startAllTimeouts(), ...expire('precommit')],
+  },
+  {
+    name: 'S4 precommits a value in round 0, and that round times out',
+    round: 1,
+    script: [...proposal('B'), ...prevotes(allFor('B')), ...precommits(allFor(null)), ...expire('precommit')],
+  },
+  {
+    name: 'round 2 times out, and S4 is the proposer of round 3',
+    round: 3,
+    script: [...startAllTimeouts(2), ...expire('precommit', 2)],
+  },
+  { name: 'S4 decides in round 0, and begins height 2', height: 2, script: [...startAllTimeouts(), ...decide()] },
+  {
+    name: 'S4 decides on a late proposal in round 1, and begins height 2',
+    height: 2,
+    script: [...startAllTimeouts(1), ...precommits({ S3: 'A' }, 1), ...proposal('A', 1)],
+  },
+  {
+    name: 'S4 decides in round 1, and skips to round 1 of height 2',
+    height: 2,
+    round: 1,
+    script: [...startAllTimeouts(1), ...decide(1), ...prevotes(split, 1, 2)],
+  },
+  {
+    name: 'S4 decides three heights, and is the first proposer of height 4',
+    height: 4,
+    script: [1, 2, 3].flatMap((height) => [...startAllTimeouts(0, height), ...decide(0, height)]),
+  },
+];
+
+/** Other ways in which the condition of line 34 becomes true. */
+const prevoteQuorums: readonly Situation[] = [
+  {
+    name: 'S4 gets three prevotes for a value, but no proposal',
+    script: [...prevotes(allFor('A')), ...expire('propose')],
+  },
+  {
+    name: 'S4 gets two prevotes, and then an invalid proposal',
+    script: [...prevotes(twoForA), ...proposal('invalid')],
+  },
+  {
+    name: 'S4 gets a prevote, the proposal and two more prevotes for round 2, and skips to it',
+    round: 2,
+    script: [
+      ...startAllTimeouts(),
+      ...prevotes({ S1: null }, 2),
+      ...proposal('B', 2),
+      ...prevotes({ S2: null, S3: 'B' }, 2),
+    ],
+  },
+  {
+    name: 'S4 skips to round 2 on a prevote from S1, which has 7 of 10 units of power',
+    round: 2,
+    powers: [7, 1, 1, 1],
+    script: [...proposal('B', 2), ...prevotes({ S1: 'A' }, 2)],
+  },
+];
+
+/** Other ways in which the condition of line 47 becomes true. */
+const precommitQuorums: readonly Situation[] = [
+  { name: 'S4 gets three precommits for nil', script: precommits(allFor(null)) },
+  { name: 'S4 gets three precommits for a value, but no proposal', script: precommits(allFor('A')) },
+  { name: 'S4 gets split precommits while it waits for more prevotes', script: startAllTimeouts() },
+  {
+    name: 'S4 gets two precommits, and its prevote timeout expires',
+    script: [...expire('propose'), ...prevotes(twoForA), ...precommits(twoForA), ...expire('prevote')],
+  },
+  {
+    name: 'S4 gets two precommits, and a quorum of prevotes for nil',
+    script: [...proposal('A'), ...precommits({ S1: null, S2: null }), ...prevotes(allFor(null))],
+  },
+  {
+    name: 'S4 gets two different precommits, and a quorum of prevotes for the proposal',
+    script: [...proposal('A'), ...precommits({ S1: 'A', S2: null }), ...prevotes(twoForA)],
+  },
+  {
+    name: 'S4 gets two different precommits, two prevotes for a value, and its proposal',
+    script: [...precommits({ S1: 'A', S2: null }), ...prevotes(twoForA), ...proposal('A')],
+  },
+  {
+    name: 'S4 skips to round 2 on a precommit from S1, which has 7 of 10 units of power',
+    round: 2,
+    powers: [7, 1, 1, 1],
+    script: precommits({ S1: null }, 2),
+  },
+];
+
+export const timeoutsInEveryRound: readonly Scenario[] = [
+  ...roundEntries.flatMap(eachTimeout),
+  timesOut('propose', {
+    name: 'round 0 times out before S4 has prevoted',
+    round: 1,
+    script: [...precommits(allFor(null)), ...expire('precommit')],
+  }),
+  ...prevoteQuorums.map((situation) => timesOut('prevote', situation)),
+  ...precommitQuorums.map((situation) => timesOut('precommit', situation)),
+];
+
+const skipWithoutProof: Script = [
+  ...prevotes({ S1: 'A' }, 2),
+  ...proposal('B', 2, { validRound: 1 }),
+  ...prevotes({ S2: 'A', S3: null }, 2),
+];
+
+export const timeoutsWithValidRound: readonly Scenario[] = [
+  timesOut('propose', {
+    name: 'S4 skips to round 2, whose proposal has an unproven validRound',
+    round: 2,
+    script: skipWithoutProof,
+  }),
+  timesOut('prevote', {
+    name: 'S4 gets split prevotes in round 2, and the proof for the proposal’s validRound arrives last',
+    round: 2,
+    script: [...skipWithoutProof, ...prevotes(allFor('B'), 1)],
+  }),
+];
+
+const reboot: Script = [{ do: 'crash', node: 'S4' }, { do: 'restart', node: 'S4' }, settle];
+const prevotedInRound2: Script = [...prevotes(split, 2), ...expire('propose', 2)];
+
+export const timeoutsAfterRestart: readonly Scenario[] = [
+  timesOut('propose', {
+    name: 'S4 votes in round 0, skips to round 2, restarts, and gets that round’s prevotes again',
+    round: 2,
+    script: [...expire('propose'), ...prevotes(split, 2), ...reboot, ...prevotes(split, 2)],
+  }),
+  timesOut('prevote', {
+    name: 'S4 prevotes in round 2, restarts, and gets two prevotes again',
+    round: 2,
+    script: [...prevotedInRound2, ...reboot, ...prevotes(twoForA, 2)],
+  }),
+  timesOut('precommit', {
+    name: 'S4 precommits in round 2, restarts, and gets two precommits again',
+    round: 2,
+    script: [
+      ...prevotedInRound2,
+      ...precommits(twoForA, 2),
+      ...expire('prevote', 2),
+      ...reboot,
+      ...precommits(twoForA, 2),
+    ],
+  }),
+];
