@@ -1023,4 +1023,92 @@ export function makeAppendEntries(`,
     // Step 4 counts the lost entry as confirmed, which hides this bug.
     checkpointEdits: [],
   },
+  {
+    about: 'keeps the matchIndex of its earlier leadership',
+    edits: [{ find: '[peer, 0]', replace: '[peer, state.matchIndex[peer] ?? 0]' }],
+  },
+  {
+    about: 'keeps the nextIndex of its earlier leadership',
+    edits: [{ find: '[peer, nextIndex]', replace: '[peer, state.nextIndex[peer] ?? nextIndex]' }],
+  },
+  {
+    about: 'labels a message with the term of its last entry',
+    edits: [
+      {
+        find: 'term: state.currentTerm, leaderId',
+        replace: 'term: state.log.at(-1)?.term ?? state.currentTerm, leaderId',
+      },
+    ],
+  },
+  {
+    about: 'does not persist a higher term',
+    edits: [{ find: 'void ctx.persist(); return;', replace: 'return;' }],
+  },
+  {
+    about: 'ignores a higher term in the reply to a request of an earlier term',
+    edits: [
+      {
+        find: 'reply.term > state.currentTerm',
+        replace: 'reply.term > state.currentTerm && request.term === state.currentTerm',
+      },
+    ],
+  },
+  {
+    about: 'lets a late success lower nextIndex',
+    edits: [
+      {
+        find: 'Math.max(nextIndex, state.matchIndex[from] + 1)',
+        replace: 'request.prevLogIndex + request.entries.length + 1',
+      },
+    ],
+  },
+  {
+    about: 'learns nothing from a successful heartbeat',
+    edits: [
+      { find: 'if (reply.success) {', replace: 'if (reply.success) { if (request.entries.length === 0) return;' },
+    ],
+  },
+  {
+    about: 'ignores a rejection without hints',
+    design: 'conflict-hints',
+    edits: [
+      { find: 'const hintedIndex =', replace: 'if (reply.conflictIndex === undefined) return; const hintedIndex =' },
+    ],
+  },
+  {
+    about: 'treats the entries before conflictIndex as confirmed',
+    design: 'conflict-hints',
+    edits: [
+      {
+        find: 'const hintedIndex =',
+        replace: 'state.matchIndex[from] = Math.max(matchIndex, (reply.conflictIndex ?? 1) - 1); const hintedIndex =',
+      },
+    ],
+  },
+  {
+    about: 'treats all pipelined entries as confirmed by one success',
+    design: 'pipelined',
+    edits: [
+      {
+        find: 'setStreaming(state, from, true);',
+        replace: 'state.matchIndex[from] = state.nextIndex[from] - 1; setStreaming(state, from, true);',
+      },
+    ],
+  },
+  {
+    about: 'ignores rejections while it pipelines',
+    design: 'pipelined',
+    edits: [{ find: 'setStreaming(state, from, false); state.nextIndex[from] = matchIndex + 1;', replace: 'return;' }],
+  },
+  {
+    about: 'follows the hint in a stale rejection',
+    step: 6,
+    edits: [
+      {
+        find: 'if (reply.success) {',
+        replace:
+          'if (reply.conflictIndex !== undefined) { state.nextIndex[from] = Math.min(nextIndex, reply.conflictIndex); } else if (reply.success) {',
+      },
+    ],
+  },
 ];

@@ -937,4 +937,57 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
       },
     ],
   },
+  {
+    about: 'steps down for a leader of an earlier term',
+    edits: [
+      {
+        find: 'if (message.term < state.currentTerm)',
+        replace: "state.role = 'follower'; if (message.term < state.currentTerm)",
+      },
+    ],
+  },
+  {
+    about: 'stays a candidate in the leader’s term if the logs differ',
+    edits: [
+      {
+        find: "state.role = 'follower';",
+        replace:
+          "if (mustPersist || ctx.log.termAt(state, message.prevLogIndex) === message.prevLogTerm) state.role = 'follower';",
+      },
+    ],
+  },
+  {
+    about: 'lets a late message lower commitIndex',
+    edits: [
+      {
+        find: 'Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified))',
+        replace:
+          'message.leaderCommit > state.commitIndex ? Math.min(message.leaderCommit, lastVerified) : state.commitIndex',
+      },
+    ],
+  },
+  {
+    about: 'raises commitIndex on a rejected message',
+    edits: [
+      {
+        find: '!== prevLogTerm) {',
+        replace:
+          '!== prevLogTerm) { state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, prevLogIndex - 1, state.log.length));',
+      },
+    ],
+  },
+  {
+    about: 'persists entries only if the log’s length changes',
+    edits: [
+      { find: 'const firstNew =', replace: 'const { length } = state.log; const firstNew =' },
+      {
+        find: '...entries.slice(firstNew)); mustPersist = true;',
+        replace: '...entries.slice(firstNew)); mustPersist ||= state.log.length !== length;',
+      },
+    ],
+  },
+  {
+    about: 'does not persist a higher term when it rejects the message',
+    edits: [{ find: '!== prevLogTerm) { if (mustPersist) void ctx.persist();', replace: '!== prevLogTerm) {' }],
+  },
 ];

@@ -490,4 +490,14 @@ function copiesByIndex(`,
       },
     ],
   },
+  {
+    about: 'commits an entry of an earlier term if every server has it',
+    edits: [
+      {
+        find: 'termAt(quorumIndex) !== currentTerm',
+        replace:
+          'termAt(quorumIndex) !== currentTerm && view.voters.some((id) => (id === view.self ? view.lastDurableSelf : (view.matchIndex[id] ?? 0)) < quorumIndex)',
+      },
+    ],
+  },
 ];

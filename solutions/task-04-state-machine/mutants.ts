@@ -667,4 +667,66 @@ function canonicalString(`,
     step: 1,
     edits: [{ find: 'return JSON.stringify(value);', replace: 'return JSON.stringify(value.slice(0, 256));' }],
   },
+  {
+    about: 'treats a missing key as null in a cas',
+    edits: [
+      { find: 'if (!values.has(command.key))', replace: 'if (!values.has(command.key) && command.expected !== null)' },
+      { find: 'canonicalString(values.get(command.key))', replace: 'canonicalString(values.get(command.key) ?? null)' },
+    ],
+  },
+  {
+    about: 'returns the old value from a delete',
+    edits: [
+      {
+        find: 'values.delete(command.key); return OK;',
+        replace:
+          '{ const value = values.get(command.key) ?? null; values.delete(command.key); return { ok: true, value: structuredClone(value) }; }',
+      },
+    ],
+  },
+  {
+    about: 'includes the last index in the digest',
+    edits: [
+      {
+        find: 'canonicalString(Object.fromEntries(values))',
+        replace: 'canonicalString(Object.fromEntries(values)) + (machine as unknown as Store).lastApplied',
+      },
+    ],
+  },
+  {
+    about: 'leaves keys with the value null out of the digest',
+    edits: [
+      {
+        find: 'Object.fromEntries(values)',
+        replace: 'Object.fromEntries([...values].filter(([, value]) => value !== null))',
+      },
+    ],
+  },
+  {
+    about: 'loses the key __proto__ in the digest',
+    edits: [{ find: 'Object.fromEntries(values)', replace: 'Object.assign({}, Object.fromEntries(values))' }],
+  },
+  {
+    about: 'applies nothing as a candidate',
+    step: 4,
+    edits: [
+      {
+        find: 'state.lastApplied < state.commitIndex',
+        replace: "state.lastApplied < state.commitIndex && state.role !== 'candidate'",
+      },
+    ],
+  },
+  {
+    about: 'advances its index before it throws',
+    edits: [{ find: 'store.lastApplied + 1;', replace: '++store.lastApplied;' }],
+  },
+  {
+    about: 'does not report a no-op',
+    edits: [
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace: "if (entry.command.op !== 'noop') ctx.apply(index, entry, result);",
+      },
+    ],
+  },
 ];

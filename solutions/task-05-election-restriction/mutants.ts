@@ -1166,4 +1166,59 @@ export const mutants = [
     step: 1,
     edits: [{ find: ' || state.votedFor === message.candidateId', replace: '' }],
   },
+  {
+    about: 'ignores a higher term in a reply once it leads',
+    edits: [
+      { find: 'reply.term > state.currentTerm', replace: "reply.term > state.currentTerm && state.role !== 'leader'" },
+    ],
+  },
+  {
+    about: 'ignores a higher term in a reply as a follower',
+    edits: [
+      {
+        find: 'reply.term > state.currentTerm',
+        replace: "reply.term > state.currentTerm && state.role !== 'follower'",
+      },
+    ],
+  },
+  {
+    about: 'does not persist a higher term from a reply',
+    edits: [{ find: 'adoptTerm(state, reply.term); void ctx.persist();', replace: 'adoptTerm(state, reply.term);' }],
+  },
+  {
+    about: 'persists only if votedFor has changed',
+    edits: [
+      {
+        find: 'state.currentTerm !== before.term || state.votedFor !== before.vote',
+        replace: 'state.votedFor !== before.vote',
+      },
+    ],
+  },
+  {
+    about: 'asks at most four peers for their votes',
+    edits: [{ find: 'of ctx.peers', replace: 'of ctx.peers.slice(0, 4)' }],
+  },
+  {
+    about: 'resets its election timer for a pre-vote',
+    design: 'pre-vote',
+    edits: [
+      { find: 'if (message.preVote === true) {', replace: 'if (message.preVote === true) { resetElectionTimer(ctx);' },
+    ],
+  },
+  {
+    about: 'records a pre-vote in votedFor',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: '!hasLeader(state, ctx) && isUpToDate(message, logEnd(state, ctx));',
+        replace:
+          '!hasLeader(state, ctx) && isUpToDate(message, logEnd(state, ctx)); if (voteGranted) state.votedFor = message.candidateId;',
+      },
+    ],
+  },
+  {
+    about: 'ignores a higher term in the reply to a pre-vote',
+    design: 'pre-vote',
+    edits: [{ find: 'reply.term > state.currentTerm', replace: 'reply.term > state.currentTerm && !request.preVote' }],
+  },
 ];

@@ -1125,4 +1125,34 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'keeps a waiter after its reply',
+    edits: [{ find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' }],
+  },
+  {
+    about: 'keeps its waiters after it has answered them on a step-down',
+    edits: [{ find: 'state.waiting = [];', replace: '' }],
+  },
+  {
+    about: 'commits after a write although it has stepped down',
+    edits: [{ find: "if (state.role !== 'leader') return; state.commitIndex =", replace: 'state.commitIndex =' }],
+  },
+  {
+    about: 'tells its waiting clients not-leader when it steps down',
+    edits: [
+      {
+        find: "ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace: "ctx.reply({ ok: false, error: 'not-leader' }, request);",
+      },
+    ],
+  },
+  {
+    about: 'sends no heartbeat to a follower that has every entry',
+    edits: [
+      {
+        find: 'sendNext(state, peer, ctx, parts);',
+        replace: 'if (state.matchIndex[peer] !== ctx.log.lastIndex(state)) sendNext(state, peer, ctx, parts);',
+      },
+    ],
+  },
 ];

@@ -739,4 +739,77 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    about: 'saves no session for a failed command',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace: 'if (result.ok) updateSession(state, entry.command, result);',
+      },
+    ],
+  },
+  {
+    about: 'executes a retried get again',
+    edits: [
+      {
+        find: 'seq === undefined || seq > session.seq',
+        replace: "seq === undefined || seq > session.seq || command.op === 'get'",
+      },
+    ],
+  },
+  {
+    about: 'lets an older request lower the session’s seq',
+    edits: [{ find: 'if (session === undefined || seq > session.seq)', replace: 'if (seq !== session?.seq)' }],
+  },
+  {
+    about: 'reports a duplicate as a no-op entry',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace:
+          'const isDuplicate = (entry.command.seq ?? 0) <= (sessionOf(state, entry.command)?.seq ?? -1); updateSession(state, entry.command, result);',
+      },
+      {
+        find: 'ctx.apply(index, entry, result);',
+        replace: "ctx.apply(index, isDuplicate ? { ...entry, command: { op: 'noop' } } : entry, result);",
+      },
+    ],
+  },
+  {
+    about: 'stores its own clock in a session',
+    edits: [
+      {
+        find: 'updateSession(state, entry.command, result);',
+        replace:
+          'updateSession(state, entry.command, result); Object.assign(sessionOf(state, entry.command) ?? {}, { usedAtMs: ctx.now() });',
+      },
+    ],
+  },
+  {
+    about: 'keeps a waiter after its reply',
+    edits: [{ find: 'state.waiting = state.waiting.filter((waiter) => waiter.index !== index);', replace: '' }],
+  },
+  {
+    about: 'replies only to the first waiter of an index',
+    edits: [{ find: 'of waiters', replace: 'of waiters.slice(0, 1)' }],
+  },
+  {
+    about: 'stops applying when its role changes',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex)',
+        replace: 'const { role } = state; while (state.lastApplied < state.commitIndex && state.role === role)',
+      },
+    ],
+  },
+  {
+    about: 'answers a new request from the client’s previous result in onRequest',
+    edits: [
+      {
+        find: 'export function onSteppedDown(',
+        replace:
+          'export function onRequest(state: RaftState, { command }: { command: Command }) { return sessionOf(state, command)?.result; } export function onSteppedDown(',
+      },
+    ],
+  },
 ];

@@ -426,4 +426,23 @@ export const mutants = [
       { find: read, replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state);" },
     ],
   },
+  {
+    about: 'does not persist its no-op',
+    edits: [{ find: 'void ctx.persist();', replace: '' }],
+  },
+  {
+    about: 'appends no no-op if the log ends with that of an earlier term',
+    edits: [
+      { find: 'ctx.log.append(', replace: "if (state.log.at(-1)?.command.op === 'noop') return; ctx.log.append(" },
+    ],
+  },
+  {
+    about: 'serves reads at once if its log was empty',
+    edits: [
+      {
+        find: 'ctx.log.termAt(state, state.commitIndex)',
+        replace: 'ctx.log.termAt(state, Math.max(1, state.commitIndex))',
+      },
+    ],
+  },
 ];

@@ -917,4 +917,98 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'returns the snapshot’s term for every discarded index',
+    edits: [{ find: 'index === state.lastDiscardedIndex', replace: 'index <= state.lastDiscardedIndex' }],
+  },
+  {
+    about: 'restores into the old machine object',
+    edits: [{ find: 'state.machine = machine;', replace: 'Object.assign(state.machine, machine);' }],
+  },
+  {
+    about: 'keeps the old prevLogTerm in a trimmed message',
+    edits: [{ find: 'prevLogTerm: ctx.log.termAt(state, lastDiscarded) ?? 0,', replace: '' }],
+  },
+  {
+    about: 'sends the snapshot to a follower that needs only the entries after it',
+    edits: [{ find: 'nextIndex > state.lastDiscardedIndex', replace: 'nextIndex > state.lastDiscardedIndex + 1' }],
+  },
+  {
+    about: 'lets a late reply lower matchIndex',
+    edits: [
+      {
+        find: 'Math.max(state.matchIndex[from] ?? 0, request.lastIncludedIndex)',
+        replace: 'request.lastIncludedIndex',
+      },
+    ],
+  },
+  {
+    about: 'lets a late reply lower nextIndex',
+    edits: [
+      {
+        find: 'Math.max(state.nextIndex[from] ?? 1, state.matchIndex[from] + 1)',
+        replace: 'request.lastIncludedIndex + 1',
+      },
+    ],
+  },
+  {
+    about: 'credits a follower with its latest snapshot instead of the one that it sent',
+    edits: [{ find: '?? 0, request.lastIncludedIndex)', replace: '?? 0, state.lastDiscardedIndex)' }],
+  },
+  {
+    about: 'does not persist a higher term from a reply',
+    edits: [{ find: 'adoptTerm(state, reply.term); void ctx.persist();', replace: 'adoptTerm(state, reply.term);' }],
+  },
+  {
+    about: 'does not persist a higher term that comes with a stale snapshot',
+    edits: [
+      { find: 'adoptTerm(state, message.term); void ctx.persist();', replace: 'adoptTerm(state, message.term);' },
+    ],
+  },
+  {
+    about: 'stays a candidate after a stale snapshot from the leader of its term',
+    step: 7,
+    edits: [
+      {
+        find: "state.role = 'follower'; if (message.term",
+        replace: "if (message.lastIncludedIndex > state.commitIndex) state.role = 'follower'; if (message.term",
+      },
+    ],
+  },
+  {
+    about: 'keeps the entries after a conflict with the snapshot',
+    edits: [
+      { find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', replace: '' },
+    ],
+  },
+  {
+    about: 'raises matchIndex after any chunk',
+    design: 'chunks',
+    edits: [{ find: 'request.done && nextOffset === end', replace: 'nextOffset === end' }],
+  },
+  {
+    about: 'raises matchIndex when the follower rejects the last chunk',
+    design: 'chunks',
+    edits: [{ find: 'request.done && nextOffset === end', replace: 'request.done' }],
+  },
+  {
+    about: 'appends a chunk after a missing one',
+    design: 'chunks',
+    edits: [{ find: 'offset === prefix.length', replace: 'offset >= prefix.length' }],
+  },
+  {
+    about: 'joins the chunks of different snapshots from one leader',
+    design: 'chunks',
+    edits: [{ find: '`${term} ${leaderId} ${lastIncludedIndex}`', replace: '`${term} ${leaderId}`' }],
+  },
+  {
+    about: 'lowers commitIndex when it installs a snapshot of committed entries',
+    edits: [
+      {
+        find: 'Math.max(state.commitIndex, state.snapshot.lastIncludedIndex)',
+        replace: 'state.snapshot.lastIncludedIndex',
+      },
+      { find: 'lastIncludedIndex > state.commitIndex', replace: 'lastIncludedIndex > state.lastApplied' },
+    ],
+  },
 ];

@@ -734,4 +734,40 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'ignores the ballot in a nack for an accept request',
+    edits: [
+      { find: '{ reply }: From<Prepare | Accept, Nack>', replace: '{ request, reply }: From<Prepare | Accept, Nack>' },
+      {
+        find: 'state.lastBallot = reply.promised;',
+        replace: "if (request.type === 'prepare') state.lastBallot = reply.promised;",
+      },
+    ],
+  },
+  {
+    about: 'retries only after a nack',
+    edits: [{ find: "{ type: 'prepare', n }); scheduleRetry(ctx);", replace: "{ type: 'prepare', n });" }],
+  },
+  {
+    about: 'waits a fixed time after a nack',
+    edits: [
+      {
+        find: 'state.lastBallot = reply.promised; scheduleRetry(ctx);',
+        replace: "state.lastBallot = reply.promised; ctx.setTimer('retry', RETRY_MIN_MS);",
+      },
+    ],
+  },
+  {
+    about: 'persists only its first promise',
+    edits: [
+      {
+        find: 'state.promised = n; void ctx.persist();',
+        replace: 'const isFirst = state.promised === null; state.promised = n; if (isFirst) void ctx.persist();',
+      },
+    ],
+  },
+  {
+    about: 'treats half of the acceptors as a majority',
+    edits: [{ find: 'Math.floor(ctx.peers.length / 2) + 1', replace: 'Math.ceil(ctx.peers.length / 2)' }],
+  },
 ];

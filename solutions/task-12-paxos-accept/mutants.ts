@@ -561,4 +561,30 @@ export const mutants = [
       { find: 'state.acceptedV = v;', replace: 'if (String(state.acceptedV) !== String(v)) state.acceptedV = v;' },
     ],
   },
+  {
+    about: 'asks only half of an even number of acceptors',
+    edits: [{ find: 'of ctx.peers', replace: 'of ctx.peers.slice(0, Math.ceil(ctx.peers.length / 2))' }],
+  },
+  {
+    about: 'persists a vote only if its value is new',
+    edits: [
+      {
+        find: 'state.acceptedV = v; void ctx.persist();',
+        replace:
+          'const isNew = state.acceptedV !== v || v === null; state.acceptedV = v; if (isNew) void ctx.persist();',
+      },
+    ],
+  },
+  {
+    about: 'treats half of the acceptors as a majority',
+    edits: [{ find: 'matchingVotes.length <=', replace: 'matchingVotes.length <' }],
+  },
+  {
+    about: 'lets an acceptor’s late vote replace its newer one',
+    edits: [{ find: 'ctx.compare(previousVote, n) >= 0', replace: 'ctx.compare(previousVote, n) === 0' }],
+  },
+  {
+    about: 'rejects a ballot above its promise',
+    edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'ctx.compare(n, state.promised) !== 0' }],
+  },
 ];

@@ -519,4 +519,45 @@ export const mutants = [
     step: 4,
     edits: [{ find: 'explained.add(n);', replace: 'explained.clear();\n    explained.add(n);' }],
   },
+  {
+    about: 'compares a vote only with the acceptor’s last promise',
+    edits: [
+      {
+        find: 'event.from === from && event.n > n',
+        replace:
+          "event.from === from && event.n > n && event === earlier.findLast((other) => other.type === 'promise' && other.from === from)",
+      },
+    ],
+  },
+  {
+    about: 'lists other acceptors’ promises in a witness',
+    edits: [
+      {
+        find: 'witness: higherPromises',
+        replace: "witness: indicesWhere(earlier, (event) => event.type === 'promise' && event.n > n)",
+      },
+    ],
+  },
+  {
+    about: 'lists the votes for only one choice in a witness',
+    edits: [{ find: '[...thisChoice.indices, ...otherChoice.indices]', replace: 'otherChoice.indices' }],
+  },
+  {
+    about: 'explains a proposal with promises that came after it',
+    edits: [{ find: 'highestReporters(events.slice(0, step), n)', replace: 'highestReporters(events, n)' }],
+  },
+  {
+    about: 'names only one of the acceptors that force a value',
+    edits: [{ find: '[...new Set(reporters)]', replace: 'reporters.slice(0, 1)' }],
+  },
+  {
+    about: 'leaves the violating event out of a counterexample',
+    edits: [{ find: 'events: path', replace: 'events: visit.path' }],
+  },
+  {
+    about: 'counts a repeated promise twice',
+    edits: [
+      { find: 'return isMajority(acceptors, senders);', replace: 'return 2 * senders.length > acceptors.length;' },
+    ],
+  },
 ];

@@ -752,4 +752,88 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'saves no session for a failed command',
+    edits: [
+      { find: 'if (seq !== undefined) state.sessions', replace: 'if (seq !== undefined && result.ok) state.sessions' },
+    ],
+  },
+  {
+    about: 'does not persist a promise',
+    edits: [{ find: "void ctx.persist(); return { type: 'promise'", replace: "return { type: 'promise'" }],
+  },
+  {
+    about: 'persists a promise only if it raises the ballot in memory',
+    edits: [
+      {
+        find: 'onBallot(state, n, ctx); void ctx.persist();',
+        replace:
+          'const isNew = state.promised === null || ctx.compare(n, state.promised) > 0; onBallot(state, n, ctx); if (isNew) void ctx.persist();',
+      },
+    ],
+  },
+  {
+    about: 'stays a candidate after it sees a higher ballot',
+    edits: [
+      { find: "state.role = 'follower';", replace: "if (state.role !== 'leader') return; state.role = 'follower';" },
+    ],
+  },
+  {
+    about: 'leaves its own votes out of phase 1',
+    edits: [{ find: 'votesFrom(state, state.fromSlot)', replace: '[]' }],
+  },
+  {
+    about: 'does not persist its own vote as the leader',
+    edits: [
+      {
+        find: 'void ctx.persist(); for (const { slot, v } of proposals)',
+        replace: 'for (const { slot, v } of proposals)',
+      },
+    ],
+  },
+  {
+    about: 'ignores the ballot of an announcement',
+    edits: [{ find: 'onBallot(state, message.n, ctx);', replace: '' }],
+  },
+  {
+    about: 'counts a repeated vote twice',
+    edits: [{ find: '!voters || voters.includes(from)', replace: '!voters' }],
+  },
+  {
+    about: 'counts a vote for its earlier ballot',
+    edits: [{ find: "state.role !== 'leader' || !isOwnBallot(state, n, ctx)", replace: "state.role !== 'leader'" }],
+  },
+  {
+    about: 'does not resend the no-ops that fill gaps',
+    step: 7,
+    edits: [
+      { find: '!vote || isMajority(voters, ctx)', replace: "!vote || isMajority(voters, ctx) || vote.v.op === 'noop'" },
+    ],
+  },
+  {
+    about: 'announces a watermark beyond an open slot',
+    edits: [
+      {
+        find: 'while (isMajority((votes[slot + 1] ?? []) as readonly NodeId[], ctx)) slot++;',
+        replace:
+          'for (const [key, voters] of Object.entries(votes)) if (isMajority(voters as NodeId[], ctx)) slot = Number(key);',
+      },
+    ],
+  },
+  {
+    about: 'counts a promise for an earlier batch',
+    step: 4,
+    design: 'by-batches',
+    edits: [{ find: '!batch.isOpen || request.fromSlot !== batch.from', replace: '!batch.isOpen' }],
+  },
+  {
+    about: 'proposes beyond the slots that it has prepared',
+    design: 'by-batches',
+    edits: [{ find: 'if (state.nextSlot >= batch.from + BATCH_SIZE) return nextBatch(state, ctx);', replace: '' }],
+  },
+  {
+    about: 'leaves the vote in toSlot out of a promise',
+    design: 'by-batches',
+    edits: [{ find: 'votesIn(state, fromSlot, toSlot)', replace: 'votesIn(state, fromSlot, toSlot && toSlot - 1)' }],
+  },
 ];

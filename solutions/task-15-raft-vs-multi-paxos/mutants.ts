@@ -490,4 +490,49 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'counts a snapshot as a heartbeat',
+    edits: [
+      {
+        find: "if (type === 'RequestVote') return 'election';",
+        replace: "if (type === 'RequestVote') return 'election'; if (type === 'InstallSnapshot') return 'heartbeat';",
+      },
+    ],
+  },
+  {
+    about: 'counts a pre-vote as an attempt',
+    edits: [{ find: '&& preVote !== true', replace: '' }],
+  },
+  {
+    about: 'divides by entries instead of commands',
+    edits: [{ find: 'sum(committed.map((entry) => entry.commands))', replace: 'committed.length' }],
+  },
+  {
+    about: 'counts two candidates of one term as one election',
+    edits: [{ find: '[sent.from, attempt]', replace: 'attempt' }],
+  },
+  {
+    about: 'counts an entry without a stamp as re-stamped',
+    edits: [{ find: 'of later) { if (stamp === null) continue;', replace: 'of later) {' }],
+  },
+  {
+    about: 'remembers only an entry’s last stamp before the crash',
+    edits: [{ find: 'stampsByEntry.get(key) ?? new Set()', replace: 'new Set<string>()' }],
+  },
+  {
+    about: 'depends on the order of fields',
+    edits: [{ find: 'withSortedKeys(field) : field', replace: 'field : field' }],
+  },
+  {
+    about: 'claims less although one seed is a tie',
+    edits: [{ find: 'difference < 0', replace: 'difference <= 0' }],
+  },
+  {
+    about: 'claims more although one seed is a tie',
+    edits: [{ find: 'difference > 0', replace: 'difference >= 0' }],
+  },
+  {
+    about: 'counts the proxies in the first run only',
+    edits: [{ find: 'proxiesOf(traces) }', replace: 'proxiesOf(traces.slice(0, 1)) }' }],
+  },
 ];

@@ -387,4 +387,42 @@ export const mutants = [
       { find: 'digest(message) === checksum', replace: 'digest(JSON.stringify(message).slice(0, 200)) === checksum' },
     ],
   },
+  {
+    about: 'lists every observation as the witness',
+    edits: [{ find: 'witness: equivocation', replace: 'witness: [...observations.keys()]' }],
+  },
+  {
+    about: 'lets a restart excuse an earlier omission',
+    edits: [{ find: 'if (omission)', replace: "if (omission && observations.at(-1)?.kind !== 'restarted')" }],
+  },
+  {
+    about: 'replies to every node when it is selective',
+    edits: [{ find: 'behaviour.to.includes(to) ? [reply] : []', replace: '[reply]' }],
+  },
+  {
+    about: 'drops a message that it can’t contradict',
+    edits: [{ find: '[lies.contradict(message) ?? message]', replace: '[lies.contradict(message) ?? []].flat()' }],
+  },
+  {
+    about: 'sends an addressed acknowledgement to all peers',
+    edits: [{ find: 'ack.to === undefined ? peers : [ack.to]', replace: 'peers' }],
+  },
+  {
+    about: 'drops an intact message that equals the previous one',
+    edits: [
+      {
+        find: 'transport.onReceive((from, envelope) => {',
+        replace: 'let last: string | undefined; transport.onReceive((from, envelope) => {',
+      },
+      {
+        find: 'if (message !== undefined && digest(message) === checksum) listener(from, message);',
+        replace:
+          'if (message === undefined || digest(message) !== checksum || checksum === last) return; last = checksum; listener(from, message);',
+      },
+    ],
+  },
+  {
+    about: 'treats half of the servers as a quorum',
+    edits: [{ find: 'n >= 2 * f + 1', replace: 'n >= 2 * f' }],
+  },
 ];

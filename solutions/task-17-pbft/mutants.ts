@@ -848,4 +848,46 @@ export const mutants = [
     step: 5,
     edits: [{ find: 'voters.includes(replica)', replace: 'voters.join().includes(replica)' }],
   },
+  {
+    about: 'orders a request that another client has signed',
+    edits: [{ find: 'isSignedBy(message.client, message, ctx)', replace: 'ctx.verify(message)' }],
+  },
+  {
+    about: 'accepts a pre-prepare whose request the primary has signed',
+    edits: [{ find: 'isSignedBy(request.client, request, ctx)', replace: 'ctx.verify(request)' }],
+  },
+  {
+    about: 'does not check a pre-prepare’s digest',
+    edits: [{ find: 'if (digest !== ctx.digest(request)) return;', replace: '' }],
+  },
+  {
+    about: 'accepts messages of a later view',
+    edits: [{ find: 'view === state.view', replace: 'view >= state.view' }],
+  },
+  {
+    about: 'accepts the low watermark as a sequence number',
+    edits: [{ find: 'seq > state.low', replace: 'seq >= state.low' }],
+  },
+  {
+    about: 'counts both the primary’s pre-prepare and its prepare',
+    edits: [{ find: 'if (replica === ctx.primaryOf(view)) return;', replace: '' }],
+  },
+  {
+    about: 'a client counts replies to another client',
+    edits: [{ find: 'client !== ctx.id || timestamp', replace: 'timestamp' }],
+  },
+  {
+    about: 'a client waits for a quorum of replies',
+    edits: [{ find: '>= state.config.f + 1', replace: '>= state.config.quorum' }],
+  },
+  {
+    about: 'stops executing after it skips a duplicate',
+    edits: [
+      {
+        find: 'state.lastExecuted = seq;',
+        replace:
+          'state.lastExecuted = seq; if (accepted.request.timestamp <= (lastReply(state, accepted.request.client)?.timestamp ?? -1)) return;',
+      },
+    ],
+  },
 ];

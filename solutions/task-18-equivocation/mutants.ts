@@ -658,4 +658,26 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'passes on the same evidence every time it arrives',
+    edits: [{ find: 'if (evidenceBySigner[offender]) return;', replace: '' }],
+  },
+  {
+    about: 'does not pass on evidence that it has adopted',
+    edits: [
+      {
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace:
+          "if (evidence !== null && message.type === 'evidence') (storeOf(state).found ??= {})[ballot.signer] ??= evidence; if (evidence !== null) accuse(state, evidence, ctx);",
+      },
+    ],
+  },
+  {
+    about: 'embeds the pre-prepare only in its commit',
+    edits: [{ find: "ballot.type === 'prepare'", replace: "ballot.type === 'commit'" }],
+  },
+  {
+    about: 'verifies only the second ballot of evidence',
+    edits: [{ find: 'ctx.verify(first) && ctx.verify(second)', replace: 'ctx.verify(second)' }],
+  },
 ];

@@ -196,4 +196,21 @@ export const mutants = [
       { find: 'Math.ceil(correct.length / 2)', replace: 'Math.min(Math.ceil(correct.length / 2), faulty.length + 1)' },
     ],
   },
+  {
+    about: 'does not judge liveness if the size is unsafe',
+    edits: [{ find: 'findStall(replicas, quorums, f);', replace: 'split ? null : findStall(replicas, quorums, f);' }],
+  },
+  {
+    about: 'silences the primary to break progress',
+    edits: [{ find: 'replicas.slice(n - f)', replace: 'replicas.slice(0, f)' }],
+  },
+  {
+    about: 'names more than f silent replicas',
+    edits: [
+      {
+        find: 'if (isEveryQuorumBlocked) return silent;',
+        replace: 'if (isEveryQuorumBlocked) return replicas.slice(0, f + 1);',
+      },
+    ],
+  },
 ];

@@ -196,4 +196,77 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'lets the holder acquire its lock again',
+    edits: [{ find: 'if (lease) return', replace: 'if (lease && lease.client !== command.client) return' }],
+  },
+  {
+    about: 'saves no session for a failed request',
+    edits: [{ find: 'sessions.set(', replace: 'if (result.ok) sessions.set(' }],
+  },
+  {
+    about: 'executes an older request',
+    edits: [{ find: "if (session && command.seq < session.seq) return { ok: false, error: 'stale' };", replace: '' }],
+  },
+  {
+    about: 'lets an older request replace the session',
+    edits: [
+      {
+        find: 'if (session && command.seq < session.seq)',
+        replace:
+          "if (session && command.seq < session.seq) sessions.set(command.client, { seq: command.seq, result: { ok: false, error: 'stale' } }); if (session && command.seq < session.seq)",
+      },
+    ],
+  },
+  {
+    about: 'reports an expired lease only once',
+    edits: [
+      {
+        find: "state.own['deadlines'] = deadlines;",
+        replace:
+          "for (const { since } of expired) deadlines[since] = Number.MAX_SAFE_INTEGER; state.own['deadlines'] = deadlines;",
+      },
+    ],
+  },
+  {
+    about: 'reports only one expired lease per call',
+    edits: [{ find: 'return expired;', replace: 'return expired.slice(0, 1);' }],
+  },
+  {
+    about: 'deletes an expired lease in findExpired',
+    edits: [
+      {
+        find: 'return expired;',
+        replace: 'for (const { lock } of expired) leasesOf(state).delete(lock); return expired;',
+      },
+    ],
+  },
+  {
+    about: 'shares one fence between all locks',
+    edits: [
+      { find: 'Number(state.fences[lock] ?? 0)', replace: 'Math.max(0, ...Object.values(state.fences).map(Number))' },
+    ],
+  },
+  {
+    about: 'persists a write only if its token is new',
+    edits: [
+      {
+        find: 'state.fences[lock] = token;',
+        replace: 'if (state.fences[lock] === token) return; state.fences[lock] = token;',
+      },
+    ],
+  },
+  {
+    about: 'reads a falsy value as null',
+    edits: [{ find: 'state.values[request.lock] ?? null', replace: 'state.values[request.lock] || null' }],
+  },
+  {
+    about: 'raises no fence when it reads a missing value',
+    edits: [
+      {
+        find: 'raiseFence(state, request, ctx); return { ok: true, value',
+        replace: 'if (request.lock in state.values) raiseFence(state, request, ctx); return { ok: true, value',
+      },
+    ],
+  },
 ];

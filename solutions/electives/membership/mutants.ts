@@ -292,4 +292,79 @@ export const mutants = [
     step: 3,
     edits: [{ find: "{ op: 'configure', servers }", replace: "{ op: 'configure', members: servers }" }],
   },
+  {
+    about: 'campaigns when its removal is the last committed entry',
+    edits: [
+      {
+        find: '|| state.configuration.index > state.commitIndex',
+        replace: '|| state.configuration.index >= state.commitIndex',
+      },
+    ],
+  },
+  {
+    about: 'admits a RequestVote as the leader',
+    edits: [{ find: "if (state.role === 'leader') return false;", replace: '' }],
+  },
+  {
+    about: 'refuses votes for the longest election timeout',
+    edits: [{ find: 'raftTiming.electionTimeoutMsMin', replace: 'raftTiming.electionTimeoutMsMax' }],
+  },
+  {
+    about: 'adds a server that is already a member',
+    edits: [{ find: "if (members.includes(server)) return { ok: false, error: 'invalid' };", replace: '' }],
+  },
+  {
+    about: 'removes a server that is not a member',
+    edits: [{ find: '!members.includes(server) || members.length', replace: 'members.length' }],
+  },
+  {
+    about: 'reports success only when its whole log is committed',
+    edits: [
+      {
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (ctx.log.lastIndex(state) > state.commitIndex) return;',
+      },
+    ],
+  },
+  {
+    about: 'steps down only for a removal that began in its own term',
+    edits: [{ find: 'if (change?.catchUp) {', replace: 'if (!change) return; if (change?.catchUp) {' }],
+  },
+  {
+    about: 'gives up on a long round although it makes progress',
+    edits: [{ find: 'ctx.now() - progress.atMs', replace: 'ctx.now() - round.startMs' }],
+  },
+  {
+    about: 'adds a server after a slow round',
+    edits: [
+      {
+        find: "if (round.number === ROUNDS_MAX) return 'failed';",
+        replace: "if (round.number === ROUNDS_MAX) return 'done';",
+      },
+    ],
+  },
+  {
+    about: 'does not persist the configuration that adds a server',
+    edits: [{ find: 'void ctx.persist();', replace: 'if (!changeOf(state)) void ctx.persist();' }],
+  },
+  {
+    about: 'is not ready while any entry is uncommitted',
+    edits: [
+      {
+        find: "if (changeOf(state)) return { ok: false, error: 'busy' };",
+        replace:
+          "if (changeOf(state)) return { ok: false, error: 'busy' }; if (state.commitIndex < ctx.log.lastIndex(state)) return { ok: false, error: 'not-ready' };",
+      },
+    ],
+  },
+  {
+    about: 'does not reply if it steps down during a catch-up',
+    edits: [
+      {
+        find: "finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+        replace:
+          "if (changeOf(state)?.catchUp) delete state.own['change']; finishChange(state, { ok: false, error: 'unknown' }, ctx);",
+      },
+    ],
+  },
 ];

@@ -165,4 +165,68 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'accepts a certificate from the requested view',
+    edits: [{ find: 'view < message.view', replace: 'view <= message.view' }],
+  },
+  {
+    about: 'accepts a certificate at the checkpoint',
+    edits: [{ find: 'seq > message.checkpoint.seq', replace: 'seq >= message.checkpoint.seq' }],
+  },
+  {
+    about: 'rejects a certificate that its own checkpoint covers',
+    edits: [
+      { find: 'seq > message.checkpoint.seq', replace: 'seq > message.checkpoint.seq && seq > state.checkpoint.seq' },
+    ],
+  },
+  {
+    about: 'counts prepares from another view',
+    edits: [{ find: 'vote.view === view && vote.seq', replace: 'vote.seq' }],
+  },
+  {
+    about: 'counts prepares for another number',
+    edits: [{ find: 'vote.seq === seq && vote.digest', replace: 'vote.digest' }],
+  },
+  {
+    about: 'ignores the certificate of a null request',
+    edits: [
+      {
+        find: 'prePrepare.view > known.view',
+        replace: '(prePrepare.request !== null && prePrepare.view > known.view)',
+      },
+    ],
+  },
+  {
+    about: 'follows only f + 1 requests for the same view',
+    edits: [
+      {
+        find: 'supportedView > state.view',
+        replace: 'supportedView > state.view && views.filter((view) => view === supportedView).length > state.config.f',
+      },
+    ],
+  },
+  {
+    about: 'leaves the timer running when it moves',
+    edits: [{ find: 'ctx.stopTimer();', replace: '' }],
+  },
+  {
+    about: 'starts its view with requests for higher views',
+    edits: [{ find: '({ view }) => view === state.view', replace: '({ view }) => view >= state.view' }],
+  },
+  {
+    about: 'enters only a view that it is changing to',
+    edits: [{ find: '(isAwaited || message.view > state.view)', replace: 'isAwaited' }],
+  },
+  {
+    about: 'accepts pre-prepares of another view in a NEW-VIEW',
+    edits: [{ find: 'proposal.view === view && isValid', replace: 'isValid' }],
+  },
+  {
+    about: 'rejects a NEW-VIEW as invalid if it has passed that view',
+    edits: [{ find: '!isFromPrimary(message, ctx)', replace: 'view < state.view || !isFromPrimary(message, ctx)' }],
+  },
+  {
+    about: 'lets a late VIEW-CHANGE replace its signer’s higher one',
+    edits: [{ find: 'message.view <= (highest', replace: 'message.view === (highest' }],
+  },
 ];

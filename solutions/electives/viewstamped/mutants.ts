@@ -178,4 +178,62 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'sends its DoViewChange before a majority has announced the view',
+    edits: [{ find: 'joined.size === ctx.f', replace: 'joined.size === 1' }],
+  },
+  {
+    about: 'does not move again if a view change times out',
+    edits: [{ find: 'else joinViewChange(', replace: "else if (state.status === 'normal') joinViewChange(" }],
+  },
+  {
+    about: 'takes the commit number of the chosen log',
+    edits: [
+      {
+        find: 'Math.max(...reports.map((report) => report.commitNumber))',
+        replace: 'Math.max(state.commitNumber, mostRecent.commitNumber)',
+      },
+    ],
+  },
+  {
+    about: 'ignores the StartView of a higher view in normal status',
+    edits: [
+      {
+        find: "message.view > state.view || state.status === 'view-change'",
+        replace: "state.status === 'view-change'",
+      },
+    ],
+  },
+  {
+    about: 'asks its old primary for a missed view',
+    edits: [{ find: 'ctx.send(ctx.primaryOf(view), {', replace: 'ctx.send(ctx.primaryOf(_state.view), {' }],
+  },
+  {
+    about: 'broadcasts its Recovery only once',
+    edits: [
+      {
+        find: "ctx.broadcast({ type: 'Recovery', nonce: state.nonce });",
+        replace:
+          "{ if (!state.own['hasAsked']) ctx.broadcast({ type: 'Recovery', nonce: state.nonce }); state.own['hasAsked'] = true; }",
+      },
+    ],
+  },
+  {
+    about: 'discards all logs when one replica restarts',
+    edits: [{ find: 'logs.delete(replica)', replace: 'logs.clear()' }],
+  },
+  {
+    about: 'discards all responses when one replica restarts',
+    edits: [{ find: 'responses.delete(replica)', replace: 'responses.clear()' }],
+  },
+  {
+    about: 'recovers from an older response of the latest view’s primary',
+    edits: [{ find: 'fromPrimary?.view !== view', replace: '!fromPrimary?.log' }],
+  },
+  {
+    about: 'enters the view of a StartView while it recovers',
+    edits: [
+      { find: "state.status === 'recovering' || message.view < state.view", replace: 'message.view < state.view' },
+    ],
+  },
 ];

@@ -913,6 +913,21 @@ test('keeps its progress when a reply is late or duplicated', () =>
           because: 'Four rejections of the same prevLogIndex count as one, and prevLogIndex never goes below 0.',
         }),
       ),
+      tagged(
+        'late-refusal',
+        row({
+          name: 'an old rejection with a conflict hint arrives after a successful reply',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            ...emptyFollowerCatchesUp,
+            replyTo(appendEntries(2, logOf(1), 1), false, { conflictIndex: 1 }),
+            heartbeat,
+          ],
+          checks: [matchIndexIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
+          because: 'S2 has confirmed entry 1 since it sent this rejection, so its hint is stale too.',
+        }),
+      ),
     ],
   }));
 

@@ -482,6 +482,13 @@ test('applies only committed entries, in log order', () =>
           because: 'A failed command still counts as applied: lastApplied advances, and the command is not retried.',
         }),
       ),
+      logRow({
+        name: 'a candidate has committed entries left to apply',
+        steps: threePuts.slice(0, 2),
+        uncommitted: [set('a', 3)],
+        initialState: { role: 'candidate' },
+        because: 'A server applies exactly the committed entries, in every role.',
+      }),
     ],
   }));
 

@@ -1201,6 +1201,14 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 24), persistsBeforeReply],
         because: 'The server already has these entries, but must still persist the new term.',
       }),
+      installRow({
+        name: 'a candidate gets a snapshot with no new entries from the leader of its own term',
+        receiverState: stateAfterApplying(24, { currentTerm: 4, votedFor: 'S1', role: 'candidate' }),
+        term: 4,
+        roleCheck: roleIs('follower', 4, 'S1'),
+        checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 24)],
+        because: 'Another server has won term 4, so the candidate must become a follower, whatever the snapshot holds.',
+      }),
     ],
   });
   await sample(anyReceiver, 8);

@@ -751,6 +751,40 @@ test("proposes the highest reported ballot's value in each open slot", async () 
   await simulate({ scenario: leaderCrashes, checkers: ['SLOT-ONE-VALUE'], seeds: 1 });
 });
 
+const heartbeats = (count: number): readonly Call[] =>
+  Array.from({ length: count }, (_, i) => ({ ...heartbeat, atMs: 200 * (i + 1) }));
+
+function resendsSlot1(outcomes: Parameters<Check>[0]): boolean {
+  const recipients = acceptsOf(outcomes).flatMap(({ to, message }) => (message.slot === 1 ? [to] : []));
+  return recipients.length > new Set(recipients).size;
+}
+
+/**
+ * Requires a new leader to resend what it proposes in slot 1 after S2 has reported `reported`. A solution chooses when
+ * it resends, so this applies only if it resends a client's command in a much shorter time.
+ */
+async function checkResendsAfterTakeover(name: string, attempt: BallotAttempt, reported: SlotVote): Promise<void> {
+  const rule = multiPaxosRules.holes;
+  const withCommand = [...electionCalls(attempt), propose(a), ...heartbeats(4)];
+  if (!resendsSlot1(await results<ReplicaState>({ ...setupOf(attempt), rule, calls: withCommand }))) return;
+  const election = electionCalls(attempt, { S2: [reported] });
+  await table<ReplicaState>({
+    rule,
+    rows: [
+      {
+        ...setupOf(attempt),
+        name,
+        calls: [...election, ...(await promisesForNextBatch(attempt, election)), ...heartbeats(12)],
+        check: (outcomes) =>
+          resendsSlot1(outcomes) || preparesOf(outcomes).some(({ message }) => !isEqual(message.n, attempt.n))
+            ? undefined
+            : 'it does not resend its accept request for slot 1, although no peer has replied',
+        because: 'Any accept request may be lost. While slot 1 stays open, no later slot can be executed.',
+      },
+    ],
+  });
+}
+
 test('fills gaps in the log with no-ops', async () => {
   const firstAttempt = await startBallot(highPromise);
   const fiveServerAttempt = await startBallot(highPromise, fiveServers);
@@ -813,6 +847,7 @@ test('fills gaps in the log with no-ops', async () => {
       }),
     ],
   });
+  await checkResendsAfterTakeover('the accept requests for a no-op are lost', firstAttempt, slotVote(2, ballot1, a));
 });
 
 // Skipping phase 1 for new commands.
@@ -959,6 +994,30 @@ async function decisionsOf(
   return [...texts].map((text) => JSON.parse(text) as Decide);
 }
 
+/** If phase 1 runs in batches, a promise for one batch must not count for the next. */
+async function checkLatePromiseForBatch(): Promise<void> {
+  const attempt = await startBallot(highPromise);
+  const lastSlot = attempt.prepares.at(-1)?.toSlot ?? Infinity;
+  // Filling a larger batch would make the row slow.
+  if (lastSlot > 100) return;
+  const votes = Array.from({ length: lastSlot }, (_, i) => slotVote(i + 1, ballot1, a));
+  await table<ReplicaState>({
+    rule: multiPaxosRules.prepareAll,
+    rows: [
+      {
+        ...setupOf(attempt),
+        name: 'S2 reports a vote in every slot of the first batch, and S3’s promise for that batch arrives late',
+        calls: [...electionCalls(attempt, { S2: votes }), ...promises(attempt, 'S3'), propose(b)],
+        check: (outcomes) => {
+          const early = acceptsOf(outcomes).find(({ message }) => !covers(attempt.prepares, message.slot));
+          return early && `it has proposed in slot ${early.message.slot}, which no peer’s promise covers`;
+        },
+        because: 'A promise reports only the votes in its own batch. A later slot may already have a chosen value.',
+      },
+    ],
+  });
+}
+
 test('leads with a majority of promises until it sees a higher ballot', async () => {
   const firstAttempt = await startBallot();
   const fourServerAttempt = await startBallot({}, [...threeServers, 'S4']);
@@ -1102,6 +1161,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
       staysLeaderRow('a leader gets a prepare with a lower ballot', prepare(roundOf(0, 'S2'))),
     ],
   });
+  await checkLatePromiseForBatch();
 });
 
 // The acceptor.
