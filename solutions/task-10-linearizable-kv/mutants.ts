@@ -640,7 +640,7 @@ export const mutants = [
         replace: 'return true;',
       },
       asksFirst(1),
-      timesOutAfter(1000),
+      { find: 'knownLeader = state.leaderId;', replace: 'knownLeader = null;' },
     ],
   },
   {
