@@ -223,6 +223,11 @@ export default defineConfig({
         'no-unused-vars': ['error', { args: 'none' }],
       },
     },
+    // These designs stay as they were measured.
+    {
+      files: ['solutions/**/real-bugs/*.ts'],
+      rules: { 'typescript/no-dynamic-delete': 'off', 'typescript/no-unnecessary-condition': 'off' },
+    },
     // This starter leaves the fields of its state to the learner.
     { files: ['tasks/electives/whole-raft/whole-raft.ts'], rules: { 'typescript/no-empty-object-type': 'off' } },
     // A handler that may return a value may also be declared `void`.

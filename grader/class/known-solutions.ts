@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { archiveKey } from '../workbook/archive.ts';
-import { designsIn, designText, REFERENCE } from '../workbook/designs-in.ts';
+import { designsIn, designText, realBugDesignsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { minifyModule } from './minify-module.ts';
 import { inspectSource } from '../workbook/inspect-source.ts';
 import { releasedDesignsIn } from '../workbook/released-designs.ts';
@@ -20,7 +20,7 @@ export interface KnownSolution {
 
 export async function loadKnownSolutions(root: string, task: Task): Promise<readonly KnownSolution[]> {
   const { id, manifest } = task;
-  const current = [...(designsIn(root, id)?.values() ?? [])].map(
+  const current = [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)].map(
     (file) => [archiveKey(root, file), [designText(root, file) ?? '']] as const,
   );
   const designs = [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {

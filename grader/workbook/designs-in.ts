@@ -23,3 +23,8 @@ export function designText(root: string, file: string): string | null {
   const archive = loadArchive(root);
   return archive ? (archive.designs?.[archiveKey(root, file)] ?? null) : readFileSync(file, 'utf8');
 }
+
+/** Returns the files of the correct solutions in which bugs from public reports were rebuilt. */
+export function realBugDesignsIn(root: string, task: string): readonly string[] {
+  return globWorkbook(root, `${solutionFolder(task)}/real-bugs/*.ts`).map((file) => join(root, file));
+}

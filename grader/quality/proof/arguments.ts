@@ -4,8 +4,8 @@ import type { Sample } from './diagnoses.ts';
 
 /** The steps that run if none is named. */
 const DEFAULT_STEPS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'fuzz', 'speed'] as const;
-/** `scripts` takes hours, `diagnoses` only prints a listing, and `page` only regenerates PROOF.md. */
-const STEPS = [...DEFAULT_STEPS, 'scripts', 'diagnoses', 'page'] as const;
+/** `scripts` takes hours, `search` and `real-bugs` repeat one-time measurements, `diagnoses` only prints a listing, and `page` only regenerates PROOF.md. */
+const STEPS = [...DEFAULT_STEPS, 'scripts', 'search', 'real-bugs', 'diagnoses', 'page'] as const;
 const DEPRECATED_NAMES = new Map([['slips', 'semantic-mutations']]);
 
 export type Step = (typeof STEPS)[number];

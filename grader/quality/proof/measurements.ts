@@ -7,6 +7,8 @@ import { measureMistakePairs, measureMistakes } from './hints.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
 import { sweepScripts } from './scripts.ts';
 import { gradeSemanticMutations, gradeStrykerMutations } from './suites.ts';
+import { measureSearch } from './search.ts';
+import { measureRealBugs } from './real-bugs.ts';
 
 export interface Measurement {
   /** The argument of `npm run proof` that selects it. */
@@ -32,6 +34,8 @@ export const measurements = {
   idle: { step: 'idle', sampleTasks: 6, measure: (context) => measureDesigns(context, IDLE) },
   busy: { step: 'designs', sampleTasks: 2, measure: (context) => measureDesigns(context, BUSY) },
   fuzz: { step: 'fuzz', sampleTasks: 4, measure: measureFuzzing },
+  search: { step: 'search', measure: measureSearch },
+  realBugs: { step: 'real-bugs', measure: measureRealBugs },
   scripts: { step: 'scripts', measure: sweepScripts },
 } as const satisfies Record<string, Measurement>;
 
