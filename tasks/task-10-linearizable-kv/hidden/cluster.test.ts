@@ -325,6 +325,7 @@ test('confirms its leadership with a majority before it serves a read', async ()
     rejectedConfirmation,
     deposedDuringRound,
     readsAfterRestart,
+    outdatedConfirmation(0, { isRetried: true }),
   );
 });
 
@@ -851,21 +852,29 @@ const leaderInMinority: Scenario = {
 const leaderLost = (name: string, fault: ScriptStep, newLeader: NodeId = 'S2'): Scenario => ({
   ...threeServers,
   name,
-  script: [
-    ...startWithC1,
-    fault,
-    ...takeOver(newLeader),
-    { do: 'free-timers' },
+  script: [...startWithC1, fault, ...takeOver(newLeader), { do: 'free-timers' }],
+  *reactions(run) {
+    // Entry 1, S1's no-op, C1's first write, the next leader's no-op, and one more write by C1.
+    const index = 5;
+    const hasApplied = (): boolean => Number(run.state(newLeader)?.['lastApplied']) >= index;
+    const ignored: number[] = [];
     // A client that tries only one server per operation needs several operations.
-    ...[1, 2, 3].flatMap((value) => [submit('C1', write('x', value)), wait(GIVE_UP_MS)]),
-    until(
-      // Entry 1, S1's no-op, C1's first write, the next leader's no-op, and one more write by C1.
-      [{ node: newLeader, field: 'lastApplied', atLeast: 5 }],
+    for (const value of [1, 2, 3]) {
+      if (!run.isFree('C1')) ignored.push(value);
+      yield* [submit('C1', write('x', value)), wait(GIVE_UP_MS)];
+    }
+    // A client with long timeouts was still busy, so it gets those operations again.
+    for (const value of ignored) {
+      yield { do: 'await', isReached: () => hasApplied() || run.isFree('C1'), withinMs: LEADERLESS_MS };
+      if (!hasApplied()) yield submit('C1', write('x', value));
+    }
+    yield until(
+      [{ node: newLeader, field: 'lastApplied', atLeast: index }],
       `C1 must find the new leader, so that ${newLeader} applies one of its writes`,
       raftRules.clientRetries,
-    ),
-    ...healAll,
-  ],
+    );
+    yield* healAll;
+  },
 });
 
 /**

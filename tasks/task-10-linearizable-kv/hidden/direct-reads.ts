@@ -148,9 +148,10 @@ function* holdConfirmation(run: ObservedRun): Steps {
   };
 }
 
-export const outdatedConfirmation = (readsBefore: number): Scenario => ({
+/** With `isRetried`, the confirmed read also arrives again, behind the new one. */
+export const outdatedConfirmation = (readsBefore: number, { isRetried = false } = {}): Scenario => ({
   ...ledByS1(),
-  name: `S2 confirms the leader for read ${readsBefore + 1}; its reply arrives after a new leader’s write and another read`,
+  name: `S2 confirms the leader for read ${readsBefore + 1}; its reply arrives after a new leader’s write${isRetried ? ', another read and a retry' : ' and another read'}`,
   situations: [
     inOrder(
       'S2 replied before the write, which ended before the next read reached S1',
@@ -164,9 +165,10 @@ export const outdatedConfirmation = (readsBefore: number): Scenario => ({
   *reactions(run) {
     yield* initialize(run);
     for (let i = 0; i < readsBefore; i++) yield* call(run, 'C3', 'S1', readX);
+    const retry = isRetried ? [request(run, 'C3', 'S1', readX)] : [];
     yield* holdConfirmation(run);
     yield* replaceLeader(run);
-    yield* waitFor(run, replyTo('C1'), REPLY_MS, request(run, 'C1', 'S1', readX), release);
+    yield* waitFor(run, replyTo('C1'), REPLY_MS, request(run, 'C1', 'S1', readX), ...retry, release);
   },
 });
 
