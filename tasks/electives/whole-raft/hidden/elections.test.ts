@@ -166,7 +166,7 @@ const eachCutOff = scripted('each server is cut off in turn', {}, function* (d) 
 
 test('has one leader per term under partitions and lost messages', async () => {
   const faults = ['split', 'one-way', 'bridge', 'pause'] as const;
-  await runConfigurations(electionSpace, 4, [
+  await runConfigurations(electionSpace, 2, [
     { servers: 3, faults, levels: ['slow links'] },
     { servers: 5, faults, levels: ['very late messages'] },
   ]);

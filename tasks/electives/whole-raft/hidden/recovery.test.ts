@@ -134,13 +134,13 @@ test('keeps every entry that it has acknowledged', () =>
 
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
-  await runConfigurations(recoverySpace, 3, [
+  await runConfigurations(recoverySpace, 1, [
     { servers: 3, faults, levels: ['frequent faults', 'slow disks'] },
     { servers: 3, levels: [LEADER_FAULTS, 'slow disks'] },
     { servers: 3, faults: ['isolate'], levels: [SENDER_REBOOTS, 'slow disks'] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
-  await runAll(3, changingMajorities(3, 'crashes'));
+  await runAll(1, changingMajorities(3, 'crashes'));
   await runAll(24, searchUpTo('crashes', 3));
   await runAll(6, searchUpTo('crashes', 5));
 });

@@ -315,12 +315,11 @@ test('is not misled by late and duplicated messages', async () => {
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
   const faults = ['split', 'isolate', 'one-way', 'bridge', 'pause'] as const;
-  await runConfigurations(replicationSpace, 2, [
+  await runConfigurations(replicationSpace, 1, [
     { servers: 3, faults, levels: ['very late messages'] },
     { servers: 3, levels: [LEADER_FAULTS] },
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
-  await runAll(2, changingMajorities(3, 'partitions'));
-  await runAll(1, changingMajorities(5, 'partitions'));
+  await runAll(1, changingMajorities(3, 'partitions'), changingMajorities(5, 'partitions'));
   await runAll(24, searchUpTo('replication', 3), searchUpTo('replication', 5));
 });

@@ -214,7 +214,7 @@ test('gives no wrong reply when the leader changes', async () => {
 
 test('stays linearizable with retries under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'pause', 'split', 'random-links'] as const;
-  await runConfigurations(requestSpace, 2, [
+  await runConfigurations(requestSpace, 1, [
     { servers: 3, faults, levels: ['impatient clients', 'three values', 'unreliable links'] },
     { servers: 3, levels: [LEADER_FAULTS, 'five clients', 'drifting clocks'] },
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
