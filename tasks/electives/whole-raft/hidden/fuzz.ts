@@ -2,7 +2,7 @@ import { swarm, type FuzzTarget, type Random } from '#harness/suite';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { runAll } from './scenario.ts';
 import { electionSpace, requestSpace, snapshotSpace } from './spaces.ts';
-import { searchUpTo, type Feature } from './search.ts';
+import { runSearches, type Feature } from './search.ts';
 
 function checkMajorities(random: Random): Promise<void> {
   const servers = random.pick([3, 3, 3, 4, 5]);
@@ -10,7 +10,9 @@ function checkMajorities(random: Random): Promise<void> {
 }
 
 function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
-  return (random) => runAll(1, ...features.map((feature) => searchUpTo(feature, random.pick([3, 3, 3, 4, 5, 5]))));
+  return async (random) => {
+    for (const feature of features) await runSearches(feature, [random.pick([3, 3, 3, 4, 5, 5])], 1);
+  };
 }
 
 /** A new kind of case follows an old one, because another target would change what the released seeds draw. */

@@ -4,7 +4,7 @@ import { ELECTION_MS } from './driver.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
-import { searchUpTo } from './search.ts';
+import { runSearches } from './search.ts';
 
 function operations(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;
@@ -321,5 +321,5 @@ test('applies the same entries everywhere under partitions and lost messages', a
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
   await runAll(1, changingMajorities(3, 'partitions'), changingMajorities(5, 'partitions'));
-  await runAll(24, searchUpTo('replication', 3), searchUpTo('replication', 5));
+  await runSearches('replication', [3, 5], 24);
 });

@@ -14,7 +14,7 @@ import {
   type ClientSettings,
 } from './scenario.ts';
 import { LEADER_FAULTS, requestSpace } from './spaces.ts';
-import { searchUpTo } from './search.ts';
+import { runSearches } from './search.ts';
 
 const retryWhilePending = scripted(
   'a client retries while its first attempt is still uncommitted',
@@ -219,5 +219,5 @@ test('stays linearizable with retries under crashes and partitions', async () =>
     { servers: 3, levels: [LEADER_FAULTS, 'five clients', 'drifting clocks'] },
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
   ]);
-  await runAll(6, searchUpTo('retries', 3));
+  await runSearches('retries', [3], 6);
 });

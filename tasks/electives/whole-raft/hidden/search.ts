@@ -1,8 +1,8 @@
 /** Connects the harness's search by phases to a server of any design. */
-import type { Random, Scenario } from '#harness/suite';
+import { simulateAll, type Random, type Scenario } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
 import { Driver, type Steps } from './driver.ts';
-import { cas, clientsWith, largeValue, read, write } from './scenario.ts';
+import { cas, checkers, clientsWith, largeValue, read, write } from './scenario.ts';
 import { statusIn } from './stalls.ts';
 
 /** What each lesson step adds. A search asks for nothing that a later step adds. */
@@ -11,7 +11,17 @@ export type Feature = (typeof FEATURES)[number];
 
 const CLIENTS = ['C1', 'C2', 'C3', 'C4'];
 
-export function searchUpTo(latest: Feature, servers: number): Scenario {
+/** Searches a cluster of each size. */
+export function runSearches(latest: Feature, sizes: readonly number[], seeds: number): Promise<void> {
+  return simulateAll({
+    scenarios: sizes.map((servers) => searchUpTo(latest, servers)),
+    // Results mostly differ after a faulty snapshot, which an earlier step should not be blamed for.
+    checkers: checkers.filter((name) => name !== 'SAME-RESULT' || latest === 'snapshots'),
+    seeds,
+  });
+}
+
+function searchUpTo(latest: Feature, servers: number): Scenario {
   const has = (feature: Feature): boolean => FEATURES.indexOf(feature) <= FEATURES.indexOf(latest);
   return {
     name: `${servers} servers run in changing groups, and get old messages${has('crashes') ? ' and restarts' : ''}`,

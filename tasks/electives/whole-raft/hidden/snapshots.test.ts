@@ -17,7 +17,7 @@ import {
 import { measureScorecard } from './scorecard.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
 import { followerAhead, interruptedTransfer, overtakenSnapshot, repeatedTransfer, singleServer } from './transfers.ts';
-import { searchUpTo } from './search.ts';
+import { runSearches } from './search.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
 const DISK_SIZE_MAX = 40_000;
@@ -197,6 +197,6 @@ test('stays linearizable with snapshots under crashes and partitions', async () 
     { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
   ]);
   await runAll(4, changingMajorities(3, 'snapshots'), unevenFollowers(3));
-  await runAll(5, searchUpTo('snapshots', 3));
+  await runSearches('snapshots', [3], 5);
   await measureScorecard();
 });

@@ -24,5 +24,13 @@ export const mistake: Mistake = {
         (failedScenario('retry-after-restart') ||
           (failedScenario('retry-after-snapshot') && passed('executes a retried request only once'))),
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a request got another result in a run with retries and restarts',
+      seen: ({ broke, failed }) =>
+        failed('stays linearizable with retries under crashes and partitions') &&
+        (broke('LIN') || broke('SAME-RESULT')),
+    },
   ],
 };
