@@ -17,8 +17,9 @@ export function renderQualityPage(tallies: Tallies): string {
   const blocks = [
     '# Quality measurements',
     'No figure here comes from real learners. Percentages are rounded down.',
-    `Apart from [new code](#new-code), the figures come from seeded samples (seed ${SAMPLE_SEED}) of the tasks and electives, measured at ${describeProvenance(tallies)}. They are **regression coverage**: tests and diagnosis rules were tuned on such cases, so the figures overstate accuracy on code that the grader has not seen.`,
+    `Apart from [new code](#new-code) and [the search](#the-search-alone), the figures come from seeded samples (seed ${SAMPLE_SEED}) of the tasks and electives, measured at ${describeProvenance(tallies)}. They are **regression coverage**: tests and diagnosis rules were tuned on such cases, so the figures overstate accuracy on code that the grader has not seen.`,
     ...newCodeSection(),
+    ...searchSection(),
     ...mutationSection(tallies),
     ...diagnosisSection(tallies),
     ...falseFailureSection(tallies),
@@ -38,7 +39,7 @@ function describeProvenance(tallies: Tallies): string {
 function newCodeSection(): readonly string[] {
   return [
     '## New code',
-    'The files in this section are model-written and **model-labelled**, and are not in this repository. Code is unseen only once, so each figure is from a file’s first grading, although some misses are fixed by now.',
+    'The files in this section are model-written and **model-labelled**. Only the finished ones are in this repository. Code is unseen only once, so each figure is from a file’s first grading, although some misses are fixed by now.',
     '### Unfinished files',
     'Models that saw the lessons without their walkthroughs wrote each task and elective up to some step, with one bug in that step. In the first sample, the step was drawn at random, and the bug was the writer’s choice. In the second, a catalogued mistake was drawn, and the writer saw only its title. The tests ran up to the following step.',
     table(
@@ -48,26 +49,32 @@ function newCodeSection(): readonly string[] {
         ['From the catalogue', 115, 112, 115, 105, 1],
       ],
     ),
-    'One more file in each sample got a name that fits its bug, but was not its label. All 15 correct unfinished files reached the next step, and all 27 correct finished ones got full points. Two bugs passed their step, because only a cluster shows them. One passes all of task 10, which is a known gap: the leader counts a rejection with a higher term as a confirmation of a read.',
+    'One more file in each sample got a name that fits its bug, but was not its label. All 15 correct unfinished files reached the next step, and all 27 correct finished ones got full points. Two bugs passed their step, because only a cluster shows them. One passed all of task 10.',
     '### Finished files',
-    'Models that saw only the lessons wrote their own solutions to ten tasks and to `whole-raft`. Into each copy they put one bug from a public report about a real implementation. These figures are for 27f88115. Other models then read each report with only the file beside it, and said what to change.',
+    'Models that saw only the lessons wrote two designs of `whole-raft` and one each of six core tasks. All eight passed. Into each copy they put one bug from a public report about a real implementation. The designs, edits and sources are in the `real-bugs` folders of `solutions`.',
     table(
+      ['Tasks', 'Bugs', 'Found'],
       [
-        'Tasks',
-        'Bugs',
-        'Found',
-        'Right change',
-        'Led to it by the report',
-        'Median lines',
-        'With a misleading sentence',
-      ],
-      [
-        ['Core', 20, 19, 19, 19, 23, 4],
-        ['`whole-raft`', 15, 12, 12, 8, 31, 3],
+        ['Core', 15, 13],
+        ['`whole-raft`', 15, 12],
       ],
     ),
-    'The readers know the protocols, so they overstate what a beginner would see. They judged for themselves whether the report had led them, and called no sentence false. In the core tasks, the grader named the right function in all 19 reports. Six also pointed to suspect lines, and in five the first such line was the faulty one.',
-    'The missed core bug proposes again after a restart, which is harmless here, because task 20’s `ctx.getValue` returns the same value. Two of the `whole-raft` bugs are known gaps in its tests: an old heartbeat’s reply confirms a read, and a late snapshot lowers `lastApplied`.',
+    'The search had been tuned to the kind of at least one found bug: a retried read that reuses its tag. Task 10 missed that bug, and now finds it. The other missed core bug sends a proposal before saving it, which task 20 hides, because `ctx.getValue` returns the same value after a restart. The three misses of `whole-raft` are known gaps: a pre-vote clears the vote, a voter waits for its disk after comparing logs, and a candidate returns to an earlier term.',
+  ];
+}
+
+function searchSection(): readonly string[] {
+  return [
+    '## The search alone',
+    'A grading of `whole-raft` spends about 50,000 events on the [search by phases](ARCHITECTURE.md#simulating). Here it ran without any script, on new seeds, against the task’s 126 mutants and 25 other model-written files. Half of them were held out while it was tuned. The steps’ searches run in order, so a bug in crashes or snapshots is found late.',
+    table(
+      ['Bugs', 'Files', 'Found within 10,000 events', 'Within 30,000', 'Within the grading'],
+      [
+        ['Tuned on', 79, 32, 39, 55],
+        ['Held out', 72, 24, 29, 43],
+      ],
+    ),
+    'The search therefore adds to the scripts, and can’t replace them. Ten correct designs passed 2,000 new runs each. In the core tasks, whose checkers read the state, it finds about as many bugs as random faults do, but partly other ones, so only `grade fuzz` uses it there.',
   ];
 }
 
@@ -158,6 +165,7 @@ function commandSection(): readonly string[] {
           '`scripts`',
           `false failures of scripted scenarios, on ${formatNumber(SWEEP_SEEDS)} seeds; only on request, because all tasks take hours`,
         ],
+        ['`real-bugs`, `search`', 'the bugs from public reports, and the search alone; only on request'],
         [
           '`speed`',
           'the commands; add `failures`, `kernel`, `linearizability`, `explore`, `site`, `cluster` or `quiz` for another benchmark',
