@@ -3,7 +3,7 @@ import { randomFor, type Random } from '../kernel/random.ts';
 import type { NetworkOptions } from '../network/network.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Scenario } from './scenario.ts';
-import { drawPhases } from './search/phase-search.ts';
+import { drawPhaseSeeds } from './search/phase-search.ts';
 
 export interface TimedRequest {
   readonly atMs: Milliseconds;
@@ -33,7 +33,7 @@ export function generateRunConditions(scenario: Scenario, seed: number): RunCond
       ? generateFaults(faults, serversOf(scenario), 0, forMs, randomFor(seed, 'faults'), clientsOf(scenario))
       : [],
     requests: generateWorkload(scenario, forMs, random),
-    ...(scenario.search && { phases: drawPhases(randomFor(seed, 'phases')) }),
+    ...(scenario.search && { phases: drawPhaseSeeds(randomFor(seed, 'phases')) }),
   };
   if (!idle) return conditions;
   const { outage, laterOutage, busyMs } = idle;

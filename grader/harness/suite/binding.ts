@@ -50,7 +50,7 @@ export interface SuiteBinding {
   readonly messagesMax?: number | undefined;
   /** The seeds that this process checks in a search by `grade fuzz`. */
   readonly fuzzSeeds?: () => Iterable<number>;
-  /** Called for such a seed if both the submission and the reference fail its case. */
+  /** Called for one of `fuzzSeeds` if both the submission and the reference fail its case. */
   readonly onDiscardedSeed?: (seed: number) => void;
   readonly options: SuiteOptions;
 }

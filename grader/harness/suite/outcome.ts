@@ -216,7 +216,7 @@ export type TestLine =
   | { readonly kind: 'told'; readonly test: string; readonly run: RunTranscript }
   /** A search by `grade fuzz` is about to check this seed. */
   | { readonly kind: 'case'; readonly test: string; readonly seed: number }
-  /** Its case doesn't count, because the reference fails it too. */
+  /** This seed's fuzz case doesn't count, because the reference fails it too. */
   | { readonly kind: 'discarded'; readonly test: string; readonly seed: number }
   | { readonly kind: 'coverage'; readonly test: string; readonly unreached: readonly UnreachedCode[] }
   | { readonly kind: 'start'; readonly test: string }

@@ -49,10 +49,11 @@ export async function shrinkFaults(
   original: RunConditions,
   { run: rerun, width }: Rerun<RunConditions>,
 ): Promise<Run | null> {
-  if (original.phases) return isShrinkable(run) ? null : shrinkPhases(run, original, { run: rerun, width });
+  if (isShrinkable(run)) return null;
+  if (original.phases) return shrinkPhases(run, original, { run: rerun, width });
   const isAlreadyMinimal =
     original.faults.length + original.requests.length + Object.keys(original.network).length === 0;
-  if (isShrinkable(run) || isAlreadyMinimal) return null;
+  if (isAlreadyMinimal) return null;
   const progress = new ShrinkProgress(run);
   if (progress.acceptIfSameFailure(await rerun({ network: {}, faults: [], requests: [] }))) return progress.best;
   if (progress.isSpent) return null;

@@ -306,7 +306,7 @@ function checkDeterminism(run: Run, repetition: Run, scenario: Scenario): string
   });
 }
 
-/** Tells the event at which two runs differ. The transcript's notation shows a difference that the sentences omit. */
+/** Tells the event at which two runs differ. Falls back to the transcript's notation if the sentences are equal. */
 function contrastRuns(run: Run, repetition: Run, at: number): Record<'expected' | 'got', string> {
   const [expected, got] = [run, repetition].map(({ trace }) => tellEvent(trace.events, at));
   return expected !== undefined && got !== undefined && expected !== got

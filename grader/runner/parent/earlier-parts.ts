@@ -68,9 +68,9 @@ export class EarlierParts {
 
   /**
    * Schedules a retry with references if earlier parts may have caused the failure. Returns whether it did.
-   * `isUrgent` means that the failure would spare later lesson steps their explanations, if it is the graded file's.
+   * With `mayRetryEarly`, the first deferred test is retried next. If it fails again, later steps need only verdicts.
    */
-  scheduleRetry(test: string, verdict: Verdict, failure: Failure | undefined, isUrgent: boolean): boolean {
+  scheduleRetry(test: string, verdict: Verdict, failure: Failure | undefined, mayRetryEarly: boolean): boolean {
     const inUse = Object.keys(this.#inUse);
     if (inUse.length === 0) return false;
     const fails = { test, summary: failure?.summary ?? verdict, ...(failure?.finding && { finding: failure.finding }) };
@@ -78,7 +78,7 @@ export class EarlierParts {
       const suspects = this.#suspects(verdict, failure);
       if (suspects?.length === 0) return false;
       for (const task of suspects ?? []) this.#replaced.set(task, fails);
-      if (!suspects && isUrgent && this.#deferred.size === 0) this.#earlyRetry = test;
+      if (!suspects && mayRetryEarly && this.#deferred.size === 0) this.#earlyRetry = test;
       this.#isOutdated = suspects !== undefined || this.#earlyRetry === test;
       if (!suspects)
         this.#deferred.set(test, { fails, partCount: inUse.length, thrower: this.#partAt(failure?.location) });

@@ -99,9 +99,9 @@ export function createLedger(
 
   const scheduleRetry = (entry: Entry, verdict: Verdict, failure?: Failure): boolean => {
     const { name, step = Infinity } = entry.test;
-    const isUrgent =
+    const mayRetryEarly =
       entries.every(({ result }) => !result?.failure) && unsettled().some(({ test }) => (test.step ?? 0) > step);
-    if (limits.untilFailure || !earlierParts.scheduleRetry(name, verdict, failure, isUrgent)) return false;
+    if (limits.untilFailure || !earlierParts.scheduleRetry(name, verdict, failure, mayRetryEarly)) return false;
     entry.running = false;
     return true;
   };

@@ -130,14 +130,14 @@ async function runBatch(
   signal?.addEventListener('abort', stop);
   try {
     for (;;) {
-      const before = countPending(units);
+      const before = countUnfinished(units);
       if (before === 0 || signal?.aborted) stop();
       else attempt = await startJob(launch, units, attempt, withPendingTests(job, units), listener);
       // The abort may have arrived while the child was being replaced.
       if (signal?.aborted) stop();
       const exit = await attempt.child.ended;
       recordExit(units, exit, attempt.lastUnit(), listener);
-      const after = countPending(units);
+      const after = countUnfinished(units);
       if (after === 0 || signal?.aborted) return null;
       // No progress means that tests can't start, unless a preloaded child died while idle or a retry is due.
       const failedToStart = after === before && !mayHaveDiedIdle && !units.some(({ ledger }) => ledger.retryTiming());
@@ -199,7 +199,7 @@ function startAttempt(launch: RoundRequest['launch'], units: readonly Unit[]): A
     if (line.kind !== 'test') return;
     if (isAccepted) testListener?.(unit.task, line.line);
     // After the last test, don't wait for vitest's teardown or for a loop that the test left running.
-    if (line.line.kind === 'end' && (countPending(units) === 0 || unit.ledger.retryTiming() === 'at once'))
+    if (line.line.kind === 'end' && (countUnfinished(units) === 0 || unit.ledger.retryTiming() === 'at once'))
       child.stop();
   });
   void child.ended.then(markReady);
@@ -252,7 +252,7 @@ function withPendingTests(job: Job, units: readonly Unit[]): Job {
   };
 }
 
-function countPending(units: readonly Unit[]): number {
+function countUnfinished(units: readonly Unit[]): number {
   return units.reduce((total, { ledger }) => total + ledger.unfinished().length, 0);
 }
 

@@ -35,7 +35,7 @@ export class MessageArchive {
       .map(({ envelope }) => envelope);
   }
 
-  /** Returns the last `count` messages of each kind that can't tell of a term above `termMax`. */
+  /** Returns the last `count` messages of each kind whose sender's term was at most `termMax`. */
   latest(to: NodeId, count: number, termMax: number): readonly Envelope[] {
     return this.#kindsFor(to)
       .flatMap((messages) => messages.filter(({ term }) => term <= termMax).slice(-count))

@@ -33,13 +33,7 @@ export class MilestoneReader {
   }
 
   #kindsOf(event: Extract<TraceEvent, { node: NodeId }>): readonly Milestone['kind'][] {
-    if (isClient(event.node))
-      return event.kind === 'leave' &&
-        event.departure.kind === 'answer' &&
-        isRecord(event.departure.reply) &&
-        event.departure.reply['type'] === 'ok'
-        ? ['answer']
-        : [];
+    if (isClient(event.node)) return isSuccessfulAnswer(event) ? ['answer'] : [];
     if (event.kind === 'written') return ['write'];
     if (event.kind === 'leave' && event.departure.kind === 'apply' && event.departure.index > this.#highestApplied) {
       this.#highestApplied = event.departure.index;
@@ -53,4 +47,10 @@ export class MilestoneReader {
     if (after.lastApplied > before.lastApplied && !after.isLeader) kinds.push('catch-up');
     return kinds;
   }
+}
+
+function isSuccessfulAnswer(event: TraceEvent): boolean {
+  if (event.kind !== 'leave' || event.departure.kind !== 'answer') return false;
+  const { reply } = event.departure;
+  return isRecord(reply) && reply['type'] === 'ok';
 }

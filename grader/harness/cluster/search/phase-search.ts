@@ -1,7 +1,7 @@
 import { randomFor, shuffled, type Random } from '../../kernel/random.ts';
 import type { ObservedRun } from '../reactions.ts';
 import { MilestoneReader } from './milestones.ts';
-import { Phase, type Ending, type SearchContext } from './phase.ts';
+import { HOP_MS, Phase, type Ending, type SearchContext } from './phase.ts';
 import type { SearchTarget } from './search-target.ts';
 import { SteeredCluster, type Steps } from './steered-cluster.ts';
 import type { NodeId } from '../../node/node.ts';
@@ -10,7 +10,7 @@ import type { NodeId } from '../../node/node.ts';
  * A run is a series of short phases. Each lets one group of servers work, usually a bare majority, and interrupts it at
  * a milestone, when its work is half done. The others are paused, so few events are spent on waiting. No timer fires
  * early, because a correct design may rely on a lease. A phase has a seed of its own, so shrinking can remove others.
- * Most runs do without some kinds of phase and of fault, which would hide the effects of the others.
+ * Each run enables only some kinds of phase and fault, because one kind can hide the effects of another.
  */
 
 /** Returns `stuck` if a majority should have committed an entry and has not. */
@@ -52,7 +52,7 @@ const RECOVERY_ENDINGS: readonly Ending[] = [
 const ENTRIES_MAX = 80;
 
 /** Draws the seeds of a run's phases. */
-export function drawPhases(random: Random): readonly number[] {
+export function drawPhaseSeeds(random: Random): readonly number[] {
   return Array.from({ length: random.pick([4, 8, 14]) }, () => random.next());
 }
 
@@ -95,7 +95,7 @@ function mixesFor({ submit, compacts }: SearchTarget, serverCount: number): read
   const all = [majority, majority, succession, minority, oneWayLink, reordering, rivals, challenge];
   if (compacts) return [[straggler], [straggler, majority], [straggler, majority, majority, reordering, challenge]];
   if (!submit) return [all, [majority, minority], [rivals], [rivals]];
-  // Large clusters are slow, so they mostly do what three servers can't: a losing candidate also gets votes.
+  // Large clusters are slow, so they concentrate on split votes. With three servers, no peer votes for the loser.
   if (serverCount > 3) return [all, [majority, succession], [rivals], [rivals], [rivals]];
   return [all, [majority], [succession], [majority, oneWayLink, reordering], [rivals]];
 }
@@ -178,9 +178,9 @@ function* straggler(phase: Phase): ReturnType<PhaseKind> {
 function* rivals(phase: Phase): Steps<undefined> {
   const { cluster, target } = phase;
   const followers = cluster.servers.filter((server) => !cluster.reportOf(server).isLeader);
-  // Silence lets the messages of the last phase arrive, which would otherwise count as timeouts.
+  // Drop the last phase's messages in flight, or `awaitTimeouts` would take their senders for candidates.
   yield* cluster.switchTo([]);
-  yield { do: 'wait', ms: 4 };
+  yield { do: 'wait', ms: HOP_MS + 1 };
   yield* cluster.switchTo(followers);
   yield* phase.awaitTimeouts(followers, 2);
   const candidates = cluster.delayed.map(({ from }) => from);
@@ -201,7 +201,8 @@ function* challenge(phase: Phase, leftOut: readonly NodeId[] = []): Steps<undefi
   const term = Math.max(...cluster.servers.map((server) => cluster.reportOf(server).term));
   for (const envelope of shuffled(cluster.delayed.splice(0), random)) yield { do: 'deliver', envelope };
   cluster.route = () => 'delivered';
-  yield { do: 'wait', ms: 12 };
+  // Two round trips are enough for a pre-vote and a vote.
+  yield { do: 'wait', ms: 4 * HOP_MS };
   if (cluster.leadersAmong(outsiders).some((server) => cluster.reportOf(server).term >= term))
     yield* phase.runUntil(ending);
 }

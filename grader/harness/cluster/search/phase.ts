@@ -10,7 +10,7 @@ export interface Rates {
   readonly restart: number;
   readonly oldMessages: number;
   readonly loss: number;
-  /** That the next majority includes the leader. */
+  /** The probability that the next majority includes the leader. */
   readonly sameLeader: number;
 }
 
@@ -34,7 +34,7 @@ export const searchTiming = {
 /** Longer than an election timeout that can meet a lesson's deadline. */
 const SILENCE_MS_MAX = 5000;
 /** Enough for a server to finish a write and for its message to arrive. */
-const HOP_MS = searchTiming.disk.writeMsMax + searchTiming.network.delayMsMax;
+export const HOP_MS = searchTiming.disk.writeMsMax + searchTiming.network.delayMsMax;
 /** Enough for a typical leader to send what it has batched. */
 const HEARTBEAT_MS = 60;
 /** How many steps each member may take while its group waits for a commit, and for anything else. */
@@ -60,7 +60,7 @@ export class Phase {
     this.#milestones = milestones;
   }
 
-  /** Prefers a majority that shares few servers with the running group. Those alone carry its commits over. */
+  /** Prefers a majority that shares few servers with the running group. Only the shared servers have its latest commits. */
   drawMajority(
     keepsLeader = this.random.chance(this.rates.sameLeader),
     avoided: readonly NodeId[] = [],

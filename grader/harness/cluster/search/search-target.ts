@@ -11,7 +11,7 @@ export interface ServerReport {
   readonly lastApplied: number;
 }
 
-/** All that the search knows about a task. It delays, drops and duplicates messages between servers, and pauses servers. */
+/** All that the search knows about a task. The search always delays, drops and duplicates messages between servers, and pauses servers. */
 export interface SearchTarget {
   /** Whether the task's fault model also has crashes. */
   readonly crashes: boolean;

@@ -39,9 +39,9 @@ export function defineProperty(table: <State extends object>(table: Table<State>
 interface SwarmOptions {
   /** Follows each run with one that ends idle. */
   readonly converges?: boolean;
-  /** Follows them with a search by phases. */
+  /** Follows each run with a search by phases. */
   readonly searches?: boolean;
-  /** Tells that search that servers take snapshots. */
+  /** Whether servers take snapshots, which changes the search's phases. */
   readonly compacts?: boolean;
 }
 

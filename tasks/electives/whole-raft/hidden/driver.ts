@@ -5,6 +5,7 @@ import {
   explainLostLeadership,
   explainMissingLeader,
   orderByDuty,
+  statusIn,
   type Leadership,
 } from './stalls.ts';
 
@@ -55,7 +56,7 @@ export class Driver {
 
   /** A server that is down reports nothing. */
   status(server: NodeId): Status {
-    return (this.run.state(server)?.['$status'] as Status | undefined) ?? { term: 0, isLeader: false, lastApplied: 0 };
+    return statusIn(this.run.state(server) ?? {});
   }
 
   except(...excluded: readonly NodeId[]): NodeId[] {
