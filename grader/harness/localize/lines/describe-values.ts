@@ -1,4 +1,5 @@
 import { isEqual, isRecord } from '../../kernel/plain.ts';
+import { diffValues, orUndefined } from '../../protocol/diff-values.ts';
 import { valueText, withShortHashes } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { formatterOf } from '../../transcript/describe.ts';
@@ -46,14 +47,17 @@ export function describeChanges(before: StateCopy, after: StateCopy): ProbeHit['
 }
 
 /** Descends into records for as long as only one key differs. */
-function describeChange(path: string, before: unknown, after: unknown): string {
-  if (isRecord(before) && isRecord(after)) {
-    const [key, ...others] = changedKeys(before, after);
-    if (key !== undefined && others.length === 0)
-      return describeChange(`${path}.${withShortHashes(key)}`, before[key], after[key]);
-  }
-  const [from, to] = [describeValue(before), describeValue(after)];
+function describeChange(field: string, before: unknown, after: unknown): string {
+  const change = diffValues(before, after, differInOneKey).find(
+    (one) => orUndefined(one.before) !== orUndefined(one.after),
+  );
+  const path = [field, ...(change?.path ?? []).map(({ key }) => withShortHashes(String(key)))].join('.');
+  const [from, to] = [change?.before, change?.after].map((value) => describeValue(orUndefined(value)));
   return from === undefined || to === undefined || from === to ? `${path} changes` : `${path} ${from} → ${to}`;
+}
+
+function differInOneKey(before: object, after: object): boolean {
+  return isRecord(before) && isRecord(after) && changedKeys(before, after).length === 1;
 }
 
 function changedKeys(before: StateCopy, after: StateCopy): readonly string[] {

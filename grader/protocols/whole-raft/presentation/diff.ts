@@ -1,4 +1,11 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
+import {
+  absent,
+  diffValues,
+  orUndefined,
+  type Difference,
+  type Member,
+} from '../../../harness/protocol/diff-values.ts';
 import { countOf, formatKey, formatValue } from './format-value.ts';
 
 /** A change of one member of a state. */
@@ -13,17 +20,6 @@ export interface Change {
   readonly text: string;
 }
 
-/** A member's path, and its name in reports. */
-interface Member {
-  readonly path: readonly unknown[];
-  readonly name: string;
-  /** The keys that must not be part of a bulk change. */
-  readonly keys: readonly string[];
-}
-
-/** Stands for a member that doesn't exist, as opposed to one that is undefined. */
-const absent = Symbol('absent');
-
 /** Lists the innermost members that differ between two values of a state's field. One whose key is in `keys` is always listed by itself. */
 export function diffField(
   field: string,
@@ -31,56 +27,44 @@ export function diffField(
   after: object,
   keys: readonly string[] = [],
 ): readonly Change[] {
-  const [old, current] = [before, after].map((state) => memberOf(new Map(Object.entries(state)), field));
-  return diff({ path: [field], name: field, keys }, old, current);
-}
-
-function diff(member: Member, before: unknown, after: unknown): readonly Change[] {
-  if (isEqual(before, after)) return [];
-  const change = (kind: Change['kind'], text: string): readonly Change[] => [
-    {
-      path: member.path,
+  const [old, current] = [before, after].map((state) =>
+    Object.hasOwn(state, field) ? Reflect.get(state, field) : absent,
+  );
+  return diffValues(old, current, (from, to) => isListedByMember(from, to, keys)).map((difference) => {
+    const [kind, text] = describeDifference(difference);
+    return {
+      path: [field, ...difference.path.map(({ key }) => key)],
       kind,
-      before: before === absent ? undefined : before,
-      after: after === absent ? undefined : after,
-      text: `${member.name} ${text}`,
-    },
-  ];
-  if (before === absent) return change('set', `= ${formatValue(after)}`);
-  if (after === absent) return change('set', 'is deleted');
-  if (Array.isArray(before) && Array.isArray(after))
-    return isTable(before, after) || isEditedInside(before, after)
-      ? diffMembers(member, new Map(before.entries()), new Map(after.entries()), nameInBrackets)
-      : change(...describeArrayChange(before, after));
-  if (before instanceof Set && after instanceof Set) return change('items', describeSetChange(before, after));
-  if (before instanceof Map && after instanceof Map && !isBulkChange(before, after, member.keys))
-    return diffMembers(member, before, after, nameInBrackets);
-  if (isRecord(before) && isRecord(after)) {
-    const [old, current] = [new Map(Object.entries(before)), new Map(Object.entries(after))];
-    if (!isBulkChange(old, current, member.keys)) return diffMembers(member, old, current, nameAfterDot);
-  }
-  return change('set', `${formatValue(before)} → ${formatValue(after)}`);
-}
-
-type Members = ReadonlyMap<unknown, unknown>;
-
-function diffMembers(parent: Member, before: Members, after: Members, nameOf: (key: unknown) => string): Change[] {
-  return [...new Set([...after.keys(), ...before.keys()])].flatMap((key) => {
-    const [old, current] = [memberOf(before, key), memberOf(after, key)];
-    return old === current
-      ? []
-      : diff({ ...parent, path: [...parent.path, key], name: parent.name + nameOf(key) }, old, current);
+      before: orUndefined(difference.before),
+      after: orUndefined(difference.after),
+      text: `${field}${difference.path.map(nameOf).join('')} ${text}`,
+    };
   });
 }
 
-const memberOf = (members: Members, key: unknown): unknown => (members.has(key) ? members.get(key) : absent);
-const nameInBrackets = (key: unknown): string => `[${formatValue(key)}]`;
-const nameAfterDot = (key: unknown): string => `.${formatKey(String(key))}`;
+const nameOf = ({ parent, key }: Member): string =>
+  isRecord(parent) ? `.${formatKey(String(key))}` : `[${formatValue(key)}]`;
+
+function isListedByMember(before: object, after: object, keys: readonly string[]): boolean {
+  if (Array.isArray(before) && Array.isArray(after)) return isTable(before, after) || isEditedInside(before, after);
+  return !(before instanceof Set) && !isBulkChange(keysOf(before), keysOf(after), keys);
+}
+
+const keysOf = (value: object): ReadonlySet<unknown> =>
+  new Set(value instanceof Map ? value.keys() : Object.keys(value));
+
+function describeDifference({ before, after }: Difference): [Change['kind'], string] {
+  if (before === absent) return ['set', `= ${formatValue(after)}`];
+  if (after === absent) return ['set', 'is deleted'];
+  if (Array.isArray(before) && Array.isArray(after)) return describeArrayChange(before, after);
+  if (before instanceof Set && after instanceof Set) return ['items', describeSetChange(before, after)];
+  return ['set', `${formatValue(before)} → ${formatValue(after)}`];
+}
 
 /** Whether several keys appear or disappear while hardly any stay. The two whole values are then easier to read. */
-function isBulkChange(before: Members, after: Members, keys: readonly string[]): boolean {
+function isBulkChange(before: ReadonlySet<unknown>, after: ReadonlySet<unknown>, keys: readonly string[]): boolean {
   if (keys.some((key) => before.has(key) || after.has(key))) return false;
-  const kept = [...before.keys()].filter((key) => after.has(key)).length;
+  const kept = [...before].filter((key) => after.has(key)).length;
   return kept <= 1 && before.size + after.size - 2 * kept > 1;
 }
 
