@@ -9,6 +9,8 @@ import { realBugDesignsIn } from '../../workbook/designs-in.ts';
 
 /** A bug from a public report, rebuilt in the design beside its file. The edit and its harm are model-labelled. */
 interface RealBug extends UnnamedMutant {
+  /** Absent in the first sample of PROOF.md. */
+  readonly sample?: number;
   readonly source: string;
   readonly harm: string;
 }
