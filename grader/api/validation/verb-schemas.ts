@@ -279,6 +279,7 @@ const scenario: Schema = object<Scenario>({
   ),
   stabilizes: optional(),
   messageLimitFactor: optional(positive),
+  isRetired: optional(),
 });
 
 function simulationProblems(

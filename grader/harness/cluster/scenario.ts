@@ -98,6 +98,8 @@ export interface Scenario {
   readonly stabilizes?: boolean;
   /** Multiplies the task's limit on messages, for an unusually large run. */
   readonly messageLimitFactor?: number;
+  /** Leaves a released scenario out of the default grading. It still runs in a replay, and with `--seeds`. */
+  readonly isRetired?: boolean;
 }
 
 /** What a protocol's servers must achieve without further requests, once all faults have healed. */

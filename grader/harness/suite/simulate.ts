@@ -85,6 +85,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   const { scenario, seeds } = simulated;
   const { options, submissionFile } = session.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
+  if (scenario.isRetired && options.seeds === null) return;
   if (options.seedVersion === SEARCH_SEED_VERSION && !scenario.search) return;
   session.record.isSearching = scenario.search !== undefined && !session.isInGeneratedCase;
   const count = options.seeds ?? seeds;

@@ -4,9 +4,11 @@ import { readAllMutants } from '../../authoring/mutant-files.ts';
 import { applyMutant } from '../../authoring/mutant.ts';
 import { suiteOptionsForReplay } from '../../cli/options.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
+import { readRealBugs } from '../../quality/proof/real-bugs.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 
+const WITH_ELECTIONS = 'has one leader per term under partitions and lost messages';
 const WITH_PARTITIONS = 'applies the same entries everywhere under partitions and lost messages';
 const WITH_CRASHES = 'applies the same entries everywhere under crashes and partitions';
 
@@ -19,6 +21,11 @@ async function mutantThat(about: string) {
   const mutated = mutant && (await applyMutant(sourceOf(mutant.design), mutant));
   if (!mutated || 'problem' in mutated) throw new Error(`No mutant ${about}.`);
   return mutated.code;
+}
+
+async function realBugThat(about: string) {
+  const { bugs } = await readRealBugs(root, 'whole-raft');
+  return bugs.find(({ name }) => name.startsWith(about))?.code ?? '';
 }
 
 const grade = (code: string, testName: string, options: SuiteOptions) =>
@@ -43,15 +50,44 @@ test('a stall is shrunk by removing phases', async () => {
   expect(failure?.events).toBeLessThan(whole.failure?.events ?? 0);
 });
 
+test.each([
+  ['starting a pre-vote clears the vote', 'ES'],
+  ['a voter compares the logs, waits for its disk', 'SMS'],
+  ['while it campaigns, returns to an old leader', 'SMS'],
+])('the server that two majorities share shows this bug: %s', async (about, rule) => {
+  const code = await realBugThat(about);
+  const wanted = (name: string) => name === (rule === 'ES' ? WITH_ELECTIONS : WITH_PARTITIONS);
+  const { failure } = await gradeCode('whole-raft', code, {
+    wanted,
+    options: { firstSeed: 1, seeds: rule === 'ES' ? null : 5, seedVersion: 3, untilFailure: true },
+  });
+  expect(failure).toMatchObject({ rule: { id: rule }, during: expect.stringContaining('through the same server') });
+});
+
+test('a candidate whose election was lost must rejoin the others', async () => {
+  const code = await realBugThat('a server with a higher term ignores');
+  const { failure } = await grade(code, WITH_ELECTIONS, { firstSeed: 1, seeds: 1, seedVersion: 3, untilFailure: true });
+  expect(failure).toMatchObject({ rule: { id: 'LIVE' }, during: expect.stringContaining('requests are lost') });
+});
+
+test('a retired scenario runs in a replay, but not in a grading', async () => {
+  const scenariosOf = async (seeds: number | null) => {
+    const { result } = await grade(sourceOf(), WITH_CRASHES, { firstSeed: 1, seeds, tell: 'whole', onlyScripts: true });
+    return result.tests.flatMap(({ told = [] }) => told.map(({ during }) => during)).join('\n');
+  };
+  expect(await scenariosOf(1)).toContain('one bare majority of 3 servers');
+  expect(await scenariosOf(null)).not.toContain('one bare majority of 3 servers');
+});
+
 test('the search’s seeds keep their runs, also in the sandbox', async () => {
   const options = { firstSeed: 1, seeds: 5, seedVersion: 3 } as const;
   const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted: () => true });
   expect(result.tests.flatMap(({ verdict, events }) => (events > 0 ? `${verdict} ${events}` : [])))
     .toMatchInlineSnapshot(`
       [
-        "pass 2229",
-        "pass 5641",
-        "pass 3970",
+        "pass 2681",
+        "pass 6370",
+        "pass 4398",
         "pass 2455",
         "pass 3998",
       ]

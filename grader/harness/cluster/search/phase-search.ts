@@ -5,6 +5,7 @@ import { HOP_MS, Phase, type Ending, type SearchContext } from './phase.ts';
 import type { SearchTarget } from './search-target.ts';
 import { SteeredCluster, type Steps } from './steered-cluster.ts';
 import type { NodeId } from '../../node/node.ts';
+import { overlapPhases } from './overlap.ts';
 
 /*
  * A run is a series of short phases. Each lets one group of servers work, usually a bare majority, and interrupts it at
@@ -71,10 +72,11 @@ export function* searchByPhases(run: ObservedRun, target: SearchTarget, seeds: r
       sameLeader: random.pick([0.1, 0.4, 0.9]),
     },
   };
+  yield { do: 'filter', admits: cluster.admits };
+  if (target.overlap) return yield* overlapPhases[target.overlap](new Phase(context, random));
   // Consecutive seeds take turns, so that even a few runs have every mix.
   const mixes = mixesFor(target, run.servers.length);
   const kinds = mixes[run.seed % mixes.length] ?? [];
-  yield { do: 'filter', admits: cluster.admits };
   let isStuck = false;
   for (const seed of seeds) {
     const phase = new Phase(context, randomFor(seed, 'phase'));
@@ -83,11 +85,9 @@ export function* searchByPhases(run: ObservedRun, target: SearchTarget, seeds: r
     if (isStuck) break;
     if (cluster.servers.some((server) => cluster.reportOf(server).lastApplied > ENTRIES_MAX)) break;
   }
-  if (!isStuck) yield* cluster.switchTo(new Phase(context, random).drawMajority());
-  yield { do: 'filter', admits: undefined };
-  yield { do: 'stabilize' };
-  yield { do: 'connect', groups: [cluster.group] };
-  yield* target.requireProgress?.(cluster.group.toSorted()) ?? [];
+  const last = new Phase(context, random);
+  if (!isStuck) yield* cluster.switchTo(last.drawMajority());
+  yield* last.requireProgress();
 }
 
 /** A run draws its phases from one of these lists. */
@@ -177,14 +177,7 @@ function* straggler(phase: Phase): ReturnType<PhaseKind> {
 /** Two servers time out together. If one wins, it commits without the loser, and is then challenged. */
 function* rivals(phase: Phase): Steps<undefined> {
   const { cluster, target } = phase;
-  const followers = cluster.servers.filter((server) => !cluster.reportOf(server).isLeader);
-  // Drop the last phase's messages in flight, or `awaitTimeouts` would take their senders for candidates.
-  yield* cluster.switchTo([]);
-  yield { do: 'wait', ms: HOP_MS + 1 };
-  yield* cluster.switchTo(followers);
-  yield* phase.awaitTimeouts(followers, 2);
-  const candidates = cluster.delayed.map(({ from }) => from);
-  yield* cluster.switchTo(cluster.servers);
+  const candidates = yield* phase.awaitCandidates(2);
   yield* phase.deliverInAnyOrder(5 * (cluster.servers.length - 1), 0);
   if (target.submit && cluster.hasLeader()) yield* challenge(phase, candidates);
 }

@@ -99,9 +99,9 @@ export class Phase {
           notable.kind === 'leader' || (kind === 'commit' && remaining > 3) ? 0.7 : 0.1,
         );
       if (last) return last.node;
-      if (notable?.kind === 'term' && random.chance(rates.restart / 3)) yield* this.#restartSoon(notable.node);
+      if (notable?.kind === 'term' && random.chance(rates.restart / 3)) yield* this.restartSoon(notable.node);
       const isIdle = kind !== 'step' && milestones.every((one) => one.kind === 'step');
-      if (isIdle) for (const leader of cluster.leadersAmong(cluster.group)) yield* this.#request(leader, 1);
+      if (isIdle) for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, 1);
     }
     return undefined;
   }
@@ -125,11 +125,51 @@ export class Phase {
       if (isolated.includes(from) && !reply) return 'delayed';
       return isolated.includes(from) || isolated.includes(to) ? 'lost' : 'delivered';
     };
-    let eventsLeft = STEPS_MAX.commit * cluster.group.length;
-    const isReached = (): boolean => --eventsLeft < 0 || new Set(cluster.delayed.map(({ from }) => from)).size >= count;
-    yield { do: 'await', isReached, withinMs: SILENCE_MS_MAX };
+    yield* this.#waitUntil(() => new Set(cluster.delayed.map(({ from }) => from)).size >= count);
     // The rest of the last broadcast is still on its way.
     yield { do: 'wait', ms: 1 };
+  }
+
+  /** Pauses the leaders until `count` other servers have timed out, and returns those. All servers then run. */
+  *awaitCandidates(count: number): Steps<readonly NodeId[]> {
+    const { cluster } = this;
+    const followers = cluster.servers.filter((server) => !cluster.reportOf(server).isLeader);
+    // Drop the last phase's messages in flight, or `awaitTimeouts` would take their senders for candidates.
+    yield* cluster.switchTo([]);
+    yield { do: 'wait', ms: HOP_MS + 1 };
+    yield* cluster.switchTo(followers);
+    yield* this.awaitTimeouts(followers, count);
+    const candidates = cluster.delayed.map(({ from }) => from);
+    yield* cluster.switchTo(cluster.servers);
+    return candidates;
+  }
+
+  /** Lets a server finish its reply, and then pauses the others until it has timed out. What it sends then is lost. */
+  *runAloneUntilTimeout(server: NodeId): Steps {
+    const { cluster } = this;
+    const { group, route } = cluster;
+    cluster.route = (envelope) => (envelope.to === server ? 'delayed' : route(envelope));
+    yield { do: 'wait', ms: 2 * HOP_MS };
+    yield* cluster.switchTo([server]);
+    const sentCount = cluster.sentCountOf(server);
+    yield* this.#waitUntil(() => cluster.sentCountOf(server) > sentCount);
+    yield { do: 'wait', ms: HOP_MS };
+    yield* cluster.switchTo(group);
+    cluster.route = route;
+  }
+
+  /** Gives up after a bounded number of events. */
+  *#waitUntil(isReached: () => boolean): Steps {
+    let eventsLeft = STEPS_MAX.commit * this.cluster.group.length;
+    yield { do: 'await', isReached: () => --eventsLeft < 0 || isReached(), withinMs: SILENCE_MS_MAX };
+  }
+
+  /** Lets the group run undisturbed until it has a leader, and then until the leader has probably replicated its log. */
+  *awaitAgreement(): Steps {
+    const { cluster } = this;
+    cluster.route = () => 'delivered';
+    yield* this.#waitUntil(() => cluster.hasLeader());
+    yield { do: 'wait', ms: HEARTBEAT_MS };
   }
 
   /** Delays every message, and delivers up to `count` in any order. A receiver may then restart. */
@@ -138,7 +178,7 @@ export class Phase {
     const { delayed } = cluster;
     cluster.route = () => 'delayed';
     for (let left = count; left > 0; left--) {
-      for (const leader of cluster.leadersAmong(cluster.group)) yield* this.#request(leader, requestRate);
+      for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, requestRate);
       if (delayed.length === 0) yield { do: 'wait', ms: HOP_MS };
       if (delayed.length === 0) continue;
       // Taking the newest message lets one conversation run far ahead of the others.
@@ -148,7 +188,7 @@ export class Phase {
       this.#milestones.take();
       yield { do: 'deliver', envelope };
       if (!this.#milestones.take().every(isRoutine) && random.chance(rates.restart))
-        yield* this.#restartSoon(envelope.to);
+        yield* this.restartSoon(envelope.to);
       yield { do: 'wait', ms: HOP_MS };
     }
     delayed.length = 0;
@@ -170,6 +210,15 @@ export class Phase {
     yield* cluster.switchTo(group);
   }
 
+  /** Ends the run: the group must make progress on a reliable network. */
+  *requireProgress(): Steps {
+    const { group } = this.cluster;
+    yield { do: 'filter', admits: undefined };
+    yield { do: 'stabilize' };
+    yield { do: 'connect', groups: [group] };
+    yield* this.target.requireProgress?.(group.toSorted()) ?? [];
+  }
+
   /** May restart some members. What `lastActive` has just reported must survive that. */
   *restartSome(lastActive: NodeId | undefined): Steps {
     const { cluster, random, rates } = this;
@@ -181,7 +230,7 @@ export class Phase {
   }
 
   /** Restarts a server at once, or around the end of its write. */
-  *#restartSoon(server: NodeId): Steps {
+  *restartSoon(server: NodeId): Steps {
     if (this.random.chance(0.5)) yield { do: 'wait', ms: this.random.between(1, HOP_MS) };
     yield* this.cluster.restart([server]);
   }
@@ -189,11 +238,11 @@ export class Phase {
   /** May give a leader requests, and any server old messages. */
   *#disturb(node: NodeId, requestRate: number): Steps {
     if (isClient(node)) return;
-    if (this.cluster.reportOf(node).isLeader) yield* this.#request(node, requestRate);
+    if (this.cluster.reportOf(node).isLeader) yield* this.request(node, requestRate);
     if (this.random.chance(this.rates.oldMessages)) yield* this.cluster.deliverOldMessages(node, this.random);
   }
 
-  *#request(leader: NodeId, rate: number): Steps {
+  *request(leader: NodeId, rate: number): Steps {
     const { random, target } = this;
     if (random.chance(0.7 * rate)) yield* target.read?.(leader) ?? [];
     if (random.chance(rate)) yield* target.submit?.(leader, random) ?? [];

@@ -1,5 +1,6 @@
 import { shuffled, type Random } from '../../kernel/random.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
+import type { EmittedEffect } from '../../trace/events.ts';
 import type { Envelope } from '../fleet-environment.ts';
 import type { ObservedRun, Reaction } from '../reactions.ts';
 import { MessageArchive } from './message-archive.ts';
@@ -42,6 +43,19 @@ export class SteeredCluster {
   reportOf(server: NodeId): ServerReport {
     const state = this.#run.state(server);
     return state ? this.#target.reportOf(state) : { term: 0, isLeader: false, lastApplied: 0 };
+  }
+
+  /** If the server's latest event is an effect, returns its kind. */
+  latestEffectOf(server: NodeId): EmittedEffect['kind'] | undefined {
+    const latest = this.#run.events.findLast((event) => 'node' in event && event.node === server);
+    return latest?.kind === 'leave' ? latest.departure.kind : undefined;
+  }
+
+  /** How many messages the server has sent, apart from replies to calls. */
+  sentCountOf(server: NodeId): number {
+    return this.#run.events.filter(
+      (event) => event.kind === 'leave' && event.node === server && event.departure.kind === 'send',
+    ).length;
   }
 
   /** Returns the servers that claim to lead, the newest first. */

@@ -20,7 +20,8 @@ const quorumOf = (d: Driver): number => (d.servers.length >> 1) + 1;
 export function changingMajorities(servers: number, level: Level): Scenario {
   const details = { partitions: '', crashes: ', with crashes', snapshots: ', with crashes and snapshots' }[level];
   const name = `one bare majority of ${servers} servers after another, and very old messages${details}`;
-  return scripted(name, { ...finalPhase, servers }, function* (d) {
+  // The search by phases does the same, but reaches few snapshots.
+  return scripted(name, { ...finalPhase, servers, isRetired: level !== 'snapshots' }, function* (d) {
     const { random } = d.run;
     const load = new CheckedLoad(d, level === 'snapshots' ? 'large' : 'small');
     const crashes = level !== 'partitions';

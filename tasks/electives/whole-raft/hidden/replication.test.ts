@@ -4,7 +4,7 @@ import { ELECTION_MS } from './driver.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
-import { runSearches } from './search.ts';
+import { runOverlaps, runSearches } from './search.ts';
 
 function operations(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;
@@ -322,4 +322,5 @@ test('applies the same entries everywhere under partitions and lost messages', a
   ]);
   await runAll(1, changingMajorities(3, 'partitions'), changingMajorities(5, 'partitions'));
   await runSearches('replication', [3, 5], 24);
+  await runOverlaps('replication', 'vote', 10);
 });

@@ -9,22 +9,44 @@ import { statusIn } from './stalls.ts';
 const FEATURES = ['elections', 'replication', 'crashes', 'retries', 'snapshots'] as const;
 export type Feature = (typeof FEATURES)[number];
 
+const OVERLAP_NAMES = {
+  vote: 'two groups reach a majority only through the same server',
+  disk: 'a majority commits an entry and restarts, and another majority takes over',
+  'lost-election': 'a candidate’s requests are lost, and it rejoins the others with a higher term',
+} as const;
+type Overlap = keyof typeof OVERLAP_NAMES;
+
 const CLIENTS = ['C1', 'C2', 'C3', 'C4'];
 
 /** Searches a cluster of each size. */
 export function runSearches(latest: Feature, sizes: readonly number[], seeds: number): Promise<void> {
+  return runScenarios(
+    latest,
+    sizes.map((servers) => searchUpTo(latest, servers)),
+    seeds,
+  );
+}
+
+/** Makes short runs in which two majorities depend on one server. */
+export function runOverlaps(latest: Feature, overlap: Overlap, seeds: number, servers = 3): Promise<void> {
+  return runScenarios(latest, [searchUpTo(latest, servers, overlap)], seeds);
+}
+
+function runScenarios(latest: Feature, scenarios: readonly Scenario[], seeds: number): Promise<void> {
   return simulateAll({
-    scenarios: sizes.map((servers) => searchUpTo(latest, servers)),
+    scenarios,
     // Results mostly differ after a faulty snapshot, which an earlier step should not be blamed for.
     checkers: checkers.filter((name) => name !== 'SAME-RESULT' || latest === 'snapshots'),
     seeds,
   });
 }
 
-function searchUpTo(latest: Feature, servers: number): Scenario {
+function searchUpTo(latest: Feature, servers: number, overlap?: Overlap): Scenario {
   const has = (feature: Feature): boolean => FEATURES.indexOf(feature) <= FEATURES.indexOf(latest);
   return {
-    name: `${servers} servers run in changing groups, and get old messages${has('crashes') ? ' and restarts' : ''}`,
+    name: overlap
+      ? OVERLAP_NAMES[overlap]
+      : `${servers} servers run in changing groups, and get old messages${has('crashes') ? ' and restarts' : ''}`,
     servers,
     ...(has('replication') &&
       clientsWith(
@@ -38,9 +60,10 @@ function searchUpTo(latest: Feature, servers: number): Scenario {
         retries: latest === 'retries' || (has('retries') && run.random.chance(0.3)),
         compacts: has('snapshots'),
         reportOf: statusIn,
+        ...(overlap && { overlap }),
       };
       // An entry's write also saves the term and the vote, so some runs with crashes have no requests.
-      if (!has('replication') || (latest === 'crashes' && run.seed % 3 === 0))
+      if (!has('replication') || (latest === 'crashes' && overlap !== 'disk' && run.seed % 3 === 0))
         return { ...common, requireProgress: (members) => driver.requireStableLeader(members) };
       const load = new Load(driver, has('snapshots'));
       return {
