@@ -836,4 +836,32 @@ export const mutants = [
     design: 'by-batches',
     edits: [{ find: 'votesIn(state, fromSlot, toSlot)', replace: 'votesIn(state, fromSlot, toSlot && toSlot - 1)' }],
   },
+  {
+    about: 'does not resend the prepares for a later batch',
+    design: 'by-batches',
+    step: 7,
+    edits: [{ find: 'if (phase1(state).isOpen) sendPrepares(state, ctx);', replace: '' }],
+  },
+  {
+    about: 'answers a retry in propose with a new result instead of the saved one',
+    edits: [
+      {
+        find: 'startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        replace:
+          'const session = state.sessions[`client ${command.clientId}`] as Session | undefined; if (session && session.seq === command.seq) return ctx.reply({ ok: true, value: null }); startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+      },
+    ],
+  },
+  {
+    about: 'resends accept requests only to the peers that promised',
+    design: 'thrifty',
+    edits: [
+      { find: 'if (!pending.by.includes(peer))', replace: 'if (peer in state.promises && !pending.by.includes(peer))' },
+    ],
+  },
+  {
+    about: 'does not propose its next queued command when a slot is chosen',
+    design: 'one-at-a-time',
+    edits: [{ find: 'learn(state, first, ctx); proposeFirst(state, ctx);', replace: 'learn(state, first, ctx);' }],
+  },
 ];

@@ -629,6 +629,16 @@ const preemptedWhileWriting = scripted(
   },
 );
 
+/**
+ * A leader that runs phase 1 in batches loses the prepares for its next batch. It may resend them, or step down and drop
+ * its queued commands, so only the final command must be executed.
+ */
+const burstWhileCutOff = scripted(
+  'the leader S1 is cut off briefly while it gets 25 commands at once',
+  [...elect('S1'), wait(30), connect(['S1'], ['S2', 'S3']), ...submitRange('S1', 1, 25), wait(100), heal, wait(1000)],
+  { situations: [inOrder('an accept request was lost', { what: 'cut', from: 'S1', message: 'accept' })] },
+);
+
 // Random faults.
 
 /**
@@ -684,4 +694,5 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
     }),
   );
   await simulateAll(idleRuns(multiPaxosSpace));
+  await runScenarios([burstWhileCutOff], 1);
 });
