@@ -990,4 +990,39 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
     about: 'does not persist a higher term when it rejects the message',
     edits: [{ find: '!== prevLogTerm) { if (mustPersist) void ctx.persist();', replace: '!== prevLogTerm) {' }],
   },
+  {
+    about: 'hints at the end of its log although an earlier entry conflicts',
+    step: 1,
+    edits: [
+      {
+        find: 'return { conflictTerm, conflictIndex };',
+        replace: 'return { conflictTerm, conflictIndex: ctx.log.lastIndex(state) + 1 };',
+      },
+    ],
+  },
+  {
+    about: 'hints at the entry after the first one of the conflicting term',
+    step: 1,
+    edits: [
+      {
+        find: 'return { conflictTerm, conflictIndex };',
+        replace: 'return { conflictTerm, conflictIndex: conflictIndex + 1 };',
+      },
+    ],
+  },
+  {
+    about: 'hints at the entry after prevLogIndex if its log is too short',
+    step: 1,
+    edits: [{ find: 'conflictIndex: ctx.log.lastIndex(state) + 1', replace: 'conflictIndex: index + 1' }],
+  },
+  {
+    about: 'sends the leader’s prevLogTerm as conflictTerm',
+    step: 1,
+    edits: [
+      {
+        find: '...conflictHints(state, prevLogIndex, ctx)',
+        replace: '...conflictHints(state, prevLogIndex, ctx), conflictTerm: prevLogTerm',
+      },
+    ],
+  },
 ];

@@ -1,5 +1,5 @@
 import { figure7, logOf, persistsBeforeReply, raftRules, table, tagged, test, type Row } from '#harness/suite';
-import type { AppendEntries, Index, LogEntry, RaftState, Term } from '#tasks/task-02-log-matching';
+import type { AppendEntries, AppendEntriesReply, Index, LogEntry, RaftState, Term } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 
 type Log = readonly LogEntry[];
@@ -320,10 +320,35 @@ test('rejects entries unless prevLogIndex and prevLogTerm match its log', () =>
     rows: [firstEntryRow, ...entryRows].map(onlyReply),
   }));
 
+/**
+ * Rejects only hints that can make a leader repeat the rejected message for ever. A conflictIndex that is too low only
+ * costs bandwidth, and a conflictTerm below 1 may stand for "none".
+ */
+function hintRow(log: Log, prevLogIndex: Index): Row {
+  const ownTerm = log[prevLogIndex - 1]?.term;
+  return {
+    name: `optional hints from the log ${formatTerms(log)}, for prevLogIndex ${prevLogIndex}`,
+    self: 'S2',
+    state: { currentTerm: 4, log: [...log] },
+    calls: [{ call: 'onAppendEntries', with: appendFromLog(logOf(1, 3, 3, 3), { term: 4, prevLogIndex }) }],
+    check([outcome]) {
+      const { success, conflictIndex = 0, conflictTerm = 0 } = (outcome?.result ?? {}) as Partial<AppendEntriesReply>;
+      if (success !== false) return undefined;
+      if (conflictIndex > prevLogIndex) return `conflictIndex is ${conflictIndex}; expected at most ${prevLogIndex}`;
+      if (ownTerm !== undefined && conflictTerm > ownTerm)
+        return `conflictTerm is ${conflictTerm}; expected ${ownTerm}`;
+      return undefined;
+    },
+    because: 'Hints must lead the leader to an earlier entry. Otherwise it may repeat the rejected message for ever.',
+  };
+}
+
+const hintRows: readonly Row[] = [hintRow(logOf(1), 2), hintRow(logOf(1, 2, 2, 2), 2), hintRow(logOf(1, 2, 2, 2), 4)];
+
 test('runs the consistency check on heartbeats too', () =>
   table({
     rule: raftRules.consistencyCheck,
-    rows: [...heartbeatRows, ...mismatchRows].map(onlyReply),
+    rows: [...heartbeatRows, ...mismatchRows].map(onlyReply).concat(hintRows),
   }));
 
 /** The log after a client retried with the next leader: the same commands in a different term. */
