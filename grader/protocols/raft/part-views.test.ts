@@ -54,6 +54,13 @@ describe('a part that is unaware of snapshots', () => {
     expect([view.log[3]?.term, view.log[4]?.term, view.log[5]?.term]).toEqual([2, 2, 3]);
   });
 
+  test('may change the result of entriesFrom, even if task 9 returns the log itself', () => {
+    const state = compactedState();
+    const { views, by } = createViews(state, { ...snapshots.log, entriesFrom: ({ log }) => log });
+    expect(views.log.entriesFrom(by('leader'), 5).shift()).toEqual(entry(2));
+    expect(terms(state)).toEqual([2, 3]);
+  });
+
   test.each(['append', 'truncateFrom'] as const)(
     'gets a new array from %s, even if task 9 changes the log in place',
     (change) => {

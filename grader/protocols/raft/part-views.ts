@@ -20,7 +20,11 @@ export class PartViews {
     this.log = {
       ...wrapped,
       termAt: (state, index) => (isRecoverable(state, index) ? uncompactedLog : wrapped).termAt(state, index),
-      entriesFrom: (state, index) => (isRecoverable(state, index) ? uncompactedLog : wrapped).entriesFrom(state, index),
+      entriesFrom: (state, index) => {
+        const entries = (isRecoverable(state, index) ? uncompactedLog : wrapped).entriesFrom(state, index);
+        // Task 9 may return `state.log` itself, and the caller may change the result.
+        return Array.isArray(entries) ? entries.slice() : entries;
+      },
       append: (state, ...rest) => wrapped.append(withNewLog(state), ...rest),
       truncateFrom: (state, ...rest) => wrapped.truncateFrom(withNewLog(state), ...rest),
     };
