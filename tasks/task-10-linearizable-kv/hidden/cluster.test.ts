@@ -56,7 +56,7 @@ import { cas, read, write } from './rows.ts';
 
 // The scripts in this file wait for fixed times, and must stay as they are so that released seeds replay. Their
 // situations state only what every design reaches. The scenarios of direct-reads.ts and retries.ts follow them, and
-// reach the rest with any client.
+// reach the rest with any client. A `@see` names the one that states a script's situation.
 
 const { until, elect } = stepsWithin(20_000);
 
@@ -198,7 +198,10 @@ test('never serves a stale read from a partitioned server', async () => {
 /** A fixed delay makes the script's timing exact. */
 const fixedDelay = { delayMsMin: 1, delayMsMax: 1 } as const;
 
-/** S2 confirms S1's leadership, but the reply arrives only after a later leader has committed a write. */
+/**
+ * S2 confirms S1's leadership, but the reply arrives only after a later leader has committed a write.
+ * @see outdatedConfirmation
+ */
 const lateConfirmation = (readsBefore: number): Scenario => ({
   ...threeServers,
   clients: 3,
@@ -344,6 +347,7 @@ const earliestTakeover: readonly ScriptStep[] = [
   ...healAll,
 ];
 
+/** @see leaseScenarios */
 const slowClock: Scenario = {
   ...threeServers,
   network: fixedDelay,
@@ -358,6 +362,7 @@ const slowClock: Scenario = {
   ],
 };
 
+/** @see leaseScenarios */
 const slowReplies: Scenario = {
   ...threeServers,
   network: fixedDelay,
@@ -395,6 +400,7 @@ const slowReplies: Scenario = {
 /**
  * S3 has lost contact with S1 and requests the vote of S2, which has just confirmed S1. The solution may grant or deny
  * it.
+ * @see leaseScenarios
  */
 const eagerCandidate: Scenario = {
   ...threeServers,
@@ -475,7 +481,10 @@ const deposedWithPendingCommand = (operation: KvOperation, leaderlessMs = LEADER
   ],
 });
 
-/** If servers forward requests, C1 reaches the leader through S2. S1 commits the write, but its reply to S2 is lost. */
+/**
+ * If servers forward requests, C1 reaches the leader through S2. S1 commits the write, but its reply to S2 is lost.
+ * @see forwardedOnce
+ */
 const forwarded: Scenario = {
   ...threeServers,
   name: 'the leader’s replies to a forwarding follower are lost; the leader commits the request and crashes',
@@ -642,13 +651,11 @@ const repliesLost = (operation: KvOperation): Scenario => ({
 /**
  * The reply to a cas is lost, and no other client writes. A second execution would fail, because the first has changed
  * the value.
+ * @see overwrittenBeforeRetry
  */
 const ownReplyLost: Scenario = {
   ...threeServers,
   name: 'the reply to a cas is lost, and the client retries',
-  situations: [
-    inOrder('C1 retried after its result was lost', successFor('C1', cas('x', 0, 1)), undelivered('C1'), sends('C1')),
-  ],
   script: [
     ...startWithBothClients,
     dropRepliesToC1,
@@ -690,7 +697,10 @@ const simultaneousReplies: Scenario = {
   ],
 };
 
-/** S1's delayed reply to an earlier read arrives after C1 has completed that read elsewhere and started another. */
+/**
+ * S1's delayed reply to an earlier read arrives after C1 has completed that read elsewhere and started another.
+ * @see duplicatedResult
+ */
 const lateReply = (loseLeader: ScriptStep): Scenario => ({
   ...threeServers,
   network: fixedDelay,
@@ -734,11 +744,13 @@ test('executes an operation once, even if the client retries', async () => {
   });
 });
 
-/** The leader commits the operation and crashes before a reply gets through. A long period without a leader follows. */
+/**
+ * The leader commits the operation and crashes before a reply gets through. A long period without a leader follows.
+ * @see resultLostThenRejected
+ */
 const leaderCrashesAfterCommit: Scenario = {
   ...threeServers,
   name: 'the first attempt gets no reply, and then the cluster has no leader',
-  situations: [inOrder('the write was executed before S1 crashed', successFor('C1', write('x', 1)), crashes('S1'))],
   script: [
     ...startWithBothClients,
     dropRepliesToC1,

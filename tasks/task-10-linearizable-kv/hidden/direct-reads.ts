@@ -263,11 +263,15 @@ const readsWithinUnsafeLease: Situation = {
 };
 
 /** In `replace`, S1 gets a read, which may earn it a lease, and S3 replaces it. S1 gets further reads right afterwards. */
-const leaseScenario = (name: string, replace: (run: ObservedRun) => Steps): Scenario => ({
+const leaseScenario = (
+  name: string,
+  replace: (run: ObservedRun) => Steps,
+  ...situations: readonly Situation[]
+): Scenario => ({
   ...ledByS1(),
   clockRates: slowLeaderClockRates,
   name,
-  situations: [arrivesAfterWrite('S1'), readsWithinUnsafeLease],
+  situations: [arrivesAfterWrite('S1'), readsWithinUnsafeLease, ...situations],
   *reactions(run) {
     yield* initialize(run);
     yield* replace(run);
@@ -297,6 +301,14 @@ export const leaseScenarios: readonly Scenario[] = [
       yield release;
       yield* replaceLeader(run);
     },
+    inOrder(
+      'S2’s delayed reply reached S1 before S3 took over',
+      receives('S1', 'C3'),
+      receives('S2', 'S1'),
+      { what: 'held', from: 'S2' },
+      { node: 'S1', event: { from: 'S2' } },
+      becomes('S3', 'leader'),
+    ),
   ),
   leaseScenario('S2 confirms the leader and restarts; S3 takes over as soon as S2 grants its vote', function* (run) {
     yield* confirmThenIsolate(run);
