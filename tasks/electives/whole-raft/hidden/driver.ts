@@ -5,6 +5,7 @@ import {
   explainLostLeadership,
   explainMissingLeader,
   orderByDuty,
+  senderOf,
   statusIn,
   type Leadership,
 } from './stalls.ts';
@@ -43,6 +44,8 @@ export const driven =
 export class Driver {
   readonly run: ObservedRun;
   readonly servers: readonly NodeId[];
+  /** The assumptions that did not hold in this run. */
+  readonly missed: string[] = [];
   #submittedCount = 0;
   #begunCount = 0;
   #valueCount = 0;
@@ -79,6 +82,30 @@ export class Driver {
 
   diskSize(server: NodeId): number {
     return canonicalText(this.run.disk(server)).length;
+  }
+
+  /** Whether the node has handled a message or reply of the sender since that time. */
+  hasHeard(node: NodeId, sender: NodeId, sinceMs = 0): boolean {
+    const last = this.run.events.findLast(
+      (step) => step.kind === 'step' && step.node === node && senderOf(step) === sender,
+    );
+    return last !== undefined && last.at >= sinceMs;
+  }
+
+  /** Whether the servers talked before any of them raised its term. Such a server begins no election while it is cut off. */
+  get usesPreVote(): boolean {
+    const first = this.run.events.find((event) =>
+      event.kind === 'step'
+        ? statusIn(event.after).term > 0
+        : event.kind === 'leave' && event.departure.kind === 'send' && this.servers.includes(event.node),
+    );
+    return first?.kind === 'leave';
+  }
+
+  /** States what must have happened for the script to test anything, and returns `outcome`. A falsy one fails no run. */
+  assume<Outcome>(text: string, outcome: Outcome): Outcome {
+    if (!outcome) this.missed.push(text);
+    return outcome;
   }
 
   // Waiting.
@@ -124,12 +151,13 @@ export class Driver {
     return (yield* this.waitForEvent(isSecondWrite, withinMs)) === true;
   }
 
-  /** Runs until the server has handled a message that is large enough for a part of a snapshot. */
-  *waitForLargeMessage(server: NodeId, withinMs: number): Steps {
-    yield* this.waitForEvent((step) => {
+  /** Runs until the server has handled a message that is large enough for a part of a snapshot. Returns whether it has. */
+  *waitForLargeMessage(server: NodeId, withinMs: number): Steps<boolean> {
+    const hasArrived = yield* this.waitForEvent((step) => {
       if (step.kind !== 'step' || step.node !== server || step.event.kind !== 'message') return undefined;
       return canonicalText(step.event.message).length > LARGE_MESSAGE_LENGTH || undefined;
     }, withinMs);
+    return hasArrived === true;
   }
 
   /** Runs until a write makes the server's disk smaller, as a snapshot does. Returns whether one did. */
@@ -366,5 +394,19 @@ export class Driver {
       yield* this.requireStableLeader(group, 40);
     }
     return this.leaderOf(group) === server;
+  }
+
+  /** Gives a server that must not win the first chance to ask for votes. */
+  *provokeCandidacy(server: NodeId, group: readonly NodeId[]): Steps {
+    const firstNew = this.run.events.length;
+    yield* this.promote(server, group, 1);
+    const first = this.run.events
+      .slice(firstNew)
+      .find(
+        (event) =>
+          event.kind === 'resume' ||
+          (event.kind === 'leave' && event.node === server && event.departure.kind === 'send'),
+      );
+    this.assume('the outdated server asked for votes first', first?.kind === 'leave');
   }
 }

@@ -49,6 +49,7 @@ const winnerCutOff = scripted('the winner is cut off before its first message ar
 const allCutOff = scripted('all links fail for two seconds', { tags: ['failed-election'] }, function* (d) {
   yield connect();
   yield wait(2000);
+  d.assume('a server asked for votes in vain', d.usesPreVote || d.servers.some((server) => d.status(server).term > 0));
   yield heal;
   yield* d.requireStableLeader();
 });
@@ -61,7 +62,7 @@ const deposedLeader = scripted(
     yield connect(d.except(old));
     const successor = yield* d.requireStableLeader(d.except(old));
     yield connect(d.except(successor));
-    if (!(yield* d.waitFor(() => !d.status(old).isLeader, 1000))) return;
+    if (!d.assume('the old leader stepped down', yield* d.waitFor(() => !d.status(old).isLeader, 1000))) return;
     yield connect();
     yield wait(100);
     if (yield* d.waitForSender((server) => server === old, ELECTION_MS)) return;
@@ -91,12 +92,14 @@ const duplicatedVotes = scripted(
   function* (d) {
     yield* d.inject('pause', ['S3', 'S4', 'S5']);
     yield wait(1200);
+    d.assume('a request for votes was answered', d.hasHeard('S1', 'S2') && d.hasHeard('S2', 'S1'));
   },
 );
 
 const halfOfTheVotes = scripted('only two of four servers run', { servers: 4, tags: ['half'] }, function* (d) {
   yield* d.inject('pause', ['S3', 'S4']);
   yield wait(1200);
+  d.assume('a request for votes was answered', d.hasHeard('S1', 'S2') && d.hasHeard('S2', 'S1'));
 });
 
 const oneVoterAtATime = scripted('S1 reaches one other server at a time', { servers: 5 }, function* (d) {
@@ -107,10 +110,12 @@ const oneVoterAtATime = scripted('S1 reaches one other server at a time', { serv
     yield wait(700);
     yield* d.inject('pause', [voter]);
   }
+  d.assume('S1 heard from two voters', d.except('S1').filter((voter) => d.hasHeard('S1', voter)).length >= 2);
 });
 
 const lateVotes = scripted('votes arrive during the next election', { tags: ['late-votes'] }, function* (d) {
   const candidate = yield* d.waitFor(() => d.servers.find((server) => d.status(server).term > 0), 3000);
+  d.assume('an election began', candidate);
   if (candidate === undefined) return;
   const voters: readonly NodeId[] = d.except(candidate);
   const { term } = d.status(candidate);
@@ -118,7 +123,8 @@ const lateVotes = scripted('votes arrive during the next election', { tags: ['la
   yield* hold(voters, [candidate]);
   yield wait(50);
   yield* d.inject('pause', voters);
-  yield* d.waitFor(() => d.status(candidate).term > term, 700);
+  const hasRetried = yield* d.waitFor(() => d.status(candidate).term > term, 700);
+  d.assume('the candidate began its next election', hasRetried || d.usesPreVote);
   yield release;
   yield wait(100);
 });
@@ -126,7 +132,11 @@ const lateVotes = scripted('votes arrive during the next election', { tags: ['la
 const requestsOfTwoTerms = scripted('a paused voter gets the requests of two terms at once', {}, function* (d) {
   yield* d.inject('pause', ['S3']);
   yield connect(['S1', 'S3'], ['S2', 'S3']);
-  yield* d.waitFor(() => d.status('S1').term > 1 && d.status('S1').term === d.status('S2').term, 1500);
+  const areRivals = yield* d.waitFor(
+    () => d.status('S1').term > 1 && d.status('S1').term === d.status('S2').term,
+    1500,
+  );
+  d.assume('S1 and S2 ran for the same later term', areRivals || d.usesPreVote);
   yield wait(12);
   yield* d.inject('resume', ['S3']);
   yield wait(100);
@@ -149,7 +159,7 @@ test('needs one vote each from a majority, in the current term', async () => {
       'a second candidate asks after the winner’s first heartbeat',
       'request-after-heartbeat',
       function* (d, winner) {
-        yield* d.waitFor(() => d.status(winner).isLeader, 100);
+        d.assume('the first candidate won', yield* d.waitFor(() => d.status(winner).isLeader, 100));
         yield wait(15);
       },
     ),

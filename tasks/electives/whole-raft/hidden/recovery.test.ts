@@ -46,12 +46,13 @@ const formerLeader = scripted(
     const second = yield* d.requireStableLeader(d.except(old));
     const [follower] = d.except(old, second) as [NodeId];
     yield* d.submit(second);
-    yield* d.waitForApply(second, 500);
+    d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
     yield connect([old, follower]);
     yield* d.reboot([follower]);
     yield* d.inject('resume', [old]);
     yield* d.submit(old, 2);
     yield wait(200);
+    d.assume('the old leader reached the follower', d.hasHeard(follower, old, d.run.now() - 200));
   },
 );
 
@@ -101,7 +102,7 @@ function survivor(role: 'leader' | 'follower'): Scenario {
     const returning = role === 'leader' ? leader : follower;
     yield { do: 'slow-disk', node: returning, byMs: 40 };
     yield* d.submit(leader);
-    yield* d.waitForApply(leader, 1000);
+    d.assume('the leader applied the entry', yield* d.waitForApply(leader, 1000));
     yield* d.inject('crash', [follower, leader]);
     yield { do: 'slow-disk', node: returning, byMs: 0 };
     yield* d.inject('restart', [returning, absent]);
@@ -122,7 +123,10 @@ const overwrittenEntries = scripted(
     yield note(`${second} can commit only with ${old}`);
     yield connect([old, second]);
     yield* d.submit(second);
-    yield* d.waitFor(() => d.status(second).lastApplied > d.status(old).lastApplied, 1000);
+    d.assume(
+      'the second leader applied an entry',
+      yield* d.waitFor(() => d.status(second).lastApplied > d.status(old).lastApplied, 1000),
+    );
     yield connect([old, absent]);
     yield* d.reboot([old]);
     yield* d.requireWrites('C2');

@@ -47,7 +47,9 @@ function divergedLogs(servers: number, uncommitted: number): Scenario {
     const second = yield* d.requireStableLeader(majority);
     yield* d.submit(second, 6);
     yield* d.requireWrites('C2');
-    yield* d.promote(majority.find((server) => server !== second) as NodeId, majority);
+    const isReplaced = yield* d.promote(majority.find((server) => server !== second) as NodeId, majority);
+    // Pre-vote protects the second leader. `longOldLog` cuts it off instead.
+    d.assume('a third leader took over', isReplaced || d.usesPreVote);
     yield heal;
     yield* d.requireCaughtUp();
   });
@@ -64,7 +66,10 @@ const halfOfTheServers = scripted(
     const { lastApplied } = d.status(old);
     yield connect([old, partner]);
     yield* d.submit(old);
-    if (!(yield* d.waitForApply(old, 300))) return;
+    const startMs = d.run.now();
+    const hasApplied = yield* d.waitForApply(old, 300);
+    d.assume('the follower answered', d.hasHeard(old, partner, startMs));
+    if (!hasApplied) return;
     yield* d.fail(
       raftRules.commitment,
       [old],
@@ -83,11 +88,15 @@ const partlyReplicated = scripted(
     yield { do: 'isolate', node: old, way: 'in' };
     yield* d.submit(old, 20);
     yield wait(60);
+    d.assume(
+      'the leader reached a follower',
+      d.except(old).some((server) => d.hasHeard(server, old, d.run.now() - 60)),
+    );
     yield connect(d.except(old));
     yield* d.submit(old, 3);
     const second = yield* d.requireStableLeader(d.except(old));
     yield* d.submit(second);
-    yield* d.waitForApply(second, 500);
+    d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
     yield heal;
     yield* d.requireCaughtUp();
   },
@@ -105,6 +114,10 @@ const longerLog = scripted(
     yield connect([old, second]);
     yield* d.waitFor(() => d.settledLeaderOf([old, second]), ELECTION_MS);
     yield wait(120);
+    d.assume(
+      'the old leader answered its successor',
+      d.leaderOf() === second && d.hasHeard(second, old, d.run.now() - 120),
+    );
     yield connect(d.except(second));
     yield* d.submit(second);
     yield* d.requireCommit(d.except(second), 2);
@@ -133,7 +146,7 @@ const shortLog = scripted(
     yield connect(d.except(behind));
     yield* d.requireWrites('C1', 2);
     yield connect(d.except(leader));
-    yield* d.promote(behind, d.except(leader), 1);
+    yield* d.provokeCandidacy(behind, d.except(leader));
     yield* d.requireWrites('C2');
   },
 );
@@ -148,12 +161,12 @@ const longOldLog = scripted(
     yield* d.submit(old, 8);
     const second = yield* d.requireStableLeader(d.except(old));
     yield* d.submit(second);
-    yield* d.waitForApply(second, 500);
+    d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
     yield wait(100);
     const group = d.except(second);
     yield connect(group);
     yield* d.waitFor(() => !d.status(old).isLeader, 500);
-    yield* d.promote(old, group, 1);
+    yield* d.provokeCandidacy(old, group);
     yield* d.requireWrites('C2');
   },
 );
@@ -166,6 +179,7 @@ const newerTermOlderLog = scripted(
     const { term } = d.status(old);
     yield connect(d.except(old));
     const candidate = yield* d.waitFor(() => d.except(old).find((server) => d.status(server).term > term), ELECTION_MS);
+    d.assume('an election began', candidate);
     if (candidate === undefined) return;
     yield connect(d.except(candidate));
     yield* d.requireCommit(d.except(candidate), 2);
@@ -191,8 +205,10 @@ function figure8(oldEntries: number): Scenario {
     yield connect([first, third]);
     yield* d.submit(second);
     const { term } = d.status(second);
-    if (!(yield* d.waitFor(() => d.status(first).isLeader && d.status(first).term > term, 3000))) return;
+    const leadsAgain = (): boolean => d.status(first).isLeader && d.status(first).term > term;
+    if (!d.assume('the first leader was elected again', yield* d.waitFor(leadsAgain, 3000))) return;
     yield note(`${first} is cut off as soon as it applies an entry`);
+    // Without a no-op, a correct leader applies nothing here.
     yield* d.waitForApply(first, 400 + 60 * oldEntries);
     yield connect([second, third]);
     yield* d.requireWrites('C1');
@@ -213,7 +229,7 @@ const lateRequests = scripted(
     for (let i = 0; i < 2; i++) {
       yield wait(60);
       yield* d.submit(leader);
-      yield* d.waitForApply(leader, 500);
+      d.assume('the leader applied the entry', yield* d.waitForApply(leader, 500));
     }
     yield* d.inject('pause', [leader]);
     yield* d.deliverHeld('newest-first');
@@ -252,10 +268,10 @@ const repliesOfEarlierTerm = scripted(
     const second = yield* d.requireStableLeader(majority);
     yield* d.inject('pause', [partner]);
     yield* d.submit(second);
-    yield* d.waitForApply(second, 500);
+    d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
     yield connect([leader, ...majority]);
     yield* d.requireCaughtUp([leader, ...majority]);
-    if (!(yield* d.promote(leader, [leader, ...majority]))) return;
+    if (!d.assume('the first leader was elected again', yield* d.promote(leader, [leader, ...majority]))) return;
     yield connect([leader, partner, witness]);
     yield* d.submit(leader);
     yield wait(60);
@@ -279,6 +295,7 @@ const duplicatedReplies = scripted(
     yield* d.keepDuplicates([partner], [leader]);
     yield* d.submit(leader);
     yield wait(100);
+    d.assume('the follower answered', d.hasHeard(leader, partner, d.run.now() - 100));
     yield* d.deliverHeld('oldest-first');
     yield wait(20);
     if (d.status(leader).lastApplied === lastApplied) return;
@@ -301,8 +318,10 @@ const lateRejections = scripted(
     yield* d.keepDuplicates([behind], [leader]);
     yield* d.allowOnly([leader, behind]);
     yield wait(350);
+    d.assume('the leader reached the follower', d.hasHeard(behind, leader, d.run.now() - 350));
     yield connect(pair);
     yield* d.requireCommit(pair, 3);
+    d.assume('the rejected leader still led', d.leaderOf(pair) === leader);
     yield* d.deliverHeld('newest-first');
     yield* d.requireCommit(pair, 4);
   },

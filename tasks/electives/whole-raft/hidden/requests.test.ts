@@ -22,14 +22,17 @@ const retryWhilePending = scripted(
   function* (d) {
     yield* d.requireStableLeader();
     yield* d.requireResult('C1', write(0));
+    let hasRetried = false;
     for (let value = 0; value < 4; value++) {
       const leader = yield* d.requireLeader();
       yield* hold(d.except(leader), [leader]);
       yield* d.begin('C1', cas(value, value + 1));
       yield wait(130);
+      hasRetried ||= !d.run.isFree('C1') && d.hasHeard(leader, 'C1', d.run.now() - 110);
       yield release;
       yield* d.waitForOutcome('C1', 5000);
     }
+    d.assume('a retry reached the leader before the commit', hasRetried);
   },
 );
 
@@ -80,6 +83,7 @@ test('executes a retried request only once', () =>
     lostReplies('at the next leader', 'retry-at-next-leader', function* (d) {
       const old = yield* d.requireLeader();
       yield* d.promote(d.except(old)[0] ?? old, d.servers);
+      d.assume('another server took over', d.leaderOf() !== old);
     }),
     lostReplies('after all servers have restarted', 'retry-after-restart', (d) => d.reboot(d.servers)),
     answeredRetry,
@@ -106,7 +110,7 @@ function staleRead(fault: 'cut off' | 'paused'): Scenario {
     const others = d.except(old);
     yield note(`the last replies to ${old} arrive only after the read`);
     yield* hold(others, [old]);
-    yield* d.waitForSender((server) => server !== old, 200);
+    d.assume('a follower replied', yield* d.waitForSender((server) => server !== old, 200));
     yield connect(others);
     if (fault === 'paused') yield* d.inject('pause', [old]);
     yield* d.requireResult(clientOf(yield* d.requireLeader(others)), write(2));
@@ -117,6 +121,7 @@ function staleRead(fault: 'cut off' | 'paused'): Scenario {
     yield* d.deliverHeld('oldest-first');
     yield connect(others);
     yield* d.waitFor(() => d.run.isFree(clientOf(old)), 500);
+    d.assume('the old leader got the read', d.hasHeard(old, clientOf(old)));
   });
 }
 
@@ -133,6 +138,7 @@ const readInMinority = scripted(
     yield* d.keepDuplicates([partner], [old]);
     yield* d.begin(clientOf(old), read());
     yield wait(120);
+    d.assume('the old leader got the read', d.hasHeard(old, clientOf(old)));
     yield* d.deliverHeld('oldest-first');
     yield* d.waitFor(() => d.run.isFree(clientOf(old)), 100);
   },
@@ -148,12 +154,13 @@ const readAtNewLeader = scripted(
     yield* d.requireCaughtUp();
     yield connect([old, next]);
     yield* d.begin('C1', write(2));
-    yield* d.waitForApply(old, 500);
+    d.assume('the old leader applied the write', yield* d.waitForApply(old, 500));
     yield connect([next, behind]);
-    yield* d.waitFor(() => d.run.isFree('C1'), 100);
+    d.assume('the write ended before the read began', yield* d.waitFor(() => d.run.isFree('C1'), 100));
     yield* hold([clientOf(next)], [next]);
     yield* d.begin(clientOf(next), read());
     yield* d.requireLeader([next, behind]);
+    d.assume('the new leader had not applied the write', d.status(next).lastApplied < d.status(old).lastApplied);
     yield release;
     yield* d.waitFor(() => d.run.isFree(clientOf(next)), 500);
   },
@@ -170,6 +177,7 @@ function pendingAtFormerLeader(fate: 'overwritten' | 'committed'): Scenario {
     yield { do: 'isolate', node: old, way: fate === 'committed' ? 'in' : 'both' };
     yield* d.begin(clientOf(old), write(2));
     yield wait(100);
+    d.assume('the client was waiting for the leader', d.hasHeard(old, clientOf(old)) && !d.run.isFree(clientOf(old)));
     yield connect(d.except(old));
     yield* d.requireLeader(d.except(old));
     for (const value of [1, 2]) yield* d.requireResult('C1', write(value, 'y'));
@@ -191,6 +199,10 @@ const duplicatedForward = scripted(
     yield wait(80);
     yield connect([old, next]);
     yield* d.promote(next, [old, next], 1);
+    d.assume(
+      'the leader was replaced while a forwarded request waited',
+      !d.status(old).isLeader || d.run.isFree(clientOf(follower)),
+    );
     yield connect([old, follower]);
     yield* d.deliverHeld('oldest-first');
     yield* d.waitFor(() => d.run.isFree(clientOf(follower)), 100);

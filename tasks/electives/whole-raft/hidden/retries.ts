@@ -17,12 +17,12 @@ export function lostReplies(interludeName: string, tag: string, interlude: (driv
         yield { do: 'cut', links: d.servers.map((server) => [server, 'C1'] as const) };
         yield* d.begin('C1', operation);
         yield* d.inject('pause', ['C1']);
-        yield* d.waitForApply(yield* d.requireLeader(), 500);
+        d.assume('the leader applied the first attempt', yield* d.waitForApply(yield* d.requireLeader(), 500));
         for (const other of [read('y'), write(3, 'y')]) yield* d.requireResult('C2', other);
         yield* interlude(d);
         yield connect(d.servers);
         yield* d.inject('resume', ['C1']);
-        yield* d.waitForOutcome('C1', 5000);
+        d.assume('the retry got a result', (yield* d.waitForOutcome('C1', 5000))?.type === 'ok');
         yield* d.requireResult('C1', read('y'));
       }
     },

@@ -7,7 +7,7 @@ import {
   type Scenario,
 } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
-import { driven, PROGRESS_MS, type Driver, type Steps } from './driver.ts';
+import { driven, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
 
 /** Raft's invariants come first, because a violation of one of them is the root cause. */
 export const checkers = ['ELECTED', 'REPORTED-ES', 'REPORTED-SMS', 'REPORTED-ORDER', 'SAME-RESULT', 'LIN'] as const;
@@ -46,9 +46,25 @@ export const finalPhase = { settleWithinMs: PROGRESS_MS, mustAnswer: true, stabi
 export const withoutRetries = { ...clientsWith(2, { retries: false }), ...finalPhase } as const;
 export const withRetries = { clients: 2, ...finalPhase } as const;
 
-/** Builds a scenario of three servers, unless `options` says otherwise. */
+/**
+ * Builds a scenario of three servers, unless `options` says otherwise. Its situation is that all of the script's
+ * assumptions hold in the same run. They are kept beside the trace, because a note would change the run's hash.
+ */
 export function scripted(name: string, options: Partial<Scenario>, script: (driver: Driver) => Steps): Scenario {
-  return { name, servers: 3, ...options, reactions: driven(script) };
+  const missedByTrace = new WeakMap<readonly TraceEvent[], readonly string[]>();
+  const situation = {
+    text: name,
+    isReached(events: readonly TraceEvent[]): boolean {
+      const [missed] = missedByTrace.get(events) ?? [name];
+      situation.text = missed ?? name;
+      return missed === undefined;
+    },
+  };
+  const reactions = driven((driver) => {
+    missedByTrace.set(driver.run.events, driver.missed);
+    return script(driver);
+  });
+  return { name, servers: 3, ...options, situations: [situation], reactions };
 }
 
 export function runAll(seeds: number, ...scenarios: readonly Scenario[]): Promise<void> {

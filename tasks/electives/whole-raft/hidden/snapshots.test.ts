@@ -82,7 +82,10 @@ const installedSnapshot = scripted(
     yield* d.requireResult('C2', cas(1, 2, 'y'));
     yield* writeMany(d);
     yield* d.inject('restart', [behind]);
-    yield* d.waitForSender((server) => server === behind && d.status(behind).lastApplied > lastApplied, 2000);
+    d.assume(
+      'the follower installed a snapshot',
+      yield* d.waitForSender((server) => server === behind && d.status(behind).lastApplied > lastApplied, 2000),
+    );
     yield* d.reboot([behind]);
     yield* d.requireCaughtUp();
     yield connect([leader, behind]);
@@ -104,15 +107,17 @@ const emptyLog = scripted(
     yield* d.requireWrites('C1');
     yield* d.requireCaughtUp();
     yield* d.inject('crash', [behind]);
-    for (let count = 0, size = 0; count < WRITES_PER_SNAPSHOT && d.diskSize(leader) >= size; count++) {
+    let size = 0;
+    for (let count = 0; count < WRITES_PER_SNAPSHOT && d.diskSize(leader) >= size; count++) {
       size = d.diskSize(leader);
       yield* d.requireWrites('C1', 1, largeValue);
       yield wait(5);
     }
+    d.assume('the leader took a snapshot', d.diskSize(leader) < size);
     yield note(`${leader} restarts right after a snapshot`);
     yield connect([leader, behind]);
     yield* d.reboot([leader, behind]);
-    yield* d.promote(behind, [leader, behind], 1);
+    yield* d.provokeCandidacy(behind, [leader, behind]);
     yield* d.requireWrites('C2');
     yield heal;
   },
@@ -138,16 +143,19 @@ function lateSnapshot(entries: number): Scenario {
     yield* d.allowOnly([leader, follower], [follower, leader], [other, leader]);
     yield* d.submit(leader, 2);
     yield* waitForLeader();
+    const { lastApplied } = d.status(leader);
     yield* d.deliverHeld('oldest-first', other);
     yield* d.waitForApply(leader, 20);
+    d.assume('the leader applied the first entries', d.status(leader).lastApplied > lastApplied);
     yield* waitForLeader();
     yield release;
-    yield* d.waitForApply(leader, 30);
+    d.assume('the follower acknowledged the later entries', yield* d.waitForApply(leader, 30));
     yield connect([other, follower]);
     yield* d.requireWrites('C2');
   });
 }
 
+/** Assumes nothing, because a design need never write twice in a row. */
 const betweenWrites = scripted('a follower crashes between two consecutive writes', withRetries, function* (d) {
   const leader = yield* d.requireStableLeader();
   const [follower, absent] = d.except(leader) as [NodeId, NodeId];

@@ -21,7 +21,7 @@ type Step = Extract<ObservedRun['events'][number], { kind: 'step' }>;
 export const statusIn = (state: Step['after']): Status =>
   (state['$status'] as Status | null | undefined) ?? { term: 0, isLeader: false, lastApplied: 0 };
 
-const senderOf = ({ event }: Step): NodeId | undefined => ('from' in event ? event.from : undefined);
+export const senderOf = ({ event }: Step): NodeId | undefined => ('from' in event ? event.from : undefined);
 
 const hasRaisedTerm = ({ before, after }: Step): boolean => statusIn(after).term > statusIn(before).term;
 

@@ -16,7 +16,7 @@ function* fillUntilSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, batchS
     yield* load.submit(leader, batchSize);
     if (yield* d.waitForCompaction(leader, 30)) return;
   }
-  yield* d.waitForCompaction(leader, COMPACTION_MS);
+  d.assume('the leader took a snapshot', yield* d.waitForCompaction(leader, COMPACTION_MS));
 }
 
 export const singleServer = scripted('a single server restarts from its snapshot', { servers: 1 }, function* (d) {
@@ -40,11 +40,15 @@ function* staggerSnapshots(d: Driver, load: CheckedLoad, leader: NodeId, followe
   yield connect([leader, other]);
   const index = d.status(leader).lastApplied + gap;
   yield* load.submit(leader, gap);
-  yield* d.waitFor(() => d.status(leader).lastApplied >= index, 300);
+  d.assume('the leader applied further entries', yield* d.waitFor(() => d.status(leader).lastApplied >= index, 300));
   yield note(`${follower}'s replies are lost`);
   yield { do: 'cut', links: [[follower, leader]] };
   yield* load.submit(leader);
-  yield* d.waitForCompaction(follower, 300);
+  const startMs = d.run.now();
+  const hasCompacted = yield* d.waitForCompaction(follower, 300);
+  // A leader that pipelines resends entries only after a rejection, so its follower can't get ahead unnoticed.
+  const isPipelined = d.hasHeard(follower, leader, startMs) && d.status(follower).lastApplied < index;
+  d.assume('the follower took its snapshot later', hasCompacted || isPipelined);
 }
 
 export const followerAhead = scripted(
@@ -103,12 +107,12 @@ export function repeatedTransfer(
     yield* missSnapshot(d, load, leader, follower);
     yield* d.inject('crash', [other]);
     if (fault === 'its reply to a snapshot is lost') {
-      yield* d.waitForApply(follower, TRANSFER_MS);
+      d.assume('the follower installed a snapshot', yield* d.waitForApply(follower, TRANSFER_MS));
       yield* d.allowOnly([leader, follower]);
       yield wait(30);
       yield heal;
     } else {
-      yield* d.waitForLargeMessage(follower, TRANSFER_MS);
+      d.assume('a snapshot arrived', yield* d.waitForLargeMessage(follower, TRANSFER_MS));
       yield* d.reboot([follower]);
     }
     yield* load.submit(leader);
@@ -126,7 +130,7 @@ export function interruptedTransfer(fault: 'is cut off' | 'loses its leader'): S
     const others = d.except(follower);
     yield* missSnapshot(d, load, leader, follower);
     yield* d.keepDuplicates([follower], others);
-    yield* d.waitForLargeMessage(follower, TRANSFER_MS);
+    d.assume('a snapshot arrived', yield* d.waitForLargeMessage(follower, TRANSFER_MS));
     yield connect(others);
     if (fault === 'loses its leader') yield* d.reboot([leader]);
     leader = yield* load.requireCommit(others);
