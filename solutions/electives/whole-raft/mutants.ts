@@ -1065,4 +1065,61 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'counts a vote from an earlier term, and has long election timeouts',
+    step: 1,
+    design: 'rpc-loops',
+    edits: [
+      {
+        find: "reply?.ok && isStill(state, 'candidate', args.term)",
+        replace: "reply?.ok && state.role === 'candidate'",
+      },
+      { find: 'ELECTION_MIN_MS = 300', replace: 'ELECTION_MIN_MS = 800' },
+      { find: 'ELECTION_MAX_MS = 600', replace: 'ELECTION_MAX_MS = 1600' },
+    ],
+  },
+  {
+    about: 'counts an acknowledgement from an earlier term, and has long election timeouts',
+    step: 2,
+    design: 'handlers',
+    edits: [
+      {
+        find: "if (state.role !== 'leader' || message.term !== state.term) return;",
+        replace: "if (state.role !== 'leader') return;",
+      },
+      { find: 'HEARTBEAT_MS = 50', replace: 'HEARTBEAT_MS = 150' },
+      { find: 'MIN_ELECTION_MS = 200', replace: 'MIN_ELECTION_MS = 800' },
+    ],
+  },
+  {
+    about: 'counts an acknowledgement from an earlier term, and has small batches and short election timeouts',
+    step: 2,
+    checkpointEdits: [],
+    edits: [
+      {
+        find: 'if (rpc.term !== state.currentTerm) return;',
+        replace: "if (rpc.type === 'RequestVote' && rpc.term !== state.currentTerm) return;",
+      },
+      { find: 'HEARTBEAT_MS = 50', replace: 'HEARTBEAT_MS = 30' },
+      { find: 'ELECTION_TIMEOUT_MS_MIN = 150', replace: 'ELECTION_TIMEOUT_MS_MIN = 100' },
+      { find: 'ELECTION_TIMEOUT_MS_MAX = 300', replace: 'ELECTION_TIMEOUT_MS_MAX = 200' },
+      { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 4' },
+      { find: 'SNAPSHOT_EVERY = 10', replace: 'SNAPSHOT_EVERY = 5' },
+    ],
+  },
+  {
+    about: 'loses the sessions of its snapshot in a restart, and has long election timeouts',
+    step: 5,
+    checkpointEdits: [],
+    edits: [
+      {
+        find: 'restoreSnapshot(state);\n      return',
+        replace: 'restoreSnapshot(state);\nstate.machine.sessions.clear();\nreturn',
+      },
+      { find: 'HEARTBEAT_MS = 50', replace: 'HEARTBEAT_MS = 150' },
+      { find: 'ELECTION_TIMEOUT_MS_MIN = 150', replace: 'ELECTION_TIMEOUT_MS_MIN = 800' },
+      { find: 'ELECTION_TIMEOUT_MS_MAX = 300', replace: 'ELECTION_TIMEOUT_MS_MAX = 1600' },
+      { find: 'SNAPSHOT_EVERY = 10', replace: 'SNAPSHOT_EVERY = 20' },
+    ],
+  },
 ];

@@ -1,4 +1,4 @@
-import { canonicalText, raftRules, wait, type Scenario } from '#harness/suite';
+import { canonicalText, connect, raftRules, wait, type Scenario } from '#harness/suite';
 import type { KvOperation, KvOutcome, KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import {
   connectedServers,
@@ -394,6 +394,20 @@ export class Driver {
       yield* this.requireStableLeader(group, 40);
     }
     return this.leaderOf(group) === server;
+  }
+
+  /**
+   * Tries to make a follower the leader, whatever its timeouts, and returns at the moment when it wins. Leaves only the
+   * links between it and each voter.
+   */
+  *elect(server: NodeId, voters: readonly NodeId[]): Steps<boolean> {
+    const { term } = this.status(server);
+    yield connect(...voters.map((voter) => [server, voter]));
+    yield* this.inject('pause', voters);
+    // The voters time out when they resume, so the server needs a lead of two terms.
+    if (!this.usesPreVote) yield* this.waitFor(() => this.status(server).term >= term + 2, ELECTION_MS);
+    yield* this.inject('resume', voters);
+    return (yield* this.waitFor(() => this.status(server).isLeader, ELECTION_MS)) === true;
   }
 
   /** Gives a server that must not win the first chance to ask for votes. */

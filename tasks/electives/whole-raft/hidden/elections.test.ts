@@ -113,21 +113,22 @@ const oneVoterAtATime = scripted('S1 reaches one other server at a time', { serv
   d.assume('S1 heard from two voters', d.except('S1').filter((voter) => d.hasHeard('S1', voter)).length >= 2);
 });
 
-const lateVotes = scripted('votes arrive during the next election', { tags: ['late-votes'] }, function* (d) {
-  const candidate = yield* d.waitFor(() => d.servers.find((server) => d.status(server).term > 0), 3000);
-  d.assume('an election began', candidate);
-  if (candidate === undefined) return;
-  const voters: readonly NodeId[] = d.except(candidate);
-  const { term } = d.status(candidate);
-  yield note(`the replies to ${candidate} are delayed`);
-  yield* hold(voters, [candidate]);
-  yield wait(50);
-  yield* d.inject('pause', voters);
-  const hasRetried = yield* d.waitFor(() => d.status(candidate).term > term, 700);
-  d.assume('the candidate began its next election', hasRetried || d.usesPreVote);
-  yield release;
-  yield wait(100);
-});
+const lateVotes = (name: string, delayMsMax: number): Scenario =>
+  scripted(name, { tags: ['late-votes'] }, function* (d) {
+    const candidate = yield* d.waitFor(() => d.servers.find((server) => d.status(server).term > 0), 3000);
+    d.assume('an election began', candidate);
+    if (candidate === undefined) return;
+    const voters: readonly NodeId[] = d.except(candidate);
+    const { term } = d.status(candidate);
+    yield note(`the replies to ${candidate} are delayed`);
+    yield* hold(voters, [candidate]);
+    yield wait(50);
+    yield* d.inject('pause', voters);
+    const hasRetried = yield* d.waitFor(() => d.status(candidate).term > term, delayMsMax);
+    d.assume('the candidate began its next election', hasRetried || d.usesPreVote);
+    yield release;
+    yield wait(100);
+  });
 
 const requestsOfTwoTerms = scripted('a paused voter gets the requests of two terms at once', {}, function* (d) {
   yield* d.inject('pause', ['S3']);
@@ -150,7 +151,13 @@ function bareMajority(running: number, servers: number): Scenario {
 }
 
 test('needs one vote each from a majority, in the current term', async () => {
-  await runAll(2, halfOfTheVotes, duplicatedVotes, oneVoterAtATime, lateVotes);
+  await runAll(
+    2,
+    halfOfTheVotes,
+    duplicatedVotes,
+    oneVoterAtATime,
+    lateVotes('votes arrive during the next election', 700),
+  );
   await runAll(
     8,
     requestsOfTwoTerms,
@@ -164,7 +171,12 @@ test('needs one vote each from a majority, in the current term', async () => {
       },
     ),
   );
-  await runAll(1, bareMajority(3, 4), bareMajority(4, 7));
+  await runAll(
+    1,
+    bareMajority(3, 4),
+    bareMajority(4, 7),
+    lateVotes('votes are delayed until the candidate has timed out', ELECTION_MS / 2),
+  );
 });
 
 const eachCutOff = scripted('each server is cut off in turn', {}, function* (d) {

@@ -1,4 +1,4 @@
-import { connect, heal, note, raftRules, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, raftRules, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
 import { changingMajorities } from './majorities.ts';
@@ -255,6 +255,7 @@ const lateReplies = scripted(
   },
 );
 
+/** Whether the leader returns depends on its timeouts. `overwrittenAcknowledgements` states that situation. */
 const repliesOfEarlierTerm = scripted(
   'replies from an earlier term arrive when the same server leads again',
   { ...withoutRetries, servers: 5, tags: ['replies-of-earlier-term'] },
@@ -271,7 +272,7 @@ const repliesOfEarlierTerm = scripted(
     d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
     yield connect([leader, ...majority]);
     yield* d.requireCaughtUp([leader, ...majority]);
-    if (!d.assume('the first leader was elected again', yield* d.promote(leader, [leader, ...majority]))) return;
+    if (!(yield* d.promote(leader, [leader, ...majority]))) return;
     yield connect([leader, partner, witness]);
     yield* d.submit(leader);
     yield wait(60);
@@ -327,9 +328,39 @@ const lateRejections = scripted(
   },
 );
 
+const overwrittenAcknowledgements = scripted(
+  'a follower acknowledges entries, and its replies arrive when the leader has lost them and leads again',
+  { servers: 5, tags: ['replies-of-earlier-term'] },
+  function* (d) {
+    const leader = yield* d.requireCommit(d.servers, 1);
+    const [partner, ...majority] = d.except(leader) as [NodeId, ...NodeId[]];
+    yield* d.requireCaughtUp();
+    yield connect([leader, partner], majority);
+    yield* hold([partner], [leader]);
+    const startMs = d.run.now();
+    yield* d.submit(leader, 8);
+    const second = yield* d.requireCommit(majority, 2);
+    d.assume('the leader reached the follower', d.hasHeard(partner, leader, startMs));
+    yield* d.inject('pause', [partner]);
+    yield connect(d.except(partner));
+    yield* d.requireCaughtUp(d.except(partner));
+    const [witness, voter] = d.except(leader, partner, second) as [NodeId, NodeId];
+    if (!d.assume('the first leader was elected again', yield* d.elect(leader, [witness, voter]))) return;
+    const { lastApplied } = d.status(leader);
+    yield connect([leader, partner, witness]);
+    yield* d.submit(leader);
+    yield* d.deliverHeld('oldest-first');
+    if (!(yield* d.waitFor(() => d.status(leader).lastApplied > lastApplied, 300))) return;
+    const rest = d.except(leader, witness);
+    yield connect(rest);
+    yield* d.inject('resume', [partner]);
+    yield* d.requireCommit(rest, 3);
+  },
+);
+
 test('is not misled by late and duplicated messages', async () => {
-  await runAll(2, lateRequests, lateReplies, repliesOfEarlierTerm);
-  await runAll(1, duplicatedReplies, lateRejections);
+  await runAll(2, lateRequests, lateReplies);
+  await runAll(1, repliesOfEarlierTerm, duplicatedReplies, lateRejections, overwrittenAcknowledgements);
 });
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {

@@ -16,7 +16,14 @@ import {
 } from './scenario.ts';
 import { measureScorecard } from './scorecard.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
-import { followerAhead, interruptedTransfer, overtakenSnapshot, repeatedTransfer, singleServer } from './transfers.ts';
+import {
+  followerAhead,
+  interruptedTransfer,
+  overtakenSnapshot,
+  repeatedTransfer,
+  retryAtSingleServer,
+  singleServer,
+} from './transfers.ts';
 import { runSearches } from './search.ts';
 
 /** The lesson states this limit. It holds the state machine and about thirty entries. */
@@ -195,6 +202,7 @@ test('recovers and catches up from snapshots', () =>
     repeatedTransfer('it restarts as a snapshot arrives'),
     interruptedTransfer('is cut off'),
     interruptedTransfer('loses its leader'),
+    retryAtSingleServer,
   ));
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {

@@ -3,6 +3,7 @@ import { connect, heal, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { CheckedLoad } from './checked-load.ts';
 import type { Driver, Steps } from './driver.ts';
+import { lostReplies } from './retries.ts';
 import { cas, finalPhase, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
 
 /** The lesson allows this long for a snapshot. */
@@ -28,6 +29,20 @@ export const singleServer = scripted('a single server restarts from its snapshot
   yield* d.reboot([server]);
   yield* load.requireCommit(d.servers);
 });
+
+/** The retry waits for the election, because a client gives up if that takes long. */
+export const retryAtSingleServer: Scenario = {
+  ...lostReplies(
+    'when a single server has restarted from its snapshot and leads again',
+    'retry-after-snapshot',
+    function* (d) {
+      yield* fillUntilSnapshot(d, new CheckedLoad(d, 'large'), 'S1', 4);
+      yield* d.reboot(d.servers);
+      yield* d.requireLeader();
+    },
+  ),
+  servers: 1,
+};
 
 /**
  * Makes the follower apply `gap` entries at once just after the leader's snapshot, so that a design that counts entries
