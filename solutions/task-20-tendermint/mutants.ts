@@ -1112,4 +1112,17 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'starts its vote timeouts without a quorum, the precommit timeout even before it has voted',
+    edits: [{ find: 'if (!isQuorum([...new Set(Object.values(votes).flat())], ctx)) return;', replace: '' }],
+  },
+  {
+    about: 'starts a vote timeout only while it has no quorum',
+    edits: [
+      {
+        find: 'if (!isQuorum([...new Set(Object.values(votes).flat())], ctx)) return;',
+        replace: 'if (isQuorum([...new Set(Object.values(votes).flat())], ctx)) return;',
+      },
+    ],
+  },
 ];

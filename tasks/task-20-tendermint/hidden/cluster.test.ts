@@ -1,5 +1,6 @@
 import {
   hold,
+  inOrder,
   note,
   release,
   sample,
@@ -20,9 +21,10 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import type { NodeId, Plain, Signed, TendermintMessage } from '#tasks/task-20-tendermint';
+import type { NodeId, Plain, Signed, Step, TendermintMessage } from '#tasks/task-20-tendermint';
 import { timeoutsAfterRestart, timeoutsInEveryRound, timeoutsWithValidRound } from './due-timeouts.ts';
 import { restarts, validatorInputs } from './fuzz.ts';
+import { crashes, receives, receivesWhileWriting, sends, timerFires } from './milestones.ts';
 import { amongPuppets, deliver, untilTimeout } from './puppets.ts';
 
 const { until } = stepsWithin(5000);
@@ -283,6 +285,11 @@ const onlyS4Locks = (nextSteps: readonly ScriptStep[]): readonly ScriptStep[] =>
   ...nextSteps,
 ];
 
+const proposalWhileLocked = inOrder(
+  'S4 got the proposal of round 1 while it was locked and had not prevoted',
+  receives('S4', { type: 'proposal', round: 1 }, { round: 1, step: 'propose', lockedRound: 0 }),
+);
+
 const bWithUnprovenValidRound = votesOn('B', 1, { validRound: 0 });
 const bInRound1 = votesOn('B', 1);
 
@@ -319,6 +326,14 @@ const quorumOlderThanLock = scripted(
     ...endRound('S3', 1, ['S4']),
     ...say('S3', ['S4'], votesOn(newValueOf('S1', 0), 2, { validRound: 0 }).proposal('S3')),
   ],
+  {
+    situations: [
+      inOrder(
+        'S4 got the proposal of round 2 while it was locked in round 1',
+        receives('S4', { type: 'proposal', round: 2 }, { round: 2, step: 'propose', lockedRound: 1 }),
+      ),
+    ],
+  },
 );
 
 /**
@@ -357,6 +372,16 @@ const nilQuorumWhileLocked = scripted(
     ),
     settle,
   ],
+  {
+    situations: [
+      inOrder(
+        'S4 voted in round 1, and on S3’s proposal in round 2',
+        sends('S4', { type: 'precommit', round: 1 }),
+        sends('S3', { type: 'proposal', round: 2 }),
+        sends('S4', { type: 'prevote', round: 2 }),
+      ),
+    ],
+  },
 );
 
 // Scenarios with only one correct validator. The script controls every message that this validator receives.
@@ -364,6 +389,7 @@ const nilQuorumWhileLocked = scripted(
 /** The propose timeout must run even if a proposal has arrived, because the prevotes that justify it may never come. */
 const earlyUnjustifiedProposal = amongPuppets('S4', {
   name: 'before round 1 begins, S2 sends its proposal for that round with an unproven validRound',
+  situations: [inOrder('the proposal arrived in round 0', receives('S4', { type: 'proposal' }, { round: 0 }))],
   script: [
     ...deliver(
       'S4',
@@ -442,6 +468,13 @@ const messagesDecidingA = [
 const slowDiskScenarios: readonly Scenario[] = [
   amongPuppets('S4', {
     name: 'S4 has a slow disk, and gets the messages that decide height 1, and then votes for height 2',
+    situations: [
+      inOrder(
+        'the last prevote for height 2 arrived during a write',
+        receivesWhileWriting('S4', aAtHeight2.prevote('S2')),
+        sends('S4', { height: 2 }),
+      ),
+    ],
     lastHeight: 2,
     script: [
       // Sent twice, so that a solution that serializes its handlers processes the duplicates after height 1 has ended.
@@ -461,6 +494,13 @@ const slowDiskScenarios: readonly Scenario[] = [
   }),
   amongPuppets('S4', {
     name: 'S4 has a slow disk, and gets the messages that decide height 1, and then those that end round 0 of height 2',
+    situations: [
+      inOrder(
+        'the last prevote for height 2 arrived during a write',
+        receivesWhileWriting('S4', aAtHeight2.prevote('S2')),
+        sends('S4', { height: 2 }),
+      ),
+    ],
     lastHeight: 2,
     manualTimers: ['propose 2/1'],
     script: whileWriting(
@@ -473,6 +513,13 @@ const slowDiskScenarios: readonly Scenario[] = [
   }),
   amongPuppets('S2', {
     name: 'S2 has a slow disk and is the first proposer of height 2, where the others reach round 1',
+    situations: [
+      inOrder(
+        'the prevotes of round 1 arrived during a write, and S2 voted in that round',
+        receivesWhileWriting('S2', bAtHeight2Round1.prevote('S4')),
+        sends('S2', { height: 2, round: 1 }),
+      ),
+    ],
     lastHeight: 2,
     script: whileWriting(
       'S2',
@@ -487,6 +534,13 @@ const slowDiskScenarios: readonly Scenario[] = [
   }),
   amongPuppets('S4', {
     name: 'S4 has a slow disk and is the proposer of round 3, where the others’ prevotes are split',
+    situations: [
+      inOrder(
+        'the last prevote arrived before S4’s proposal was written',
+        receivesWhileWriting('S4', votesOn(newValueOf('S4', 3), 3).prevote('S2')),
+        sends('S4', { type: 'proposal', round: 3 }),
+      ),
+    ],
     manualTimers: ['precommit 1/3'],
     script: whileWriting(
       'S4',
@@ -500,6 +554,13 @@ const slowDiskScenarios: readonly Scenario[] = [
   }),
   amongPuppets('S4', {
     name: 'S4 has a slow disk and is the proposer of round 3, while the others reach round 5',
+    situations: [
+      inOrder(
+        'the last prevote arrived during a write, and S4 voted in round 5',
+        receivesWhileWriting('S4', votesOn('B', 5).prevote('S3')),
+        sends('S4', { round: 5 }),
+      ),
+    ],
     script: whileWriting(
       'S4',
       deliver(
@@ -518,6 +579,7 @@ const newValueWhileLocked = scripted(
   'only S4 is given a prevote quorum, and the next proposer proposes a new value',
   'S2',
   onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))),
+  { situations: [proposalWhileLocked] },
 );
 
 const misleadingValidRounds: readonly Scenario[] = [
@@ -525,6 +587,7 @@ const misleadingValidRounds: readonly Scenario[] = [
     'only S4 is given a prevote quorum, and the next proposer proposes another value with an unproven validRound',
     'S2',
     onlyS4Locks(say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2'))),
+    { situations: [proposalWhileLocked] },
   ),
   scripted(
     'only S4 is given a prevote quorum, and the next proposer backs an unproven validRound with only its own prevote',
@@ -533,6 +596,7 @@ const misleadingValidRounds: readonly Scenario[] = [
       ...say('S2', ['S4'], votesOn('B', 0).prevote('S2')),
       ...say('S2', ['S1', 'S3', 'S4'], bWithUnprovenValidRound.proposal('S2')),
     ]),
+    { situations: [proposalWhileLocked] },
   ),
   quorumOlderThanLock,
 ];
@@ -572,16 +636,21 @@ const precommitsAcrossRounds = scripted(
     settle,
     ...say('S2', ['S4'], firstValueInRound1.precommit('S2')),
   ],
+  { situations: [inOrder('S4 precommitted S1’s value in round 1', sends('S4', firstValueInRound1.precommit('S4')))] },
 );
 
 /** Two of three validators are not more than two thirds, so they must not decide. */
 const twoOfThree: Scenario = {
   name: 'three validators, and one of them is down',
+  situations: [inOrder('S1 got S2’s prevote for its value', receives('S1', firstValueInRound0.prevote('S2')))],
   servers: 3,
   script: [{ do: 'crash', node: 'S3' }, wait(2000)],
 };
 
-/** S4 enters round 1 before it receives the precommits of round 0, and must still decide on them. */
+/**
+ * S4 enters round 1 before it receives the precommits of round 0, and must still decide on them. A solution that ignores
+ * a timeout that it never started stays in round 0; the first of `dueTimeouts` tests its late decision.
+ */
 const lateDecision = scripted('the precommits of round 0 reach S4 in round 1', 'S2', [
   ...hold(['S1', 'S3'], ['S4']),
   ...say('S2', ['S1', 'S3'], firstValueInRound0.proposal('S2')),
@@ -703,13 +772,32 @@ const restartAfterPrevote = scripted(
     ...crashAndRestart('S4'),
     ...say('S1', ['S4'], bInRound0.proposal('S1')),
   ],
+  {
+    situations: [
+      inOrder(
+        'S4 prevoted before the crash, and got a proposal afterwards',
+        sends('S4', aInRound0.prevote('S4')),
+        crashes('S4'),
+        receives('S4', bInRound0.proposal('S1')),
+      ),
+    ],
+  },
 );
-const restartAfterNilPrevote = scripted('S4’s propose timeout fires; S4 crashes, and then receives a proposal', 'S1', [
-  ...timeUp(['S4'], 'propose', 0),
-  settle,
-  ...crashAndRestart('S4'),
-  ...say('S1', ['S4'], bInRound0.proposal('S1')),
-]);
+const restartAfterNilPrevote = scripted(
+  'S4’s propose timeout fires; S4 crashes, and then receives a proposal',
+  'S1',
+  [...timeUp(['S4'], 'propose', 0), settle, ...crashAndRestart('S4'), ...say('S1', ['S4'], bInRound0.proposal('S1'))],
+  {
+    situations: [
+      inOrder(
+        'S4 prevoted before the crash, and got a proposal afterwards',
+        sends('S4', nil(0).prevote('S4')),
+        crashes('S4'),
+        receives('S4', bInRound0.proposal('S1')),
+      ),
+    ],
+  },
+);
 /**
  * S2 may have persisted only its proposal of round 1. Then only the persisted round number stops S2 from voting again
  * in round 0.
@@ -730,6 +818,17 @@ const earlierRoundAfterRestart = scripted(
     ...crashAndRestart('S2'),
     ...say('S1', ['S2'], bInRound0.proposal('S1')),
   ],
+  {
+    situations: [
+      inOrder(
+        'S2 prevoted in round 0, and entered round 1 before the crash',
+        sends('S2', aInRound0.prevote('S2')),
+        { node: 'S2', after: { round: 1 } },
+        crashes('S2'),
+        receives('S2', bInRound0.proposal('S1')),
+      ),
+    ],
+  },
 );
 const restartAfterPrecommit = scripted(
   'S4 is given a prevote quorum and crashes; then its prevote timeout fires',
@@ -739,11 +838,30 @@ const restartAfterPrecommit = scripted(
       ? [step, settle, ...crashAndRestart('S4'), ...timeUp(['S4'], 'prevote', 0), settle]
       : [step],
   ),
+  {
+    situations: [
+      inOrder(
+        'S4 precommitted before the crash, and its timeout fired afterwards',
+        sends('S4', firstValueInRound0.precommit('S4')),
+        crashes('S4'),
+        timerFires('S4', 'prevote', 0),
+      ),
+    ],
+  },
 );
 const restartInRoundAfterLock = scripted(
   'S4 is given a prevote quorum and crashes in round 1; that round’s proposer proposes a new value',
   'S2',
   onlyS4Locks([...crashAndRestart('S4'), ...say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2'))]),
+  {
+    situations: [
+      inOrder(
+        'S4 was locked in round 1 before the crash',
+        { node: 'S4', after: { round: 1, lockedRound: 0 } },
+        crashes('S4'),
+      ),
+    ],
+  },
 );
 /** S4 crashes in the round of its precommit, so the lock must have been persisted before the precommit was sent. */
 const restartInRoundOfLock = scripted(
@@ -755,12 +873,25 @@ const restartInRoundOfLock = scripted(
     ),
     ...say('S2', ['S1', 'S3', 'S4'], bInRound1.proposal('S2')),
   ],
+  {
+    situations: [
+      inOrder('S4 prevoted in round 1 after the crash', crashes('S4'), sends('S4', { type: 'prevote', round: 1 })),
+    ],
+  },
 );
 
 /** Catches code that persists the vote and the lock separately, if the crash falls between the two writes. */
 const crashWhileLocking = (afterEffects: number): Scenario =>
   amongPuppets('S4', {
     name: `S4 crashes ${afterEffects} effects after receiving the prevote that completes a quorum; the next proposer proposes a new value`,
+    situations: [
+      inOrder(
+        'S4 locked before the crash, and prevoted in round 1 afterwards',
+        { node: 'S4', after: { lockedRound: 0 } },
+        crashes('S4'),
+        sends('S4', { type: 'prevote', round: 1 }),
+      ),
+    ],
     manualTimers: timersOf(6),
     script: [
       ...deliver('S4', aInRound0.proposal('S1'), aInRound0.prevote('S1')),
@@ -791,6 +922,31 @@ const lockAndEnterRound1 = (node: NodeId, precommits: readonly Signed<Tendermint
   ...timeUp([node], 'propose', 1),
 ];
 
+/** A restart may take S4 back to round 0. The quorum of prevotes makes every solution return to round 1. */
+const skipAfterRestart = amongPuppets('S4', {
+  name: 'S4 is given a prevote quorum and crashes in round 1; then it gets a new value and split prevotes for that round',
+  situations: [
+    inOrder(
+      'S4 entered round 1 before the crash, and prevoted there afterwards',
+      { node: 'S4', after: { round: 1 } },
+      crashes('S4'),
+      sends('S4', { type: 'prevote', round: 1 }),
+    ),
+  ],
+  manualTimers: timersOf(6),
+  script: [
+    ...deliver('S4', aInRound0.proposal('S1'), aInRound0.prevote('S1'), aInRound0.prevote('S2')),
+    untilLocked('S4', 0),
+    ...deliver('S4', ...['S1', 'S2', 'S3'].map(nil(0).precommit)),
+    settle,
+    ...timeUp(['S4'], 'precommit', 0),
+    settle,
+    ...crashAndRestart('S4'),
+    ...deliver('S4', bInRound1.proposal('S2'), bInRound1.prevote('S1'), bInRound1.prevote('S2'), nil(1).prevote('S3')),
+    settle,
+  ],
+});
+
 /** Ends round 1. S3 is the proposer of round 2. */
 const enterRound2: readonly ScriptStep[] = [
   ...deliver('S3', ...['S1', 'S2', 'S4'].map(nil(1).precommit)),
@@ -811,6 +967,9 @@ const enterRound2: readonly ScriptStep[] = [
  */
 const validValueAfterRestart = amongPuppets('S3', {
   name: 'S3 is given a prevote quorum in round 0, crashes in round 1, and is the proposer of round 2',
+  situations: [
+    inOrder('S3 prevoted in round 1 before the crash', sends('S3', { type: 'prevote', round: 1 }), crashes('S3')),
+  ],
   manualTimers: timersOf(6),
   script: [
     ...lockAndEnterRound1('S3', ['S1', 'S2', 'S4'].map(nil(0).precommit)),
@@ -829,6 +988,7 @@ const validValueAfterRestart = amongPuppets('S3', {
 /** Catches code that sets the valid value only after its precommit is written, when the round has already changed. */
 const roundEndsDuringWrite = amongPuppets('S3', {
   name: 'S3 has a slow disk, and round 0 times out just after a prevote quorum; S3 is the proposer of round 2',
+  situations: [inOrder('the timeout fired during a write', { ...timerFires('S3', 'precommit', 0), isWriting: true })],
   manualTimers: timersOf(6),
   script: [
     ...deliver(
@@ -861,6 +1021,7 @@ const splitPrecommits = [nil(0).precommit('S1'), nil(0).precommit('S2'), aInRoun
 /** Catches code that persists a "timer started" flag, and so never starts the timer again after a crash. */
 const restartDuringTimeout = amongPuppets('S4', {
   name: 'S4 receives split precommits and nil prevotes, and crashes; then it receives the same precommits again',
+  situations: [inOrder('S4 precommitted before the crash', sends('S4', nil(0).precommit('S4')), crashes('S4'))],
   manualTimers: timersOf(6),
   script: [
     ...deliver('S4', aInRound0.proposal('S1'), ...splitPrecommits),
@@ -909,6 +1070,14 @@ const crashBeforePrecommitIsPersisted = scripted(
     note('S4 and S3 are free to take another value'),
     ...say('S2', ['S3', 'S4'], bInRound1.proposal('S2'), bInRound1.prevote('S2'), bInRound1.precommit('S2')),
   ],
+  {
+    situations: [
+      inOrder('S4 got the last prevote, and crashed during a write', receives('S4', firstValueInRound0.prevote('S2')), {
+        ...crashes('S4'),
+        isWriting: true,
+      }),
+    ],
+  },
 );
 
 const allButS1: readonly NodeId[] = ['S2', 'S3', 'S4'];
@@ -917,13 +1086,16 @@ const allButS1: readonly NodeId[] = ['S2', 'S3', 'S4'];
  * Builds a scenario in which all correct validators crash together, so each must restart its own timeout. The first
  * proposer of the height is faulty.
  */
-const powerFailure = (waitingFor: string, setup: readonly ScriptStep[], height = 1): Scenario => {
+const powerFailure = (waitingFor: string, step: Step, setup: readonly ScriptStep[], height = 1): Scenario => {
   const proposer = `S${height}`;
   const correct = ['S1', ...allButS1].filter((id) => id !== proposer);
   return {
     ...twoHeights(),
     ...mustComplete,
     name: `a power failure hits while all validators wait for ${waitingFor}; ${proposer} is faulty`,
+    situations: [
+      inOrder(`S4 was in step ${step} before the crash`, { node: 'S4', after: { height, step } }, crashes('S4')),
+    ],
     network: {},
     adversaries: { [proposer]: { do: 'puppet' } },
     manualTimers: timersOf(1, height),
@@ -939,14 +1111,15 @@ const powerFailure = (waitingFor: string, setup: readonly ScriptStep[], height =
 };
 
 const powerFailures: readonly Scenario[] = [
-  powerFailure('a proposal', []),
-  powerFailure('more prevotes', [
+  powerFailure('a proposal', 'propose', []),
+  powerFailure('more prevotes', 'prevote', [
     ...timeUp(['S3', 'S4'], 'propose', 0),
     ...say('S1', ['S2'], aInRound0.proposal('S1')),
   ]),
-  powerFailure('more precommits', timeUp(allButS1, 'propose', 0)),
+  powerFailure('more precommits', 'precommit', timeUp(allButS1, 'propose', 0)),
   powerFailure(
     'a proposal at height 2',
+    'propose',
     ['S1', 'S3', 'S4'].map((node) =>
       until(
         [{ node, field: 'height', is: 2 }],
@@ -989,12 +1162,16 @@ test('keeps its votes and its lock after a restart', async () => {
     4,
   );
   await runScenarios(timeoutsAfterRestart, 1);
+  await runScenarios([skipAfterRestart], 2);
 });
 
 /** With S2 silent, progress needs all three others, so S4 must resend its lost prevote after restarting. */
 const lostPrevote: Scenario = {
   ...twoHeights(),
   name: 'S4’s prevote is lost, and S4 crashes; S2 is silent',
+  situations: [
+    inOrder('S4’s prevote was lost before the crash', { what: 'cut', from: 'S4', message: 'prevote' }, crashes('S4')),
+  ],
   network: {},
   adversaries: { S2: { do: 'silent' } },
   manualTimers: timersOf(1),
@@ -1029,6 +1206,9 @@ const lostPrevote: Scenario = {
 /** Restoring only the latest votes is not enough, because precommits of any round can decide a value. */
 const oldPrecommitsAfterRestart = amongPuppets('S4', {
   name: 'S4 is given prevote quorums for a value in round 0 and for nil in round 1, and crashes; then two more precommits for round 0 arrive',
+  situations: [
+    inOrder('S4 precommitted in round 1 before the crash', sends('S4', nil(1).precommit('S4')), crashes('S4')),
+  ],
   manualTimers: timersOf(6),
   script: [
     ...lockAndEnterRound1('S4', [aInRound0.precommit('S1'), nil(0).precommit('S3')]),

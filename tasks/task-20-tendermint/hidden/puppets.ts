@@ -11,7 +11,7 @@ export const amongPuppets = (
     powers,
     lastHeight = 1,
     ...overrides
-  }: Pick<Scenario, 'name' | 'script' | 'manualTimers'> & {
+  }: Pick<Scenario, 'name' | 'script' | 'manualTimers' | 'situations'> & {
     readonly powers?: readonly number[];
     readonly lastHeight?: number;
   },
