@@ -1111,4 +1111,16 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'never resends entries while it waits for a reply',
+    design: 'stop-and-wait',
+    edits: [
+      { find: 'const isMatchFound =', replace: 'const isMatchFound = inFlight(state)[peer] === undefined &&' },
+      {
+        find: 'inFlight(state)[from] = undefined;',
+        replace:
+          'if (reply.success && request.entries.length === 0 && request.prevLogIndex === state.matchIndex[from] && request.prevLogIndex < ctx.log.lastIndex(state)) return; inFlight(state)[from] = undefined;',
+      },
+    ],
+  },
 ];

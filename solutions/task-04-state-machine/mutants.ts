@@ -729,4 +729,13 @@ function canonicalString(`,
       },
     ],
   },
+  {
+    about: 'reads lastApplied before it has the lock',
+    design: 'one-by-one',
+    edits: [
+      { find: 'return ctx.runExclusive(', replace: 'let applied = state.lastApplied; return ctx.runExclusive(' },
+      { find: 'while (state.lastApplied <', replace: 'while (applied <' },
+      { find: 'const index = state.lastApplied + 1;', replace: 'const index = ++applied;' },
+    ],
+  },
 ];

@@ -1221,4 +1221,20 @@ export const mutants = [
     design: 'pre-vote',
     edits: [{ find: 'reply.term > state.currentTerm', replace: 'reply.term > state.currentTerm && !request.preVote' }],
   },
+  {
+    about: 'adopts the term of a pre-vote request',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'return { term: state.currentTerm, voteGranted }; } if',
+        replace:
+          'if (voteGranted) { adoptTerm(state, message.term); void ctx.persist(); } return { term: state.currentTerm, voteGranted }; } if',
+      },
+    ],
+  },
+  {
+    about: 'stays sticky for as long as it knows a leader',
+    design: 'sticky',
+    edits: [{ find: 'return ctx.now() - state.heardAtMs < ELECTION_TIMEOUT_MS_MIN;', replace: 'return true;' }],
+  },
 ];

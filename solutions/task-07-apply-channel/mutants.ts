@@ -812,4 +812,9 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    about: 'refills its queue only when commitIndex rises',
+    design: 'bounded-queue',
+    edits: [{ find: 'channel.queue.shift(); fillQueue(state, ctx);', replace: 'channel.queue.shift();' }],
+  },
 ];

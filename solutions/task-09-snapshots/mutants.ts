@@ -1011,4 +1011,15 @@ export const mutants = [
       { find: 'lastIncludedIndex > state.commitIndex', replace: 'lastIncludedIndex > state.lastApplied' },
     ],
   },
+  {
+    about: 'commits its own entries up to a snapshot’s index without comparing the term',
+    design: 'trailing-entries',
+    step: 7,
+    edits: [
+      {
+        find: 'if (log.termAt(state, lastIncludedIndex) === lastIncludedTerm)',
+        replace: 'if (log.lastIndex(state) >= lastIncludedIndex)',
+      },
+    ],
+  },
 ];

@@ -770,4 +770,19 @@ export const mutants = [
     about: 'treats half of the acceptors as a majority',
     edits: [{ find: 'Math.floor(ctx.peers.length / 2) + 1', replace: 'Math.ceil(ctx.peers.length / 2)' }],
   },
+  {
+    about: 'does not catch the timeout of a prepare',
+    design: 'asked-by-rpc',
+    edits: [{ find: '.catch(() => undefined)', replace: '' }],
+  },
+  {
+    about: 'returns its promises after a wait, although a new ballot has begun',
+    design: 'whole-numbers',
+    edits: [
+      {
+        find: 'return request.n === state.ballot ? Object.values(state.promises) : undefined;',
+        replace: 'return Object.values(state.promises);',
+      },
+    ],
+  },
 ];

@@ -587,4 +587,9 @@ export const mutants = [
     about: 'rejects a ballot above its promise',
     edits: [{ find: 'ctx.compare(n, state.promised) < 0', replace: 'ctx.compare(n, state.promised) !== 0' }],
   },
+  {
+    about: 'counts an RPC’s vote for the ballot that is current when it arrives',
+    design: 'asked-by-rpc',
+    edits: [{ find: '{ from, n, v: request.v }', replace: '{ from, n: state.ballot ?? n, v: request.v }' }],
+  },
 ];

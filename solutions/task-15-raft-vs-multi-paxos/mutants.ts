@@ -535,4 +535,14 @@ export const mutants = [
     about: 'counts the proxies in the first run only',
     edits: [{ find: 'proxiesOf(traces) }', replace: 'proxiesOf(traces.slice(0, 1)) }' }],
   },
+  {
+    about: 'does not mark its claim about a proxy',
+    design: 'slow-disks',
+    edits: [{ find: 'isProxy: true', replace: 'isProxy: false' }],
+  },
+  {
+    about: 'replaces a given seed with one of its own',
+    design: 'slow-disks',
+    edits: [{ find: '[...seeds, highest + 1', replace: '[...seeds.slice(1), highest + 1' }],
+  },
 ];

@@ -425,4 +425,9 @@ export const mutants = [
     about: 'treats half of the servers as a quorum',
     edits: [{ find: 'n >= 2 * f + 1', replace: 'n >= 2 * f' }],
   },
+  {
+    about: 'ranks a timing fault above a Byzantine one',
+    design: 'timed',
+    edits: [{ find: 'if (conflict)', replace: "if (conflict && !observations.some(({ kind }) => kind === 'late'))" }],
+  },
 ];

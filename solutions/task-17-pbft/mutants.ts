@@ -890,4 +890,23 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'ignores a new request as a retry if another client has used its timestamp',
+    edits: [
+      {
+        find: 'hasSequenceNumber(state, digest))',
+        replace:
+          'Object.values(state.log as Record<string, Slot>).some(({ accepted }) => accepted?.request.timestamp === message.timestamp))',
+      },
+    ],
+  },
+  {
+    about: 'answers a client’s next request with its stored reply',
+    edits: [
+      {
+        find: 'const { view, high } = state;',
+        replace: 'if (last) return ctx.send(message.client, last); const { view, high } = state;',
+      },
+    ],
+  },
 ];

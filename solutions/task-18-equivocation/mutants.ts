@@ -680,4 +680,9 @@ export const mutants = [
     about: 'verifies only the second ballot of evidence',
     edits: [{ find: 'ctx.verify(first) && ctx.verify(second)', replace: 'ctx.verify(second)' }],
   },
+  {
+    about: 'audits only once',
+    design: 'timed-audit',
+    edits: [{ find: '.splice(0)', replace: '' }],
+  },
 ];

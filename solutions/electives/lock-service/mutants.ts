@@ -269,4 +269,11 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'sets deadlines only when it applies an entry, so a lease from a snapshot never expires',
+    design: 'counter-per-lock',
+    edits: [
+      { find: '(deadlines(state)[lock] ??= ctx.now() + lease.ttlMs)', replace: 'deadlines(state)[lock] ?? Infinity' },
+    ],
+  },
 ];

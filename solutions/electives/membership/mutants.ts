@@ -367,4 +367,9 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'runs all rounds, but does not check the duration of the last',
+    design: 'all-rounds',
+    edits: [{ find: 'ctx.now() < round.slowAtMs', replace: 'true' }],
+  },
 ];

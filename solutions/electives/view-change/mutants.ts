@@ -229,4 +229,24 @@ export const mutants = [
     about: 'lets a late VIEW-CHANGE replace its signer’s higher one',
     edits: [{ find: 'message.view <= (highest', replace: 'message.view === (highest' }],
   },
+  {
+    about: 'keeps every VIEW-CHANGE, and follows one signer’s requests for f + 1 views',
+    design: 'full-log',
+    edits: [{ find: 'countSigners(ahead())', replace: 'ahead().length' }],
+  },
+  {
+    about: 'makes only one of several moves in a call',
+    design: 'full-log',
+    edits: [{ find: 'while (countSigners(', replace: 'if (countSigners(' }],
+  },
+  {
+    about: 'keeps every VIEW-CHANGE, and counts one signer twice to start its timer',
+    design: 'full-log',
+    edits: [
+      {
+        find: 'countSigners(logOf(state).filter((report) => report.view >= view))',
+        replace: 'logOf(state).filter((report) => report.view >= view).length',
+      },
+    ],
+  },
 ];

@@ -236,4 +236,14 @@ export const mutants = [
       { find: "state.status === 'recovering' || message.view < state.view", replace: 'message.view < state.view' },
     ],
   },
+  {
+    about: 'answers a StartViewChange with a StartView before it has entered the view',
+    edits: [
+      {
+        find: 'const { joined } = collected(state);',
+        replace:
+          "if (ctx.primaryOf(state.view) === ctx.id) ctx.send(message.replica, { type: 'StartView', view: state.view, log: state.log, commitNumber: state.commitNumber }); const { joined } = collected(state);",
+      },
+    ],
+  },
 ];
