@@ -1237,4 +1237,19 @@ export const mutants = [
     design: 'sticky',
     edits: [{ find: 'return ctx.now() - state.heardAtMs < ELECTION_TIMEOUT_MS_MIN;', replace: 'return true;' }],
   },
+  {
+    about: 'restarts its election timer when it grants a pre-vote',
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'return { term: state.currentTerm, voteGranted }; } if',
+        replace: 'if (voteGranted) resetElectionTimer(ctx); return { term: state.currentTerm, voteGranted }; } if',
+      },
+    ],
+  },
+  {
+    about: 'uses pre-votes, and restarts its election timer when it rejects a real request',
+    design: 'pre-vote',
+    edits: [{ find: 'const isHigherTerm =', replace: 'resetElectionTimer(ctx); const isHigherTerm =' }],
+  },
 ];

@@ -19,7 +19,8 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
-import { checkTimers, electionCalls, space } from './fuzz.ts';
+import { checkTimers, electionCalls, space, usesPreVote } from './fuzz.ts';
+import { preVoteTimerScenarios } from './timers.ts';
 
 const { until } = stepsWithin(1500);
 
@@ -545,6 +546,7 @@ test('does not reset the election timer when it rejects a vote request', async (
     seeds: 3,
   });
   await checkTimers(([_grant, ...rejections]) => rejections);
+  if (await usesPreVote()) await simulateAll({ scenarios: preVoteTimerScenarios, checkers: ['ES'], seeds: 1 });
 });
 
 /**

@@ -65,3 +65,31 @@ export function timerScenarios(hasPreVote: boolean): readonly Scenario[] {
     rejection('they have voted for another server', { votedFor: 'S9' }, voteRequest('S1', 4, log)),
   ];
 }
+
+/** With PreVote, only a server's requests show that it has timed out. */
+function withoutVote(description: string, message: RequestVote): Scenario {
+  return {
+    ...requestVotes(`eight servers get ${description}`, {}, message, wait(TIMEOUT_MS - REQUEST_AT_MS)),
+    *reactions({ events }) {
+      const senders = events.flatMap((event) =>
+        event.kind === 'leave' && event.departure.kind === 'send' ? event.node : [],
+      );
+      const silent = voters.find((voter) => !senders.includes(voter));
+      if (silent === undefined) return;
+      yield {
+        do: 'fail',
+        rule: raftRules.electionTimer,
+        nodes: [silent],
+        summary: `${silent} did not time out after ${description}`,
+        expected: 'a server that grants no real vote and hears from no leader asks for pre-votes within 300 ms',
+        got: `no request from ${silent} in ${TIMEOUT_MS} ms`,
+      };
+    },
+  };
+}
+
+export const preVoteTimerScenarios: readonly Scenario[] = [
+  withoutVote('a RequestVote with a stale term', voteRequest('S1', 3, log)),
+  withoutVote('a RequestVote from a candidate whose log is behind', voteRequest('S1', 5, logOf(1))),
+  withoutVote('a request for a pre-vote', { ...voteRequest('S1', 5, log), preVote: true }),
+];
