@@ -26,7 +26,10 @@ const STORING_METHODS = new Set(['push', 'unshift', 'add', 'set']);
 /** Returns the async functions that the contract declares synchronous. */
 export function findWronglyAsync({ functions }: Contract): readonly ContractFunction[] {
   return functions.filter(
-    ({ node, result }) => ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Async && !mayBePromise(result),
+    ({ node, result }) =>
+      ts.getCombinedModifierFlags(node) & ts.ModifierFlags.Async &&
+      !mayBePromise(result) &&
+      !(result.flags & ts.TypeFlags.Unknown),
   );
 }
 

@@ -100,6 +100,7 @@ describe('async code', () => {
     const code = `export async function startElection() {}
       export const isUpToDate = async () => true;`;
     expect(errorsOf(ELECTION, code)).toMatchObject([{ line: 2, kind: 'async-function', functions: ['isUpToDate'] }]);
+    expect(errorsOf('electives/whole-raft', 'export async function step() {}')).toEqual([]);
   });
 
   test.each([
