@@ -8,8 +8,6 @@ import type { Route, Steps } from './steered-cluster.ts';
  * just after it has promised something to one majority, the other one needs it.
  */
 
-export const overlapPhases = { vote: sharedVoter, disk: sharedDisk, 'lost-election': lostElection } as const;
-
 /** Two groups that never hear each other. Each is a majority together with the shared server. */
 interface Overlap {
   readonly shared: NodeId;
@@ -20,7 +18,7 @@ interface Overlap {
 const MESSAGES_MAX = 6;
 
 /** A candidate competes with the leader or with another candidate. The shared server votes, and then hears the other side. */
-function* sharedVoter(phase: Phase): Steps {
+export function* sharedVoter(phase: Phase): Steps {
   const { cluster, random, target } = phase;
   if (target.submit) yield* phase.awaitAgreement();
   const overlap = yield* splitAtTimeout(phase);
@@ -84,7 +82,7 @@ function* deliverUntilPromise(phase: Phase, { shared, sides }: Overlap): Steps<r
 }
 
 /** A majority commits an entry and at once restarts. A majority that shares only one of its servers takes over. */
-function* sharedDisk(phase: Phase): Steps {
+export function* sharedDisk(phase: Phase): Steps {
   const { cluster, random } = phase;
   yield* cluster.switchTo(phase.drawMajority());
   yield* phase.runUntil(['commit', random.between(1, 2)]);
@@ -95,7 +93,7 @@ function* sharedDisk(phase: Phase): Steps {
 }
 
 /** A follower begins an election that nobody learns of, because the others return to their leader. Then all must work together. */
-function* lostElection(phase: Phase): Steps {
+export function* lostElection(phase: Phase): Steps {
   const { cluster, target } = phase;
   yield* phase.awaitAgreement();
   yield* cluster.switchTo(cluster.servers.filter((server) => !cluster.reportOf(server).isLeader));

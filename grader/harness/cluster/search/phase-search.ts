@@ -5,7 +5,7 @@ import { HOP_MS, Phase, type Ending, type SearchContext } from './phase.ts';
 import type { SearchTarget } from './search-target.ts';
 import { SteeredCluster, type Steps } from './steered-cluster.ts';
 import type { NodeId } from '../../node/node.ts';
-import { overlapPhases } from './overlap.ts';
+import { lostElection, sharedDisk, sharedVoter } from './overlap.ts';
 
 /*
  * A run is a series of short phases. Each lets one group of servers work, usually a bare majority, and interrupts it at
@@ -49,6 +49,8 @@ const RECOVERY_ENDINGS: readonly Ending[] = [
   ['commit', 3],
 ];
 
+const FOCUSED_PHASES = { vote: sharedVoter, disk: sharedDisk, 'lost-election': lostElection, rivals } as const;
+
 /** Every step copies a server's state, so a long history is slow. */
 const ENTRIES_MAX = 80;
 
@@ -73,7 +75,7 @@ export function* searchByPhases(run: ObservedRun, target: SearchTarget, seeds: r
     },
   };
   yield { do: 'filter', admits: cluster.admits };
-  if (target.overlap) return yield* overlapPhases[target.overlap](new Phase(context, random));
+  if (target.focus) return yield* FOCUSED_PHASES[target.focus](new Phase(context, random));
   // Consecutive seeds take turns, so that even a few runs have every mix.
   const mixes = mixesFor(target, run.servers.length);
   const kinds = mixes[run.seed % mixes.length] ?? [];

@@ -19,8 +19,8 @@ export interface SearchTarget {
   readonly retries?: boolean;
   /** Whether servers compact their logs, so that it is worth letting one fall far behind. */
   readonly compacts?: boolean;
-  /** Makes the run a single phase of `overlap.ts`. `disk` needs `crashes` and `submit`. */
-  readonly overlap?: 'vote' | 'disk' | 'lost-election';
+  /** Makes the run a single phase of this kind, which is cheap enough for many seeds. `disk` needs `crashes` and `submit`. */
+  readonly focus?: 'vote' | 'disk' | 'lost-election' | 'rivals';
   readonly reportOf: (state: StateCopy) => ServerReport;
   /** Gives a server some requests. Absent if the cluster takes none. */
   readonly submit?: (server: NodeId, random: Random) => Iterable<Reaction>;

@@ -27,7 +27,7 @@ export function diffField(
   after: object,
   keys: readonly string[] = [],
 ): readonly Change[] {
-  const [old, current] = [before, after].map((state) =>
+  const [old, current] = [before, after].map((state): unknown =>
     Object.hasOwn(state, field) ? Reflect.get(state, field) : absent,
   );
   return diffValues(old, current, (from, to) => isListedByMember(from, to, keys)).map((difference) => {

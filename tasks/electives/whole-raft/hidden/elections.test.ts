@@ -4,7 +4,7 @@ import { ELECTION_MS } from './driver.ts';
 import { runAll, runConfigurations, scripted } from './scenario.ts';
 import { electionSpace } from './spaces.ts';
 import { twoCandidates, waitForWin } from './votes.ts';
-import { runOverlaps, runSearches } from './search.ts';
+import { runFocusedSearch, runSearches } from './search.ts';
 
 const constantDelays = { network: { delayMsMin: 5, delayMsMax: 5 } };
 
@@ -193,7 +193,7 @@ test('has one leader per term under partitions and lost messages', async () => {
     { servers: 5, faults, levels: ['very late messages'] },
   ]);
   await runAll(1, eachCutOff);
-  await runOverlaps('elections', 'vote', 40);
+  await runFocusedSearch('elections', 'vote', 40);
   await runSearches('elections', [3, 5], 8);
-  await runOverlaps('elections', 'lost-election', 3);
+  await runFocusedSearch('elections', 'lost-election', 3);
 });

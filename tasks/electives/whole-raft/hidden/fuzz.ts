@@ -2,7 +2,7 @@ import { swarm, type FuzzTarget, type Random } from '#harness/suite';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { runAll } from './scenario.ts';
 import { electionSpace, requestSpace, snapshotSpace } from './spaces.ts';
-import { runOverlaps, runSearches, type Feature } from './search.ts';
+import { runFocusedSearch, runSearches, type Feature } from './search.ts';
 
 function checkMajorities(random: Random): Promise<void> {
   const servers = random.pick([3, 3, 3, 4, 5]);
@@ -13,8 +13,8 @@ function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
   return async (random) => {
     for (const feature of features) await runSearches(feature, [random.pick([3, 3, 3, 4, 5, 5])], 1);
     for (const feature of features) {
-      const overlap = random.pick(['vote', 'lost-election', feature === 'crashes' ? 'disk' : 'vote'] as const);
-      await runOverlaps(feature, overlap, 1, random.pick([3, 5]));
+      const focus = random.pick(['vote', 'lost-election', feature === 'crashes' ? 'disk' : 'vote'] as const);
+      await runFocusedSearch(feature, focus, 1, random.pick([3, 5]));
     }
   };
 }

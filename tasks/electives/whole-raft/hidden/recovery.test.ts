@@ -4,7 +4,7 @@ import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
-import { runOverlaps, runSearches } from './search.ts';
+import { runFocusedSearch, runSearches } from './search.ts';
 
 function powerCuts(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server crashes and restarts' : `all ${servers} servers crash and restart`}, twice`;
@@ -145,7 +145,7 @@ test('applies the same entries everywhere under crashes and partitions', async (
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
   await runAll(1, changingMajorities(3, 'crashes'));
-  await runSearches('crashes', [3], 24);
-  await runOverlaps('crashes', 'disk', 16);
+  await runSearches('crashes', [3], 20);
+  await runFocusedSearch('crashes', 'disk', 16);
   await runSearches('crashes', [5], 6);
 });

@@ -4,7 +4,7 @@ import { ELECTION_MS } from './driver.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
-import { runOverlaps, runSearches } from './search.ts';
+import { runFocusedSearch, runSearches } from './search.ts';
 
 function operations(servers: number): Scenario {
   const name = `${servers === 1 ? 'a single server executes' : `${servers} servers execute`} reads, writes and compare-and-sets`;
@@ -371,6 +371,8 @@ test('applies the same entries everywhere under partitions and lost messages', a
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
   await runAll(1, changingMajorities(3, 'partitions'), changingMajorities(5, 'partitions'));
-  await runSearches('replication', [3, 5], 24);
-  await runOverlaps('replication', 'vote', 10);
+  await runFocusedSearch('replication', 'rivals', 30, 5);
+  await runSearches('replication', [3], 15);
+  await runFocusedSearch('replication', 'vote', 10);
+  await runSearches('replication', [5], 5);
 });

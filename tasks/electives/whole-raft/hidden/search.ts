@@ -9,12 +9,13 @@ import { statusIn } from './stalls.ts';
 const FEATURES = ['elections', 'replication', 'crashes', 'retries', 'snapshots'] as const;
 export type Feature = (typeof FEATURES)[number];
 
-const OVERLAP_NAMES = {
+const FOCUS_NAMES = {
   vote: 'two groups reach a majority only through the same server',
   disk: 'a majority commits an entry and restarts, and another majority takes over',
   'lost-election': 'a candidate’s requests are lost, and it rejoins the others with a higher term',
+  rivals: 'two candidates compete, and the loser tries again after a commit',
 } as const;
-type Overlap = keyof typeof OVERLAP_NAMES;
+type Focus = keyof typeof FOCUS_NAMES;
 
 const CLIENTS = ['C1', 'C2', 'C3', 'C4'];
 
@@ -27,9 +28,9 @@ export function runSearches(latest: Feature, sizes: readonly number[], seeds: nu
   );
 }
 
-/** Makes short runs in which two majorities depend on one server. */
-export function runOverlaps(latest: Feature, overlap: Overlap, seeds: number, servers = 3): Promise<void> {
-  return runScenarios(latest, [searchUpTo(latest, servers, overlap)], seeds);
+/** Makes runs of a single phase. */
+export function runFocusedSearch(latest: Feature, focus: Focus, seeds: number, servers = 3): Promise<void> {
+  return runScenarios(latest, [searchUpTo(latest, servers, focus)], seeds);
 }
 
 function runScenarios(latest: Feature, scenarios: readonly Scenario[], seeds: number): Promise<void> {
@@ -41,11 +42,11 @@ function runScenarios(latest: Feature, scenarios: readonly Scenario[], seeds: nu
   });
 }
 
-function searchUpTo(latest: Feature, servers: number, overlap?: Overlap): Scenario {
+function searchUpTo(latest: Feature, servers: number, focus?: Focus): Scenario {
   const has = (feature: Feature): boolean => FEATURES.indexOf(feature) <= FEATURES.indexOf(latest);
   return {
-    name: overlap
-      ? OVERLAP_NAMES[overlap]
+    name: focus
+      ? FOCUS_NAMES[focus]
       : `${servers} servers run in changing groups, and get old messages${has('crashes') ? ' and restarts' : ''}`,
     servers,
     ...(has('replication') &&
@@ -60,10 +61,10 @@ function searchUpTo(latest: Feature, servers: number, overlap?: Overlap): Scenar
         retries: latest === 'retries' || (has('retries') && run.random.chance(0.3)),
         compacts: has('snapshots'),
         reportOf: statusIn,
-        ...(overlap && { overlap }),
+        ...(focus && { focus }),
       };
       // An entry's write also saves the term and the vote, so some runs with crashes have no requests.
-      if (!has('replication') || (latest === 'crashes' && overlap !== 'disk' && run.seed % 3 === 0))
+      if (!has('replication') || (latest === 'crashes' && focus !== 'disk' && run.seed % 3 === 0))
         return { ...common, requireProgress: (members) => driver.requireStableLeader(members) };
       const load = new Load(driver, has('snapshots'));
       return {
