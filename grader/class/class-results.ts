@@ -54,7 +54,8 @@ export async function classResults(
   const gradebook = findScaledColumn(settings, tasks, workbookTasks);
   const cellOf =
     gradebook && 'total' in gradebook ? (member: Member) => readCell(gradebook, gradebook.total, member) : undefined;
-  const rows = classRows(settings, submissions, pendingIds, cellOf);
+  const total = gradebook && 'total' in gradebook ? gradebook.total : assignedPoints(settings, workbookTasks);
+  const rows = classRows(settings, submissions, pendingIds, cellOf, total);
   return {
     settings,
     submissions,
@@ -68,6 +69,10 @@ export async function classResults(
   };
 }
 
+export function assignedPoints({ tasks }: Pick<ClassSettings, 'tasks'>, workbookTasks: readonly Task[]): number {
+  return maxPointsOf(workbookTasks.filter(({ id }) => tasks.includes(id)));
+}
+
 /** Without `--tasks`, marks are written only if the maximum shows which tasks were assigned. */
 function findScaledColumn(
   settings: ClassSettings,
@@ -77,7 +82,7 @@ function findScaledColumn(
   const column = settings.roster && !settings.shard ? findMarkColumn(settings.roster) : null;
   if (!column || 'problem' in column) return column;
   const { maximum } = column;
-  const chosen = maxPointsOf(workbookTasks.filter(({ id }) => settings.tasks.includes(id)));
+  const chosen = assignedPoints(settings, workbookTasks);
   if (hasTaskSelection(settings, workbookTasks) || attempted.length === settings.tasks.length || maximum === null)
     return { ...column, total: chosen };
   if ([chosen, maxPointsOf(attempted)].includes(maximum)) return { ...column, total: maximum };

@@ -3,6 +3,7 @@ import { decide, type Decision, type GradebookCell, type StudentFacts } from './
 import { mayContainWork } from './download.ts';
 import { groupBy } from './group-by.ts';
 import { holds } from './holds.ts';
+import { findManualMark } from './manual-marks.ts';
 import type { ClassSettings, Member } from './settings.ts';
 import type { StoredSubmission } from './stored.ts';
 
@@ -19,16 +20,23 @@ export interface ClassRow {
 
 /** Returns the marked rows, then those without a mark, then the pending ones. */
 export function classRows(
-  { members = [], refused, deadline }: ClassSettings,
+  { members = [], refused, deadline, manualMarks = [] }: ClassSettings,
   submissions: readonly StoredSubmission[],
   pendingIds: readonly string[],
   cellOf: ((member: Member) => GradebookCell) | undefined,
+  total: number,
 ): readonly ClassRow[] {
-  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'cell'>): ClassRow => ({
+  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total'>): ClassRow => ({
     label,
     member: facts.member,
     isPending: facts.submission === 'pending',
-    decision: decide({ ...facts, deadline, cell: facts.member && cellOf?.(facts.member) }),
+    decision: decide({
+      ...facts,
+      deadline,
+      total,
+      cell: facts.member && cellOf?.(facts.member),
+      manual: findManualMark(manualMarks, members, facts.member, facts.member ? facts.member.submission : label),
+    }),
   });
   const authors = groupBy(members, ({ submission }) => [submission ?? '']);
   const authorsOf = (id: string): readonly (Member | undefined)[] => authors.get(id) ?? [undefined];

@@ -4,6 +4,7 @@ import { escapeText } from '../support/escape.ts';
 import { plural } from '../support/plural.ts';
 import { maxPointsOf } from '../results/total-points.ts';
 import { shortId } from '../workbook/task-id.ts';
+import { describeGrader } from './grader-version.ts';
 import { groupByMistake, resultOf, stoppedTests, type ClassResults, type MistakeGroup } from './class-results.ts';
 import { uploadedEntry } from './decision.ts';
 import { appealOptions, describeSettings } from './describe-settings.ts';
@@ -117,7 +118,10 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
         ? [`${pendingIds.length} of ${plural(pendingIds.length + submissions.length, 'submission')} not graded yet.`]
         : []),
     ],
-    settings: describeSettings(settings).map(escapeText),
+    settings: [
+      ...describeSettings(settings),
+      ...new Set(submissions.map(({ gradedBy }) => `Graded by ${describeGrader(gradedBy)}.`)),
+    ].map(escapeText),
     held: groupHolds(results.rows).map(({ names, hold }) => ({
       names: escapeText(names.join(', ')),
       why: escapeText(hold.why),

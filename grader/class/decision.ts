@@ -1,7 +1,8 @@
 import type { Deadline } from './deadline.ts';
 import { holds, withoutDuplicates, type Hold } from './holds.ts';
+import { findMachineDoubts } from './machine-doubts.ts';
 import { markOf, roundPoints, timingOf, type Mark } from './marks.ts';
-import type { Member } from './settings.ts';
+import type { ManualMark, Member } from './settings.ts';
 import type { StoredSubmission } from './stored.ts';
 
 /** What happens to one student's mark. Every output of a class shows this value. */
@@ -15,7 +16,8 @@ export interface MarkedDecision extends Mark {
   /** Absent if no gradebook is written, or if the submission belongs to nobody in it. */
   readonly entry?: GradebookEntry;
   /** How each input of the mark was established. */
-  readonly basis: Readonly<Record<'person' | 'file' | 'time' | 'deadline' | 'scale', string>>;
+  readonly basis: Readonly<Partial<Record<'person' | 'file' | 'time' | 'deadline' | 'scale' | 'mark', string>>>;
+  readonly manual?: ManualMark;
 }
 
 /** A student's cell in the exported gradebook. */
@@ -43,13 +45,26 @@ export interface StudentFacts {
   readonly holds?: readonly Hold[];
   readonly deadline: Deadline | undefined;
   readonly cell?: GradebookCell | undefined;
+  readonly manual?: ManualMark | undefined;
+  /** The points of the assigned tasks. */
+  readonly total: number;
 }
 
-/** Decides a student's mark. Any doubt holds it, even if nothing seems to have been submitted. */
-export function decide({ member, submission, holds: others = [], deadline, cell }: StudentFacts): Decision {
+/** Decides a student's mark. Unless the instructor has set it, any doubt holds it, even if nothing seems to have been submitted. */
+export function decide({
+  member,
+  submission,
+  holds: others = [],
+  deadline,
+  cell,
+  manual,
+  total,
+}: StudentFacts): Decision {
   if (submission === 'pending') return { kind: 'held', holds: [holds.pending()] };
   const isAbsent = 'absence' in submission;
-  const doubts = withoutDuplicates([...others, ...(member?.holds ?? []), ...((!isAbsent && submission.holds) || [])]);
+  if (manual) return decideByHand(manual, isAbsent ? 0 : markOf(submission).rawPoints, cell, total);
+  const own = isAbsent ? [] : [...(submission.holds ?? []), ...findMachineDoubts(submission)];
+  const doubts = withoutDuplicates([...others, ...(member?.holds ?? []), ...own]);
   if (doubts.length > 0) return { kind: 'held', holds: doubts };
   if (isAbsent) return { kind: 'nothing submitted', why: submission.absence };
   if (submission.problem !== null) return { kind: 'nothing submitted', why: submission.problem };
@@ -69,6 +84,21 @@ export function decide({ member, submission, holds: others = [], deadline, cell 
     scale: entry ? `${entry.total} points are ${entry.maximum} in the gradebook` : 'not scaled',
   };
   return { kind: 'marked', ...mark, ...(entry && { entry }), basis };
+}
+
+/** The mark keeps its share of the maximum if that has changed. */
+function decideByHand(manual: ManualMark, rawPoints: number, cell: GradebookCell | undefined, total: number): Decision {
+  if (cell?.maximum === null) return { kind: 'held', holds: [holds.unreadableMaximum()] };
+  const share = manual.mark / (manual.maximum ?? total);
+  const entry = cell && { ...cell, maximum: cell.maximum, mark: roundPoints(share * cell.maximum) };
+  return {
+    kind: 'marked',
+    points: roundPoints(share * total),
+    rawPoints,
+    ...(entry && { entry }),
+    basis: { mark: 'set by hand' },
+    manual,
+  };
 }
 
 function describeTimeBasis(submission: StoredSubmission): string {

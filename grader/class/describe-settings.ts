@@ -2,22 +2,25 @@ import type { Task } from '../results/model.ts';
 import { plural } from '../support/plural.ts';
 import { withoutElectives, isElective, shortId } from '../workbook/task-id.ts';
 import { describeDeadline } from './deadline.ts';
+import { formatManualMark } from './manual-marks.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from './roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from './settings.ts';
 
-/** Sentences that say how the deadline and the roster were understood, and which versions the instructor chose. */
+/** Sentences that say how the deadline and the roster were understood, and which versions and marks the instructor chose. */
 export function describeSettings({
   deadline,
   roster,
   members = [],
   takesBest,
   choices = [],
+  manualMarks = [],
 }: ClassSettings): readonly string[] {
   return [
     ...(deadline ? describeDeadline(deadline) : []),
     ...(roster ? [describeRoster(roster, members.length)] : []),
     ...(takesBest ? ['Of versions in no known order, the best counts.'] : []),
     ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
+    ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)} (${one.reason}).`),
   ];
 }
 
@@ -50,6 +53,6 @@ export function appealOptions(settings: ClassSettings, workbookTasks: readonly T
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
     ...(takesBest ? ['--take-best'] : []),
-    ...(roster || choices || deadline?.extensions.length ? ['--settings <this folder>'] : []),
+    ...(roster || choices || settings.manualMarks || deadline?.extensions.length ? ['--settings <this folder>'] : []),
   ].join(' ');
 }

@@ -6,13 +6,15 @@ import { escapeText } from '../support/escape.ts';
 import { renderFeedback, type Addressee, type PageFormat } from '../report/html/page.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { toRunResults, type ClassResults } from './class-results.ts';
-import type { ClassRow } from './class-rows.ts';
+import { describeRow, type ClassRow } from './class-rows.ts';
 import { formatLateness } from './deadline.ts';
 import type { MarkedDecision } from './decision.ts';
 import { groupBy } from './group-by.ts';
+import { formatManualMark } from './manual-marks.ts';
 import { roundPoints } from './marks.ts';
 import { putFile } from './put-file.ts';
 import type { StoredSubmission } from './stored.ts';
+import { textFeedback } from './text-feedback.ts';
 
 export const FEEDBACK_ZIP = 'upload/feedback.zip';
 const REPORT = 'report.html';
@@ -41,8 +43,8 @@ export async function writeFeedback(
     const { id, tasks } = submission;
     const folder = join(out, 'students', id);
     const result = toRunResults(submission);
-    const render = (format: PageFormat): Promise<string> =>
-      renderFeedback(format, result, root, addresseeOf(submission, rows.get(id) ?? []));
+    const addressee = addresseeOf(submission, rows.get(id) ?? []);
+    const render = (format: PageFormat): Promise<string> => renderFeedback(format, result, root, addressee);
     const page = await render('html');
     await putFile(join(folder, REPORT), page);
     const existing = await readdir(folder);
@@ -53,7 +55,8 @@ export async function writeFeedback(
     }
     const upload = uploads.get(id);
     if (upload?.endsWith('.zip')) addToZip(zip, upload, zipSync({ [REPORT]: Buffer.from(page) }, { mtime: ZIP_TIME }));
-    else if (upload) addToZip(zip, upload, Buffer.from(upload.endsWith('.md') ? await render('markdown') : page));
+    else if (upload)
+      addToZip(zip, upload, Buffer.from(upload.endsWith('.md') ? textFeedback(addressee, result, root) : page));
   }
   const isEmpty = chunks.length === 0;
   zip.end();
@@ -87,8 +90,25 @@ function addToZip(zip: Zip, name: string, contents: Uint8Array): void {
 /** Returns the student's name and the personal remarks to show in their report. */
 function addresseeOf(submission: StoredSubmission, rows: readonly ClassRow[]): Addressee {
   const { id, name = id, notes = [] } = submission;
-  const lines = [...describeDecisions(submission, rows), ...latenessNotes(submission), ...notes];
+  const byTests = rows.filter(({ decision }) => !('manual' in decision));
+  const lines = [
+    ...rows.flatMap((row) => describeManualMark(row, rows.length > 1)),
+    ...(byTests.length > 0 && byTests.length < rows.length ? ['For the other authors:'] : []),
+    ...(byTests.length > 0 ? [...describeDecisions(submission, byTests), ...latenessNotes(submission)] : []),
+    ...notes,
+  ];
   return { name: escapeText(name), notes: lines.map(escapeText) };
+}
+
+function describeManualMark(row: ClassRow, isShared: boolean): readonly string[] {
+  const { decision } = row;
+  if (decision.kind !== 'marked' || !decision.manual) return [];
+  const { manual, entry } = decision;
+  const mark = formatManualMark(entry ?? manual);
+  return [
+    `Your instructor set ${isShared ? `the mark of ${describeRow(row)}` : 'your mark'} to ${mark}. Reason: ${manual.reason}`,
+    ...(entry?.isExcusedOrLocked ? describeMark(decision) : []),
+  ];
 }
 
 /** The authors of a submission have the same points, but one of them may be held or excused. */

@@ -7,6 +7,7 @@ import { withDiagrams } from '../report/diagram/with-diagrams.ts';
 import type { RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import type { RunListener } from '../runner/parent/round.ts';
 import { fingerprintResult } from './fingerprint.ts';
+import { currentGrader } from './grader-version.ts';
 import { readStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
 import { createSearchScope, readSubmission } from './read-submission.ts';
 import type { SearchScope } from './find-copies.ts';
@@ -101,7 +102,7 @@ export async function gradeClass(
       const stored = pending.has(submission) && submission.settle();
       if (!stored) continue;
       pending.delete(submission);
-      await writeStored(root, out, stored);
+      await writeStored(root, out, { gradedBy: currentGrader, ...stored });
       onDone(stored.id);
     }
   };

@@ -20,6 +20,8 @@ const list = (names: readonly string[]): string => sortAndTruncate(names).join('
 const ENTER_TIME =
   'Enter it like 2026-12-20 18:00 in the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.';
 
+const SET_MARK = 'set the mark with --only <student> --mark <number> --reason <text>.';
+
 /** Every reason to hold a mark. CLASSES.md lists them. */
 export const holds = {
   unclearAuthor: (submissions: readonly string[]): Hold => ({
@@ -104,6 +106,18 @@ export const holds = {
   unreadableMaximum: (): Hold => ({
     why: 'The assignment’s maximum is missing from the roster, so marks can’t be scaled to it.',
     remedy: 'Export the roster again, or restore "Points Possible" or "Maximum grade" in it.',
+  }),
+  olderNode: (task: string, node: number, evidence: string): Hold => ({
+    why: `${task} may have lost points because it was graded on Node.js ${node}. ${evidence}`,
+    remedy: `Run the command again on the newest Node.js, or ${SET_MARK}`,
+  }),
+  missingInSandbox: (task: string, remark: string): Hold => ({
+    why: `${task} may have lost points because it ran in the sandbox. ${remark}`,
+    remedy: `Correct that line in the submission, or ${SET_MARK}`,
+  }),
+  stoppedProcess: (task: string): Hold => ({
+    why: `A test of ${task} ran out of time or lost its process, which a slow or overloaded machine can cause.`,
+    remedy: `Repeat it as for an appeal, in a new folder on a quiet machine, and ${SET_MARK}`,
   }),
   pending: (): Hold => ({
     why: 'Not graded yet.',

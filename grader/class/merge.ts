@@ -69,8 +69,8 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
     ];
   if (differs('roster'))
     return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];
-  if (differs('takesBest') || differs('choices'))
-    return [`${first.name} and ${other.name} were graded with different --take-best or --choose.`];
+  if (differs('takesBest') || differs('choices') || differs('manualMarks'))
+    return [`${first.name} and ${other.name} were graded with different --take-best, --choose or --mark.`];
   // `entrantPrints` are fingerprints of each submission's names, attempts and due time.
   if (differs('submissions') || differs('refused') || differs('entrantPrints'))
     return [

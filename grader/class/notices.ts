@@ -3,8 +3,9 @@ import type { Warning } from './assign.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
-import { timingOf } from './marks.ts';
-import type { ClassSettings } from './settings.ts';
+import { isOwnedBy } from './manual-marks.ts';
+import { markOf, timingOf } from './marks.ts';
+import type { ClassSettings, ManualMark, Member } from './settings.ts';
 import type { StoredSubmission } from './stored.ts';
 
 /* Groups repeated messages, for the screen and the page. */
@@ -43,14 +44,15 @@ export function groupWarnings(warnings: readonly Warning[]): readonly WarningGro
 
 /** Returns the warnings about the roster and the download, followed by those about graded submissions. */
 export function collectWarnings(
-  { warnings = [], deadline }: ClassSettings,
+  { warnings = [], deadline, manualMarks = [], members = [], submissions }: ClassSettings,
   rows: readonly ClassRow[],
 ): readonly Warning[] {
   const decided = rows.flatMap(({ submission, decision }) =>
-    submission && decision.kind !== 'held' ? submission : [],
+    submission && decision.kind !== 'held' && !('manual' in decision) ? submission : [],
   );
   return [
     ...warnings,
+    ...checkManualMarks(manualMarks, members, submissions, rows),
     ...[...new Set(decided)].flatMap((submission) => {
       const { id, problem, tooLate, isMarkedLate } = submission;
       const isUnpenalized = deadline && deadline.latePenalty !== 0 && isMarkedLate && !timingOf(submission);
@@ -73,4 +75,28 @@ function describeZeros({ tasks, ignored }: StoredSubmission): readonly string[] 
   return tasks.flatMap(({ result: { task, problem } }) =>
     problem ? `${shortId(task)} earns 0 because the file can’t be run. The report says why.` : [],
   );
+}
+
+/** Warns of marks that have lost their owner, and of those that the tests now exceed. */
+function checkManualMarks(
+  marks: readonly ManualMark[],
+  members: readonly Member[],
+  submissions: readonly string[],
+  rows: readonly ClassRow[],
+): readonly Warning[] {
+  const hasOwner = (mark: ManualMark): boolean =>
+    members.filter((member) => isOwnedBy(mark, member, null)).length === 1 ||
+    submissions.some((id) => isOwnedBy(mark, undefined, id));
+  return [
+    ...marks
+      .filter((mark) => !hasOwner(mark))
+      .map(({ name }) => ({
+        text: `The mark that you set for ${name} is not used, because it no longer fits exactly one student. Withdraw it with --only "${name}" --mark none, and set it again.`,
+      })),
+    ...rows.flatMap(({ submission, decision }) =>
+      submission && decision.kind === 'marked' && decision.manual && markOf(submission).points > decision.points
+        ? { submission: submission.id, text: 'The tests give more than the mark that you set, which still counts.' }
+        : [],
+    ),
+  ];
 }

@@ -10,6 +10,7 @@ import type { ClassRow } from './class-rows.ts';
 import { formatLateness } from './deadline.ts';
 import { uploadedEntry } from './decision.ts';
 import { latenessNotes } from './feedback.ts';
+import { describeGrader } from './grader-version.ts';
 import { groupBy } from './group-by.ts';
 import { describeHold } from './holds.ts';
 import { markOf, timingOf } from './marks.ts';
@@ -61,6 +62,7 @@ export function scoresTable(results: ClassResults): string {
     ['gradebook mark', ({ decision }) => uploadedEntry(decision)?.mark],
     ['previous mark', ({ decision }) => uploadedEntry(decision)?.previous],
     ['basis', describeBasis],
+    ['graded by', ({ submission }) => submission && describeGrader(submission.gradedBy)],
   ];
   const rows = results.rows.map((row) =>
     columns.map(([, cell]) => cell(row) ?? '').map((value) => (typeof value === 'string' ? escapeText(value) : value)),
@@ -91,6 +93,7 @@ function remarks({ decision, submission, isPending }: ClassRow, tasks: readonly 
   if (decision.kind === 'nothing submitted') return [`Not graded: ${decision.why}`];
   if (decision.kind === 'held')
     return decision.holds.map((hold) => `${isPending ? '' : 'Held: '}${describeHold(hold)}`);
+  if (decision.manual) return [`Set by hand: ${decision.manual.reason}`];
   if (!submission) return [];
   return [
     ...submission.tasks.flatMap(({ result }) => {

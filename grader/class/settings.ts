@@ -33,6 +33,8 @@ export interface ClassSettings {
   readonly takesBest?: true | undefined;
   /** From `--choose`. */
   readonly choices?: readonly FileChoice[] | undefined;
+  /** From `--mark`. */
+  readonly manualMarks?: readonly ManualMark[] | undefined;
   readonly members?: readonly Member[];
   readonly warnings?: readonly Warning[];
   /**
@@ -49,6 +51,20 @@ export interface Roster {
   readonly teams: boolean;
   /** The Canvas gradebook column to fill in, from `--column`. */
   readonly column: string | null;
+}
+
+/** A person's id, login, email or name. A submission that belongs to nobody on the roster is named by its id. */
+type MarkOwner = { readonly person: string } | { readonly submission: string };
+
+/** A mark from `--mark`. It replaces the tests' points, the late penalty and any hold. */
+export interface ManualMark {
+  readonly owner: MarkOwner;
+  /** The owner's name in messages. */
+  readonly name: string;
+  readonly mark: number;
+  /** The gradebook's maximum when the mark was set. Null if there was no gradebook, so that the mark is in points. */
+  readonly maximum: number | null;
+  readonly reason: string;
 }
 
 /** A person on the roster, with their submission. */
@@ -94,6 +110,7 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
     roster: settings.roster,
     takesBest: settings.takesBest,
     choices: settings.choices,
+    manualMarks: settings.manualMarks,
     members: settings.members,
     warnings: settings.warnings,
     entrantPrints: settings.entrantPrints,

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { TaskResult } from '../results/model.ts';
 import { jsonWithRelativePaths } from '../report/json.ts';
 import type { Entrant, SubmissionTiming } from './download.ts';
+import type { GraderVersion } from './grader-version.ts';
 import { putFile } from './put-file.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
@@ -16,6 +17,8 @@ const VERSION = 1;
 export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> {
   /** Fingerprint of the names, attempts, due time and assigned tasks at the time of grading. */
   readonly entrantPrint?: string;
+  /** Absent in the results of earlier releases. */
+  readonly gradedBy?: GraderVersion;
   /** The course system has marked one of its attempts as late. */
   readonly isMarkedLate?: boolean;
   /** The names of the attempts that the graded files come from. */

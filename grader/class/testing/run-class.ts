@@ -28,7 +28,7 @@ export type Files = Readonly<Record<string, string | number | Buffer>>;
 interface Options
   extends
     Partial<Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'teams' | 'column' | 'out' | 'format'>>,
-    Pick<ClassSettings, 'takesBest' | 'choices'> {
+    Pick<ClassSettings, 'takesBest' | 'choices' | 'manualMarks'> {
   /** The roster's contents. */
   readonly people?: string | Buffer;
   readonly bothTasks?: boolean;
@@ -48,6 +48,7 @@ export async function runClass(files: Files, options: Options = {}) {
     tasks: (options.isCapstone ? tasks.slice(1, 2) : tasks.slice(0, options.bothTasks ? 2 : 1)).map(({ id }) => id),
     takesBest: options.takesBest,
     choices: options.choices,
+    manualMarks: options.manualMarks,
     roster: people === undefined ? undefined : { table: parseRosterTable(Buffer.from(people)), teams, column },
     deadline: resolveDeadline(options, undefined),
   };
@@ -72,6 +73,7 @@ export async function runClass(files: Files, options: Options = {}) {
     gradedSources,
     scores,
     gradebook,
+    settings,
     rows: results.rows,
     /** The reasons for held marks, one for each line. */
     held: groupHolds(results.rows)

@@ -24,6 +24,8 @@ export interface Termination {
 export const SLOW_START =
   'The tests did not start in time. The machine may be busy: close other programs, then grade again.';
 
+export const PROCESS_ENDED = 'The code ended the whole process';
+
 /** Returns the verdict and failure for the test that was running when the process ended. */
 export function failureOfTermination({
   kind,
@@ -61,7 +63,7 @@ export function failureOfTermination({
         },
       ];
     case 'crashed':
-      return ['crashed', { summary: `The code ended the whole process ${phase}.`, ...printed }];
+      return ['crashed', { summary: `${PROCESS_ENDED} ${phase}.`, ...printed }];
   }
 }
 

@@ -1,11 +1,14 @@
 import { readdir, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { assignedPoints } from '../../../class/class-results.ts';
 import { followRenames } from '../../../class/deadline.ts';
 import { describeSettings } from '../../../class/describe-settings.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/download.ts';
 import { fileNameKey } from '../../../class/file-name-key.ts';
 import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { gradeClass } from '../../../class/grade-class.ts';
+import { currentGrader, describeGrader } from '../../../class/grader-version.ts';
+import { hasSpecificSettings } from '../../../class/other-assignment.ts';
 import { findOthersAffected, hasOtherResults, withEarlierFingerprints } from '../../../class/partial-regrade.ts';
 import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
@@ -29,7 +32,9 @@ import { run } from '../../../runner/run-once.ts';
 import { isElective, shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { readAttemptedTasks, requireSameAssignment } from './class-assignment.ts';
 import { resolveChoices } from './class-choices.ts';
+import { resolveManualMarks } from './class-marks.ts';
 import type { ClassArguments } from './class-options.ts';
 import {
   parseFormats,
@@ -131,13 +136,13 @@ async function reportOutdatedResults(
   { submissions }: ClassSettings,
   suiteFingerprints: ReadonlyMap<string, string>,
 ): Promise<void> {
-  let count = 0;
+  const graders: string[] = [];
   for (const id of submissions) {
     const stored = await readStored(folder, id);
-    if (stored && !isTestedBy(suiteFingerprints, stored)) count++;
+    if (stored && !isTestedBy(suiteFingerprints, stored)) graders.push(describeGrader(stored.gradedBy));
   }
-  if (count === 0) return;
-  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(count, 'submission')}. This run grades again, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
+  if (graders.length === 0) return;
+  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. They came from ${[...new Set(graders)].join(' and ')}. This run grades again with ${describeGrader(currentGrader)}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
   terminal.note(wrap(escapeText(warning), terminal.width).join('\n'));
 }
 
@@ -185,7 +190,9 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   const selectedIds = selectShard(shard, download.entrants)
     .map(({ id }) => id)
     .filter((id) => only?.includes(id) ?? true);
-  if (only && selectedIds.length === 0) throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
+  // A student without a submission can still get a mark.
+  if (only && selectedIds.length === 0 && args.mark === undefined)
+    throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
   const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
   const deadline =
     only && storedDeadline
@@ -204,10 +211,21 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
           entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
         });
   const { entrants, ...plan } = planClass(download, { ...rules, choices });
-  const settings = { ...seeds, ...rules, shard, choices, ...plan };
   // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
   const isAppeal =
     args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
+  const marks = resolveManualMarks(args, stored?.manualMarks ?? [], {
+    ...plan,
+    roster,
+    selected: selectedIds,
+    total: assignedPoints(rules, tasks),
+    isAppeal,
+  });
+  const settings = { ...seeds, ...rules, shard, choices, ...(marks.length > 0 && { manualMarks: marks }), ...plan };
+  const requireSameAs = (results: string): Promise<void> =>
+    requireSameAssignment(session, results, settings, () => readAttemptedTasks(session, entrants, chosen));
+  if (!(isAppeal && only)) await requireSameAs(args.out);
+  if (args.settings !== undefined && copied && hasSpecificSettings(copied)) await requireSameAs(args.settings);
   return {
     out,
     settings:

@@ -7,6 +7,7 @@ import { mergeTimes } from '../../../class/stopwatch.ts';
 import { writeStored } from '../../../class/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
+import { attemptedIn, requireSameAssignment } from './class-assignment.ts';
 import {
   parseFormats,
   tryLoadMistakes,
@@ -40,6 +41,9 @@ export async function mergeClassResults(
     session,
     outArgument,
     shards.map((shard) => shard.out),
+  );
+  await requireSameAssignment(session, outArgument, merged.settings, () =>
+    Promise.resolve(merged.submissions.map(attemptedIn)),
   );
   await removeDrafts(out);
   await writeSettings(out, merged.settings);

@@ -6,7 +6,7 @@ export const outputOptions = {
     type: 'string',
     requiresArg: true,
     demandOption: true,
-    describe: 'Output folder; reuse it to resume grading',
+    describe: 'Output folder of one assignment; reuse it to resume or correct',
   },
   format: {
     type: 'string',
@@ -60,6 +60,12 @@ export const classOptions = {
     requiresArg: true,
     describe: 'With --only: grade this file among the versions of its task',
   },
+  mark: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'With --only: set the mark by hand, on the gradebook’s scale or else in points; none withdraws it',
+  },
+  reason: { type: 'string', requiresArg: true, describe: 'The reason for --mark, which the student will see' },
   settings: {
     type: 'string',
     requiresArg: true,
@@ -90,5 +96,7 @@ export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'u
   readonly only?: string | undefined;
   readonly takeBest?: boolean | undefined;
   readonly choose?: string | undefined;
+  readonly mark?: string | undefined;
+  readonly reason?: string | undefined;
   readonly shard?: string | undefined;
 }
