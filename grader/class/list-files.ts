@@ -31,6 +31,8 @@ type Listing = AsyncGenerator<ListedFile | Hold, undefined, undefined>;
 /** Yields every file of an upload, also those in zips, and a hold for each part that can't be searched. */
 export async function* listFiles(attempt: Attempt): Listing {
   const used = { entries: 0, zips: 0, bytes: 0 };
+  // One hold is enough for a zip whose files are all encrypted.
+  let hasUnreadableFile = false;
 
   async function* visit(tree: SubmissionTree, inTree: readonly string[], entry: Omit<ListedFile, 'source'>): Listing {
     const { path, name } = entry;
@@ -42,7 +44,13 @@ export async function* listFiles(attempt: Attempt): Listing {
     if (size === null) return yield holds.unreadableUpload(`${path} can’t be opened: check its name and permissions.`);
     used.bytes += size <= SOURCE_BYTES_MAX ? size : 0;
     if (used.bytes > BYTES_MAX) throw new RangeError('256 MiB of files');
-    if (!isZip) return yield { ...entry, source: await tree.read(inTree, path) };
+    if (!isZip) {
+      const source = await tree.read(inTree, path);
+      if (typeof source === 'string' || !source.mayHideCode) return yield { ...entry, source };
+      if (!hasUnreadableFile) yield holds.unreadableUpload(source.message);
+      hasUnreadableFile = true;
+      return;
+    }
     if (++used.zips > ZIPS_MAX) throw new RangeError(`${ZIPS_MAX} zips`);
     const zip = await tree.openZip(inTree).catch(messageOf);
     if (typeof zip === 'string') return yield holds.unreadableUpload(`${path}: ${zip}`);

@@ -253,6 +253,20 @@ test('reports a zip that is invalid, truncated or packed with an unsupported met
   expect(reasonsOf(await readZip(zip))).toContain('Repack it as a standard zip');
 });
 
+test.each([ONE, 'answer.ts'])('a changed byte in %s holds the mark, even beside an intact version', async (name) => {
+  const zip = Buffer.from(zipSync({ [name]: Buffer.from(`${CODE}// + 1`), 'old.ts': Buffer.from(CODE) }, { level: 0 }));
+  zip.write('*', zip.indexOf('+ 1'));
+  const found = await readZip(zip);
+  expect(pathsOf(found)).toEqual(['ada/old.ts']);
+  expect(reasonsOf(found)).toContain(`ada/${name} is damaged in the zip`);
+});
+
+test('a changed byte in an inner zip holds the mark', async () => {
+  const zip = Buffer.from(zipSync({ 'inner.zip': zipOf([{ name: 'answer.ts', text: CODE }]) }, { level: 0 }));
+  zip.write('A', zip.indexOf('answer'));
+  expect(reasonsOf(await readZip(zip))).toContain('damaged in the outer zip');
+});
+
 test('a search that reaches a limit holds the mark', async () => {
   const nestedIn = (levels: number) => `${'a/'.repeat(levels)}one.ts`;
   const many = (count: number, entry: (i: number) => ZipEntry) => Array.from({ length: count }, (_, i) => entry(i));

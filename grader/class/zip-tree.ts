@@ -1,23 +1,15 @@
-import { open } from 'node:fs/promises';
-import { buffer } from 'node:stream/consumers';
-import { fromBufferPromise, fromFdPromise, type Entry, type ZipFile } from 'yauzl';
-import type { LoadProblem } from '../results/model.ts';
+import { open, type FileHandle } from 'node:fs/promises';
 import { rejectedFileProblem, SAFE_OPEN_FLAGS } from '../runner/source/read-untrusted-file.ts';
 import { missingFileProblem, SOURCE_BYTES_MAX, decodeSource, tooLargeProblem } from '../runner/source/read-source.ts';
 import { messageOf } from '../support/message-of.ts';
-import type { SubmissionTree } from './tree.ts';
+import { readZip, ZIP_ENTRIES_MAX, type ZipEntry, type ZipSource } from '../support/read-zip.ts';
+import type { ReadProblem, SubmissionTree } from './tree.ts';
 
-/** Leaves room for a workbook with its node_modules, which has a few thousand entries. */
-const ENTRIES_MAX = 100_000;
 /** Deeper names are not listed. */
 export const DEPTH_MAX = 20;
 /** A zip inside a zip is read into memory. */
 const INNER_ZIP_BYTES_MAX = 64 * 1024 ** 2;
 const RESUBMIT = 'Ask the student to resubmit it';
-/** The Unix file type of a symbolic link. */
-const SYMLINK_TYPE = 0o12;
-const METHOD_STORED = 0;
-const METHOD_DEFLATED = 8;
 
 /**
  * A tree backed by a zip. Nothing is extracted to disk, and files are read on demand up to a size limit, which defeats
@@ -27,42 +19,67 @@ export async function zipTree(file: string, adviceIfTruncated = RESUBMIT): Promi
   const handle = await open(file, SAFE_OPEN_FLAGS).catch(() => null);
   if (!handle) throw new Error('The zip can’t be read: it is a link, or you lack read permission.');
   try {
-    const zip = await fromFdPromise(handle.fd, { autoClose: false });
-    return treeOf(zip, await entriesOf(zip), () => void handle.close());
+    return treeOf(
+      await entriesOf(await fileSource(handle), ZIP_ENTRIES_MAX, adviceIfTruncated),
+      ZIP_ENTRIES_MAX,
+      () => void handle.close(),
+    );
   } catch (error) {
     await handle.close();
-    throw unreadableZipError(error, adviceIfTruncated);
+    throw unreadableZipError(error);
   }
 }
 
-async function innerZipTree(outer: ZipFile, [entry, another]: readonly Entry[]): Promise<SubmissionTree> {
+async function fileSource(handle: FileHandle): Promise<ZipSource> {
+  return {
+    size: (await handle.stat()).size,
+    read: async (offset, length) => {
+      const { buffer, bytesRead } = await handle.read(new Uint8Array(length), 0, length, offset);
+      return buffer.subarray(0, bytesRead);
+    },
+  };
+}
+
+async function innerZipTree([entry, another]: readonly ZipEntry[], entriesMax: number): Promise<SubmissionTree> {
   try {
     if (!entry || another) throw new Error('it is in the outer zip more than once');
-    if (entry.uncompressedSize > INNER_ZIP_BYTES_MAX) throw new Error('it is inside a zip, and larger than 64 MiB');
-    const zip = await fromBufferPromise(await buffer(await outer.openReadStreamPromise(entry)));
-    return treeOf(zip, await entriesOf(zip), () => undefined);
+    if (entry.size > INNER_ZIP_BYTES_MAX) throw new Error('it is inside a zip, and larger than 64 MiB');
+    const bytes = await entry.read();
+    if (!bytes) throw new Error(`it is ${entry.isEncrypted ? 'encrypted' : 'damaged'} in the outer zip`);
+    const source: ZipSource = {
+      size: bytes.length,
+      read: (offset, length) => Promise.resolve(bytes.slice(offset, offset + length)),
+    };
+    return treeOf(await entriesOf(source, entriesMax, RESUBMIT), entriesMax, () => undefined);
   } catch (error) {
-    throw unreadableZipError(error, RESUBMIT);
+    throw unreadableZipError(error);
   }
 }
 
-function unreadableZipError(cause: unknown, adviceIfTruncated: string): Error {
-  const why = messageOf(cause);
-  return new Error(
-    `The zip can’t be read: ${/^End of central directory/.test(why) ? `it is truncated or not a zip. ${adviceIfTruncated}` : why}.`,
-  );
+function unreadableZipError(cause: unknown): Error {
+  return new Error(`The zip can’t be read: ${messageOf(cause)}.`);
 }
 
-/** Groups the entries by path. yauzl rejects paths that escape the zip. */
-async function entriesOf(zip: ZipFile): Promise<ReadonlyMap<string, readonly Entry[]>> {
-  if (zip.entryCount > ENTRIES_MAX) throw new Error(`it has more than ${ENTRIES_MAX} entries`);
-  const entries = new Map<string, Entry[]>();
-  for await (const entry of zip.eachEntry()) {
-    if (![METHOD_STORED, METHOD_DEFLATED].includes(entry.compressionMethod))
+/** Groups the entries by path. Throws if the whole zip must be refused. */
+async function entriesOf(
+  source: ZipSource,
+  entriesMax: number,
+  adviceIfTruncated: string,
+): Promise<ReadonlyMap<string, readonly ZipEntry[]>> {
+  const listed = await readZip(source, entriesMax);
+  if (listed === 'damaged') throw new Error(`it is truncated or not a zip. ${adviceIfTruncated}`);
+  if (listed === 'too-many-entries')
+    throw new Error(`it has more than ${ZIP_ENTRIES_MAX} entries, or their list exceeds 32 MiB`);
+  const entries = new Map<string, ZipEntry[]>();
+  for (const entry of listed) {
+    const { path } = entry;
+    if (/^(?:[a-z]:|\/)/i.test(path)) throw new Error(`absolute path: ${path}`);
+    if (pathSegments(path).includes('..')) throw new Error(`invalid relative path: ${path}`);
+    if (!entry.hasSupportedMethod)
       throw new Error('it uses an unsupported compression method, such as LZMA. Repack it as a standard zip');
-    const same = entries.get(keyOf(entry.fileName));
+    const same = entries.get(keyOf(path));
     if (same) same.push(entry);
-    else entries.set(keyOf(entry.fileName), [entry]);
+    else entries.set(keyOf(path), [entry]);
   }
   return entries;
 }
@@ -72,9 +89,15 @@ function keyOf(path: string): string {
   return path.toLowerCase();
 }
 
-function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, close: () => void): SubmissionTree {
-  const folders = foldersOf([...entries.values()].flat().map(({ fileName }) => fileName));
-  const entriesAt = (path: readonly string[]): readonly Entry[] => entries.get(keyOf(path.join('/'))) ?? [];
+/** `entriesMax` is shared with the zips inside, because nested zips are open at the same time. */
+function treeOf(
+  entries: ReadonlyMap<string, readonly ZipEntry[]>,
+  entriesMax: number,
+  close: () => void,
+): SubmissionTree {
+  const paths = [...entries.values()].flat().map(({ path }) => path);
+  const folders = foldersOf(paths);
+  const entriesAt = (path: readonly string[]): readonly ZipEntry[] => entries.get(keyOf(path.join('/'))) ?? [];
   return {
     names: async (path) => {
       const names = folders.get(path.join('/'));
@@ -84,27 +107,23 @@ function treeOf(zip: ZipFile, entries: ReadonlyMap<string, readonly Entry[]>, cl
       const [entry, another] = entriesAt(path);
       if (!entry) return missingFileProblem(displayPath, 'does not exist');
       if (another) return rejectedFileProblem(displayPath, 'is in the zip more than once');
-      if (entry.fileName !== path.join('/'))
+      if (entry.path !== path.join('/'))
         return missingFileProblem(displayPath, 'has a different name: file names are case-sensitive');
-      return readEntry(zip, entry, displayPath);
+      return readEntry(entry, displayPath);
     },
-    sizeOf: async (path) => Promise.resolve(entriesAt(path)[0]?.uncompressedSize ?? null),
-    openZip: (path) => innerZipTree(zip, entriesAt(path)),
+    sizeOf: async (path) => Promise.resolve(entriesAt(path)[0]?.size ?? null),
+    openZip: (path) => innerZipTree(entriesAt(path), entriesMax - paths.length),
     close,
   };
 }
 
-async function readEntry(zip: ZipFile, entry: Entry, displayPath: string): Promise<string | LoadProblem> {
-  if (entry.externalFileAttributes >>> 28 === SYMLINK_TYPE)
-    return rejectedFileProblem(displayPath, 'is a symbolic link');
-  if (entry.isEncrypted()) return rejectedFileProblem(displayPath, 'is encrypted');
-  if (entry.uncompressedSize > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
-  try {
-    // yauzl fails the stream if an entry exceeds its declared size.
-    return decodeSource(await buffer(await zip.openReadStreamPromise(entry)), displayPath);
-  } catch {
-    return rejectedFileProblem(displayPath, 'is damaged in the zip');
-  }
+async function readEntry(entry: ZipEntry, displayPath: string): Promise<string | ReadProblem> {
+  if (entry.isLink) return rejectedFileProblem(displayPath, 'is a symbolic link');
+  if (entry.isEncrypted) return { ...rejectedFileProblem(displayPath, 'is encrypted'), mayHideCode: true };
+  if (entry.size > SOURCE_BYTES_MAX) return tooLargeProblem(displayPath);
+  const bytes = await entry.read();
+  if (!bytes) return { ...rejectedFileProblem(displayPath, 'is damaged in the zip'), mayHideCode: true };
+  return decodeSource(Buffer.from(bytes), displayPath);
 }
 
 /** Maps each folder to its children, including folders that have no entry of their own. */

@@ -9,7 +9,6 @@ import { progressBar } from '../../report/terminal/progress-bar.ts';
 import { importSolution, importBackups, type ImportOutcome } from '../../progress/import-workbook.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Discovery } from '../../results/model.ts';
-import { copyDownload } from '../actions/copy-download.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
@@ -64,6 +63,8 @@ async function importDownload(
   overwrite: boolean,
 ): Promise<ExitCode | null> {
   const { tasks } = await session.loadTasks();
+  // Imported on demand because it loads the zip library.
+  const { copyDownload } = await import('../actions/copy-download.ts');
   const copy = await mkdtemp(join(tmpdir(), 'grade-import-'));
   try {
     const skipped = await copyDownload(path, name, tasks, copy);

@@ -5,9 +5,8 @@ import { taskFolder } from '../../../../workbook/task-folders.ts';
 import { isUneditedStarter, type BookTask, type Sources } from '../../book.ts';
 import { collectRecords } from '../../../../study/records.ts';
 import type { TaskFile, Work } from '../work.ts';
-import { checkSizes, readText, type Entry, type Skipped } from './read-entries.ts';
+import { checkSizes, listZipFiles, readText, type Entry, type Skipped } from './read-entries.ts';
 import { readGradeFolder, selectGradeEntries } from './read-grade-folder.ts';
-import { readZip } from './read-zip.ts';
 
 export interface Import {
   readonly work: Work;
@@ -35,7 +34,7 @@ export async function readImport(
   const zip = files.find(({ name }) => /\.zip$/i.test(name));
   if (!zip) return readLooseFiles(files.map(toEntry), tasks, sources);
   if (files.length > 1) throw new UsageError('Choose one zip at a time.');
-  const entries = (await readZip(zip)).filter(({ path }) => !path.split('/').some(isForeignFolder));
+  const entries = (await listZipFiles(zip)).filter(({ path }) => !path.split('/').some(isForeignFolder));
   const root = findWorkbookRoot(entries);
   if (root !== null) {
     const inside = entries.filter(({ path }) => path.startsWith(root));
