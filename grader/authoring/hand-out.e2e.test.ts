@@ -173,6 +173,27 @@ test('hands out chosen tasks, and withdraws the others without touching the lear
   expect((await learner().grade('import', updated, '--yes')).out).toContain(`${file} was imported.`);
 });
 
+test('recommends only commands that the edition can run, and says which tests it withholds', async () => {
+  const folder = join(scratchFolder(), 'small');
+  expect((await instructor.grade('handout', folder, '--tasks', '1,2', '--public-only')).code).toBe(0);
+  const { grade } = learner(folder);
+  const unavailable =
+    /grade (?:fuzz|solution|replay task|interview 5|(?:\w+ )?(?:task-(?!0[12])|membership))|--puzzle figure-8/;
+  for (const page of await glob('**/*.md', { cwd: folder, ignore: ['node_modules/**'] }))
+    expect(readFileSync(join(folder, page), 'utf8'), page).not.toMatch(unavailable);
+  expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('README.md): `npx grade task-02`');
+  expect(readFileSync(join(folder, 'tasks/interview-route.md'), 'utf8')).toContain('npx grade interview 1-2');
+  const help = await grade('play', '--help');
+  expect(help.out).toContain('grade play task-01');
+  expect(help.out).not.toMatch(/task-(?:05|20)/);
+  expect((await grade('reset')).err).toContain('grade reset task-01');
+  for (const command of ['replay 1 --seed 5', 'replay 1 --test withheld', 'debug 1 --seed 5'])
+    expect(await grade(...command.split(' '))).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('withholds') as string,
+    });
+});
+
 test('keeps the learner’s code and refreshes untouched starters on update', async () => {
   const untouched = 'tasks/task-04-state-machine/state-machine.ts';
   writeFileSync(join(out, file), 'mine\n');

@@ -13,9 +13,11 @@ import {
   createStatementAdapter,
   withoutDeadLinks,
   withoutWalkthroughs,
-  type Edition,
+  withTaskList,
   type HandoutPoints,
 } from './learners-pages.ts';
+import { adaptCommands, type CommandAdapter } from './adapt-commands.ts';
+import { adaptExample, canRun, readEditionContents, type EditionContents } from './edition-commands.ts';
 import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
 import { buildArchive } from './build-archive.ts';
@@ -87,10 +89,9 @@ export async function writeHandout(
       problem: `${folder} has something else in it, and nothing was written: name a folder that is new, empty, or an earlier hand-out.`,
     };
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
-  const [files, archive] = await Promise.all([
-    collectPlainFiles(root, tasks, publishedTasks, { solutions, walkthroughs }),
-    buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly }),
-  ]);
+  const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly });
+  const edition = await readEditionContents(root, publishedTasks, archive);
+  const files = await collectPlainFiles(root, tasks, edition, walkthroughs);
   // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
   for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])
     if (!files.has(file)) await rm(join(folder, file), { force: true });
@@ -140,9 +141,10 @@ export function withPointsWithheld(task: Task, withheldPoints: number): Task {
 async function collectPlainFiles(
   root: string,
   tasks: readonly Task[],
-  publishedTasks: readonly Task[],
-  { solutions, walkthroughs }: Pick<Edition, 'solutions' | 'walkthroughs'>,
+  edition: EditionContents,
+  walkthroughs: boolean,
 ): Promise<ReadonlyMap<string, string | Buffer>> {
+  const publishedTasks = edition.tasks;
   // A package has no development files, lock file or .gitignore.
   const isPackage = isInstalledPackage(root);
   // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
@@ -159,15 +161,15 @@ async function collectPlainFiles(
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
   else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
   files.set('grader/cli/commands/site.ts', await readFile(join(root, 'templates/hand-out/site-command.ts.hbs')));
+  const hasAllTasks = [...referencesIn(root).keys()].every((id) => tasks.some((task) => task.id === id));
   const adaptPage = await createPageAdapter(root, {
     ...workbookPoints(tasks, publishedTasks),
-    solutions,
     walkthroughs,
     tasks: tasks.map(({ id }) => shortId(id)),
-    hasAllTasks: [...referencesIn(root).keys()].every((id) => tasks.some((task) => task.id === id)),
+    hasAllTasks,
   });
   for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
-    await edit(page, adaptPage);
+    await edit(page, (text) => adaptPage(hasAllTasks ? text : withTaskList(text, tasks)));
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
     files.set(`${taskFolder(id)}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
     await edit(
@@ -181,7 +183,11 @@ async function collectPlainFiles(
   for (const [path, contents] of files) {
     if (!path.endsWith('.md')) continue;
     const text = walkthroughs ? contents.toString() : withoutWalkthroughs(contents.toString());
-    files.set(path, withoutDeadLinks(text, path, isPublished));
+    // In a manual, any task serves as an example. A lesson means the task that it names.
+    const adapt: CommandAdapter = path.startsWith('tasks/')
+      ? (command) => (canRun(command, edition) ? command : null)
+      : (command) => adaptExample(command, edition);
+    files.set(path, withoutDeadLinks(adaptCommands(text, adapt), path, isPublished));
   }
   const pageTexts = [...files].flatMap(([path, contents]) => (path.endsWith('.md') ? [contents.toString()] : []));
   return new Map([...files].filter(([path]) => !isUnusedFigureFile(path, pageTexts)));

@@ -13,7 +13,7 @@ test.each([
   [true, 'A\n\nB\n\nC\n'],
   [false, 'A\n\nC\n'],
 ])('keeps a conditional block only with walkthroughs (%s)', async (walkthroughs, expected) => {
-  const edition = { points: 1, allPoints: 1, solutions: true, walkthroughs, tasks: [], hasAllTasks: true };
+  const edition = { points: 1, allPoints: 1, walkthroughs, tasks: [], hasAllTasks: true };
   const adapt = await createPageAdapter(join(import.meta.dirname, '../..'), edition);
   const block = '<!-- with walkthroughs -->\nB\n\n<!-- end -->\n';
   expect(adapt(`A\n\n${block}<!-- with sources -->\n${block}Secret\n<!-- end -->\nC\n`)).toBe(expected);

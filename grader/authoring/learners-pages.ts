@@ -1,7 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { posix } from 'node:path';
+import type { Task } from '../results/model.ts';
 import { isWalkthrough, withoutFolds } from '../study/folds.ts';
 import { formatList } from '../support/format-list.ts';
+import { taskFolder } from '../workbook/task-folders.ts';
+import { shortId } from '../workbook/task-id.ts';
 
 export interface HandoutPoints {
   /** Maximum points from the tests included in the hand-out, the learners' edition of the workbook. */
@@ -11,7 +14,6 @@ export interface HandoutPoints {
 }
 
 export interface Edition extends HandoutPoints {
-  readonly solutions: boolean;
   readonly walkthroughs: boolean;
   /** The short ids of the included tasks. */
   readonly tasks: readonly string[];
@@ -25,7 +27,7 @@ export interface Edition extends HandoutPoints {
  */
 export async function createPageAdapter(
   root: string,
-  { points, allPoints, solutions, walkthroughs, tasks, hasAllTasks }: Edition,
+  { points, allPoints, walkthroughs, tasks, hasAllTasks }: Edition,
 ): Promise<(text: string) => string> {
   const { default: handlebars } = await import('handlebars');
   const template = await readFile(`${root}/templates/hand-out/edition.md.hbs`, 'utf8');
@@ -40,8 +42,15 @@ export async function createPageAdapter(
       .replace(/^<!-- with walkthroughs -->\n([^]*?)^<!-- end -->\n(\n?)/gm, walkthroughs ? '$1$2' : '')
       .replace(/^<!-- with sources -->\n[^]*?^<!-- end -->\n\n?/gm, '')
       .replace('<!-- edition -->\n', edition)
-      .replace('npm ci && npx grade task-01', (command) => command.replace('task-01', tasks[0] ?? ''))
-      .replace(/^### grade solution\n[^]*?(?=^#)/m, (section) => (solutions ? section : ''));
+      .replace('npm ci && npx grade task-01', (command) => command.replace('task-01', tasks[0] ?? ''));
+}
+
+/** Replaces the README's tables of all tasks by a list of the given ones. */
+export function withTaskList(readme: string, tasks: readonly Task[]): string {
+  const items = tasks.map(
+    ({ id, manifest }) => `- [${manifest.title}](${taskFolder(id)}/README.md): \`npx grade ${shortId(id)}\`\n`,
+  );
+  return readme.replace(/(?<=^## The tasks\n)[^]*?(?=^## )/m, () => `\n${items.join('')}\n`);
 }
 
 /** Removes a page's walkthroughs, and the paragraph that introduces them. */

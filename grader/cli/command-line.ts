@@ -6,6 +6,7 @@ import { availableCommands, isCommand, type CommandWord } from '../workbook/comm
 import { nearest } from '../harness/kernel/nearest.ts';
 import { hasArchive } from '../workbook/archive.ts';
 import { UsageError } from '../support/usage-error.ts';
+import { adaptHelpExamples } from './actions/edition-examples.ts';
 import { addClass } from './commands/class/class.ts';
 import { addCluster } from './commands/cluster.ts';
 import { addCompare } from './commands/compare.ts';
@@ -91,6 +92,7 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
         new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv))
       );
     });
+  if (argv.some((one) => ['--help', '-h', 'help'].includes(one))) await adaptHelpExamples(session, parser);
   addGrade(parser, session, finish);
   for (const name of available) commands[name](parser, session, finish);
   if (argv[0] === COMPLETE_FLAG) {

@@ -1,19 +1,17 @@
 import { prepareNode, type PreparedNode } from '../../maelstrom/prepare-node.ts';
 import { escapeText } from '../../support/escape.ts';
 import { describeReplacedSolutions } from '../../report/views/view.ts';
+import { hasKeyValueNode } from '../../workbook/key-value-node.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTask } from './resolve-tasks.ts';
 import type { Session } from '../session.ts';
 
-/** The task modules that can serve Maelstrom's lin-kv workload. */
-const KEY_VALUE_PARTS = ['store', 'wholeRaft'];
-
 /** Compiles the task's node to run as a real process. If the code does not load, prints the error and returns null. */
 export async function compileTaskNode(session: Session, selector: string): Promise<PreparedNode | null> {
   const { root, toolkit, terminal } = session;
   const task = await resolveTask(session, selector, 'grade node task-10');
-  if (!KEY_VALUE_PARTS.includes(task.manifest.part))
+  if (!hasKeyValueNode(task))
     throw new UsageError(
       `${shortId(task.id)} has no node that serves client requests. ${await suggestTasksWithNode(session)}`,
     );
@@ -29,7 +27,7 @@ export async function compileTaskNode(session: Session, selector: string): Promi
 }
 
 async function suggestTasksWithNode(session: Session): Promise<string> {
-  const serving = (await session.loadTasks()).tasks.filter(({ manifest }) => KEY_VALUE_PARTS.includes(manifest.part));
+  const serving = (await session.loadTasks()).tasks.filter(hasKeyValueNode);
   return serving.length > 0
     ? `Try ${serving.map(({ id }) => shortId(id)).join(' or ')}.`
     : 'No task in this workbook has one.';

@@ -8,6 +8,7 @@ import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { Session } from '../session.ts';
+import { suchAs } from './edition-examples.ts';
 
 /** Resolves command-line arguments to tasks. A task that fails to load is an error only if it is selected. */
 export async function resolveTasks(session: Session, selectors: readonly string[]): Promise<readonly Task[]> {
@@ -68,7 +69,7 @@ export async function resolveTasksOrEverything(
 export async function resolveTask(session: Session, selector: string | undefined, example: string): Promise<Task> {
   const [task, ...more] =
     selector === undefined ? await findLastGraded(session) : await resolveTasks(session, [selector]);
-  if (!task || more.length > 0) throw new UsageError(`Name one task, such as \`${example}\`.`);
+  if (!task || more.length > 0) throw new UsageError(`Name one task${await suchAs(session, example)}.`);
   return task;
 }
 

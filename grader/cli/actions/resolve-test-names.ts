@@ -3,12 +3,14 @@ import { FUZZ_TEST, hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { findTests, titleOf } from '../../results/test-title.ts';
+import { shortId } from '../../workbook/task-id.ts';
 
 /**
  * Resolves `--test`, a title, a name or a unique part of either, to one test name. Without it, returns all tests
  * except the unit tests. The fuzz test always runs alone.
  */
-export function resolveTestNames({ manifest }: Task, query: string | undefined): readonly string[] {
+export function resolveTestNames(task: Task, query: string | undefined): readonly string[] {
+  const { manifest } = task;
   if (hasFuzzTest(manifest)) return [FUZZ_TEST.name];
   const { tests } = manifest;
   if (query === undefined) return tests.filter(({ suite }) => suite !== 'unit').map(({ name }) => name);
@@ -21,7 +23,17 @@ export function resolveTestNames({ manifest }: Task, query: string | undefined):
     query,
     tests.flatMap((test) => [titleOf(test), test.name]),
   );
+  const advice = suggestion === null ? '' : ` Did you mean “${suggestion}”?`;
+  const withheld = describeWithheldTests(task);
   throw new UsageError(
-    `No test of this task is named “${query}”.${suggestion === null ? '' : ` Did you mean “${suggestion}”?`}`,
+    withheld === null
+      ? `No test of this task is named “${query}”.${advice}`
+      : `No public test is named “${query}”.${advice} ${withheld}`,
   );
+}
+
+/** Explains why a failure from the course's feedback may not recur. Returns null if the edition has all tests. */
+export function describeWithheldTests({ id, manifest }: Task): string | null {
+  if (manifest.withheldPoints === undefined) return null;
+  return `Your course withholds some tests of ${shortId(id)}, so this edition can't repeat their runs. To run the public tests: npx grade ${shortId(id)}`;
 }

@@ -17,6 +17,7 @@ import { interruptible } from '../terminal/interruptible.ts';
 import { SEED_MAX, requireInteger } from '../options.ts';
 import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
+import { suchAs } from '../actions/edition-examples.ts';
 
 const NON_TTY_STATUS_INTERVAL_MS = 5000;
 /** Heap limit of each node process. */
@@ -70,7 +71,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
     async (args) => {
       if ((args.task === undefined) === (args.bin === undefined))
         throw new UsageError(
-          'Name a task, as in `grade cluster task-10`, or a program, as in `grade cluster --bin ./my-kv`.',
+          `Name a task${await suchAs(session, 'grade cluster task-10')}, or a program, as in \`grade cluster --bin ./my-kv\`.`,
         );
       const nodes = requireInteger('--nodes', args.nodes, 1, 25);
       const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);

@@ -24,7 +24,7 @@ import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { rerunTests } from '../actions/rerun-tests.ts';
-import { resolveTestNames } from '../actions/resolve-test-names.ts';
+import { describeWithheldTests, resolveTestNames } from '../actions/resolve-test-names.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 const PORT_MAX = 65_535;
@@ -100,13 +100,17 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
   if (failed && task.manifest.tests.some((one) => one.name === failed.name))
     return targetNamed(task, failed.name, failed.failure?.seed);
   const taskName = shortId(task.id);
+  const alternative =
+    tests.length === 0 && describeWithheldTests(task) !== null
+      ? 'a test with --test.'
+      : `a seed or a test: npx grade debug ${taskName} --seed 7`;
   const reason =
     lastResults.length === 0
       ? `${taskName} has not been graded yet`
       : `Nothing failed when ${taskName} was last graded`;
   printMessage(
     session,
-    `${reason}, so there is no failure to debug. Grade it first: npx grade ${taskName}. Or name a seed or a test: npx grade debug ${taskName} --seed 7`,
+    `${reason}, so there is no failure to debug. Grade it first: npx grade ${taskName}. Or name ${alternative}`,
   );
   return exitCodes.failed;
 }
@@ -121,6 +125,8 @@ function targetNamed({ manifest }: Task, name: string, seed: number | undefined)
 async function findFirstFailing(session: Session, task: Task, seed: number): Promise<DebugTarget | ExitCode> {
   // Skip exhaustive tests, which use no seed.
   const tests = simulatedTestNames(task.manifest);
+  const withheld = describeWithheldTests(task);
+  if (withheld !== null && tests.length === 0) throw new UsageError(withheld);
   const results = await rerunTests(session, task, tests, suiteOptionsForReplay(seed));
   if (typeof results === 'number') return results;
   const failing = results.find(({ verdict }) => verdict !== 'pass');
@@ -129,6 +135,7 @@ async function findFirstFailing(session: Session, task: Task, seed: number): Pro
     session,
     `With seed ${seed}, all simulated tests of ${shortId(task.id)} pass, so there is nothing to debug. To debug a unit test, select it with --test.`,
   );
+  if (withheld !== null) session.terminal.note(withheld);
   return exitCodes.passed;
 }
 

@@ -43,7 +43,7 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
         .options(pageOptions)
         .example([
           ['$0', 'Show your progress and the next task'],
-          ['$0 task-03', 'Grade one task (also: 3, commitment, or . in its folder)'],
+          ['$0 task-03', 'Grade one task (also: its number, its name, or . in its folder)'],
           ['$0 all --json', 'Grade all tasks and print JSON'],
           ['$0 all --reference', 'Check that every reference solution passes'],
           ['$0 task-03 --html', 'Also write .grade/report.html'],

@@ -25,7 +25,7 @@ export const addNext: AddCommand = (yargs, session, finish) =>
         .option('json', { type: 'boolean', default: false, describe: 'Print the result as JSON' })
         .example([
           ['$0 next', 'Show the next task, its prerequisites and the number of questions due'],
-          ['$0 next task-11', 'Continue with Paxos; skipped tasks come last'],
+          ['$0 next task-11', 'Continue from this task; skipped tasks come last'],
           ['$0 next --json', 'Print the next task as JSON'],
         ]),
     async ({ task, json }) => {

@@ -18,6 +18,7 @@ import { requirePlayable, resolveStage } from '../actions/playable.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
+import { suchAs } from '../actions/edition-examples.ts';
 
 const EXAMPLE = 'grade play task-05';
 
@@ -57,7 +58,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
           describe: 'List the puzzles, easiest first, and mark the solved ones',
         })
         .example([
-          ['$0 play task-05', 'Watch your servers hold elections, and crash the leader'],
+          ['$0 play task-05', 'Watch your servers run, and crash one'],
           ['$0 play task-05 --failure', 'Open the last failing run'],
           ['$0 play task-20 --byzantine S1', 'Run four validators, one of them Byzantine'],
           ['$0 play --puzzle', 'Play the next unsolved puzzle; it needs no code'],
@@ -72,7 +73,9 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
       }
       if (args.puzzle !== undefined) return finish(await playPuzzle(session, args.puzzle, task));
       if (!task)
-        throw new UsageError(`Name a task, such as \`${EXAMPLE}\`, or play a puzzle: \`grade play --puzzle\`.`);
+        throw new UsageError(
+          `Name a task${await suchAs(session, EXAMPLE)}, or play a puzzle: \`grade play --puzzle\`.`,
+        );
       if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
       // The cluster setup from `--servers` and `--byzantine`.
       const stage = resolveStage(task, args);

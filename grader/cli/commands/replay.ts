@@ -33,7 +33,7 @@ import { puzzleForLearner } from './puzzle.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { reportOptions } from '../terminal/terminal.ts';
-import { resolveTestNames } from '../actions/resolve-test-names.ts';
+import { describeWithheldTests, resolveTestNames } from '../actions/resolve-test-names.ts';
 import { writeDocument } from '../actions/write-documents.ts';
 
 const DEFAULT_PAGE = '.grade/replay.html';
@@ -97,7 +97,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
       const task = await resolveFailedTask(session, args, 'grade replay task-03');
       finish(
         args.schedule === undefined
-          ? exitCodeOf(await replay(session, task, args))
+          ? await replayTests(session, task, args)
           : await replaySavedRun(session, task, { ...args, schedule: args.schedule }),
       );
     },
@@ -110,6 +110,14 @@ interface ReplayArguments extends RunArguments {
   readonly against?: 'reference' | undefined;
   readonly html?: string | undefined;
   readonly reference: boolean;
+}
+
+async function replayTests(session: Session, task: Task, args: ReplayArguments): Promise<ExitCode> {
+  const withheld = args.test === undefined ? describeWithheldTests(task) : null;
+  if (withheld !== null && resolveTestNames(task, undefined).length === 0) throw new UsageError(withheld);
+  const code = exitCodeOf(await replay(session, task, args));
+  if (withheld !== null && code === exitCodes.passed) session.terminal.note(withheld);
+  return code;
 }
 
 /** Prints the transcript of a run saved from the `grade play` page, whether or not it fails. */

@@ -10,6 +10,7 @@ import { resolveTasks } from '../actions/resolve-tasks.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
+import { suchAs } from '../actions/edition-examples.ts';
 
 export const addReset: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -25,12 +26,13 @@ export const addReset: AddCommand = (yargs, session, finish) =>
         })
         .option('yes', { type: 'boolean', default: false, describe: 'Skip the confirmation' })
         .example([
-          ['$0 reset task-03', 'Start task 3 again'],
+          ['$0 reset task-03', 'Start this task again'],
           ['$0 reset all --yes', 'Reset all tasks without confirmation'],
         ]),
     async (args) => {
       const selectors = args.tasks.map(String);
-      if (selectors.length === 0) throw new UsageError('Name a task to reset, such as `npx grade reset task-03`.');
+      if (selectors.length === 0)
+        throw new UsageError(`Name a task to reset${await suchAs(session, 'npx grade reset task-03')}.`);
       finish(await resetTasks(session, selectors, args.yes));
     },
   );

@@ -10,6 +10,7 @@ import { resolveIsolation } from '../actions/isolation.ts';
 import { runOptions, suiteOptions } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
+import { suchAs } from '../actions/edition-examples.ts';
 
 export const addWatch: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -36,7 +37,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
         })
         .example([
           ['$0 watch', 'Watch the next task'],
-          ['$0 watch task-03', 'Watch task 3; keyboard shortcuts are listed below the report'],
+          ['$0 watch task-03', 'Watch one task; keyboard shortcuts are listed below the report'],
         ]),
     async (args) => {
       const options = suiteOptions(args);
@@ -56,7 +57,8 @@ async function selectTaskToWatch(session: Session, selectors: readonly string[])
     return (currentElective(statuses) ?? nextTask(statuses))?.task ?? null;
   }
   const [task, ...more] = await resolveTasks(session, selectors);
-  if (!task || more.length > 0) throw new UsageError('Name one task to watch, such as `npx grade watch task-03`.');
+  if (!task || more.length > 0)
+    throw new UsageError(`Name one task to watch${await suchAs(session, 'npx grade watch task-03')}.`);
   await selectTaskIfNoneInProgress(session.root, (await session.loadTasks()).tasks, task);
   return task;
 }

@@ -22,6 +22,8 @@ import { runView } from '../../report/views/view.ts';
 import { openRunner } from '../../runner/node-runner.ts';
 import { reportFooter } from '../actions/report-footer.ts';
 import { addDiagnoses } from '../actions/add-diagnoses.ts';
+import { hasArchive } from '../../workbook/archive.ts';
+import { designsIn } from '../../workbook/designs-in.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { reportOptions } from '../terminal/terminal.ts';
@@ -90,7 +92,12 @@ export async function openWatchSession(
   let isOutdated = false;
 
   const keyHelp: WatchSession['keyHelp'] = () =>
-    keyLines(last?.tasks[0], reportOptions(root, terminal), (result) => readWalkthrough(task, result) !== undefined);
+    keyLines(
+      last?.tasks[0],
+      reportOptions(root, terminal),
+      (result) => readWalkthrough(task, result) !== undefined,
+      !hasArchive(root) || designsIn(root, task.id) !== null,
+    );
   const screen = createWatchScreen({ session, hasKeys }, keyHelp);
   const show: WatchSession['show'] = (lines) => {
     screen.clear();

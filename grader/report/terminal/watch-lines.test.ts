@@ -99,6 +99,7 @@ test('lists only relevant keys and never wraps within an entry', () => {
     'd debug  p play  x reset  q quit',
   ]);
   expect(keyLines(commitment, { ...options, width: 80 })).toHaveLength(1);
+  expect(keyLines(election, options, undefined, false).join()).not.toContain('designs');
   expect(keyLines(unwritten, options)).toEqual(['n next  l list  c check all  r rerun  x reset  q quit']);
   expect(keyLines(election, { ...options, width: 80 })).toEqual([
     'n next  i interview  s designs  l list  c check all  r rerun  q quit',

@@ -155,9 +155,11 @@ export function keyLines(
   result: TaskResult | undefined,
   { width, paint }: ReportOptions,
   hasWalkthrough: (result: TaskResult) => boolean = () => false,
+  hasDesigns: boolean = true,
 ): readonly string[] {
   const status = result && isSolved(result) ? 'solved' : result && hasNoFailure(result) ? 'open' : 'failing';
-  const shown = keys.filter(
+  const available = keys.filter(([key]) => key !== 's' || hasDesigns);
+  const shown = available.filter(
     ([key, , when]) => (when?.includes(status) ?? true) || (key === 'h' && result && hasWalkthrough(result)),
   );
   return wrap(shown.map(([key, description]) => `${key}·${description.replaceAll(' ', '·')}`).join('  '), width).map(

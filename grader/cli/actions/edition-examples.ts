@@ -1,0 +1,36 @@
+import type { Argv } from 'yargs';
+import type { CommandAdapter } from '../../authoring/adapt-commands.ts';
+import { loadArchive } from '../../workbook/archive.ts';
+import type { Session } from '../session.ts';
+
+type Example = readonly [command: string, description?: string | undefined];
+
+/** Returns the clause ", such as `example`" with a task of this edition, or nothing if none can run the example. */
+export async function suchAs(session: Session, example: string): Promise<string> {
+  const adapted = (await loadAdapter(session))(example);
+  return adapted === null ? '' : `, such as \`${adapted}\``;
+}
+
+/** Makes the parser adapt the examples that commands register from now on. yargs can't change them afterwards. */
+export async function adaptHelpExamples(session: Session, parser: Argv): Promise<void> {
+  // Help must work in a damaged workbook too.
+  const adapt = await loadAdapter(session).catch(() => null);
+  if (!adapt) return;
+  const register = parser.example.bind(parser);
+  parser.example = (given: string | readonly Example[], text?: string): Argv => {
+    const examples: readonly Example[] = typeof given === 'string' ? [[given, text]] : given;
+    for (const [command, description = ''] of examples) {
+      const adapted = adapt(command);
+      if (adapted !== null) register(adapted, description);
+    }
+    return parser;
+  };
+}
+
+async function loadAdapter({ root, loadTasks }: Session): Promise<CommandAdapter> {
+  const archive = loadArchive(root);
+  if (!archive) return (command) => command;
+  const { adaptExample, readEditionContents } = await import('../../authoring/edition-commands.ts');
+  const edition = await readEditionContents(root, (await loadTasks()).tasks, archive);
+  return (command) => adaptExample(command, edition);
+}
