@@ -14,6 +14,8 @@ export interface Deadline {
   readonly isZoneExplicit: boolean;
   /** Percent of the points lost per started day; null if late work is not graded. */
   readonly latePenalty: number | null;
+  /** Work submitted up to this long after its due time is punctual. Later work is late from the due time. */
+  readonly graceMinutes?: number;
   /** Extensions granted by regrading one submission with a later `--due`, as opposed to those listed in a file. */
   readonly extensions: readonly { readonly submission: string; readonly due: string }[];
   /** Penalties set by regrading one submission with another `--late-penalty`. */
@@ -70,7 +72,12 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
   return {
     ...entrant,
     attempts,
-    notes: [...(entrant.notes ?? []), ...describeOwnDeadline(own, deadline), ...describeAttempts(timed, attempts)],
+    notes: [
+      ...(entrant.notes ?? []),
+      ...describeOwnDeadline(own, deadline),
+      ...describeAttempts(timed, attempts),
+      ...(attempts.some((one) => isInGracePeriod(one, own)) ? ['Submitted within the grace period.'] : []),
+    ],
     due: own.due,
     ...(doubts.length > 0 && { holds: doubts }),
     ...(tooLate && { tooLate }),
@@ -130,6 +137,10 @@ function describeAttempts(all: readonly Attempt[], counted: readonly Attempt[]):
   return untimed.length > 0 ? [...notes, 'The submission time is unknown.'] : notes;
 }
 
+function isInGracePeriod({ timing }: Attempt, { due }: Deadline): boolean {
+  return timing?.secondsLate === 0 && Date.parse(timing.submitted) > Date.parse(due);
+}
+
 function later(a: string, b: string): string {
   return Date.parse(b) > Date.parse(a) ? b : a;
 }
@@ -149,10 +160,12 @@ function withTiming(attempt: Attempt, deadline: Deadline | undefined): Attempt {
     return { ...attempt, timing: { submitted, secondsLate: null, penaltyPercent: 0 } };
   }
   const time = toInstant(at, deadline.zone).setZone(deadline.zone);
-  const secondsLate = Math.max(0, (time.toMillis() - Date.parse(deadline.due)) / 1000);
+  const secondsLate = (time.toMillis() - Date.parse(deadline.due)) / 1000;
+  if (secondsLate <= 60 * (deadline.graceMinutes ?? 0))
+    return { ...attempt, timing: { submitted: toIso(time), secondsLate: 0, penaltyPercent: 0 } };
   // Calendar days, like those of an extension, so that a clock change doesn't start another.
   const { days } = time.diff(DateTime.fromISO(deadline.due, { zone: deadline.zone }), 'days');
-  const penaltyPercent = Math.min(100, Math.max(0, Math.ceil(days)) * (deadline.latePenalty ?? 0));
+  const penaltyPercent = Math.min(100, Math.ceil(days) * (deadline.latePenalty ?? 0));
   return { ...attempt, timing: { submitted: toIso(time), secondsLate, penaltyPercent } };
 }
 
@@ -175,12 +188,18 @@ export function followRenames(deadline: Deadline, entrants: readonly Entrant[]):
 
 /** Sentences that say how the deadline was understood. */
 export function describeDeadline(deadline: Deadline): readonly string[] {
-  const { due, zone, extensions, penalties = [] } = deadline;
+  const { due, zone, graceMinutes, extensions, penalties = [] } = deadline;
   return [
     `Due ${describeTime(due, zone)}. Submission times without a zone are read in this zone. Late work ${describePenalty(deadline)}.`,
+    ...(graceMinutes ? [describeGrace(graceMinutes)] : []),
     ...extensions.map((one) => `Extension for ${one.submission}: until ${describeTime(one.due, zone)}.`),
     ...penalties.map((one) => `Late work of ${one.submission} ${describePenalty(one)}.`),
   ];
+}
+
+function describeGrace(minutes: number): string {
+  const length = minutes % 60 === 0 ? plural(minutes / 60, 'hour') : plural(minutes, 'minute');
+  return `Grace period: ${length}, also after an extension. Beyond it, lateness counts from the due time.`;
 }
 
 function describePenalty({ latePenalty }: Pick<Deadline, 'latePenalty'>): string {

@@ -52,6 +52,7 @@ export function appealOptions(settings: ClassSettings, workbookTasks: readonly T
     ...(hasTaskSelection(settings, workbookTasks) ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
     ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
+    ...(deadline?.graceMinutes ? [`--grace ${deadline.graceMinutes}m`] : []),
     ...(takesBest ? ['--take-best'] : []),
     ...(roster || choices || settings.manualMarks || deadline?.extensions.length ? ['--settings <this folder>'] : []),
   ].join(' ');

@@ -27,7 +27,7 @@ export type Files = Readonly<Record<string, string | number | Buffer>>;
 
 interface Options
   extends
-    Partial<Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'teams' | 'column' | 'out' | 'format'>>,
+    Partial<Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'grace' | 'teams' | 'column' | 'out' | 'format'>>,
     Pick<ClassSettings, 'takesBest' | 'choices' | 'manualMarks'> {
   /** The roster's contents. */
   readonly people?: string | Buffer;

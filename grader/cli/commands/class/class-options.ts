@@ -50,6 +50,11 @@ export const classOptions = {
     requiresArg: true,
     describe: 'Grade late work too, and deduct this much per started day, such as 10%',
   },
+  grace: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Work is still punctual this long after the deadline or an extension, such as 15m or 2h',
+  },
   only: { type: 'string', requiresArg: true, describe: 'Grade one submission, given by name, id, login or email' },
   'take-best': {
     type: 'boolean',
@@ -92,6 +97,7 @@ export interface ClassArguments extends Pick<RunArguments, 'seed' | 'seeds' | 'u
   readonly column?: string | undefined;
   readonly zone?: string | undefined;
   readonly latePenalty?: string | undefined;
+  readonly grace?: string | undefined;
   readonly settings?: string | undefined;
   readonly only?: string | undefined;
   readonly takeBest?: boolean | undefined;

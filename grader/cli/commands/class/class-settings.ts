@@ -16,23 +16,25 @@ import { suiteOptions } from '../../options.ts';
 /** The value that removes a stored setting. */
 export const NONE = 'none';
 
-export function resolveDeadline(
-  args: Pick<ClassArguments, 'due' | 'zone' | 'latePenalty'>,
-  stored: Deadline | undefined,
-): Deadline | undefined {
-  const { due, latePenalty } = args;
+type DeadlineArguments = Pick<ClassArguments, 'due' | 'zone' | 'latePenalty' | 'grace'>;
+
+export function resolveDeadline(args: DeadlineArguments, stored: Deadline | undefined): Deadline | undefined {
+  const { due, latePenalty, grace } = args;
   const storedZone = stored?.isZoneExplicit ? stored.zone : undefined;
   const zone = args.zone === undefined ? storedZone : parseZone(args.zone);
   const time = due === undefined ? stored : parseDue(due, zone ?? stored?.zone);
   if (!time) {
+    if ((grace ?? NONE) !== NONE) throw new UsageError('--grace needs a deadline. Add --due.');
     if (args.zone === undefined && (latePenalty ?? NONE) === NONE) return undefined;
     throw new UsageError('--zone and --late-penalty need a deadline. Add --due.');
   }
+  const graceMinutes = grace === undefined ? (stored?.graceMinutes ?? 0) : parseGraceMinutes(grace);
   return {
     due: time.due,
     zone: zone ?? time.zone,
     isZoneExplicit: zone !== undefined,
     latePenalty: latePenalty === undefined ? (stored?.latePenalty ?? null) : parsePenalty(latePenalty),
+    ...(graceMinutes > 0 && { graceMinutes }),
     extensions: stored?.extensions ?? [],
     ...(stored?.penalties && { penalties: stored.penalties }),
   };
@@ -40,11 +42,15 @@ export function resolveDeadline(
 
 /** With `--only`, `--due` and `--late-penalty` apply to those submissions, and the class keeps its own. */
 export function resolveIndividualDeadline(
-  { due, latePenalty, ...args }: Pick<ClassArguments, 'due' | 'zone' | 'latePenalty'>,
+  { due, latePenalty, ...args }: DeadlineArguments,
   stored: Deadline,
   submissions: readonly string[],
 ): Deadline {
   let deadline = resolveDeadline(args, stored) ?? stored;
+  if (deadline.graceMinutes !== stored.graceMinutes)
+    throw new UsageError(
+      '--grace applies to the whole class. Leave out --only to change it, or grant an extension with --only and --due.',
+    );
   if (due !== undefined) deadline = grantExtension(deadline, due, submissions);
   return latePenalty === undefined ? deadline : setIndividualPenalty(deadline, parsePenalty(latePenalty), submissions);
 }
@@ -104,6 +110,15 @@ function parsePenalty(argument: string): number | null {
   // A value between 0 and 1 needs a percent sign, since 0.1 could mean 10%.
   if (percent === 0 || (percent <= 100 && (percent >= 1 || argument.endsWith('%')))) return percent;
   throw new UsageError(`--late-penalty needs a percentage per day from 0% to 100%, such as 10%, not \`${argument}\`.`);
+}
+
+function parseGraceMinutes(argument: string): number {
+  if (argument === NONE || argument === '0') return 0;
+  const [match, hours = 0, minutes = 0] =
+    /^(?=\d)(?:(\d{1,3}(?:\.\d\d?)?) ?(?:h|hrs?|hours?) ?)?(?:(\d{1,5}) ?(?:m|mins?|minutes?))?$/i.exec(argument) ?? [];
+  const total = Math.round(3600 * Number(hours)) / 60 + Number(minutes);
+  if (match !== undefined && Number.isInteger(total)) return total;
+  throw new UsageError(`--grace needs whole minutes or hours with their unit, such as 15m or 2h, not \`${argument}\`.`);
 }
 
 export async function resolveRoster(
