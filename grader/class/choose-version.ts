@@ -1,6 +1,7 @@
 import { maxPointsOf } from '../results/total-points.ts';
 import { plural } from '../support/plural.ts';
 import { shortId } from '../workbook/task-id.ts';
+import { outweighsVersion } from './harmless-doubts.ts';
 import { holds, type Hold } from './holds.ts';
 import { penalize } from './marks.ts';
 import type { Version } from './order-versions.ts';
@@ -51,7 +52,13 @@ export function chooseVersion(
   const isFull = markOf(best) === maxPointsOf([task]);
   // Different faults may cost the same here, but not in a later task that runs this code.
   const isUnanimous = latest.every((one) => markOf(one) === markOf(best) && (one === best || isFull || !isBuiltOn));
-  const isCertain = isChosenByInstructor || (!isAmongSolutions && (takesBest || isUnanimous || isInOwnPlace));
+  const isSettled = takesBest || isUnanimous || isInOwnPlace;
+  const worse = latest.filter((one) => markOf(one) < markOf(best));
+  const isSettledByName =
+    !isSettled &&
+    isFull &&
+    latest.some((full) => !worse.includes(full) && worse.every((one) => outweighsVersion(full, one)));
+  const isCertain = isChosenByInstructor || (!isAmongSolutions && (isSettled || isSettledByName));
   const others = graded.filter((one) => one !== best);
   // This includes the best version itself, if it was replaced and then handed in again.
   const better = graded
@@ -69,6 +76,9 @@ export function chooseVersion(
     notes: isCertain && others.length > 0 ? [`${id}: ${describe(best)} counts; there is also ${list(others)}.`] : [],
     warnings: [
       ...(better.length > 0 ? [`${id}: the later ${describe(best)} counts, not ${list(better)}. ${CHOOSE}`] : []),
+      ...(isSettledByName
+        ? [`${id}: ${task.manifest.file} has full points, so ${list(worse)} did not count. ${CHOOSE}`]
+        : []),
       ...(isKnownSolution && !isInOwnPlace && !isUnanimous
         ? [`${id}: ${describe(best)} counts, but has the same code as a solution of the workbook. ${CHOOSE}`]
         : []),

@@ -31,6 +31,7 @@ export interface Copy {
   readonly facts: CodeFacts | undefined;
   /** When the site wrote it into a download. */
   readonly savedAt: string | undefined;
+  readonly hasTaskFileName: boolean;
   /** It is the file that the student's own runs graded. */
   readonly isInOwnPlace: boolean;
   /** Its code is that of a solution of some release. */
@@ -141,6 +142,7 @@ function classify(
     source,
     facts,
     savedAt: stamp?.checksums.includes(checksumOf(source)) ? stamp.savedAt : undefined,
+    hasTaskFileName: hasName,
     isInOwnPlace,
     isKnownSolution: solutions.length > 0,
     isAmongSolutions: solutionPath !== null && taskIdOf(solutionPath) === task.id,

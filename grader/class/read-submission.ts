@@ -28,6 +28,8 @@ export interface Submission {
   readonly ignored: readonly string[];
   /** Doubts that no comparison of the versions can remove. */
   readonly holds: readonly Hold[];
+  /** The parts that were not searched, such as archives. Full points may lift their `holds`. */
+  readonly unsearched: readonly Doubt[];
   /** Weaker doubts, which matter only if the task doesn't get full points. */
   readonly warnings: readonly { readonly task: string; readonly text: string }[];
   /** Why no assigned task can be graded, or null. */
@@ -98,7 +100,10 @@ export async function readSubmission(
     }
   }
   const absence = tooLate ? 'was submitted after the due date' : describeAbsence(assigned, ignored);
-  return { tasks, copies, ignored, holds: doubts, warnings, problem: isEmpty ? absence : null };
+  const unsearched = findings
+    .flatMap((found) => found.doubts)
+    .filter(({ task, hold }) => !task && doubts.includes(hold));
+  return { tasks, copies, ignored, holds: doubts, unsearched, warnings, problem: isEmpty ? absence : null };
 }
 
 function selectVersions(

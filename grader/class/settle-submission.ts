@@ -5,6 +5,7 @@ import { shortId } from '../workbook/task-id.ts';
 import { chooseVersion, type Choice, type GradedVersion } from './choose-version.ts';
 import type { Entrant } from './download.ts';
 import { fingerprintEntrant } from './fingerprint.ts';
+import { outweighsUnsearched } from './harmless-doubts.ts';
 import type { Submission, SubmittedTask } from './read-submission.ts';
 import type { ComparedVersion, StoredSubmission, StoredTask } from './stored.ts';
 
@@ -101,9 +102,18 @@ function metadataOf(
 ): Omit<StoredSubmission, 'tasks'> {
   const { senders: _, attempts, notes: entrantNotes = [], holds: entrantHolds = [], ...identity } = entrant;
   const notes = [...entrantNotes, ...choices.flatMap((choice) => choice.notes)];
-  const holds = [...entrantHolds, ...submission.holds, ...choices.flatMap((choice) => choice.holds)];
   const solved = tasks.flatMap(({ result }) => (result.points === result.maxPoints ? result.task : []));
+  const isFullMark = solved.length === assigned.length && !tasks.some(({ timing }) => timing?.penaltyPercent);
+  const lifted = submission.unsearched
+    .filter((doubt) => isFullMark && choices.every(({ version }) => outweighsUnsearched(version, doubt)))
+    .map(({ hold }) => hold);
+  const holds = [
+    ...entrantHolds,
+    ...submission.holds.filter((hold) => !lifted.includes(hold)),
+    ...choices.flatMap((choice) => choice.holds),
+  ];
   const warnings = [
+    ...lifted.map(({ why }) => `${why} The files that were read have full points, so they count.`),
     ...submission.warnings.flatMap(({ task, text }) => (solved.includes(task) ? [] : text)),
     ...choices.flatMap((choice) => choice.warnings),
   ];
