@@ -103,7 +103,8 @@ function metadataOf(
   const { senders: _, attempts, notes: entrantNotes = [], holds: entrantHolds = [], ...identity } = entrant;
   const notes = [...entrantNotes, ...choices.flatMap((choice) => choice.notes)];
   const solved = tasks.flatMap(({ result }) => (result.points === result.maxPoints ? result.task : []));
-  const isFullMark = solved.length === assigned.length && !tasks.some(({ timing }) => timing?.penaltyPercent);
+  const isFullMark =
+    solved.length === assigned.length && !tasks.some(({ isStarter, timing }) => isStarter || timing?.penaltyPercent);
   const lifted = submission.unsearched
     .filter((doubt) => isFullMark && choices.every(({ version }) => outweighsUnsearched(version, doubt)))
     .map(({ hold }) => hold);
