@@ -26,6 +26,8 @@ export interface Deadline {
 export interface TimeContext {
   /** The authors' own due times. */
   readonly extensions: readonly string[];
+  /** Their extensions that are short dates without a single meaning. */
+  readonly unclearExtensions: readonly RosterCell[];
   /** The authors' roster cells that may be a submission time or an extension, but were not understood. */
   readonly unreadCells: readonly RosterCell[];
   /** The class has submission times, so a missing time is a reason to hold the mark. */
@@ -53,9 +55,10 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
   // If lateness costs nothing, no doubt about a time can change the mark.
   const isTimeRelevant = own.latePenalty !== 0;
   // A date up to the due time is neither an extension nor a late submission.
-  const unreadCells = isTimeRelevant ? context.unreadCells.filter((cell) => !isDateUpTo(cell, own)) : [];
+  const mayMatter = (cell: RosterCell): boolean => isTimeRelevant && !isDateUpTo(cell, own);
+  const unreadCells = context.unreadCells.filter(mayMatter);
   const timed = entrant.attempts.map((attempt) => {
-    const withTime = withTiming(attempt, own);
+    const withTime = withTiming(withSettledTime(attempt, entrant, own), own);
     const doubt = withTime.timing ? dayHold(withTime, own) : untimedHold(attempt, entrant, { ...context, unreadCells });
     const hold = isTimeRelevant && doubt;
     return { ...withTime, ...(hold && { hold }) };
@@ -65,6 +68,7 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
   const doubts = [
     ...(entrant.holds ?? []),
     ...(isLate ? unreadCells.map(holds.possibleExtension) : []),
+    ...(isLate ? context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension) : []),
     // These attempts are not read, so it is unknown whether they matter.
     ...timed.flatMap((attempt) => (attempts.includes(attempt) ? [] : (attempt.hold ?? []))),
   ];
@@ -76,6 +80,7 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
       ...(entrant.notes ?? []),
       ...describeOwnDeadline(own, deadline),
       ...describeAttempts(timed, attempts),
+      ...describeSettledTime(timed),
       ...(attempts.some((one) => isInGracePeriod(one, own)) ? ['Submitted within the grace period.'] : []),
     ],
     due: own.due,
@@ -90,9 +95,24 @@ function ownDeadline(id: string, deadline: Deadline, extensions: readonly string
   return { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due), latePenalty };
 }
 
-function isDateUpTo({ text }: RosterCell, { due, zone }: Deadline): boolean {
-  const time = tryParseTime(text, zone);
+function isDateUpTo({ text, readings }: RosterCell, { due, zone }: Deadline): boolean {
+  const time = tryParseTime(readings?.at(-1) ?? text, zone);
   return time !== null && toInstant(time, zone).toMillis() <= Date.parse(due);
+}
+
+/** If all readings of an unclear time give the same mark, replaces it with the one closest to the due time. */
+function withSettledTime(attempt: Attempt, { attempts }: Entrant, deadline: Deadline): Attempt {
+  // Beside attempts with other times, the reading could also decide which is the last.
+  if (!attempt.unclearTime?.readings || attempts.some(({ time }) => time !== attempt.time)) return attempt;
+  const timed = attempt.unclearTime.readings.map((time) => withTiming({ ...attempt, time }, deadline));
+  const outcomes = new Set(timed.map(({ timing }) => (timing?.secondsLate ? timing.penaltyPercent : 'punctual')));
+  return (outcomes.size === 1 && timed.at(outcomes.has('punctual') ? -1 : 0)) || attempt;
+}
+
+function describeSettledTime([first]: readonly Attempt[]): readonly string[] {
+  if (!first?.unclearTime || !first.timing || first.hold) return [];
+  const { text, readings = [] } = first.unclearTime;
+  return [`The submission time \`${text}\` can mean ${readings.join(' or ')}, which give the same mark.`];
 }
 
 /** A date without a time of day is read as the day's end. That is certain only if its start gives the same mark. */
@@ -106,10 +126,11 @@ function dayHold(attempt: Attempt, deadline: Deadline): Hold | undefined {
 }
 
 function untimedHold(
-  { time, isLate }: Attempt,
+  { time, unclearTime, isLate }: Attempt,
   { senders }: Entrant,
   { unreadCells, expectsTime }: TimeContext,
 ): Hold | undefined {
+  if (unclearTime) return holds.unclearTime(unclearTime);
   if (time !== null) return holds.unreadableTime(time);
   // Canvas gives no times, but marks late work.
   if (!isLate && senders.some(({ system }) => system === 'canvas')) return undefined;

@@ -4,7 +4,7 @@ import { compareTexts } from './compare-texts.ts';
 import { compareTimes } from './dates.ts';
 import { fileNameKey } from './file-name-key.ts';
 import { groupBy } from './group-by.ts';
-import type { Hold } from './holds.ts';
+import type { Hold, RosterCell } from './holds.ts';
 import type { Sender } from './identify.ts';
 import { feedbackName, parseSystemNames, type RosterMatchScorer, type SystemName } from './system-names.ts';
 import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords, type AssignmentFolder } from './system-records.ts';
@@ -21,6 +21,8 @@ export interface Attempt {
   readonly entries?: readonly string[];
   /** The submission time as the course system wrote it; null if it gives none. */
   readonly time: string | null;
+  /** The roster cell that `time` comes from, if it is a short date without a single meaning. */
+  readonly unclearTime?: RosterCell;
   /** It is one of several assignments' folders, so a later one is not a resubmission. */
   readonly isAssignmentFolder?: boolean;
   /** The name under which the course system accepts feedback for it in a bulk upload. */

@@ -13,6 +13,8 @@ export interface Hold {
 export interface RosterCell {
   readonly heading: string;
   readonly text: string;
+  /** The plausible meanings of a short date, earliest first. Empty if none is near enough to the deadline. */
+  readonly readings?: readonly string[];
 }
 
 const list = (names: readonly string[]): string => sortAndTruncate(names).join(', ');
@@ -89,6 +91,14 @@ export const holds = {
     why: `The submission time \`${text}\` can’t be read.`,
     remedy: ENTER_TIME,
   }),
+  unclearTime: (cell: RosterCell): Hold => ({
+    why: `The submission time ${describeUnclearDate(cell)}.`,
+    remedy: 'Enter it like 20 Dec 2026 18:00 in the roster’s column "Submission Time".',
+  }),
+  unclearExtension: (cell: RosterCell): Hold => ({
+    why: `The work may be late, and the extension ${describeUnclearDate(cell)}.`,
+    remedy: 'Write it like 22 Dec 2026 18:00 or 2 days.',
+  }),
   dayWithoutTime: (text: string): Hold => ({
     why: `The submission date \`${text}\` has no time of day, on which the mark depends.`,
     remedy: ENTER_TIME,
@@ -124,6 +134,12 @@ export const holds = {
     remedy: 'Run the command for the whole class to grade the remaining submissions.',
   }),
 } as const;
+
+function describeUnclearDate({ text, readings = [] }: RosterCell): string {
+  if (readings.length === 0) return `\`${text}\` has no four-digit year, and is not near the deadline`;
+  const isSameDayOfYear = new Set(readings.map((one) => one.slice('yyyy-'.length))).size === 1;
+  return `\`${text}\` can mean ${readings.join(' or ')}: nothing settles ${isSameDayOfYear ? 'the year' : 'the order of day and month'}`;
+}
 
 export function describeHold({ why, remedy }: Hold): string {
   return `${why} ${remedy}`;

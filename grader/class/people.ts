@@ -31,7 +31,7 @@ export interface Person {
   /** Cells of unknown meaning that may be an extension or a submission time. */
   readonly unreadCells: readonly RosterCell[];
   /** The course system's submission times, unparsed; at most one for each row. */
-  readonly submitted: readonly string[];
+  readonly submitted: readonly RosterCell[];
   readonly isDraft: boolean;
   /** The course system says that this person has submitted nothing. */
   readonly isListedAsAbsent: boolean;
@@ -122,7 +122,7 @@ function mergeRows(first: Person, second: Person): Person {
     extensions: [...first.extensions, ...second.extensions],
     unreadCells: [...first.unreadCells, ...second.unreadCells],
     isListedAsAbsent: first.isListedAsAbsent && second.isListedAsAbsent,
-    submitted: [...new Set([...first.submitted, ...second.submitted])],
+    submitted: [...new Map([...first.submitted, ...second.submitted].map((cell) => [cell.text, cell])).values()],
   };
 }
 
@@ -160,8 +160,7 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
       // A column that the instructor has added overrides the course system's.
       submitted: filled(columnsOf('submitted'))
         .toSorted((a, b) => Number(isInstructorTimeColumn(b)) - Number(isInstructorTimeColumn(a)))
-        .slice(0, 1)
-        .map(({ text }) => text),
+        .slice(0, 1),
       isDraft: DRAFT.test(cell('status')),
       isListedAsAbsent: NO_SUBMISSION.test(cell('status')),
     };

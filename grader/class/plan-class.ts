@@ -2,14 +2,15 @@ import { UsageError } from '../support/usage-error.ts';
 import { assignSubmissions, type Warning } from './assign.ts';
 import { compareTimes, tryParseTime } from './dates.ts';
 import { applyDeadline, type Deadline } from './deadline.ts';
-import { mayContainWork, type Download, type Entrant, type RefusedEntry } from './download.ts';
+import { mayContainWork, type Attempt, type Download, type Entrant, type RefusedEntry } from './download.ts';
 import { extendsName } from './file-name-key.ts';
 import { fingerprintEntrant } from './fingerprint.ts';
 import { groupBy } from './group-by.ts';
-import { holds } from './holds.ts';
+import { holds, type RosterCell } from './holds.ts';
 import { indexPeople } from './people-index.ts';
 import { describePerson, identifiers, readPeople, type Person } from './people.ts';
 import { readExtensions, type PersonalDates } from './read-extensions.ts';
+import { describeDateReadings, onlyReadingOf, readingsOf, withDateReadings } from './roster-dates.ts';
 import { exportingSystem, findColumns } from './roster-table.ts';
 import type { ClassSettings, Member, Roster } from './settings.ts';
 import type { RosterMatchScorer } from './system-names.ts';
@@ -50,6 +51,7 @@ export function planClass(
     const withChoices = { ...entrant, ...(takesBest && { takesBest }), ...(chosen.length > 0 && { choices: chosen }) };
     return applyDeadline(withRefusedNamesakes(withChoices, matched.refused), deadline, {
       extensions: own.flatMap(({ extensions }) => extensions),
+      unclearExtensions: own.flatMap(({ unclearExtensions }) => unclearExtensions),
       unreadCells: own.flatMap(({ unreadCells }) => unreadCells),
       expectsTime,
     });
@@ -103,10 +105,14 @@ function withRefusedNamesakes(entrant: Entrant, refused: readonly RefusedEntry[]
 function matchRoster(download: Download, { table, teams }: Roster, deadline: Deadline | undefined): MatchedClass {
   if (teams && findColumns(table.header, 'group').length !== 1)
     throw new UsageError('--teams needs a roster with exactly one column called Group, Team or Pair.');
-  const { people, warnings: rowWarnings } = readPeople(table);
+  const { people: listed, warnings: rowWarnings } = readPeople(table);
+  const people = deadline ? withDateReadings(listed, deadline) : listed;
   const assignment = assignSubmissions(download, people, { system: exportingSystem(table), teams });
   const { datesOf, warnings: dateWarnings } = readExtensions(people, deadline);
-  const warnings: Warning[] = [...[...rowWarnings, ...dateWarnings].map((text) => ({ text })), ...assignment.warnings];
+  const warnings: Warning[] = [
+    ...[...rowWarnings, ...describeDateReadings(people), ...dateWarnings].map((text) => ({ text })),
+    ...assignment.warnings,
+  ];
   const bySubmission = groupBy(assignment.outcomes, ({ submission }) => [submission ?? '']);
   const authorsOf = (id: string): readonly Person[] => bySubmission.get(id)?.map(({ person }) => person) ?? [];
   const members = assignment.outcomes.map(({ person, ...outcome }): Member => ({
@@ -133,11 +139,15 @@ function matchRoster(download: Download, { table, teams }: Roster, deadline: Dea
 function withAuthors(entrant: Entrant, authors: readonly Person[], zone: string | undefined): Entrant {
   const [first] = authors;
   if (!first) return entrant;
-  const time = latestTime(
+  const cell = latestTime(
     authors.flatMap(({ submitted }) => submitted),
     zone,
   );
-  const attempts = entrant.attempts.map((attempt) => ({ ...attempt, time: chooseTime(attempt.time, time, zone) }));
+  const inRoster = cell ? (onlyReadingOf(cell) ?? cell.text) : null;
+  const attempts = entrant.attempts.map((attempt): Attempt => {
+    const time = chooseTime(attempt.time, inRoster, zone);
+    return { ...attempt, time, ...(cell?.readings && time === cell.text && { unclearTime: cell }) };
+  });
   const isTimeFromRoster = attempts.some((attempt, i) => attempt.time !== entrant.attempts[i]?.time);
   return {
     ...entrant,
@@ -155,11 +165,13 @@ function chooseTime(inDownload: string | null, inRoster: string | null, zone: st
 }
 
 /** Returns the latest of some times, or one that can't be read, since that may be the latest. */
-function latestTime(texts: readonly string[], zone: string | undefined): string | null {
-  if (texts.length < 2) return texts[0] ?? null;
-  return (
-    texts.find((text) => !tryParseTime(text, zone)) ?? texts.reduce((a, b) => (compareTimes(b, a, zone) > 0 ? b : a))
-  );
+function latestTime(cells: readonly RosterCell[], zone: string | undefined): RosterCell | undefined {
+  if (cells.length < 2) return cells[0];
+  const unreadable = cells.find((cell) => !tryParseTime(readingsOf(cell)[0] ?? '', zone));
+  if (unreadable) return unreadable;
+  const compare = (a = '', b = ''): number => compareTimes(a, b, zone);
+  // The true time lies between this cell's first and last readings, whatever the other cells mean.
+  return cells.reduce((a, b) => (compare(readingsOf(b).at(-1), readingsOf(a).at(-1)) > 0 ? b : a));
 }
 
 function groupOf({ groups, section }: Person): string {

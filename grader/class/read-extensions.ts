@@ -3,6 +3,7 @@ import { parseExtension, type Deadline, type TimeContext } from './deadline.ts';
 import { sortAndTruncate } from './list-names.ts';
 import type { RosterCell } from './holds.ts';
 import { describePerson, type Person } from './people.ts';
+import { onlyReadingOf, readingsOf } from './roster-dates.ts';
 import { looksLikeExtension } from './unread-dates.ts';
 
 /** A person's own due times, and the cells that may be one but were not understood. */
@@ -21,22 +22,27 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
   if (!deadline) {
     const hasExtensions = people.some(({ extensions }) => extensions.length > 0);
     return {
-      datesOf: () => ({ extensions: [], unreadCells: [] }),
+      datesOf: () => ({ extensions: [], unclearExtensions: [], unreadCells: [] }),
       warnings: hasExtensions ? ['The roster has due dates or extensions, which have no effect without --due.'] : [],
     };
   }
   // Moodle repeats the class's due date in every row.
-  const texts = new Set(people.flatMap(({ extensions }) => extensions.map(({ text }) => text)));
+  const texts = new Set(people.flatMap(({ extensions }) => extensions.flatMap(readingsOf)));
   const dues = new Map([...texts].map((text) => [text, nullIfInvalid(() => parseExtension(text, deadline))]));
-  const isUnreadable = ({ text }: RosterCell): boolean => dues.get(text) === null;
+  const isUnclear = (cell: RosterCell): boolean => onlyReadingOf(cell) === undefined;
+  // An extension with several readings lasts at least until the first.
+  const dueOf = (cell: RosterCell): string | null => dues.get(readingsOf(cell)[0] ?? '') ?? null;
+  const isUnreadable = (cell: RosterCell): boolean => !isUnclear(cell) && dueOf(cell) === null;
   const datesOf = ({ extensions, unreadCells }: Person): PersonalDates => ({
-    extensions: extensions.flatMap(({ text }) => dues.get(text) ?? []),
+    extensions: extensions.flatMap((cell) => dueOf(cell) ?? []),
+    unclearExtensions: extensions.filter(isUnclear),
     unreadCells: [...extensions.filter(isUnreadable), ...unreadCells],
   });
-  const early = people.filter((one) =>
-    datesOf(one).extensions.some((due) => Date.parse(due) < Date.parse(deadline.due)),
+  const early = people.filter(({ extensions }) =>
+    extensions.some((cell) => !isUnclear(cell) && Date.parse(dueOf(cell) ?? deadline.due) < Date.parse(deadline.due)),
   );
   const unreadable = people.filter(({ extensions }) => extensions.some(isUnreadable));
+  const unclear = people.filter(({ extensions }) => extensions.some(isUnclear));
   const ignoredHeadings = new Set(
     people.flatMap(({ unreadCells }) => unreadCells.filter(looksLikeExtension).map(({ heading }) => heading)),
   );
@@ -48,6 +54,9 @@ export function readExtensions(people: readonly Person[], deadline: Deadline | u
       ),
       ...(unreadable.length > 0
         ? [`The extension of ${describeAll(unreadable)} can’t be read. Write it like 2026-12-22 18:00 or 2 days.`]
+        : []),
+      ...(unclear.length > 0
+        ? [`The extension of ${describeAll(unclear)} has an unclear year or month. Write it like 22 Dec 2026.`]
         : []),
       ...(early.length > 0
         ? [`A date before the class’s deadline is not an extension, and was ignored for ${describeAll(early)}.`]
