@@ -54,7 +54,9 @@ export async function classResults(
   const gradebook = findScaledColumn(settings, tasks, workbookTasks);
   const cellOf =
     gradebook && 'total' in gradebook ? (member: Member) => readCell(gradebook, gradebook.total, member) : undefined;
-  const total = gradebook && 'total' in gradebook ? gradebook.total : assignedPoints(settings, workbookTasks);
+  const usesAttempted = !hasTaskSelection(settings, workbookTasks) && tasks.length > 0;
+  const unscaledTotal = usesAttempted ? maxPointsOf(tasks) : assignedPoints(settings, workbookTasks);
+  const total = gradebook && 'total' in gradebook ? gradebook.total : unscaledTotal;
   const rows = classRows(settings, submissions, pendingIds, cellOf, total);
   return {
     settings,

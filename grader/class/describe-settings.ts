@@ -20,7 +20,7 @@ export function describeSettings({
     ...(roster ? [describeRoster(roster, members.length)] : []),
     ...(takesBest ? ['Of versions in no known order, the best counts.'] : []),
     ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
-    ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)} (${one.reason}).`),
+    ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)}. Reason: ${one.reason}`),
   ];
 }
 
