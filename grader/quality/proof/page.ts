@@ -53,28 +53,29 @@ function newCodeSection(): readonly string[] {
     '### Finished files',
     'Models that saw only the lessons wrote two designs of `whole-raft` and one each of six core tasks. All eight passed. Into each copy they put one bug from a public report about a real implementation. The designs, edits and sources are in the `real-bugs` folders of `solutions`.',
     table(
-      ['Tasks', 'Bugs', 'Found'],
+      ['Tasks', 'Bugs per sample', 'Found in the first', 'In the second'],
       [
-        ['Core', 15, 13],
-        ['`whole-raft`', 15, 12],
+        ['Core', 15, 13, 14],
+        ['`whole-raft`', 15, 12, 13],
       ],
     ),
-    'The search had been tuned to the kind of at least one found bug: a retried read that reuses its tag. Task 10 missed that bug, and now finds it. The other missed core bug sends a proposal before saving it, which task 20 hides, because `ctx.getValue` returns the same value after a restart. The three misses of `whole-raft` are known gaps: a pre-vote clears the vote, a voter waits for its disk after comparing logs, and a candidate returns to an earlier term.',
+    'Each figure is from the sample’s first grading. The second sample uses the same designs, after the tests had been extended for the first one’s misses. The search had been tuned to the kind of at least one found bug.',
+    'Two of the 60 still pass. In `whole-raft`, a snapshot gets the term of the entry after it, which matters only if it ends exactly where a term does. In task 20, a proposal is sent before it is saved; `ctx.getValue` returns the same value after a restart, and solutions may rely on that. Two mutants also survive with extreme constants: committing an earlier term’s entries with batches of 1,000 in `whole-raft`, and accepting a rejected last chunk with chunks of 600 characters in task 9.',
   ];
 }
 
 function searchSection(): readonly string[] {
   return [
     '## The search alone',
-    'A grading of `whole-raft` spends about 50,000 events on the [search by phases](ARCHITECTURE.md#simulating). Here it ran without any script, on new seeds, against the task’s 126 mutants and 25 other model-written files. Half of them were held out while it was tuned. The steps’ searches run in order, so a bug in crashes or snapshots is found late.',
+    'A grading of `whole-raft` spends about 40,000 events on the [search by phases](ARCHITECTURE.md#simulating). Here it ran without any script, on new seeds, against 123 of the task’s mutants and 25 other model-written files. Half of the mutants were held out while it was tuned. The steps’ searches run in order, so a bug in crashes or snapshots is found late.',
     table(
       ['Bugs', 'Files', 'Found within 10,000 events', 'Within 30,000', 'Within the grading'],
       [
-        ['Tuned on', 79, 32, 39, 55],
-        ['Held out', 72, 24, 29, 43],
+        ['Tuned on', 87, 33, 51, 59],
+        ['Held out', 61, 18, 29, 37],
       ],
     ),
-    'The search therefore adds to the scripts, and can’t replace them. Ten correct designs passed 2,000 new runs each. In the core tasks, whose checkers read the state, it finds about as many bugs as random faults do, but partly other ones, so only `grade fuzz` uses it there.',
+    'The search therefore adds to the scripts, and can’t replace them. Varying the runs that reached new reported states found no more than new seeds did: 21 of 30 sampled bugs, within 15,000 events. Ten correct designs passed 2,000 new runs of several phases each, and twelve passed 2,250 of a single phase. In the core tasks, whose checkers read the state, it finds about as many bugs as random faults do, but partly other ones, so only `grade fuzz` uses it there; 22 correct designs passed 100 runs each.',
   ];
 }
 
