@@ -152,9 +152,9 @@ test('hands out chosen tasks, and withdraws the others without touching the lear
   for (const list of [['3,,4'], ['3', '--tasks', '4'], ['77']])
     expect(await instructor.grade('handout', chosen, '--tasks', ...list)).toMatchObject({ code: 2, out: '' });
   expect((await instructor.grade('handout', chosen, '--tasks', '10,whole-raft', '--public-only')).code).toBe(0);
-  expect(await glob('**/contract.ts', { cwd: join(chosen, 'tasks') })).toEqual([
-    'task-10-linearizable-kv/contract.ts',
+  expect((await glob('**/contract.ts', { cwd: join(chosen, 'tasks') })).sort()).toEqual([
     'electives/whole-raft/contract.ts',
+    'task-10-linearizable-kv/contract.ts',
   ]);
   expect(await deadLinksIn(chosen)).toEqual([]);
   expect(readFileSync(join(chosen, 'README.md'), 'utf8')).toMatch(/npx grade task-10\n[^]*task-10 and whole-raft\./);

@@ -76,7 +76,10 @@ function stored(id: string, results: readonly TaskResult[], problem: string | nu
 const submissions = [
   stored('=1+1, #1?', [result('task-01-one', 'fail', 'A'), result('task-02-two', 'fail', 'B')]),
   stored('ada', [result('task-01-one', 'pass'), result('task-02-two', 'fail', 'B')]),
-  stored('ben', [result('task-01-one', 'timeout'), result('task-03-three', 'fail', undefined, 'NOT-WRITTEN')]),
+  stored('ben', [
+    result('task-01-one', 'timeout', undefined, 'ENDLESS-LOOP'),
+    result('task-03-three', 'fail', undefined, 'NOT-WRITTEN'),
+  ]),
   stored('cem', [], 'It has no folder `tasks`. It is empty.'),
 ];
 const settings = {
@@ -98,7 +101,7 @@ const results = await classResults(settings, submissions, tasks, root);
 test('the scores table has a row for everyone and escapes formulas', async () => {
   const firstColumns = scoresTable(results)
     .split('\r\n')
-    .map((row) => row.replace(/(?:,(?:"[^"]*"|[^,"]*)){14}$/, ''));
+    .map((row) => row.replace(/(?:,(?:"[^"]*"|[^,"]*)){15}$/, ''));
   expect(firstColumns).toEqual([
     '"submission","points of 40","task-01 of 20","task-02 of 20","remark"',
     '"\'=1+1, #1?",0,0,0,""',
