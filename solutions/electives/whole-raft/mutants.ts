@@ -239,8 +239,7 @@ export const mutants = [
   },
   {
     about: "commits beyond the message's entries",
-    // Step 2 forbids this, but in this design only a run of step 3 exposes it.
-    step: 3,
+    step: 2,
     edits: [
       { find: 'ENTRIES_PER_MESSAGE = 10', replace: 'ENTRIES_PER_MESSAGE = 3' },
       {

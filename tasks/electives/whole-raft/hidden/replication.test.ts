@@ -1,6 +1,6 @@
 import { connect, heal, hold, note, raftRules, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
-import { ELECTION_MS } from './driver.ts';
+import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
@@ -79,26 +79,44 @@ const halfOfTheServers = scripted(
   },
 );
 
+/** Cuts off a leader whose last entries nobody has, and which doesn't know that the others have the earlier ones. */
+function* replacePartlyReplicated(d: Driver): Steps<readonly [old: NodeId, second: NodeId]> {
+  const old = yield* d.requireStableLeader();
+  yield* d.requireWrites('C1');
+  yield { do: 'isolate', node: old, way: 'in' };
+  yield* d.submit(old, 20);
+  yield wait(60);
+  d.assume(
+    'the leader reached a follower',
+    d.except(old).some((server) => d.hasHeard(server, old, d.run.now() - 60)),
+  );
+  yield connect(d.except(old));
+  yield* d.submit(old, 3);
+  const second = yield* d.requireStableLeader(d.except(old));
+  yield* d.submit(second);
+  d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
+  return [old, second];
+}
+
 const partlyReplicated = scripted(
   'a leader returns with entries that the others have committed, followed by entries that they never got',
   withoutRetries,
   function* (d) {
-    const old = yield* d.requireStableLeader();
-    yield* d.requireWrites('C1');
-    yield { do: 'isolate', node: old, way: 'in' };
-    yield* d.submit(old, 20);
-    yield wait(60);
-    d.assume(
-      'the leader reached a follower',
-      d.except(old).some((server) => d.hasHeard(server, old, d.run.now() - 60)),
-    );
-    yield connect(d.except(old));
-    yield* d.submit(old, 3);
-    const second = yield* d.requireStableLeader(d.except(old));
-    yield* d.submit(second);
-    d.assume('the second leader applied an entry', yield* d.waitForApply(second, 500));
+    yield* replacePartlyReplicated(d);
     yield heal;
     yield* d.requireCaughtUp();
+  },
+);
+
+/** The third leader starts beyond the conflict, so it may back up too far, and send only entries that match. */
+const partlyReplicatedTwoTermsAgo = scripted(
+  'a leader returns two terms later, with committed entries followed by entries that nobody else got',
+  withoutRetries,
+  function* (d) {
+    const [old, second] = yield* replacePartlyReplicated(d);
+    yield* d.requireCaughtUp(d.except(old));
+    yield connect(d.except(second));
+    yield* d.requireCaughtUp(d.except(second));
   },
 );
 
@@ -124,8 +142,8 @@ const longerLog = scripted(
   },
 );
 
-test('repairs the logs of servers that were cut off', () =>
-  runAll(
+test('repairs the logs of servers that were cut off', async () => {
+  await runAll(
     2,
     missedEntries(4),
     missedEntries(50),
@@ -134,7 +152,9 @@ test('repairs the logs of servers that were cut off', () =>
     partlyReplicated,
     halfOfTheServers,
     longerLog,
-  ));
+  );
+  await runAll(1, partlyReplicatedTwoTermsAgo);
+});
 
 const shortLog = scripted(
   'a server that lacks committed entries runs for leader',
