@@ -26,7 +26,7 @@ export function classRows(
   cellOf: ((member: Member) => GradebookCell) | undefined,
   total: number,
 ): readonly ClassRow[] {
-  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total'>): ClassRow => ({
+  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total' | 'cell' | 'manual'>): ClassRow => ({
     label,
     member: facts.member,
     isPending: facts.submission === 'pending',

@@ -16,7 +16,7 @@ function doubtAbout({ task, remark, problem, tests }: TaskResult, node: number):
   const errors = [problem?.message ?? [], ...tests.map(({ failure }) => failure?.summary ?? [])].flat();
   const isOldest = node <= OLDEST_NODE;
   if (remark?.includes('Node.js')) {
-    // A later version has most of these features, so there the code must have missed one.
+    // A newer Node.js has most of these features, so it is suspected only if an error shows that one is missing.
     if (isOldest || errors.some((error) => /is not (?:a function|defined)|Invalid regular expression/.test(error)))
       return holds.olderNode(shortId(task), node, remark);
   } else if (remark !== undefined) return holds.missingInSandbox(shortId(task), remark);

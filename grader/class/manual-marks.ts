@@ -1,9 +1,15 @@
 import { plural } from '../support/plural.ts';
+import { fileNameKey } from './file-name-key.ts';
 import type { ManualMark, Member } from './settings.ts';
 
-/** The most stable come first. */
+/** Lists a member's identifiers, starting with the one that is least likely to change. */
 export function identifiersOf({ id, login, email, name }: Member): readonly string[] {
   return [id, login, email, name].filter((identifier) => identifier !== '');
+}
+
+/** Returns the members who have this id, login, email or name. */
+export function findMembersNamed(members: readonly Member[], name: string): readonly Member[] {
+  return members.filter((member) => identifiersOf(member).map(fileNameKey).includes(fileNameKey(name)));
 }
 
 export function isOwnedBy({ owner }: ManualMark, member: Member | undefined, submission: string | null): boolean {

@@ -6,12 +6,12 @@ import type { ClassSettings } from './settings.ts';
 /** What distinguishes one assignment of a class from another. */
 export type Assignment = Pick<ClassSettings, 'tasks' | 'deadline' | 'roster'>;
 
-/** A smaller change corrects the hour, the zone or the day. */
-const NEW_DEADLINE_MS = 2 * 24 * 60 * 60 * 1000;
+/** A deadline that moves by less than this counts as the same deadline, corrected. */
+const DEADLINE_SHIFT_MS_MIN = 2 * 24 * 60 * 60 * 1000;
 
 /**
  * Lists what shows that `next` is another assignment, and not a correction of `earlier`: it has none of the earlier
- * tasks, or it changes two of the tasks, the deadline and the gradebook's column. Empty for a correction.
+ * tasks, or it changes two of these: task list, deadline, gradebook column. Empty for a correction.
  */
 export function signsOfOtherAssignment(earlier: Assignment, next: Assignment): readonly string[] {
   const differences = compareAssignments(earlier, next);
@@ -19,7 +19,7 @@ export function signsOfOtherAssignment(earlier: Assignment, next: Assignment): r
   return !sharesTask || differences.length > 1 ? differences : [];
 }
 
-/** Describes each difference. A setting that one of the two lacks is none. */
+/** Describes each difference. A setting is compared only if both assignments have it. */
 export function compareAssignments(earlier: Assignment, next: Assignment): readonly string[] {
   const describe = (name: string, read: (assignment: Assignment) => string | undefined): readonly string[] => {
     const [before, after] = [read(earlier), read(next)];
@@ -28,18 +28,18 @@ export function compareAssignments(earlier: Assignment, next: Assignment): reado
   const movedMs = Math.abs(Date.parse(next.deadline?.due ?? '') - Date.parse(earlier.deadline?.due ?? ''));
   return [
     ...describe('grades', ({ tasks }) => tasks.map(shortId).sort().join(', ')),
-    ...(movedMs >= NEW_DEADLINE_MS ? describe('is due on', ({ deadline }) => deadline?.due.split('T')[0]) : []),
+    ...(movedMs >= DEADLINE_SHIFT_MS_MIN ? describe('is due on', ({ deadline }) => deadline?.due.split('T')[0]) : []),
     ...describe('fills the column', columnOf),
   ];
 }
 
-/** Moodle's column has the same heading in every assignment. */
+/** Returns the heading of Canvas's column. Moodle's is the same in every assignment. */
 function columnOf({ roster }: Assignment): string | undefined {
   const found = roster && findMarkColumn(roster);
   return found && 'column' in found && found.system === 'canvas' ? `"${found.table.header[found.column]}"` : undefined;
 }
 
-/** Given the tasks that each submission attempts, returns those that at least half as many attempt as the commonest. */
+/** Infers the assigned tasks: those with at least half as many submissions as the most attempted task. */
 export function commonTasks(attempted: readonly (readonly string[])[]): readonly string[] {
   const groups = [...groupBy(attempted.flat(), (id) => [id])];
   const countMax = Math.max(...groups.map(([, same]) => same.length));
@@ -47,7 +47,7 @@ export function commonTasks(attempted: readonly (readonly string[])[]): readonly
 }
 
 /** Whether some setting would give wrong marks if it were applied to another assignment. */
-export function hasSpecificSettings({ roster, deadline, choices, manualMarks }: ClassSettings): boolean {
+export function hasAssignmentOnlySettings({ roster, deadline, choices, manualMarks }: ClassSettings): boolean {
   return [roster?.column, deadline?.extensions, deadline?.penalties, choices, manualMarks].some(
     (setting) => setting?.length,
   );

@@ -272,6 +272,11 @@ class FrozenSet<T> extends Set<T> {
 Object.defineProperty(FrozenMap, 'name', { value: 'Map' });
 Object.defineProperty(FrozenSet, 'name', { value: 'Set' });
 
+/** Whether the value is any object, including an array, Map or Set. */
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null;
+}
+
 /** Whether the value is an object other than an array, Map or Set. */
 export function isRecord(value: unknown): value is Record<string, unknown> {
   return (

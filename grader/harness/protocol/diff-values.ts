@@ -1,4 +1,4 @@
-import { isEqual } from '../kernel/plain.ts';
+import { isEqual, isObject } from '../kernel/plain.ts';
 import { keyText, valueText } from './value-text.ts';
 
 /** Stands for a member that doesn't exist, as opposed to one that is undefined. */
@@ -21,24 +21,23 @@ export interface Difference {
   readonly after: unknown;
 }
 
-/** Lists where two values of plain data differ. Two records or collections of one kind are split into their members if `splits` says so. */
+/** Lists where two values of plain data differ. Two records or collections of one kind are split into their members if `shouldDescend` says so. */
 export function diffValues(
   before: unknown,
   after: unknown,
-  splits: (before: object, after: object) => boolean,
+  shouldDescend: (before: object, after: object) => boolean,
   path: readonly Member[] = [],
 ): readonly Difference[] {
   if (isEqual(before, after)) return [];
-  if (!isObject(before) || !isObject(after) || kindOf(before) !== kindOf(after) || !splits(before, after))
+  if (!isObject(before) || !isObject(after) || kindOf(before) !== kindOf(after) || !shouldDescend(before, after))
     return [{ path, before, after }];
   const [old, current] = [membersOf(before), membersOf(after)];
   return [...new Map([...current, ...old])].flatMap(([accessor, [key]]) => {
     const [from, to] = [old, current].map((members) => (members.get(accessor) ?? [key, absent])[1]);
-    return diffValues(from, to, splits, [...path, { parent: after, key, accessor }]);
+    return diffValues(from, to, shouldDescend, [...path, { parent: after, key, accessor }]);
   });
 }
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 const kindOf = (value: object): string => Object.prototype.toString.call(value);
 
 type Entry = readonly [key: unknown, value: unknown];

@@ -4,7 +4,7 @@ import type { Entrant } from '../../../class/download.ts';
 import {
   commonTasks,
   compareAssignments,
-  hasSpecificSettings,
+  hasAssignmentOnlySettings,
   signsOfOtherAssignment,
 } from '../../../class/other-assignment.ts';
 import { createSearchScope, readSubmission } from '../../../class/read-submission.ts';
@@ -31,11 +31,11 @@ export async function requireSameAssignment(
   const earlier = await readSettings(folder);
   if (!earlier) return;
   const { tasks } = await session.loadTasks();
-  const dependsOnDownload = !hasTaskSelection(next, tasks) && hasSpecificSettings(earlier);
+  const dependsOnDownload = !hasTaskSelection(next, tasks) && hasAssignmentOnlySettings(earlier);
   if (!dependsOnDownload && compareAssignments(earlier, next).length === 0) return;
   const graded: (readonly string[])[] = [];
   for (const id of earlier.submissions) graded.push(attemptedIn(await readStored(folder, id)));
-  // A run with the wrong tasks has graded nothing.
+  // If the earlier run graded nothing, such as after a mistyped --tasks, it has no marks to protect.
   if (graded.flat().length === 0) return;
   const signs = signsOfOtherAssignment(
     hasTaskSelection(earlier, tasks) ? earlier : { ...earlier, tasks: commonTasks(graded) },

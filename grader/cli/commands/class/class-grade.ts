@@ -8,7 +8,8 @@ import { fileNameKey } from '../../../class/file-name-key.ts';
 import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { gradeClass } from '../../../class/grade-class.ts';
 import { currentGrader, describeGrader } from '../../../class/grader-version.ts';
-import { hasSpecificSettings } from '../../../class/other-assignment.ts';
+import { findMembersNamed } from '../../../class/manual-marks.ts';
+import { hasAssignmentOnlySettings } from '../../../class/other-assignment.ts';
 import { findOthersAffected, hasOtherResults, withEarlierFingerprints } from '../../../class/partial-regrade.ts';
 import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
@@ -225,7 +226,7 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   const requireSameAs = (results: string): Promise<void> =>
     requireSameAssignment(session, results, settings, () => readAttemptedTasks(session, entrants, chosen));
   if (!(isAppeal && only)) await requireSameAs(args.out);
-  if (args.settings !== undefined && copied && hasSpecificSettings(copied)) await requireSameAs(args.settings);
+  if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
   return {
     out,
     settings:
@@ -283,7 +284,7 @@ function findSubmissions(
   const byFile = [...download.entrants, ...entrants].filter(({ name, senders, attempts }) =>
     matches(name, ...[...senders, ...attempts].map((one) => one.name)),
   );
-  const byAuthor = members.filter(({ name, id, login, email }) => matches(name, id, login, email));
+  const byAuthor = findMembersNamed(members, argument);
   return [...new Set([...byFile.map(({ id }) => id), ...byAuthor.flatMap(({ submission }) => submission ?? [])])];
 }
 

@@ -1,6 +1,5 @@
-import { fileNameKey } from '../../../class/file-name-key.ts';
 import { findMarkColumn, parseNumber } from '../../../class/gradebook-column.ts';
-import { identifiersOf, isOwnedBy } from '../../../class/manual-marks.ts';
+import { findMembersNamed, identifiersOf, isOwnedBy } from '../../../class/manual-marks.ts';
 import { roundPoints } from '../../../class/marks.ts';
 import type { ClassSettings, ManualMark, Member } from '../../../class/settings.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -50,9 +49,7 @@ export function resolveManualMarks(
 
 /** A person's name selects only that person, and a submission's name all its authors. */
 function findStudents(argument: string, context: MarkContext): readonly Student[] {
-  const named = (context.members ?? []).filter((member) =>
-    identifiersOf(member).map(fileNameKey).includes(fileNameKey(argument)),
-  );
+  const named = findMembersNamed(context.members ?? [], argument);
   if (named.length === 1) return named;
   if (named.length === 0 && context.selected.length <= 1) return authorsOf(context);
   throw new UsageError(

@@ -20,9 +20,9 @@ const MESSAGES_MAX = 6;
 /** A candidate competes with the leader or with another candidate. The shared server votes, and then hears the other side. */
 export function* sharedVoter(phase: Phase): Steps {
   const { cluster, random, target } = phase;
-  if (target.submit) yield* phase.awaitAgreement();
+  if (target.submit) yield* phase.awaitSettledLeader();
   const overlap = yield* splitAtTimeout(phase);
-  const favoured = overlap && (yield* deliverUntilPromise(phase, overlap));
+  const favoured = overlap && (yield* deliverUntilVote(phase, overlap));
   if (!overlap || !favoured) return;
   const { shared } = overlap;
   const waiting = cluster.delayed.splice(0).filter(({ from }) => !favoured.includes(from));
@@ -66,7 +66,7 @@ function* splitAtTimeout(phase: Phase): Steps<Overlap | undefined> {
 }
 
 /** Delivers candidates' messages until one makes the shared server raise its term or begin a write. Returns the sender's side. */
-function* deliverUntilPromise(phase: Phase, { shared, sides }: Overlap): Steps<readonly NodeId[] | undefined> {
+function* deliverUntilVote(phase: Phase, { shared, sides }: Overlap): Steps<readonly NodeId[] | undefined> {
   const { cluster } = phase;
   for (let left = MESSAGES_MAX; left > 0; left--) {
     yield { do: 'wait', ms: 2 * HOP_MS };
@@ -95,8 +95,8 @@ export function* sharedDisk(phase: Phase): Steps {
 /** A follower begins an election that nobody learns of, because the others return to their leader. Then all must work together. */
 export function* lostElection(phase: Phase): Steps {
   const { cluster, target } = phase;
-  yield* phase.awaitAgreement();
-  yield* cluster.switchTo(cluster.servers.filter((server) => !cluster.reportOf(server).isLeader));
+  yield* phase.awaitSettledLeader();
+  yield* cluster.switchTo(cluster.nonLeaders);
   const candidate = yield* phase.runUntil(['term', 1]);
   yield* cluster.switchTo(cluster.servers.filter((server) => server !== candidate));
   yield* phase.runUntil(target.submit ? ['commit', 1] : ['step', 12]);

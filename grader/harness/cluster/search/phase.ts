@@ -133,7 +133,7 @@ export class Phase {
   /** Pauses the leaders until `count` other servers have timed out, and returns those. All servers then run. */
   *awaitCandidates(count: number): Steps<readonly NodeId[]> {
     const { cluster } = this;
-    const followers = cluster.servers.filter((server) => !cluster.reportOf(server).isLeader);
+    const followers = cluster.nonLeaders;
     // Drop the last phase's messages in flight, or `awaitTimeouts` would take their senders for candidates.
     yield* cluster.switchTo([]);
     yield { do: 'wait', ms: HOP_MS + 1 };
@@ -165,7 +165,7 @@ export class Phase {
   }
 
   /** Lets the group run undisturbed until it has a leader, and then until the leader has probably replicated its log. */
-  *awaitAgreement(): Steps {
+  *awaitSettledLeader(): Steps {
     const { cluster } = this;
     cluster.route = () => 'delivered';
     yield* this.#waitUntil(() => cluster.hasLeader());

@@ -40,6 +40,10 @@ export class SteeredCluster {
     return this.servers.filter((server) => !this.#group.includes(server));
   }
 
+  get nonLeaders(): readonly NodeId[] {
+    return this.servers.filter((server) => !this.reportOf(server).isLeader);
+  }
+
   reportOf(server: NodeId): ServerReport {
     const state = this.#run.state(server);
     return state ? this.#target.reportOf(state) : { term: 0, isLeader: false, lastApplied: 0 };

@@ -1,4 +1,4 @@
-import { isEqual, isRecord } from '../../kernel/plain.ts';
+import { isEqual, isRecord, isObject } from '../../kernel/plain.ts';
 import type { EmittedEffect, TraceEvent } from '../../trace/events.ts';
 import { short } from '../../kernel/short.ts';
 import {
@@ -269,10 +269,6 @@ function differingKeys(
   should: Readonly<Record<string, unknown>>,
 ): readonly string[] {
   return Object.keys({ ...got, ...should }).filter((one) => !isEqual(got[one], should[one]));
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }
 
 function describeResult({ result }: StepRecord): string {

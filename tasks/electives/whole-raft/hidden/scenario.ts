@@ -56,6 +56,7 @@ export function scripted(name: string, options: Partial<Scenario>, script: (driv
     text: name,
     isReached(events: readonly TraceEvent[]): boolean {
       const [missed] = missedByTrace.get(events) ?? [name];
+      // `dev check` reads the text afterwards, so that it reports the assumption that failed.
       situation.text = missed ?? name;
       return missed === undefined;
     },
