@@ -51,6 +51,7 @@ export class Phase {
   readonly rates: Rates;
   readonly random: Random;
   readonly #milestones: MilestoneReader;
+  #occupiedAtMs = -Infinity;
 
   constructor({ cluster, target, milestones, rates }: SearchContext, random: Random) {
     this.cluster = cluster;
@@ -101,9 +102,17 @@ export class Phase {
       if (last) return last.node;
       if (notable?.kind === 'term' && random.chance(rates.restart / 3)) yield* this.restartSoon(notable.node);
       const isIdle = kind !== 'step' && milestones.every((one) => one.kind === 'step');
-      if (isIdle) for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, 1);
+      if (isIdle) yield* this.#occupyLeaders();
     }
     return undefined;
+  }
+
+  /** A server that polls for each waiting request looks idle ever more often, so these requests are spaced in time. */
+  *#occupyLeaders(): Steps {
+    const { cluster } = this;
+    if (cluster.isPolling && cluster.now < this.#occupiedAtMs + HEARTBEAT_MS) return;
+    this.#occupiedAtMs = cluster.now;
+    for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, 1);
   }
 
   /** Runs until a milestone `isWanted`, but only for a few steps. Returns all that occurred. */

@@ -1,7 +1,8 @@
 import { shuffled, type Random } from '../../kernel/random.ts';
-import { isClient, type NodeId } from '../../node/node.ts';
+import { isClient, type Milliseconds, type NodeId } from '../../node/node.ts';
 import type { EmittedEffect } from '../../trace/events.ts';
 import type { Envelope } from '../fleet-environment.ts';
+import { isSleep } from '../hosted-node.ts';
 import type { ObservedRun, Reaction } from '../reactions.ts';
 import { MessageArchive } from './message-archive.ts';
 import type { SearchTarget, ServerReport } from './search-target.ts';
@@ -42,6 +43,16 @@ export class SteeredCluster {
 
   get nonLeaders(): readonly NodeId[] {
     return this.servers.filter((server) => !this.reportOf(server).isLeader);
+  }
+
+  get now(): Milliseconds {
+    return this.#run.now();
+  }
+
+  /** Whether the latest step only woke from a sleep, and changed nothing. */
+  get isPolling(): boolean {
+    const step = this.#run.events.findLast((event) => event.kind === 'step');
+    return step?.event.kind === 'timer' && isSleep(step.event.name) && step.changed.length === 0;
   }
 
   reportOf(server: NodeId): ServerReport {
