@@ -18,11 +18,15 @@ const GRADER_FILES: FilePatterns = {
 
 /**
  * Fingerprints each task's inputs and the grader. Only relative paths and contents are hashed, so all machines with the
- * same major version of Node.js agree.
+ * same major version of Node.js agree. With `node`, returns the fingerprints of a machine with that major version.
  */
-export async function fingerprintSuites(root: string, tasks: readonly Task[]): Promise<ReadonlyMap<string, string>> {
+export async function fingerprintSuites(
+  root: string,
+  tasks: readonly Task[],
+  node?: number,
+): Promise<ReadonlyMap<string, string>> {
   const grader = takeSnapshot(root, { files: await findFiles(root, GRADER_FILES) });
-  const shared = snapshotSharedInputs(root);
+  const shared = snapshotSharedInputs(root, node === undefined ? process.version : `v${node}`);
   return new Map(tasks.map((task) => [task.id, hashOf([grader.key, shared.key, snapshotTaskInputs(root, task).key])]));
 }
 

@@ -66,5 +66,7 @@ test('the grace period is described, repeated for appeals, and compared between 
   expect(describeSettings(settings).join()).toContain('Grace period: 15 minutes');
   expect(appealOptions(settings, [])).toContain('--grace 15m');
   const shards = [deadline, plain].map((one) => ({ name: 'part', out: '', settings: { ...settings, deadline: one } }));
-  expect(await mergeShards(shards, new Map())).toEqual({ problems: [expect.stringContaining('--grace')] });
+  expect(await mergeShards(shards, () => Promise.resolve(new Map()))).toEqual({
+    problems: [expect.stringContaining('--grace')],
+  });
 });

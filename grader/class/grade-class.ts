@@ -7,11 +7,11 @@ import { withDiagrams } from '../report/diagram/with-diagrams.ts';
 import type { RunResult, Task, TaskResult, TestResult } from '../results/model.ts';
 import type { RunListener } from '../runner/parent/round.ts';
 import { fingerprintResult } from './fingerprint.ts';
-import { currentGrader } from './grader-version.ts';
-import { readStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
+import { currentGrader, type GraderVersion } from './grader-version.ts';
+import { readAllStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from './stored.ts';
 import { createSearchScope, readSubmission } from './read-submission.ts';
 import type { SearchScope } from './find-copies.ts';
-import { settleSubmission } from './settle-submission.ts';
+import { settleSubmission, type Outcomes } from './settle-submission.ts';
 import type { Entrant } from './download.ts';
 import { Stopwatch } from './stopwatch.ts';
 
@@ -34,6 +34,10 @@ export interface ClassRequest {
   readonly suiteFingerprints: ReadonlyMap<string, string>;
   readonly options: SuiteOptions;
   readonly mistakes: readonly LoadedMistake[];
+  /** Returns the results that a submission may reuse. Defaults to its own in `out`. */
+  readonly readEarlier?: (id: string) => Promise<readonly StoredSubmission[]>;
+  /** Returns another grader's suite fingerprints. A result that has them is kept, unless some of the code is new. */
+  readonly keptFingerprints?: ((earlier: StoredSubmission) => Promise<ReadonlyMap<string, string>>) | undefined;
   /** How many batches are graded at once. Defaults to the number of cores. */
   readonly concurrency?: number;
 }
@@ -102,7 +106,7 @@ export async function gradeClass(
       const stored = pending.has(submission) && submission.settle();
       if (!stored) continue;
       pending.delete(submission);
-      await writeStored(root, out, { gradedBy: currentGrader, ...stored });
+      await writeStored(root, out, stored);
       onDone(stored.id);
     }
   };
@@ -170,38 +174,61 @@ export async function gradeClass(
   return [...graderErrors].map(([id, why]) => ({ id, why }));
 }
 
-/** Reads a submission, and the results that an earlier run has stored for it. */
+/** Returns the ids of the submissions whose code `gradeClass` would run. Writes nothing. */
+export async function findUngraded(request: ClassRequest): Promise<readonly string[]> {
+  const state: GradingState = { jobs: new Map(), results: new Map() };
+  const scope = await createSearchScope(request.root, request.tasks, request.chosen, request.rootNames);
+  const submissions: PendingSubmission[] = [];
+  for (const entrant of request.entrants) submissions.push(await openSubmission(request, scope, entrant, state));
+  return submissions.flatMap(({ id, settle }) => (settle() ? [] : id));
+}
+
+/** Reads a submission, and the results that earlier runs have stored for it. */
 async function openSubmission(
-  { out, chosen, suiteFingerprints, options }: ClassRequest,
+  { out, chosen, suiteFingerprints, options, readEarlier, keptFingerprints }: ClassRequest,
   scope: SearchScope,
   entrant: Entrant,
   { jobs, results }: GradingState,
 ): Promise<PendingSubmission> {
+  const { id } = entrant;
   const submission = await readSubmission(entrant, scope, chosen);
-  const { tasks: earlier = [], compared = [] } = (await readStored(out, entrant.id)) ?? {};
-  for (const { print, result } of earlier) results.set(print, result);
-  const fingerprintsOf = (task: Task): Pick<StoredTask, 'suites' | 'print'> => {
-    const suites = suiteFingerprints.get(task.id) ?? '';
-    return { suites, print: fingerprintResult(task, suites, options) };
+  const earlier = await (readEarlier?.(id) ?? readAllStored(out, [id]));
+  for (const { print, result } of earlier.flatMap(({ tasks }) => tasks)) results.set(print, result);
+  const compared = earlier.flatMap((stored) => stored.compared ?? []);
+
+  const settleWith = (
+    fingerprints: ReadonlyMap<string, string>,
+    gradedBy: GraderVersion | undefined,
+    onMissing?: (task: Task, print: string) => void,
+  ): StoredSubmission | null => {
+    const fingerprintsOf = (task: Task): Pick<StoredTask, 'suites' | 'print'> => {
+      const suites = fingerprints.get(task.id) ?? '';
+      return { suites, print: fingerprintResult(task, suites, options) };
+    };
+    const resultOf: Outcomes['resultOf'] = (task) => {
+      const { suites, print } = fingerprintsOf(task);
+      const result = results.get(print);
+      if (!result) onMissing?.(task, print);
+      return result && { suites, print, result };
+    };
+    const pointsOf: Outcomes['pointsOf'] = (task) => {
+      const { print } = fingerprintsOf(task);
+      const points = compared.find((other) => other.print === print)?.points ?? resultOf(task)?.result.points;
+      return points === undefined ? undefined : { print, points };
+    };
+    const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf });
+    return settled && { ...(gradedBy && { gradedBy }), ...settled };
   };
-  const resultOf = (task: Task): Pick<StoredTask, 'suites' | 'print' | 'result'> | undefined => {
-    const { suites, print } = fingerprintsOf(task);
-    const result = results.get(print);
-    if (result) return { suites, print, result };
+  for (const stored of earlier) {
+    const kept = keptFingerprints && settleWith(await keptFingerprints(stored), stored.gradedBy);
+    if (kept) return { id, settle: () => kept };
+  }
+  const addJob = (task: Task, print: string): void => {
     const job = jobs.get(print) ?? { task, print, owners: new Set() };
     jobs.set(print, job);
     job.owners.add(pending);
-    return undefined;
   };
-  const pointsOf = (task: Task): { readonly print: string; readonly points: number } | undefined => {
-    const { print } = fingerprintsOf(task);
-    const points = compared.find((other) => other.print === print)?.points ?? resultOf(task)?.result.points;
-    return points === undefined ? undefined : { print, points };
-  };
-  const pending = {
-    id: entrant.id,
-    settle: () => settleSubmission(entrant, submission, chosen, { pointsOf, resultOf }),
-  };
+  const pending = { id, settle: () => settleWith(suiteFingerprints, currentGrader, addJob) };
   return pending;
 }
 

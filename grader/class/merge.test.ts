@@ -32,12 +32,12 @@ const parts = await Promise.all([1, 2, 3].map((index) => gradeShard(index, 3)));
 const [one, two, three] = parts as [ShardFolder, ShardFolder, ShardFolder];
 
 async function problemOf(shards: readonly ShardFolder[], fingerprints = suites): Promise<string> {
-  const merged = await mergeShards(shards, fingerprints);
+  const merged = await mergeShards(shards, () => Promise.resolve(fingerprints));
   return 'problems' in merged ? merged.problems.join('\n') : 'none';
 }
 
 test('merges shards in any order', async () => {
-  const merged = await mergeShards([three, one, two], suites);
+  const merged = await mergeShards([three, one, two], () => Promise.resolve(suites));
   if ('problems' in merged) throw new Error(merged.problems.join());
   expect(merged.settings).toEqual(whole);
   expect(merged.submissions.map(({ id }) => id).sort()).toEqual(whole.submissions);

@@ -1,4 +1,5 @@
 import { plural } from '../support/plural.ts';
+import type { FingerprintsFor } from './earlier-results.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from './shard.ts';
 import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
@@ -24,7 +25,7 @@ const LISTED_IDS_MAX = 5;
  */
 export async function mergeShards(
   shardFolders: readonly ShardFolder[],
-  suiteFingerprints: ReadonlyMap<string, string>,
+  fingerprintsFor: FingerprintsFor,
 ): Promise<Merged | { readonly problems: readonly string[] }> {
   const [first] = shardFolders;
   if (!first) return { problems: ['There is nothing to merge.'] };
@@ -44,13 +45,17 @@ export async function mergeShards(
       problems.push(
         `${shardFolder.name} is not finished: ${formatIds(pendingIds)} ${pendingIds.length === 1 ? 'has' : 'have'} no result. Run its command again; it resumes where it stopped.`,
       );
+    // The parts must agree on the version of Node.js. This machine's doesn't matter, since it runs no code.
+    const suiteFingerprints = await fingerprintsFor(submissions.find(({ tasks }) => tasks.length > 0));
     const outdated = found.filter((one) => !isTestedBy(suiteFingerprints, one));
     if (outdated.length > 0)
       problems.push(
-        `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}), or on another major version of Node.js than this machine's ${process.version}. Grade and merge all parts with the same versions of both.`,
+        `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}), or on another major version of Node.js than the other results. Grade all parts with the same versions of both, and merge them with that workbook.`,
       );
   }
-  return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };
+  return problems.length > 0
+    ? { problems }
+    : { settings: { ...first.settings, shard: null, copiedOverrides: undefined }, submissions };
 }
 
 /** Reports the first differing setting that makes the marks of two shards incomparable. */

@@ -1,6 +1,7 @@
 import { shortId } from '../workbook/task-id.ts';
 import type { Warning } from './assign.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
+import { describeGrader } from './grader-version.ts';
 import { groupBy } from './group-by.ts';
 import type { Hold } from './holds.ts';
 import { isOwnedBy } from './manual-marks.ts';
@@ -51,6 +52,7 @@ export function collectWarnings(
     submission && decision.kind !== 'held' && !('manual' in decision) ? submission : [],
   );
   return [
+    ...checkGraders([...new Set(rows.flatMap(({ submission }) => submission ?? []))]),
     ...warnings,
     ...checkManualMarks(manualMarks, members, submissions, rows),
     ...[...new Set(decided)].flatMap((submission) => {
@@ -63,6 +65,21 @@ export function collectWarnings(
         ...(problem === null && isUnpenalized ? [MARKED_LATE] : []),
       ].map((text) => ({ submission: id, text }));
     }),
+  ];
+}
+
+/** Warns if the results don't all come from the same tests, grader and Node.js. */
+function checkGraders(submissions: readonly StoredSubmission[]): readonly Warning[] {
+  const graders = groupBy(submissions, ({ tasks, gradedBy }) => (tasks.length > 0 ? [describeGrader(gradedBy)] : []));
+  const results = submissions.flatMap(({ tasks }) => tasks);
+  const lastSuites = new Map(results.map(({ result, suites }) => [result.task, suites]));
+  if (graders.size <= 1 && results.every(({ result, suites }) => suites === lastSuites.get(result.task))) return [];
+  const counts = [...graders].map(([grader, same]) => `${same.length} from ${grader}`);
+  const what = graders.size > 1 ? `graders: ${counts.join(', ')}` : 'versions of the tests or the grader';
+  return [
+    {
+      text: `The class mixes results of different ${what}. To grade everybody alike, run the whole class in the sandbox.`,
+    },
   ];
 }
 

@@ -1,3 +1,5 @@
+import type { Task } from '../results/model.ts';
+import { maxPointsOf } from '../results/total-points.ts';
 import { followRenames } from './deadline.ts';
 import type { Download } from './download.ts';
 import { findMarkColumn } from './gradebook-column.ts';
@@ -13,6 +15,20 @@ export async function hasOtherResults(out: string, only: readonly string[], earl
   if (!earlier.entrantPrints) return false;
   for (const id of earlier.submissions) if (!only.includes(id) && (await readStored(out, id))) return true;
   return false;
+}
+
+/** Returns a task whose maximum differs from that of a stored result, which would then be scaled wrongly. */
+export async function findRescaledTask(
+  out: string,
+  { submissions }: ClassSettings,
+  tasks: readonly Task[],
+): Promise<Task | undefined> {
+  for (const id of submissions)
+    for (const { result } of (await readStored(out, id))?.tasks ?? []) {
+      const task = tasks.find((one) => one.id === result.task);
+      if (task && maxPointsOf([task]) !== result.maxPoints) return task;
+    }
+  return undefined;
 }
 
 /** Returns the other submissions whose marks would depend on different settings than in the earlier run. */

@@ -71,6 +71,13 @@ export async function readStored(out: string, id: string): Promise<StoredSubmiss
   }
 }
 
+/** Leaves out the submissions that have no result. */
+export async function readAllStored(out: string, ids: readonly string[]): Promise<readonly StoredSubmission[]> {
+  const all: (StoredSubmission | null)[] = [];
+  for (const id of ids) all.push(await readStored(out, id));
+  return all.filter((stored) => stored !== null);
+}
+
 /** Reads this shard's results, skipping any whose attempts, names or deadline have since changed. */
 export async function readCurrent(
   out: string,

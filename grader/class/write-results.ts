@@ -20,8 +20,8 @@ export interface WriteRequest {
   readonly settings: ClassSettings;
   readonly tasks: readonly Task[];
   readonly mistakes: readonly Mistake[];
-  /** The current suite fingerprints by task id. Results with other fingerprints are ignored. */
-  readonly suiteFingerprints: ReadonlyMap<string, string>;
+  /** By task id. If given, results with other fingerprints are ignored. */
+  readonly suiteFingerprints?: ReadonlyMap<string, string> | undefined;
   /** Formats to write for each submission in addition to its HTML report. */
   readonly formats: readonly Format[];
 }
@@ -36,7 +36,9 @@ export async function writeResults({
   suiteFingerprints,
   formats,
 }: WriteRequest): Promise<{ readonly results: ClassResults; readonly gradebook: Gradebook | null }> {
-  const submissions = (await readCurrent(out, settings)).filter((one) => isTestedBy(suiteFingerprints, one));
+  const submissions = (await readCurrent(out, settings)).filter(
+    (one) => !suiteFingerprints || isTestedBy(suiteFingerprints, one),
+  );
   const results = await classResults(settings, submissions, tasks, root);
   const gradebook = fillGradebook(results);
   await writeFeedback(root, out, results, formats);

@@ -21,10 +21,10 @@ const PROJECT_FILES = [
 ];
 
 /** Reads the inputs that all tasks share. The major version of Node.js decides which built-ins exist. */
-export function snapshotSharedInputs(root: string): Snapshot {
+export function snapshotSharedInputs(root: string, nodeVersion: string = process.version): Snapshot {
   return takeSnapshot(root, {
     files: [...PROJECT_FILES, ...sharedEntryPoints(root)],
-    values: [process.version.split('.')[0], loadArchive(root)],
+    values: [nodeVersion.split('.')[0], loadArchive(root)],
     // Following types would make every contract an input of every task.
     follow: createImportFinder(root, { skipTypes: true }),
   });

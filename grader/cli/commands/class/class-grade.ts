@@ -4,13 +4,20 @@ import { assignedPoints } from '../../../class/class-results.ts';
 import { followRenames } from '../../../class/deadline.ts';
 import { describeSettings } from '../../../class/describe-settings.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/download.ts';
+import { createEarlierReader, createFingerprintsFor, withStoredFingerprints } from '../../../class/earlier-results.ts';
 import { fileNameKey } from '../../../class/file-name-key.ts';
 import { fingerprintSuites } from '../../../class/fingerprint.ts';
-import { gradeClass } from '../../../class/grade-class.ts';
+import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grade-class.ts';
 import { currentGrader, describeGrader } from '../../../class/grader-version.ts';
+import { sortAndTruncate } from '../../../class/list-names.ts';
 import { findMembersNamed } from '../../../class/manual-marks.ts';
 import { hasAssignmentOnlySettings } from '../../../class/other-assignment.ts';
-import { findOthersAffected, hasOtherResults, withEarlierFingerprints } from '../../../class/partial-regrade.ts';
+import {
+  findOthersAffected,
+  findRescaledTask,
+  hasOtherResults,
+  withEarlierFingerprints,
+} from '../../../class/partial-regrade.ts';
 import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/plan-class.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
 import {
@@ -44,6 +51,7 @@ import {
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
+import { listOverrides, requireOverridesKept } from './class-overrides.ts';
 import {
   resolveDeadline,
   resolveIndividualDeadline,
@@ -63,6 +71,8 @@ interface Plan {
   readonly settings: ClassSettings;
   /** The submissions to grade, after applying `--shard` and `--only`. */
   readonly entrants: readonly Entrant[];
+  /** The run repeats one submission's grading in another folder. */
+  readonly isAppeal: boolean;
 }
 
 /** `grade class`: grades a folder of submissions and writes the scores and reports. */
@@ -70,9 +80,54 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   const { root, cwd, terminal, toolkit } = session;
   const formats = parseFormats(args.format);
   const { tasks } = await session.loadTasks();
-  const { out, settings, entrants } = await makePlan(session, args, tasks);
-  const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe });
+  const { out, settings, entrants, isAppeal } = await makePlan(session, args, tasks);
+  const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }).catch((error: unknown) => {
+    if (error instanceof UsageError) return error;
+    throw error;
+  });
   if (!host) throw new Error('A class is always graded in isolation.');
+  const isRefused = host instanceof UsageError;
+
+  const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
+  const source = args.settings === undefined ? out : resolve(cwd, args.settings);
+  const [rootEntries, suiteFingerprints, mistakes, readEarlier] = await Promise.all([
+    readdir(root),
+    fingerprintSuites(root, tasks),
+    tryLoadMistakes(session),
+    // A late file moves submissions to other shards, which find their results in the merged folder.
+    createEarlierReader(settings.shard && !isAppeal ? [out, source] : [out], settings.submissions),
+  ]);
+  const onEarlierNode = createFingerprintsFor(root, tasks);
+  const request: ClassRequest = {
+    root,
+    out,
+    run: (submitted, listener) =>
+      isRefused
+        ? Promise.reject(host)
+        : run({ root, tasks: submitted, options, toolkit, host, children: 1, ...listener }),
+    entrants,
+    tasks,
+    chosen: settings.tasks,
+    // An installed package lacks these two files of a clone.
+    rootNames: [...rootEntries, 'package-lock.json', 'vitest.config.ts'],
+    suiteFingerprints,
+    options,
+    mistakes,
+    readEarlier,
+    ...(isRefused && { keptFingerprints: onEarlierNode }),
+    ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(onEarlierNode, tasks) }),
+  };
+  const toGrade = request.keptFingerprints ? await findUngraded(request) : entrants.map(({ id }) => id);
+  if (isRefused && toGrade.length > 0) {
+    if (await readSettings(out))
+      terminal.note(
+        escapeText(
+          `Some code of ${sortAndTruncate(toGrade).join(', ')} has no report from this workbook’s tests, so it has to run.`,
+        ),
+      );
+    throw host;
+  }
+  if (isRefused) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
   await removeDrafts(out);
   await writeSettings(out, settings);
   terminal.note(
@@ -82,35 +137,9 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   if (settings.roster && args.people === undefined)
     terminal.note('Using the stored roster. Pass --people to read the file again.');
 
-  const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
-  const [rootEntries, suiteFingerprints, mistakes] = await Promise.all([
-    readdir(root),
-    fingerprintSuites(root, tasks),
-    tryLoadMistakes(session),
-  ]);
-  await reportOutdatedResults(
-    session,
-    args.settings === undefined ? out : resolve(cwd, args.settings),
-    settings,
-    suiteFingerprints,
-  );
+  await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
-    graderErrors: await gradeClass(
-      {
-        root,
-        out,
-        run: (submitted, listener) => run({ root, tasks: submitted, options, toolkit, host, children: 1, ...listener }),
-        entrants,
-        tasks,
-        chosen: settings.tasks,
-        // An installed package lacks these two files of a clone.
-        rootNames: [...rootEntries, 'package-lock.json', 'vitest.config.ts'],
-        suiteFingerprints,
-        options,
-        mistakes,
-      },
-      { signal, onDone: progressReporter(session, entrants.length) },
-    ),
+    graderErrors: await gradeClass(request, { signal, onDone: progressReporter(session, entrants.length) }),
     isInterrupted: signal.aborted,
   })).finally(() => terminal.status(null));
   if (isInterrupted) {
@@ -120,7 +149,15 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     return exitCodes.interrupted;
   }
   await mergeTimes([out], out);
-  await reportClassResults(session, { out, settings, tasks, mistakes, suiteFingerprints, formats });
+  await reportClassResults(session, {
+    out,
+    settings,
+    tasks,
+    mistakes,
+    formats,
+    // The folder may have outdated results of earlier appeals.
+    ...(isAppeal && !isRefused && { suiteFingerprints }),
+  });
   if (args.settings !== undefined && args.only !== undefined)
     await reportChangedCode(session, args.settings, out, entrants);
   if (graderErrors.length === 0) return exitCodes.passed;
@@ -134,7 +171,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
 async function reportOutdatedResults(
   { cwd, terminal }: Session,
   folder: string,
-  { submissions }: ClassSettings,
+  submissions: readonly string[],
   suiteFingerprints: ReadonlyMap<string, string>,
 ): Promise<void> {
   const graders: string[] = [];
@@ -212,27 +249,41 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
           entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
         });
   const { entrants, ...plan } = planClass(download, { ...rules, choices });
-  // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
-  const isAppeal =
-    args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
+  const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
   const marks = resolveManualMarks(args, stored?.manualMarks ?? [], {
     ...plan,
     roster,
     selected: selectedIds,
     total: assignedPoints(rules, tasks),
-    isAppeal,
+    isAppeal: isCopy,
   });
-  const settings = { ...seeds, ...rules, shard, choices, ...(marks.length > 0 && { manualMarks: marks }), ...plan };
+  const copiedOverrides = isCopy && copied ? listOverrides(copied) : earlier?.copiedOverrides;
+  const settings = {
+    ...seeds,
+    ...rules,
+    shard,
+    choices,
+    copiedOverrides,
+    ...(marks.length > 0 && { manualMarks: marks }),
+    ...plan,
+  };
   const requireSameAs = (results: string): Promise<void> =>
     requireSameAssignment(session, results, settings, () => readAttemptedTasks(session, entrants, chosen));
-  if (!(isAppeal && only)) await requireSameAs(args.out);
+  // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
+  const isAppeal = isCopy && only !== null;
+  if (!isAppeal) await requireSameAs(args.out);
   if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
+  if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings);
+  const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
+  const rescaled = isConfined && (await findRescaledTask(out, earlier, tasks));
+  if (rescaled)
+    throw new UsageError(
+      `With --only, nothing may change for others, but the points of ${shortId(rescaled.id)} have changed since they were graded. Grade the whole class first, or use the earlier version of the workbook.`,
+    );
   return {
     out,
-    settings:
-      only && earlier && !isAppeal && (await hasOtherResults(out, only, earlier))
-        ? confineToSelected(only, settings, earlier, download)
-        : settings,
+    isAppeal,
+    settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
     entrants: entrants.filter(({ id }) => selected.has(id)),
   };
 }

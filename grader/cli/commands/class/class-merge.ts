@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
-import { fingerprintSuites } from '../../../class/fingerprint.ts';
+import { createFingerprintsFor } from '../../../class/earlier-results.ts';
 import { mergeShards, type ShardFolder } from '../../../class/merge.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
-import { writeSettings } from '../../../class/settings.ts';
+import { formatSeedOptions, readSettings, writeSettings } from '../../../class/settings.ts';
 import { mergeTimes } from '../../../class/stopwatch.ts';
 import { writeStored } from '../../../class/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
@@ -15,6 +15,7 @@ import {
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
+import { requireOverridesMerged } from './class-overrides.ts';
 import type { Session } from '../../session.ts';
 
 /** `grade class merge`: combines the results folders of separately graded shards into one. */
@@ -34,8 +35,7 @@ export async function mergeClassResults(
     })),
   );
   const { tasks } = await session.loadTasks();
-  const suiteFingerprints = await fingerprintSuites(root, tasks);
-  const merged = await mergeShards(shards, suiteFingerprints);
+  const merged = await mergeShards(shards, createFingerprintsFor(root, tasks));
   if ('problems' in merged) throw new UsageError(merged.problems.join('\n'));
   const out = await resolveOutputFolder(
     session,
@@ -45,19 +45,22 @@ export async function mergeClassResults(
   await requireSameAssignment(session, outArgument, merged.settings, () =>
     Promise.resolve(merged.submissions.map(attemptedIn)),
   );
+  const earlier = await readSettings(out);
+  if (earlier && formatSeedOptions(earlier) !== formatSeedOptions(merged.settings))
+    throw new UsageError(
+      `${outArgument} was graded with ${formatSeedOptions(earlier)}, and the parts with ${formatSeedOptions(merged.settings)}. Nothing was changed. Choose a new folder with --out.`,
+    );
+  if (earlier) for (const { settings } of shards) requireOverridesMerged(outArgument, earlier, settings);
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   for (const submission of merged.submissions) await writeStored(root, out, submission);
-  await mergeTimes(
-    shards.map((shard) => shard.out),
-    out,
-  );
+  // The shards have no times for the results that they reused.
+  await mergeTimes([out, ...shards.map((shard) => shard.out)], out);
   await reportClassResults(session, {
     out,
     settings: merged.settings,
     tasks,
     mistakes: await tryLoadMistakes(session),
-    suiteFingerprints,
     formats,
   });
   return exitCodes.passed;

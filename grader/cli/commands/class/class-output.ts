@@ -54,7 +54,9 @@ export async function resolveOutputFolder(
     if (relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath))
       throw new UsageError(`--out ${argument} is inside an input folder. Choose a folder outside it.`);
   }
-  if ((await readSettings(out)) === null && (await readdir(out).catch(() => [])).length > 0)
+  // A grader that was killed during its first write leaves only a draft.
+  const names = (await readdir(out).catch(() => [])).filter((name) => !/^\.?class\.json\..*draft$/.test(name));
+  if ((await readSettings(out)) === null && names.length > 0)
     throw new UsageError(`--out ${argument} contains other files. Choose a new folder.`);
   return out;
 }
