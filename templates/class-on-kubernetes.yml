@@ -1,36 +1,90 @@
-# Grades a class with one pod per shard. The image needs bubblewrap and the installed workbook in /workbook.
-# The volume holds the submissions and receives the results. See grader/docs/CLASSES.md.
+# Grades a class with one pod per shard. The last pod to finish merges the results and writes the gradebook.
+# Set the image and the options, and start each run with `kubectl create -f`. See grader/docs/CLASSES.md.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: grade-class
+  generateName: grade-class-
 spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
   # A replacement pod resumes from the saved results.
   backoffLimitPerIndex: 5
+  podFailurePolicy:
+    rules:
+      # Bad input, which a retry can't correct. The pod's log explains it.
+      - action: FailIndex
+        onExitCodes:
+          operator: In
+          values: [2]
   template:
     spec:
       restartPolicy: Never
       automountServiceAccountToken: false
+      securityContext:
+        fsGroup: 1000
       containers:
         - name: grader
+          # Built from the workbook's Dockerfile: see grader/docs/PLATFORMS.md.
           image: registry.example/the-consensus:latest
-          workingDir: /workbook
+          workingDir: /class
           env:
+            # The assignment's folder on the volume. It contains `submissions`, and receives `results`.
+            - name: FOLDER
+              value: week-3
+            # The options of `grade class`. An empty one keeps its value from the last run.
+            - name: TASKS
+              value: '3'
+            # The roster in that folder, or none.
+            - name: PEOPLE
+              value: class.csv
+            # Canvas's assignment, if the roster has several.
+            - name: COLUMN
+              value: ''
+            # With a zone, such as 2026-12-20 18:00 Europe/Berlin.
+            - name: DUE
+              value: ''
+            # Per started day, such as 10%.
+            - name: LATE_PENALTY
+              value: ''
+            # Further options, without quotes, such as --grace 15m --take-best.
+            - name: OPTIONS
+              value: ''
+            # Random by default.
+            - name: SEED
+              value: ''
             # Must equal `completions`.
             - name: SHARDS
               value: '8'
-            # Shared by all shards. Replace it with your own random number.
-            - name: SEED
-              value: '7341'
+            - name: JOB
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
           command:
-            - sh
-            - -c
+            - bash
+            - -ec
             - |
+              cd -- "$FOLDER"
+              mkdir -p parts
               shard=$((JOB_COMPLETION_INDEX + 1))
-              exec node grader/bin/grade.js class /class/submissions --out "/class/part-$shard" --shard "$shard/$SHARDS" --seed "$SEED"
+              read -ra options <<< "$OPTIONS"
+              if [ -f results/class.json ]; then
+                options+=(--settings results)
+              else
+                # Every pod proposes a seed, and the first one counts.
+                { flock 9; echo "${SEED:-$(shuf -i 1-2000000000 -n 1)}" >&9; } 9>> parts/seeds
+                SEED=${SEED:-$(head -n 1 parts/seeds)}
+              fi
+              node /workbook/grader/bin/grade.js class submissions --out "parts/$shard-of-$SHARDS" --shard "$shard/$SHARDS" \
+                ${SEED:+"--seed=$SEED"} ${TASKS:+"--tasks=$TASKS"} ${PEOPLE:+"--people=$PEOPLE"} ${COLUMN:+"--column=$COLUMN"} \
+                ${DUE:+"--due=$DUE"} ${LATE_PENALTY:+"--late-penalty=$LATE_PENALTY"} "${options[@]}"
+
+              exec 9>> "parts/finished-$JOB"
+              flock 9
+              echo "$shard" >&9
+              if [ "$(sort -u "parts/finished-$JOB" | wc -l)" -eq "$SHARDS" ]; then
+                node /workbook/grader/bin/grade.js class merge parts/*-of-"$SHARDS" --out results
+              fi
           resources:
             requests:
               cpu: '2'
