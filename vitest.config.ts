@@ -1,5 +1,5 @@
 import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config';
-import { SIMULATION_FLAGS } from './grader/runner/parent/v8-flags.ts';
+import { SIMULATION_FLAGS } from './grader/support/v8-flags.ts';
 import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
 import { MAIN_PATH_TESTS } from './grader/testing/main-path-tests.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';

@@ -22,7 +22,7 @@ interface PendingRequest {
 }
 
 /**
- * A request-response channel to the child process that runs a submission. Requests made in one turn of the event loop
+ * A request-response channel to the child process that runs a submission. The requests of one run of microtasks
  * are sent as a batch. Anything but the next expected response kills the child, which must be assumed compromised.
  */
 export class Connection {
@@ -55,7 +55,7 @@ export class Connection {
   /** Sends a request and resolves with the response, parsed by `read`. If `read` throws, the child is killed. */
   request<T>(request: HostRequest, read: (response: Json) => T): Promise<T> {
     if (this.#closeError) return Promise.reject(this.#closeError);
-    if (this.#outbox.length === 0) setImmediate(() => this.#send());
+    if (this.#outbox.length === 0) process.nextTick(() => this.#send());
     const number = ++this.#lastNumber;
     this.#outbox.push([number, request]);
     return new Promise((resolve, reject) => {

@@ -1,21 +1,21 @@
-import { Socket } from 'node:net';
 import { takeOutput } from '../harness/cluster/console/output.ts';
-import { installCompartmentGuard, takeGuardViolation } from '../harness/cluster/guard.ts';
+import { installCompartmentGuard, outsideMicrotasks, takeGuardViolation } from '../harness/cluster/guard.ts';
 import type { NodeInit, Effect, HostedNode, StepInput, StepOutput } from '../harness/cluster/hosted-node.ts';
 import { createGuardedGlobals } from '../harness/cluster/guarded-globals.ts';
 import * as harness from '../api/harness.ts';
-import { decode, encode, type Json } from '../harness/kernel/codec.ts';
+import { decode, encode } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 import type { PureCall } from '../harness/cluster/code-host.ts';
 import { RealmCodeHost } from '../harness/suite/realm-code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
+import { BlockingChannel } from './blocking-channel.ts';
 import { deltaOf } from './delta.ts';
 import { evaluateInCompartment, evaluateTrusted } from './evaluate.ts';
-import { readLines } from './read-lines.ts';
 import {
   pickStateFields,
   type HostResponse,
+  type HostResult,
   type HostRequest,
   type Configuration,
   type EffectJson,
@@ -94,15 +94,20 @@ function configure({
 }
 
 /** Returns the request's result as `is`, or its error message. */
-async function respond(request: HostRequest): Promise<HostResponse> {
+function respond(request: HostRequest): HostResponse | Promise<HostResponse> {
   try {
-    return { is: await handleRequest(request) };
+    const result = handleRequest(request);
+    return result instanceof Promise ? result.then((is) => ({ is }), errorResponseOf) : { is: result };
   } catch (error) {
-    return { error: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+    return errorResponseOf(error);
   }
 }
 
-async function handleRequest(request: HostRequest): Promise<Json> {
+function errorResponseOf(error: unknown): HostResponse {
+  return { error: error instanceof Error ? `${error.name}: ${error.message}` : String(error) };
+}
+
+function handleRequest(request: HostRequest): HostResult | Promise<HostResult> {
   if (request.op === 'configure') {
     codeHost = configure(request);
     return null;
@@ -114,17 +119,18 @@ async function handleRequest(request: HostRequest): Promise<Json> {
       takeOutput();
       return null;
     case 'load':
-      return encode(await codeHost.load(request.instance));
+      return codeHost.load(request.instance).then(encode);
     case 'open':
-      return (await open(request, codeHost)) as unknown as Json;
+      return open(request, codeHost);
     case 'step':
-      return (await step(request)) as unknown as Json;
+      return step(request);
     case 'close':
       nodes.get(request.handle)?.node.close();
       nodes.delete(request.handle);
       return null;
     case 'pure':
-      return encode(codeHost.callPure(request.instance, decode(request.call) as PureCall));
+      // Any promises that the call has started run before the next request.
+      return Promise.resolve(encode(codeHost.callPure(request.instance, decode(request.call) as PureCall)));
   }
 }
 
@@ -143,15 +149,15 @@ async function open(
   return { born: encode(born), durable: encode(durable), ...(fault && { fault: encode(fault) }) };
 }
 
-async function step({ handle, input, disk }: Extract<HostRequest, { op: 'step' }>): Promise<StepResponse> {
+function step({ handle, input, disk }: Extract<HostRequest, { op: 'step' }>): StepResponse | Promise<StepResponse> {
   const entry = nodes.get(handle);
   if (!entry) throw new Error(`No node has the handle ${handle}.`);
   const decoded = frozenCopy(decode(input)) as Omit<StepInput, 'disk'>;
   // If this step completes the oldest pending write, that write becomes the disk's contents.
   if (decoded.settle?.kind === 'written') entry.disk = entry.writes.shift() ?? entry.disk;
   if (disk !== undefined) entry.disk = frozenCopy(decode(disk)) as StateCopy;
-  const output = await entry.node.step({ ...decoded, disk: entry.disk });
-  return encodeStepOutput(entry, output);
+  const output = entry.node.step({ disk: entry.disk, ...decoded });
+  return output instanceof Promise ? output.then((one) => encodeStepOutput(entry, one)) : encodeStepOutput(entry, output);
 }
 
 function encodeStepOutput(entry: NodeEntry, { effects, after, ...rest }: StepOutput): StepResponse {
@@ -166,21 +172,38 @@ function encodeEffect(entry: NodeEntry, effect: Effect): EffectJson {
   return { persist: deltaOf(pickStateFields(entry.lastSentState, effect.contents), effect.contents) };
 }
 
-const connection = new Socket({ fd: CONNECTION_FD, readable: true, writable: true });
-let batchQueue = Promise.resolve();
-const handleLine = (line: string): void => {
-  // Handle batches sequentially, so that one request's asynchronous work can't overlap with the next.
-  batchQueue = batchQueue.then(async () => {
-    const requests = JSON.parse(line) as NumberedRequest[];
-    // Respond in chunks, so that the grader can process the first responses while the rest are computed.
-    for (let from = 0; from < requests.length; from += RESPONSES_PER_LINE) {
-      const responses: NumberedResponse[] = [];
-      for (const [number, request] of requests.slice(from, from + RESPONSES_PER_LINE))
-        responses.push([number, await respond(request)]);
-      connection.write(`${JSON.stringify(responses)}\n`);
-    }
-  });
-};
-readLines(connection, { onLine: handleLine });
-// Exit when the grader disconnects, or this process would be orphaned.
-connection.on('close', () => process.exit(0));
+const connection = new BlockingChannel(CONNECTION_FD);
+let requests: NumberedRequest[] = [];
+const responses: NumberedResponse[] = [];
+
+function nextRequest(): NumberedRequest {
+  for (;;) {
+    const request = requests.shift();
+    if (request) return request;
+    // Exit when the grader disconnects, or this process would be orphaned.
+    requests = JSON.parse(connection.readLine() ?? process.exit(0)) as NumberedRequest[];
+  }
+}
+
+/** Responds in chunks, so that the grader can process the first responses while the rest are computed. */
+function addResponse(number: number, response: HostResponse): void {
+  responses.push([number, response]);
+  if (requests.length === 0 || responses.length === RESPONSES_PER_LINE)
+    connection.write(`${JSON.stringify(responses.splice(0))}\n`);
+}
+
+/** Serves requests up to and including the first one that needs the event loop. */
+function serveRequests(): Promise<void> {
+  for (;;) {
+    const [number, request] = nextRequest();
+    const response = respond(request);
+    if (response instanceof Promise) return response.then((one) => addResponse(number, one));
+    addResponse(number, response);
+  }
+}
+
+async function serveForever(): Promise<never> {
+  for (;;) await outsideMicrotasks(() => serveRequests());
+}
+
+void serveForever();

@@ -96,7 +96,9 @@ export type EffectJson = { readonly persist: Delta } | { readonly effect: Json }
  * A result (`is`) or an error. An error means a protocol bug or a compromised child; a submission's ordinary errors are
  * results.
  */
-export type HostResponse = { readonly is: Json } | { readonly error: string };
+export type HostResponse = { readonly is: HostResult } | { readonly error: string };
+
+export type HostResult = Json | OpenResponse | StepResponse;
 
 export type NumberedResponse = readonly [number: number, answer: HostResponse];
 

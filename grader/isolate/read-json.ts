@@ -19,6 +19,8 @@ export function readJson(text: string): Json {
   } catch {
     throw new MalformedResponse('a line that is not JSON');
   }
+  // Each level takes two brackets.
+  if (text.length <= 2 * DEPTH_MAX) return json;
   const stack: { readonly value: Json; readonly depth: number }[] = [{ value: json, depth: 0 }];
   for (let next = stack.pop(); next; next = stack.pop()) {
     const { value, depth } = next;

@@ -11,8 +11,6 @@ import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message } from '../harness/node/node.ts';
 import type { LoadFault, PureOutcome } from '../harness/cluster/code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
-import { withDelta, type Delta } from './delta.ts';
-import type { StepResponse } from './protocol.ts';
 import { requireCount, requireDuration, requireArray, MalformedResponse, requireRecord, text } from './read-json.ts';
 
 /**
@@ -155,38 +153,6 @@ function readCall(json: unknown): RecordedCall {
 
 function readOutput(value: unknown): readonly string[] {
   return requireArray(value, 'output').map((line) => text(line, 'line of output'));
-}
-
-export function readStepResponse(value: Json): StepResponse {
-  const { after, effects, rest } = requireRecord(value, 'answer to a step');
-  return { after: readDelta(after), effects: requireArray(effects, 'effects').map(readEffectJson), rest: rest as Json };
-}
-
-function readEffectJson(value: unknown): StepResponse['effects'][number] {
-  const effect = requireRecord(value, 'effect');
-  return 'effect' in effect ? { effect: effect['effect'] as Json } : { persist: readDelta(effect['persist']) };
-}
-
-/** Each change deletes a field (`gone`), sets it (`is`), or replaces an array's suffix (`from`). */
-function readDelta(value: unknown): Delta {
-  return requireArray(value, 'changes').map((item) => {
-    const change = requireRecord(item, 'change');
-    if ('gone' in change) return { gone: text(change['gone'], 'field') };
-    const field = text(change['field'], 'field');
-    if ('is' in change) return { field, is: change['is'] as Json };
-    return {
-      field,
-      from: requireCount(change['from'], 'position of a change'),
-      items: requireArray(change['items'], 'items') as readonly Json[],
-    };
-  });
-}
-
-export function applyDelta(before: StateCopy, delta: Delta): StateCopy {
-  for (const change of delta)
-    if ('from' in change && !Array.isArray(before[change.field]))
-      throw new MalformedResponse('an array change to a value that is not an array');
-  return withDelta(before, delta);
 }
 
 export function readEffect(json: Json, reachable: readonly string[]): Effect {

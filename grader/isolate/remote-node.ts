@@ -11,17 +11,16 @@ import { decode, encode, type Json } from '../harness/kernel/codec.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import type { Connection } from './connection.ts';
-import { pickStateFields, type HostRequest, type EffectJson } from './protocol.ts';
+import { applyDelta } from './delta.ts';
+import { pickStateFields, type HostRequest } from './protocol.ts';
 import {
-  applyDelta,
   readEffect,
   readFault,
   readStepDetails,
   readState,
-  readStepResponse,
   type LocationMapper,
 } from './read-responses.ts';
-import { requireRecord } from './read-json.ts';
+import { requireArray, requireRecord } from './read-json.ts';
 
 type OpenRequest = Extract<HostRequest, { op: 'open' }>;
 
@@ -55,6 +54,7 @@ interface Channel {
 }
 
 class RemoteNode implements HostedNode {
+  readonly isRemote = true;
   /** The initial state. */
   readonly born: StateCopy;
   /** The persistent fields of the initial state. */
@@ -86,12 +86,12 @@ class RemoteNode implements HostedNode {
       ...(!childHasDisk && { disk: encode(disk) }),
     };
     return connection.request(request, (json) => {
-      const { after, effects, rest } = readStepResponse(json);
+      const { after, effects, rest } = requireRecord(json, 'answer to a step');
       this.#state = applyDelta(this.#state, after);
       return {
-        ...readStepDetails(rest, mapLocation),
         after: this.#state,
-        effects: effects.map((effect) => this.#effectOf(effect)),
+        effects: requireArray(effects, 'effects').map((effect) => this.#effectOf(requireRecord(effect, 'effect'))),
+        ...readStepDetails(rest as Json, mapLocation),
       };
     });
   }
@@ -102,9 +102,9 @@ class RemoteNode implements HostedNode {
       .catch(() => undefined);
   }
 
-  #effectOf(json: EffectJson): Effect {
-    if ('effect' in json) return readEffect(json.effect, this.#channel.reachable);
-    const contents = applyDelta(frozenCopy(pickStateFields(this.#state, this.durable)), json.persist);
+  #effectOf(json: Readonly<Record<string, unknown>>): Effect {
+    if ('effect' in json) return readEffect(json['effect'] as Json, this.#channel.reachable);
+    const contents = applyDelta(frozenCopy(pickStateFields(this.#state, this.durable)), json['persist']);
     this.#writes.push(contents);
     return { kind: 'persist', contents };
   }

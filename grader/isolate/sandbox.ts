@@ -1,6 +1,7 @@
 import { accessSync, constants, realpathSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
 import { platform, requiredEnvironment } from '../support/platform.ts';
+import { simulationFlags } from '../support/v8-flags.ts';
 import { findNodeFiles } from './node-files.ts';
 import { usageFlags } from './process-usage.ts';
 import { probeSandbox } from './sandbox-probe.ts';
@@ -14,7 +15,8 @@ export interface HostCommand {
   readonly isSandboxed: boolean;
 }
 
-const HEAP_MB = 400;
+/** A host keeps no traces, so it needs a smaller young generation than the suites do. */
+const V8_FLAGS = ['--max-old-space-size=400', ...simulationFlags(16)];
 /** The kernel's memory limit for the process, in KiB: a backstop in case the watchdog reacts too late. */
 const DATA_KIB = 2 * 1024 ** 2;
 /** The only files in the sandbox, apart from those that Node.js needs. */
@@ -47,7 +49,7 @@ export function unsandboxedHost(file: string): HostCommand {
   ];
   return {
     command: process.execPath,
-    args: [`--max-old-space-size=${HEAP_MB}`, ...permissionFlags, ...usageFlags(), script],
+    args: [...V8_FLAGS, ...permissionFlags, ...usageFlags(), script],
     env: environment(),
     isSandboxed: false,
   };
@@ -80,7 +82,7 @@ export async function sandboxedHost(file: string): Promise<HostCommand | { reado
     };
   return {
     command,
-    args: [...args, '--info-fd', INFO_FD, '--', NODE_PATH, `--max-old-space-size=${HEAP_MB}`, HOST_PATH],
+    args: [...args, '--info-fd', INFO_FD, '--', NODE_PATH, ...V8_FLAGS, HOST_PATH],
     env: environment(),
     isSandboxed: true,
   };

@@ -58,6 +58,7 @@ export class Cluster implements FleetEnvironment {
   readonly #options: ClusterOptions;
   readonly #queue = new EventQueue<Scheduled>();
   readonly #network: Network<Envelope>;
+  readonly #isRemote: boolean;
   #now: Milliseconds = 0;
   #messageCount = 0;
   /** The number of events handled before virtual time last advanced to an event. */
@@ -68,6 +69,7 @@ export class Cluster implements FleetEnvironment {
 
   constructor(options: ClusterOptions, hostedNodes: readonly HostedNode[]) {
     this.#options = options;
+    this.#isRemote = hostedNodes.every(({ isRemote }) => isRemote);
     this.#network = new Network(options.network, randomFor(options.seed, 'network'));
     this.fleet = new Fleet(options, hostedNodes, this);
     for (const id of this.fleet.nodes.keys()) this.at(0, () => this.fleet.start(id));
@@ -83,9 +85,10 @@ export class Cluster implements FleetEnvironment {
 
   /** Runs until virtual time `untilMs`, or until `shouldStop` returns true after an event. */
   async run(untilMs: Milliseconds, shouldStop: () => boolean = () => false): Promise<void> {
+    const advance = (): boolean => this.#runSynchronously(untilMs, shouldStop);
     while (!this.hasStopped && !shouldStop()) {
       // Handle as many events as possible synchronously, and await only when a step is asynchronous.
-      if (!(await outsideMicrotasks(() => this.#runSynchronously(untilMs, shouldStop)))) return;
+      if (!(this.#isRemote ? advance() : await outsideMicrotasks(advance))) return;
       await this.fleet.settle();
       this.#checkLimits();
     }

@@ -59,6 +59,8 @@ export interface HostedNode {
   readonly durable: StateCopy;
   /** Set if the code threw while creating the initial state. */
   readonly fault?: Fault;
+  /** Whether the code runs in another process. */
+  readonly isRemote?: boolean;
   /** Handles one event. Returns a promise if the step needs a turn of the event loop or runs in another process. */
   step(input: StepInput): StepOutput | Promise<StepOutput>;
   /** Ends the incarnation. Any of its code that still runs has no effect. */

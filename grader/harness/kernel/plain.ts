@@ -360,7 +360,7 @@ function emptyLike(value: object): Record<string, unknown> {
 }
 
 /** Assignment to `__proto__` would set the prototype instead of a key. */
-function define(target: Record<string, unknown>, key: string, value: unknown): void {
+export function define(target: Record<string, unknown>, key: string, value: unknown): void {
   if (key === '__proto__') {
     Object.defineProperty(target, key, { value, enumerable: true, writable: true, configurable: true });
   } else {

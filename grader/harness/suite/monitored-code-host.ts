@@ -121,6 +121,7 @@ export class MonitoredCodeHost implements CodeHost {
     const monitor = (inner: HostedNode): HostedNode => ({
       born: inner.born,
       durable: inner.durable,
+      isRemote: inner.isRemote === true,
       ...(inner.fault && { fault: inner.fault }),
       step: (input: StepInput) => {
         const pending = this.#beginCall(instance, { node, event: input.event }, during);

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { usageFlags } from '../../isolate/process-usage.ts';
 import { killTree, processTreeOptions } from '../../support/platform.ts';
 import { defaultLimits } from '../limits.ts';
-import { SIMULATION_FLAGS } from './v8-flags.ts';
+import { SIMULATION_FLAGS } from '../../support/v8-flags.ts';
 
 type Child = ChildProcessWithoutNullStreams;
 

@@ -1,9 +1,0 @@
-/** V8 options for a process that runs simulations. */
-export const SIMULATION_FLAGS: readonly string[] = [
-  // Most objects of a run are short-lived, so a larger young generation means fewer collections.
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  // The optimising compiler takes a third of a run's CPU time, and inlining gains little because states and messages
-  // have many shapes. A sixth of the default budget (920) saves a fifth of the time on Node.js 20, 22 and 24.
-  '--max-inlined-bytecode-size-cumulative=150',
-];
