@@ -6,11 +6,13 @@ const PROBE_MS_MAX = 60_000;
 const EXCERPT_LENGTH = 400;
 const ALLOWED_VARIABLES = ['TZ', 'LC_ALL', 'PWD', 'LD_LIBRARY_PATH'];
 
+const MANUAL = 'grader/docs/PLATFORMS.md';
 const NAMESPACE_ERROR = /namespace|[ug]id map|make \/ slave|RTM_NEW|pivot_root|Operation not permitted/;
 const NAMESPACE_ADVICE =
-  'The usual cause is that user namespaces are restricted. On Ubuntu 24.04, run ' +
-  '`sysctl kernel.apparmor_restrict_unprivileged_userns=0` on the host. ' +
-  'Start a container with --security-opt seccomp=unconfined --security-opt apparmor=unconfined.';
+  'The usual cause is that user namespaces are restricted. On Ubuntu 24.04 and later, run ' +
+  '`sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0` on the host. That lifts the restriction for the whole ' +
+  'machine until it restarts. A container needs --security-opt seccomp=unconfined --security-opt apparmor=unconfined. ' +
+  `See "If the sandbox doesn't start" in ${MANUAL}.`;
 const NODE_ADVICE = 'This build of Node.js does not run in the sandbox. Try the one from nodejs.org.';
 const BWRAP_ADVICE =
   'Check that `bwrap` on your PATH is a current bubblewrap and can read the files of Node.js and the workbook.';
@@ -25,6 +27,13 @@ type Observation = readonly [files: readonly string[], interfaces: object, pid: 
 export interface SandboxProblem {
   readonly cause: string;
   readonly advice: string;
+}
+
+/** Says how to get the sandbox on a system other than Linux. */
+export function adviceWithoutLinux(system: NodeJS.Platform): string {
+  if (system === 'win32')
+    return `On Windows, grade in WSL 2: see "Grading in WSL" in ${MANUAL}, which also covers Docker and Podman.`;
+  return `On ${system === 'darwin' ? 'macOS' : 'this system'}, grade with Docker or Podman: see "Grading in a container" in ${MANUAL}.`;
 }
 
 /** Runs a command that starts Node.js in a sandbox, and verifies that it sees nothing but the `mounted` files. Throws on a timeout. */

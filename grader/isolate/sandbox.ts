@@ -4,7 +4,7 @@ import { platform, requiredEnvironment } from '../support/platform.ts';
 import { simulationFlags } from '../support/v8-flags.ts';
 import { findNodeFiles } from './node-files.ts';
 import { usageFlags } from './process-usage.ts';
-import { probeSandbox } from './sandbox-probe.ts';
+import { adviceWithoutLinux, probeSandbox } from './sandbox-probe.ts';
 
 /** The command that starts the process hosting a submission. Plain data, so it can be passed between processes. */
 export interface HostCommand {
@@ -61,12 +61,12 @@ export function unsandboxedHost(file: string): HostCommand {
  * explains the cause and the fix.
  */
 export async function sandboxedHost(file: string): Promise<HostCommand | { readonly refusal: string }> {
-  if (!platform.hasNamespaces) return { refusal: 'The sandbox needs Linux and bubblewrap. Run the grader on Linux.' };
+  if (!platform.hasNamespaces) return { refusal: `The sandbox needs Linux. ${adviceWithoutLinux(platform.name)}` };
   const bwrap = findProgram('bwrap');
   if (bwrap === null) {
     return {
       refusal:
-        'The sandbox needs bubblewrap, and `bwrap` is not installed. Install it (apt-get install bubblewrap, dnf install bubblewrap, pacman -S bubblewrap).',
+        'The sandbox needs bubblewrap, and `bwrap` is not installed. Install it (sudo apt-get install bubblewrap, sudo dnf install bubblewrap, sudo pacman -S bubblewrap).',
     };
   }
   const bash = findProgram('bash');

@@ -6,6 +6,7 @@ import { UsageError } from './usage-error.ts';
 
 /** What differs between operating systems. See docs/PLATFORMS.md. */
 export interface Platform {
+  readonly name: NodeJS.Platform;
   /** Whether a process and its descendants can be killed, paused and resumed with one signal. */
   readonly hasProcessGroups: boolean;
   /** Whether `/proc` gives other processes' CPU time, memory and children. */
@@ -17,6 +18,7 @@ export interface Platform {
 }
 
 export const platform: Platform = {
+  name: process.platform,
   hasProcessGroups: process.platform !== 'win32',
   hasProcFs: process.platform === 'linux' && existsSync('/proc/self/stat'),
   hasNamespaces: process.platform === 'linux',

@@ -57,6 +57,8 @@ test.runIf(process.platform === 'linux')(
 
 test.runIf(process.platform === 'linux').each([
   ['bwrap: Failed to make / slave: Permission denied', 'apparmor=unconfined', true],
+  ['bwrap: setting up uid map: Permission denied', '`sudo sysctl ', true],
+  ['bwrap: loopback: Failed RTM_NEWADDR', 'for the whole machine until it restarts', true],
   ['bwrap: Unknown option --as-pid-1', 'a current bubblewrap', false],
   ['/node: libnode.so: cannot open shared object file', 'This build of Node.js', false],
 ])('the refusal gives the cause and matching advice: %s', async (cause, advice, blamesNamespaces) => {
