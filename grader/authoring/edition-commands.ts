@@ -5,39 +5,61 @@ import { searchQuestions } from '../study/search-questions.ts';
 import type { WorkbookArchive } from '../workbook/archive.ts';
 import { FUZZ_FILE } from '../workbook/fuzz-targets.ts';
 import { hasKeyValueNode } from '../workbook/key-value-node.ts';
+import type { Puzzle } from '../workbook/puzzle.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { isElective, shortId } from '../workbook/task-id.ts';
 
-/** What decides which commands a hand-out can run. */
-export interface EditionContents {
+/** The parts of the workbook that a hand-out or a site may leave out. */
+export interface EditionFeatures {
+  readonly canFuzz: (taskId: string) => boolean;
+  readonly puzzles: readonly Puzzle[];
+  readonly hasCodeChanges: boolean;
+  readonly hasSolutions: boolean;
+  readonly hasCheckpoints: boolean;
+  readonly allowsReveal: boolean;
+}
+
+/** What decides which commands an edition can run. */
+export interface EditionContents extends EditionFeatures {
   /** With only their published tests. */
   readonly tasks: readonly Task[];
   /** The ids of all electives, included or not. */
   readonly electives: readonly string[];
   readonly questions: readonly Question[];
-  readonly archive: Omit<WorkbookArchive, 'open'>;
 }
 
 /** An example with one of these options doesn't carry over to another task. */
 const TASK_SPECIFIC_OPTIONS = ['--test', '--design', '--byzantine', '--puzzle'];
 
+export function featuresOfArchive(archive: Omit<WorkbookArchive, 'open'>): EditionFeatures {
+  const { code, puzzles = [], codeChanges = [], designs = {}, checkpoints = {} } = archive;
+  return {
+    canFuzz: (taskId) => `${taskFolder(taskId)}/${FUZZ_FILE}` in code,
+    puzzles,
+    hasCodeChanges: codeChanges.length > 0,
+    hasSolutions: Object.keys(designs).length > 0,
+    hasCheckpoints: Object.keys(checkpoints).length > 0,
+    allowsReveal: false,
+  };
+}
+
 export async function readEditionContents(
   root: string,
   tasks: readonly Task[],
-  archive: EditionContents['archive'],
+  features: EditionFeatures,
 ): Promise<EditionContents> {
   const electives = [...referencesIn(root).keys()].filter(isElective);
-  return { tasks, electives, archive, questions: await readAllQuestions(root, tasks) };
+  return { ...features, tasks, electives, questions: await readAllQuestions(root, tasks) };
 }
 
 /** Whether the edition has what a command needs. `command` starts with `npx grade`, `grade` or yargs' `$0`. */
 export function canRun(command: string, edition: EditionContents): boolean {
-  const { tasks, questions, archive } = edition;
+  const { tasks, questions, hasCodeChanges } = edition;
   const words = argumentsOf(command);
   const [name] = words;
   if (name === 'concepts' || name === 'compare') return true;
-  if (name === 'quiz') return !words.includes('changes') || (archive.codeChanges ?? []).length > 0;
+  if (name === 'quiz') return !words.includes('changes') || hasCodeChanges;
   if (name === 'interview') {
     const topic = words
       .slice(1)
@@ -45,7 +67,7 @@ export function canRun(command: string, edition: EditionContents): boolean {
       .join(' ');
     return typeof searchQuestions(topic, tasks, questions, '') !== 'string';
   }
-  const capable = tasks.filter((task) => supports(task, words, archive));
+  const capable = tasks.filter((task) => supports(task, words, edition));
   const named = words.filter((word) => isTaskName(word, edition));
   return capable.length > 0 && named.every((word) => capable.some(({ id }) => shortId(id) === word));
 }
@@ -69,17 +91,17 @@ function isTaskName(word: string, { electives }: EditionContents): boolean {
   return /^task-\d+$/.test(word) || electives.includes(word);
 }
 
-function supports(task: Task, words: readonly string[], archive: EditionContents['archive']): boolean {
+function supports(task: Task, words: readonly string[], features: EditionFeatures): boolean {
   const { id, manifest } = task;
   const [name] = words;
   const has = (option: string): boolean => words.includes(option);
-  if (name === 'fuzz' || has('--fuzz')) return `${taskFolder(id)}/${FUZZ_FILE}` in archive.code;
+  if (name === 'fuzz' || has('--fuzz')) return features.canFuzz(id);
   if (has('--puzzle')) {
     const wanted = words[words.indexOf('--puzzle') + 1];
-    return (archive.puzzles ?? []).some((puzzle) => puzzle.task === id && puzzle.name === (wanted ?? puzzle.name));
+    return features.puzzles.some((puzzle) => puzzle.task === id && puzzle.name === (wanted ?? puzzle.name));
   }
-  if (name === 'solution')
-    return !has('--reveal') && Object.keys((has('--step') ? archive.checkpoints : archive.designs) ?? {}).length > 0;
+  if (has('--reveal') && !features.allowsReveal) return false;
+  if (name === 'solution') return has('--step') ? features.hasCheckpoints : features.hasSolutions;
   // Without arguments, these also stand for the forms that need no task or test: `--bin` and `--schedule`.
   if (words.length === 1 && (name === 'cluster' || name === 'replay')) return true;
   if (name === 'node' || name === 'cluster') return has('--bin') || hasKeyValueNode(task);

@@ -9,6 +9,7 @@ import { copyTask } from '../testing/copy-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
 import { findFileLinks } from './contents.ts';
+import { availableCommands } from '../workbook/command-words.ts';
 import { TASK_FOLDERS } from '../workbook/task-folders.ts';
 
 /** The fixture is an instructor's full workbook, with private notes, a stored result and one solved task. */
@@ -25,6 +26,7 @@ for (const path of [
   'solutions/task-03-commitment/notes.md',
   '.grade/last/a.json',
   '.env',
+  '.dockerignore',
 ])
   book.write(path, NOTE);
 const file = 'tasks/task-03-commitment/commitment.ts';
@@ -59,6 +61,11 @@ function distinctiveLines(text: string): ReadonlySet<string> {
   const lines = text.split('\n').map((line) => line.trim().replace(/^(\/?\*+|\/\/) */, ''));
   return new Set(lines.filter((line) => line.length >= 40 && !line.startsWith('import ')));
 }
+
+test('leaves out the Dockerfile', () => {
+  expect(existsSync(join(book.root, 'templates/Dockerfile'))).toBe(true);
+  expect(handoutFiles).not.toContain('templates/Dockerfile');
+});
 
 test('leaks no solution, hidden test, mistake or private note', async () => {
   expect(handoutFiles.filter((path) => read(path).includes(NOTE))).toEqual([]);
@@ -166,6 +173,7 @@ test('hands out chosen tasks, and withdraws the others without touching the lear
   const { grade } = learner(updated);
   expect((await grade()).out.match(/task-\d+(?= )/g)).toEqual(['task-10', 'task-10']);
   expect(await grade('3')).toMatchObject({ code: 2, err: expect.stringContaining('task-03 was withdrawn') as string });
+  expect((await grade('node', '--help')).out).toContain('partition -- node task-10\n');
   expect((await learner(chosen).grade('3')).err).toContain('task-03 is not in this edition');
   const graded = await grade('10', '--reference', '--seeds', '1');
   expect(graded).toMatchObject({ code: 0, out: expect.stringContaining('All public tests pass.') as string });
@@ -186,6 +194,9 @@ test('recommends only commands that the edition can run, and says which tests it
   const help = await grade('play', '--help');
   expect(help.out).toContain('grade play task-01');
   expect(help.out).not.toMatch(/task-(?:05|20)/);
+  for (const command of availableCommands(true))
+    expect((await grade(command, '--help')).out, command).not.toMatch(/task-(?!0[12])\d/);
+  expect((await grade('play', '1', '--byzantine', 'S1')).err).toMatch(/--byzantine:\snone\sin\sthis\sworkbook/);
   expect((await grade('reset')).err).toContain('grade reset task-01');
   for (const command of ['replay 1 --seed 5', 'replay 1 --test withheld', 'debug 1 --seed 5'])
     expect(await grade(...command.split(' '))).toMatchObject({

@@ -17,7 +17,13 @@ import {
   type HandoutPoints,
 } from './learners-pages.ts';
 import { adaptCommands, type CommandAdapter } from './adapt-commands.ts';
-import { adaptExample, canRun, readEditionContents, type EditionContents } from './edition-commands.ts';
+import {
+  adaptExample,
+  canRun,
+  featuresOfArchive,
+  readEditionContents,
+  type EditionContents,
+} from './edition-commands.ts';
 import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
 import { buildArchive } from './build-archive.ts';
@@ -90,7 +96,7 @@ export async function writeHandout(
     };
   const publishedTasks = publicOnly ? tasks.map(withPublicTests) : tasks;
   const archive = await buildArchive(root, publishedTasks, { solutions, walkthroughs, publicOnly });
-  const edition = await readEditionContents(root, publishedTasks, archive);
+  const edition = await readEditionContents(root, publishedTasks, featuresOfArchive(archive));
   const files = await collectPlainFiles(root, tasks, edition, walkthroughs);
   // Remove obsolete files. An archive's `open` field lists the plain files that were shipped with it.
   for (const file of (previousArchive && unpackArchive(previousArchive)?.open) ?? [])

@@ -5,6 +5,9 @@ import type { Session } from '../session.ts';
 
 type Example = readonly [command: string, description?: string | undefined];
 
+/** The arguments that another program passes to the grader, as in `./maelstrom test … -- node task-10`. */
+const FORWARDED_ARGUMENTS = /(?<= -- )(\w+) task-\d+$/gm;
+
 /** Returns the clause ", such as `example`" with a task of this edition, or nothing if none can run the example. */
 export async function suchAs(session: Session, example: string): Promise<string> {
   const adapted = (await loadAdapter(session))(example);
@@ -25,12 +28,16 @@ export async function adaptHelpExamples(session: Session, parser: Argv): Promise
     }
     return parser;
   };
+  const addEpilogue = parser.epilogue.bind(parser);
+  const adaptArguments = (args: string, name: string): string =>
+    adapt(`$0 ${args}`)?.replace('$0 ', '') ?? `${name} <task>`;
+  parser.epilogue = (text: string): Argv => addEpilogue(text.replace(FORWARDED_ARGUMENTS, adaptArguments));
 }
 
 async function loadAdapter({ root, loadTasks }: Session): Promise<CommandAdapter> {
   const archive = loadArchive(root);
   if (!archive) return (command) => command;
-  const { adaptExample, readEditionContents } = await import('../../authoring/edition-commands.ts');
-  const edition = await readEditionContents(root, (await loadTasks()).tasks, archive);
+  const { adaptExample, featuresOfArchive, readEditionContents } = await import('../../authoring/edition-commands.ts');
+  const edition = await readEditionContents(root, (await loadTasks()).tasks, featuresOfArchive(archive));
   return (command) => adaptExample(command, edition);
 }

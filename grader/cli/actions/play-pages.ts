@@ -3,7 +3,7 @@ import type { Results, Task, TaskResult } from '../../results/model.ts';
 import { failedRuns } from '../../play/failed-runs.ts';
 import { writeFileWithParents } from '../../support/replace-file.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { whyUnplayable } from './playable.ts';
+import { isPlayable } from './playable.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -30,7 +30,7 @@ async function writePlayPage(
   result: TaskResult,
 ): Promise<readonly (readonly [string, string])[]> {
   const failed = failedRuns(result);
-  if (failed.length === 0 || whyUnplayable(task) !== undefined) return [];
+  if (failed.length === 0 || !isPlayable(task)) return [];
   // Imported on demand because it loads the compiler.
   const { renderPlay } = await import('../../web/build/play/play-page.ts');
   const file = join(root, '.grade', 'play', `${shortId(task.id)}.html`);

@@ -4,27 +4,31 @@ import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { serversMinOf, supportsByzantine, withByzantineServer } from '../../play/cluster-options.ts';
 import type { Task } from '../../results/model.ts';
 import { NODES_MAX } from '../../progress/played-run.ts';
-import { compareTaskIds, shortId, taskNumber } from '../../workbook/task-id.ts';
+import { shortId, taskNumber } from '../../workbook/task-id.ts';
+import { formatList } from '../../support/format-list.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { requireInteger } from '../options.ts';
+import type { Session } from '../session.ts';
 
-/**
- * Returns an error message if the task doesn't support `grade play`, the interactive cluster in the browser. That
- * requires the task's module (`part`) to run within a single server.
- */
-export function whyUnplayable({ id, manifest }: Pick<Task, 'id' | 'manifest'>): string | undefined {
-  if (manualRunNodes(manifest.part)) return undefined;
-  return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${formatTaskNumbers(playableTasks())}.`;
+/** Whether the task supports `grade play`. That requires its module (`part`) to run within a single server. */
+export function isPlayable({ manifest }: Pick<Task, 'manifest'>): boolean {
+  return Boolean(manualRunNodes(manifest.part));
 }
 
-export function requirePlayable(task: Pick<Task, 'id' | 'manifest'>): void {
-  const reason = whyUnplayable(task);
-  if (reason !== undefined) throw new UsageError(reason);
+export async function explainUnplayable(session: Session, { id }: Pick<Task, 'id'>): Promise<string> {
+  const others = await formatAvailableTasks(session, playableTasks());
+  return `${shortId(id)} can't be played, because its code does not run inside a single server. Playable tasks: ${others}.`;
 }
 
-function formatTaskNumbers(tasks: readonly string[]): string {
-  const numbers = tasks.toSorted(compareTaskIds).map((task) => taskNumber(task) ?? task);
-  return `${numbers.slice(0, -1).join(', ')} and ${numbers.at(-1)}`;
+export async function requirePlayable(session: Session, task: Pick<Task, 'id' | 'manifest'>): Promise<void> {
+  if (!isPlayable(task)) throw new UsageError(await explainUnplayable(session, task));
+}
+
+/** Lists those of the tasks that this edition has. */
+async function formatAvailableTasks(session: Session, ids: readonly string[]): Promise<string> {
+  const available = (await session.loadTasks()).tasks.filter(({ id }) => ids.includes(id));
+  if (available.length === 0) return 'none in this workbook';
+  return formatList(available.map(({ id }) => String(taskNumber(id) ?? id)));
 }
 
 interface StageArguments {
@@ -33,28 +37,30 @@ interface StageArguments {
 }
 
 /** Returns the cluster setup (stage) for `--servers` and `--byzantine`, or undefined for the protocol's default. */
-export function resolveStage(
+export async function resolveStage(
+  session: Session,
   task: Pick<Task, 'id' | 'manifest'>,
   { servers: count, byzantine }: StageArguments,
-): RunSetup | undefined {
+): Promise<RunSetup | undefined> {
   const { part } = task.manifest;
   const size: RunSetup | undefined =
     count === undefined ? undefined : { servers: requireInteger('--servers', count, serversMinOf(part), NODES_MAX) };
-  return byzantine === undefined ? size : { ...size, ...byzantineStage(task, byzantine, size) };
+  return byzantine === undefined ? size : { ...size, ...(await byzantineStage(session, task, byzantine, size)) };
 }
 
 /**
  * Makes one server Byzantine: the player can send forged messages from it in addition to its normal ones. Throws a
  * UsageError if the protocol does not support that.
  */
-function byzantineStage(
+async function byzantineStage(
+  session: Session,
   { id, manifest: { part } }: Pick<Task, 'id' | 'manifest'>,
   byzantineServer: string,
   size: RunSetup | undefined,
-): RunSetup {
+): Promise<RunSetup> {
   if (!supportsByzantine(nodeFactoryOf(part)))
     throw new UsageError(
-      `${shortId(id)} has no Byzantine servers, only crashes. Use --byzantine with tasks ${formatTaskNumbers(playableTasks(supportsByzantine))}.`,
+      `${shortId(id)} has no Byzantine servers, only crashes. Tasks that support --byzantine: ${await formatAvailableTasks(session, playableTasks(supportsByzantine))}.`,
     );
   const { servers = [] } = manualRunNodes(part, size) ?? {};
   if (!servers.includes(byzantineServer))

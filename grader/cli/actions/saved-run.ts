@@ -33,7 +33,7 @@ export async function readSavedRun(
   task: Task,
   { schedule: pathOrFragment, seed, test }: SavedRunArguments,
 ): Promise<SavedRun> {
-  requirePlayable(task);
+  await requirePlayable(session, task);
   if (seed !== undefined || test !== undefined)
     throw new UsageError(
       "--schedule can't be combined with --seed or --test. The saved run already determines every step.",

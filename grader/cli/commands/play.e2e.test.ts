@@ -238,7 +238,7 @@ test('rejects an unplayable task and code that does not load', async () => {
   expect(await grade('play', '13')).toEqual({
     code: 2,
     out: '',
-    err: matching(/^task-13 can't be played, because .* Playable tasks: 1, .* 20\b.*\.\n$/s),
+    err: matching(/^task-13 can't be played, because .* Playable tasks: 5 and 10\.\n$/s),
   });
   write('export const isUpToDate = ;');
   expect(await grade('play', '5')).toEqual({ code: 4, err: '', out: matching(/does not compile/) });

@@ -66,7 +66,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         ]),
     async (args) => {
       const task = args.task === undefined ? undefined : await resolveFailedTask(session, args, EXAMPLE);
-      if (task) requirePlayable(task);
+      if (task) await requirePlayable(session, task);
       if (args.list) {
         await listPuzzles(session, task);
         return finish(exitCodes.passed);
@@ -78,7 +78,7 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
         );
       if (args.failure === true || args.fuzz === true) return finish(await playFailure(session, task));
       // The cluster setup from `--servers` and `--byzantine`.
-      const stage = resolveStage(task, args);
+      const stage = await resolveStage(session, task, args);
       return finish(await play(session, task, { ...(stage && { stage }) }));
     },
   );

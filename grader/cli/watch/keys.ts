@@ -18,7 +18,7 @@ import { runDrill } from '../commands/interview.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { showMap } from '../commands/map.ts';
 import { playFailure } from '../commands/play.ts';
-import { whyUnplayable } from '../actions/playable.ts';
+import { explainUnplayable, isPlayable } from '../actions/playable.ts';
 import { resetTasks } from '../commands/reset.ts';
 import { createRunStatus } from '../terminal/run-status.ts';
 import { showSolution } from '../commands/solution.ts';
@@ -70,9 +70,9 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     return null;
   },
   p: async ({ session }, { task, screen }) => {
-    const refusal = whyUnplayable(task);
-    const lines = refusal === undefined ? [] : [refusal];
-    if (refusal === undefined) await playFailure(captureOutput(session, lines), task);
+    const lines: string[] = [];
+    if (isPlayable(task)) await playFailure(captureOutput(session, lines), task);
+    else lines.push(await explainUnplayable(session, task));
     await screen.respond(message(lines));
     return null;
   },

@@ -29,6 +29,7 @@ export function sourceOfWorkbook(
     hasSolutions: solutions,
     allowsReveal,
     omitsWalkthroughs: !walkthroughs,
+    omitsFuzzTargets: publicOnly,
     editLesson,
   };
 }

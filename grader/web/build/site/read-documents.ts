@@ -5,6 +5,7 @@ import { FIGURE_FILES, isUnusedFigureFile, runFileOf } from '../../../authoring/
 import { withoutWalkthroughs } from '../../../authoring/learners-pages.ts';
 import { loadPuzzles } from '../../../authoring/puzzles.ts';
 import { taskFolder } from '../../../workbook/task-folders.ts';
+import { createCommandFilter } from './command-filter.ts';
 import { markWalkthroughs } from './mark-walkthroughs.ts';
 import { renderMarkdown, type RenderedMarkdown } from './render-markdown.ts';
 import { linkBetween } from './site-paths.ts';
@@ -37,6 +38,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     workbook,
     tasks.map(({ id }) => id),
   );
+  const filterCommands = await createCommandFilter(source, puzzles);
   const pages = new Map<string, RenderedMarkdown>();
   const figureFiles = (await glob(FIGURE_FILES, { cwd: workbook })).sort();
   const runFiles = figureFiles.filter((file) => !paths.has(file));
@@ -48,7 +50,7 @@ export async function readDocuments(source: SiteSource): Promise<Documents> {
     if (!file.endsWith('.md')) continue;
     const task = tasks.find(({ id }) => taskPage(id) === path);
     const fullText = await readFile(join(workbook, file), 'utf8');
-    const text = omitsWalkthroughs ? withoutWalkthroughs(fullText) : fullText;
+    const text = filterCommands(omitsWalkthroughs ? withoutWalkthroughs(fullText) : fullText);
     pageTexts.push(text);
     const rendered = renderMarkdown(task ? markWalkthroughs(editLesson(task.id, text)) : text, {
       resolveLink: (target) => resolveLink(target, file, paths),

@@ -12,6 +12,7 @@ export interface SiteSource {
   /** Whether a learner may open the solutions of an unsolved task. */
   readonly allowsReveal?: boolean;
   readonly omitsWalkthroughs?: boolean;
+  readonly omitsFuzzTargets?: boolean;
   /** Adapts a task's lesson to the tests that the site includes. */
   readonly editLesson?: (taskId: string, text: string) => string;
 }
