@@ -95,7 +95,7 @@ spec:
             runAsNonRoot: true
             runAsUser: 1000
             # The sandbox needs user namespaces, which the default profiles forbid.
-            # Ubuntu 24.04 nodes also need `sysctl kernel.apparmor_restrict_unprivileged_userns=0`.
+            # Ubuntu 24.04 nodes also need `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`.
             seccompProfile:
               type: Unconfined
             appArmorProfile:

@@ -145,6 +145,27 @@ describe('a child process gives the same verdicts, failures and traces as in-pro
   });
 
   test.each([
+    ['prints now and then', 'pass', `if (n === 3 && view.commitIndex === 2) console.log(view.voters); ${rightRule}`],
+    [
+      'fails late in one and early in the next',
+      'learner-error',
+      `if (view.voters.length === 5 || (view.voters.length === 4 && n > 3)) throw new Error('odd'); ${rightRule}`,
+    ],
+  ])('concurrent scenarios, with code that %s', async (_what, verdict, rule) => {
+    const code = commitment(rule);
+    expect(createChild((await code).hostedCode).width).toBeGreaterThan(1);
+    const { realm, child } = await runOnBothHosts(code, async ({ simulate, table: rows }) => {
+      for (const servers of [3, 4, 5, 1]) {
+        if (servers === 1) await rows(table);
+        const scenario = { ...faultySimulation.scenario, name: `${servers} servers`, servers };
+        await simulate({ ...faultySimulation, scenario, seeds: 1 });
+      }
+    });
+    expect(realm.at(-1)).toMatchObject({ verdict });
+    expect(child).toEqual(realm);
+  });
+
+  test.each([
     ['breaks a rule', commitment('return Math.max(view.lastDurableSelf, view.commitIndex);')],
     ['makes no progress', commitment('return view.commitIndex;')],
     ['throws', commitment('throw new RangeError(`at ${n}`);')],

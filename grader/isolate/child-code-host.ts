@@ -44,7 +44,7 @@ export interface ChildCodeHostOptions {
  * identifies one evaluation of the submission's module.
  */
 export class ChildCodeHost implements CodeHost {
-  readonly width = CONCURRENCY;
+  readonly width: number;
   /** The tasks whose learner solution `openNode` can replace (`swapped`) with the reference solution. */
   readonly swappable: readonly string[];
   readonly #options: ChildCodeHostOptions;
@@ -73,6 +73,8 @@ export class ChildCodeHost implements CodeHost {
     };
     const scripts = [[rest.task, submission] as const, ...Object.entries(own)];
     this.#mapLocation = createLocationMapper(new Map(scripts.map(([task, script]) => [scriptNameOf(task), script])));
+    // Code with module-level variables gets the same steps in the same order as without isolation.
+    this.width = scripts.every(([, script]) => script.isStateless) ? CONCURRENCY : 1;
     this.swappable = swappableTasks(own, rest.task);
   }
 

@@ -7,6 +7,8 @@ import type { HostRequest, NumberedRequest } from './protocol.ts';
 import { requireArray, MalformedResponse, readJson, requireRecord, text } from './read-json.ts';
 
 const ERROR_LENGTH_MAX = 500;
+/** Halves of a smaller batch would cost more in system calls than they save in waiting. */
+const SPLIT_LENGTH_MIN = 4;
 
 /** Why the connection closed. */
 export interface DisconnectReason {
@@ -81,6 +83,9 @@ export class Connection {
     const batch = this.#outbox;
     this.#outbox = [];
     if (this.#closeError || batch.length === 0) return;
+    // With two batches under way, each process works on one while the other process has the other.
+    const isSplit = batch.length === this.#pending.length && batch.length >= SPLIT_LENGTH_MIN;
+    if (isSplit) this.#process.send(JSON.stringify(batch.splice(0, batch.length >> 1)));
     this.#process.send(JSON.stringify(batch));
     this.#process.setResponseDue(true);
   }

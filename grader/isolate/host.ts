@@ -47,6 +47,8 @@ interface NodeEntry {
 }
 
 const nodes = new Map<number, NodeEntry>();
+/** A fault may be an endless loop, and a chunk of those would look like a hang. */
+let hasUnsentFault = false;
 let codeHost: RealmCodeHost | undefined;
 
 /**
@@ -157,10 +159,13 @@ function step({ handle, input, disk }: Extract<HostRequest, { op: 'step' }>): St
   if (decoded.settle?.kind === 'written') entry.disk = entry.writes.shift() ?? entry.disk;
   if (disk !== undefined) entry.disk = frozenCopy(decode(disk)) as StateCopy;
   const output = entry.node.step({ disk: entry.disk, ...decoded });
-  return output instanceof Promise ? output.then((one) => encodeStepOutput(entry, one)) : encodeStepOutput(entry, output);
+  return output instanceof Promise
+    ? output.then((one) => encodeStepOutput(entry, one))
+    : encodeStepOutput(entry, output);
 }
 
 function encodeStepOutput(entry: NodeEntry, { effects, after, ...rest }: StepOutput): StepResponse {
+  hasUnsentFault ||= rest.fault !== undefined;
   const delta = deltaOf(entry.lastSentState, after);
   entry.lastSentState = after;
   return { after: delta, effects: effects.map((effect) => encodeEffect(entry, effect)), rest: encode(rest) };
@@ -188,8 +193,9 @@ function nextRequest(): NumberedRequest {
 /** Responds in chunks, so that the grader can process the first responses while the rest are computed. */
 function addResponse(number: number, response: HostResponse): void {
   responses.push([number, response]);
-  if (requests.length === 0 || responses.length === RESPONSES_PER_LINE)
-    connection.write(`${JSON.stringify(responses.splice(0))}\n`);
+  if (requests.length > 0 && responses.length < RESPONSES_PER_LINE && !hasUnsentFault) return;
+  hasUnsentFault = false;
+  connection.write(`${JSON.stringify(responses.splice(0))}\n`);
 }
 
 /** Serves requests up to and including the first one that needs the event loop. */

@@ -112,7 +112,7 @@ describe.runIf(host)('a compromised host process', () => {
     ],
     [
       'sends without end',
-      "const x = 'x'.repeat(1e6); const go = () => connection.write(x, go); go(); go();",
+      "const x = 'x'.repeat(1e6); for (;;) connection.write(x);",
       'crashed',
       /ended the whole process|not JSON/,
     ],
@@ -160,16 +160,29 @@ describe.runIf(host)('a compromised host process', () => {
       'crashed',
       /unreadable data/,
     ],
+    [
+      'changes a state’s prototype',
+      rewriteResponses(
+        `line.replace('"after":[{', '"after":[{"field":"__proto__","changes":[{"field":"x","is":1}]},{')`,
+      ),
+      'crashed',
+      /no object for a nested change/,
+    ],
     ['has no state', rewriteResponses('line.replace(/"born":\\{/, \'"born":3,"x":{\')'), 'crashed', /no state/],
     ['reports an internal error', 'connection.write(\'[[1,{"error":"x"}]]\\n\');', 'crashed', /an internal error: x/],
     ['exits', 'process.exit(0);', 'crashed', /ended the whole process/],
     [
       'exits later',
-      'setTimeout(() => process.reallyExit(0), 30); batchQueue = new Promise(() => {});',
+      'setTimeout(() => process.reallyExit(0), 30); serveRequests = () => new Promise(() => {});',
       'crashed',
       /ended the whole process/,
     ],
-    ['closes the line', 'connection.destroy(); setInterval(() => {}, 1000);', 'crashed', /ended the whole process/],
+    [
+      'closes the line',
+      "import { closeSync as closeLine } from 'node:fs'; closeLine(3); setInterval(() => {}, 1000);",
+      'crashed',
+      /ended the whole process/,
+    ],
     ['loops before it has the submission', 'for (;;);', 'grader-error', /The tests did not start in time/],
     [
       'loops after its first answer',
@@ -185,13 +198,13 @@ describe.runIf(host)('a compromised host process', () => {
     ],
     [
       'prints without end',
-      "setInterval(() => process.stdout.write('x'.repeat(1e5)), 0); batchQueue = new Promise(() => {});",
+      "setInterval(() => process.stdout.write('x'.repeat(1e5)), 0); serveRequests = () => new Promise(() => {});",
       'output-limit',
       /exceeded the output limit/,
     ],
     [
       'fills memory outside the heap',
-      'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); batchQueue = new Promise(() => {});',
+      'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); serveRequests = () => new Promise(() => {});',
       'memory',
       /exceeded the memory limit/,
     ],
@@ -203,7 +216,7 @@ describe.runIf(host)('a compromised host process', () => {
     ],
     [
       'starts a program that stays',
-      "import { spawn } from 'node:child_process'; spawn('/node', ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' }).unref(); batchQueue = new Promise(() => {});",
+      "import { spawn } from 'node:child_process'; spawn('/node', ['-e', 'setInterval(() => {}, 1000)'], { detached: true, stdio: 'ignore' }).unref(); setInterval(() => {}, 1000); serveRequests = () => new Promise(() => {});",
       'crashed',
       /ended the whole process/,
     ],
@@ -220,7 +233,8 @@ describe.runIf(host)('a compromised host process', () => {
     const { port } = server.address() as AddressInfo;
     const probeScript = `
       import * as fs from 'node:fs'; import * as net from 'node:net';
-      batchQueue = new Promise(() => {});
+      serveRequests = () => new Promise(() => {});
+      setInterval(() => {}, 1000);
       {
       const said = (run) => { try { return JSON.stringify(run()) ?? 'done'; } catch (error) { return error.code ?? error.message; } };
       const isRoot = ({ dev, ino }) => dev === fs.statSync('/').dev && ino === fs.statSync('/').ino;

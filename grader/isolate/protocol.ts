@@ -63,6 +63,8 @@ export interface Script {
   readonly code: string;
   /** Its source map, as JSON text. */
   readonly map: string;
+  /** Whether concurrent runs can share one evaluation of the script. */
+  readonly isStateless?: boolean;
 }
 
 /** The code that a child process is to run, before paths and source maps are stripped. */

@@ -13,13 +13,7 @@ import type { StateCopy } from '../harness/trace/events.ts';
 import type { Connection } from './connection.ts';
 import { applyDelta } from './delta.ts';
 import { pickStateFields, type HostRequest } from './protocol.ts';
-import {
-  readEffect,
-  readFault,
-  readStepDetails,
-  readState,
-  type LocationMapper,
-} from './read-responses.ts';
+import { readEffect, readFault, readStepDetails, readState, type LocationMapper } from './read-responses.ts';
 import { requireArray, requireRecord } from './read-json.ts';
 
 type OpenRequest = Extract<HostRequest, { op: 'open' }>;

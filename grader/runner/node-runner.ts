@@ -28,7 +28,8 @@ function processBackend({ root, tasks, options, toolkit, host, limits: requested
   const folder = newWorkFolder();
   const isolation = host && { host, limits: codeHostLimits({ ...defaultLimits, ...requestedLimits }, options.seeds) };
   return {
-    cores: availableParallelism(),
+    // A suite process and its sandbox keep two cores busy.
+    cores: Math.ceil(availableParallelism() / (host ? 2 : 1)),
     launch: (limits, onLine) => superviseChild({ file: toolkit.child, folder, limits, onLine }),
     openCompiler: async () => {
       // Imported lazily, because esbuild is slow to load.

@@ -63,7 +63,7 @@ export interface CodeHost {
    */
   openBench(instance: Instance, init: NodeInit): HostedNode | Promise<HostedNode>;
   callPure(instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome>;
-  /** How many runs or table rows a suite should execute concurrently; 1 for a synchronous host. */
+  /** How many runs or table rows a suite should execute concurrently. */
   readonly width: number;
 }
 

@@ -28,8 +28,8 @@ export function encode(value: unknown): Json {
 }
 
 function encodeObject(value: object): Json {
-  // Unlike `map`, `Array.from` visits the holes of a sparse array.
-  if (Array.isArray(value)) return Array.from(value, encode);
+  // `map` skips the holes of a sparse array, and spreading fills them.
+  if (Array.isArray(value)) return [...(value as unknown[])].map(encode);
   if (value instanceof Map) return { [TAG]: 'm', v: Array.from(value, ([key, item]) => [encode(key), encode(item)]) };
   if (value instanceof Set) return { [TAG]: 's', v: Array.from(value, encode) };
   const keys = Object.keys(value);

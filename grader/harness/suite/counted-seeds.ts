@@ -27,14 +27,8 @@ export class CountedSeeds {
     this.#count = count;
   }
 
-  /** Returns up to `limit` further seeds, or none when enough have been supplied. */
-  take(limit: number): readonly number[] {
-    const size = Math.min(limit, this.#count + this.excused.size - this.#taken);
-    return Array.from({ length: size }, () => this.#firstSeed + this.#taken++);
-  }
-
   *[Symbol.iterator](): Generator<number, void> {
-    for (let batch = this.take(1); batch.length > 0; batch = this.take(1)) yield* batch;
+    while (this.#taken < this.#count + this.excused.size) yield this.#firstSeed + this.#taken++;
   }
 
   /** Reruns a failing seed with the reference, using `play`. If that fails too, discards the seed and returns true. */

@@ -51,6 +51,7 @@ export class MonitoredCodeHost implements CodeHost {
   /** Oldest first, which is the order in which the host executes them. */
   #pending: PendingCall[] = [];
   #outputBudget = TEST_OUTPUT_BUDGET;
+  #inheritedBudget = 0;
 
   constructor(host: CodeHost, onCallReturned: () => void) {
     this.width = host.width;
@@ -82,6 +83,22 @@ export class MonitoredCodeHost implements CodeHost {
     } finally {
       this.#outputBudget = saved;
     }
+  }
+
+  /** Returns a monitor for a concurrent run, which keeps its output apart until `join`. */
+  fork(during: string): MonitoredCodeHost {
+    const fork = new MonitoredCodeHost(this.#host, this.#onCallReturned);
+    fork.during = during;
+    fork.#pending = this.#pending;
+    fork.#outputBudget = fork.#inheritedBudget = this.#outputBudget;
+    return fork;
+  }
+
+  join(fork: MonitoredCodeHost): void {
+    this.printed = [...this.printed, ...fork.printed].slice(0, OUTPUT_LINES);
+    this.caveat ??= fork.caveat;
+    this.calls += fork.calls;
+    this.#outputBudget -= fork.#inheritedBudget - fork.#outputBudget;
   }
 
   /** Describes the oldest pending call, if any, such as `S2 was handling AppendEntries of S1, in “two leaders”`. */

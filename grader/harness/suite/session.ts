@@ -1,4 +1,5 @@
 import type { SuiteBinding } from './binding.ts';
+import type { Lookahead, Simulated } from './lookahead.ts';
 import { PaceChooser } from './pace.ts';
 import { CaseRunner } from './session/case-runner.ts';
 import { CodeLoader } from './session/code-loader.ts';
@@ -59,6 +60,17 @@ export class Session extends DeprecatedSession {
    */
   get runIndex(): number {
     return this.#state.caseSeed ?? this.record.runs;
+  }
+
+  /** Undefined if the coming runs may use other code or seeds than the test began with. */
+  get lookahead(): Lookahead | undefined {
+    const { lookahead, isRerun, standIns } = this.#state;
+    return isRerun || this.isInGeneratedCase || standIns.length > 0 ? undefined : lookahead;
+  }
+
+  /** If defined, a test function must add its scenarios here instead of running them. */
+  get listedScenarios(): Simulated[] | undefined {
+    return this.isInGeneratedCase ? undefined : this.#state.listedScenarios;
   }
 
   get isInGeneratedCase(): boolean {

@@ -16,11 +16,12 @@ import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
 import { failWithRun, encodeTraceTail, isUnmetExpectation } from './failed-run.ts';
-import type { SuiteBinding } from './binding.ts';
+import type { SuiteBinding, SuiteOptions } from './binding.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
+import type { NodeOpener, PlannedSeed, SeedResult, Simulated } from './lookahead.ts';
 import { takeMeasurements, type Measure } from './measure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import type { Session } from './session.ts';
@@ -28,12 +29,7 @@ import { TestFailure } from './test-failure.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
 import { SEARCH_SEED_VERSION } from './seed-version.ts';
 
-export interface Simulated {
-  readonly scenario: Scenario;
-  readonly checkers: readonly string[];
-  /** The number of seeds to run, unless overridden on the command line. */
-  readonly seeds: number;
-}
+export type { Simulated };
 
 export interface Measured extends Simulated {
   /** Makes the runs a measurement for the task's scorecard. They follow the test's verdict, and can't change it. */
@@ -87,9 +83,10 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
   if (scenario.isRetired && options.seeds === null) return;
   if (options.seedVersion === SEARCH_SEED_VERSION && !scenario.search) return;
+  if (session.listedScenarios) return void session.listedScenarios.push(simulated);
   session.record.isSearching = scenario.search !== undefined && !session.isInGeneratedCase;
   const count = options.seeds ?? seeds;
-  const { runIndex } = session;
+  const { runIndex, lookahead } = session;
   let done = 0;
   let unreached = options.checkSituationsWith?.includes(submissionFile) ? (scenario.situations ?? []) : [];
   // Load three separate copies (instances) of the submission. Ordinary runs use instance 0.
@@ -97,51 +94,81 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   host.during = scenario.name;
   const simulation = new ScenarioRunner(simulated, session.binding, host);
   const counted = new CountedSeeds(session, scenario.name, count);
-  // Most buggy code fails on the first seeds, so batches start at one run and double in size.
-  for (
-    let size = 1, batch = counted.take(size);
-    batch.length > 0;
-    size = Math.min(host.width, 2 * size), batch = counted.take(size)
-  ) {
-    const results = await Promise.all(
-      batch.map((seed) =>
-        simulation.run(seed, !options.onlyScripts && (runIndex + seed - options.firstSeed) % REPEAT_EVERY === 0),
-      ),
-    );
-    for (const { run, again } of results) {
-      if (run.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
-      session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
-      if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
-      done++;
-      if (hasFailed(run)) {
-        const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
-        const isDiscarded = !run.error && session.triage.willBeRetried(culprits);
-        const shrunk =
-          !isDiscarded && session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
-        if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
-        session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
-        const shown = await simulation.withOutput(shrunk ?? run);
-        await failWithRun(session, shrunk ? run : shown, shrunk && shown, {
-          during: scenario.name,
-          tags: scenario.tags,
-          stage: stageOf(simulated, run.seed),
-          culprits,
-        });
-      }
-      if (done === 1)
-        session.localizer.logPassedRun({ events: run.handled, reproduce: simulation.repeatSeed(run.seed) });
-      // A repeated run contributes to the test's reproducibility hash.
-      if (again) session.record.addHash(checkDeterminism(run, again, scenario));
-      session.record.addRun(run.handled, reachOf(run.trace.events));
-      session.reporter.progress(done, count);
-      unreached = unreached.filter(({ isReached }) => !isReached(run.trace.events));
-      onRun(run);
+  await lookahead?.begin(simulated, (scenarios) => planSeeds(scenarios, session.binding, runIndex));
+  for (const seed of counted) {
+    const { run, again } =
+      (await lookahead?.take(seed)) ??
+      (await simulation.run(seed, isRepeated(options, runIndex + seed - options.firstSeed)));
+    if (run.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
+    session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
+    if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
+    done++;
+    if (hasFailed(run)) {
+      const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
+      const isDiscarded = !run.error && session.triage.willBeRetried(culprits);
+      const shrunk =
+        !isDiscarded && session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
+      if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
+      session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
+      const shown = await simulation.withOutput(shrunk ?? run);
+      await failWithRun(session, shrunk ? run : shown, shrunk && shown, {
+        during: scenario.name,
+        tags: scenario.tags,
+        stage: stageOf(simulated, run.seed),
+        culprits,
+      });
     }
+    if (done === 1) session.localizer.logPassedRun({ events: run.handled, reproduce: simulation.repeatSeed(run.seed) });
+    // A repeated run contributes to the test's reproducibility hash.
+    if (again) session.record.addHash(checkDeterminism(run, again, scenario));
+    session.record.addRun(run.handled, reachOf(run.trace.events));
+    session.reporter.progress(done, count);
+    unreached = unreached.filter(({ isReached }) => !isReached(run.trace.events));
+    onRun(run);
   }
   for (const { text } of unreached)
     session.record.suiteProblems.push(
       `the scenario “${scenario.name}” passes without reaching “${text}”. Make it wait for the events that it assumes.`,
     );
+}
+
+function isRepeated({ onlyScripts }: SuiteOptions, runIndex: number): boolean {
+  return !onlyScripts && runIndex % REPEAT_EVERY === 0;
+}
+
+/** Lists the seeds that `runSeeds` runs for these scenarios if they all pass. */
+function* planSeeds(
+  scenarios: readonly Simulated[],
+  binding: SuiteBinding,
+  firstIndex: number,
+): Generator<PlannedSeed, void> {
+  const { firstSeed, seeds } = binding.options;
+  let runIndex = firstIndex;
+  for (const simulated of scenarios)
+    for (let seed = firstSeed; seed < firstSeed + (seeds ?? simulated.seeds); seed++) {
+      const hasRepetition = isRepeated(binding.options, runIndex++);
+      const start: PlannedSeed['start'] = async (createOpener) => {
+        const options = { seed, ...optionsOf(simulated, binding) };
+        const opener = createOpener();
+        const [run, again] = await Promise.all([
+          runScenario({ ...options, open: (init) => opener.openNode(0, init) }),
+          hasRepetition ? runScenario({ ...options, ...repetitionOn(createOpener()) }) : undefined,
+        ]);
+        return { run, ...(again && { again }) };
+      };
+      yield { scenarioName: simulated.scenario.name, seed, start };
+    }
+}
+
+/**
+ * Rotates module instances across servers and incarnations, so that code that relies on module-level state behaves
+ * differently.
+ */
+function repetitionOn(host: NodeOpener): Pick<SimulationOptions, 'open' | 'exchangeStates'> {
+  return {
+    open: (init) => host.openNode(((Number(init.node.slice(1)) + init.life) % 3) as Instance, init),
+    exchangeStates: true,
+  };
 }
 
 /** Returns the configuration needed to replay a run. */
@@ -178,11 +205,11 @@ class ScenarioRunner {
     this.#options = optionsOf(simulated, binding);
   }
 
-  /** Runs a seed. If `isRepeated` and the run passes, also returns a repetition in separate module instances. */
-  async run(seed: number, isRepeated: boolean): Promise<{ readonly run: Run; readonly again?: Run }> {
+  /** Runs a seed. If `hasRepetition` and the run passes, also returns a repetition in separate module instances. */
+  async run(seed: number, hasRepetition: boolean): Promise<SeedResult> {
     const run = await this.#simulate(seed);
-    if (!isRepeated || hasFailed(run)) return { run };
-    return { run, again: await this.#simulate(seed, { open: this.#openInSeparateInstances, exchangeStates: true }) };
+    if (!hasRepetition || hasFailed(run)) return { run };
+    return { run, again: await this.#simulate(seed, repetitionOn(this.host)) };
   }
 
   /** Minimizes a failing run, or returns null if that is not possible. */
@@ -278,13 +305,6 @@ class ScenarioRunner {
   }
 
   readonly #open = (init: NodeInit): HostedNode | Promise<HostedNode> => this.host.openNode(0, init);
-
-  /**
-   * Rotates module instances across servers and incarnations, so that code that relies on module-level state behaves
-   * differently.
-   */
-  readonly #openInSeparateInstances = (init: NodeInit): HostedNode | Promise<HostedNode> =>
-    this.host.openNode(((Number(init.node.slice(1)) + init.life) % 3) as Instance, init);
 }
 
 /** Returns the run's hash, or fails the test if the repetition in separate module instances differs. */

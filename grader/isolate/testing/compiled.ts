@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import * as harness from '../../api/harness.ts';
 import { harnessShimSource, toScript } from '../../runner/compile/compile-script.ts';
+import { isStateless } from '../../runner/compile/module-state.ts';
+import { parseCode } from '../../runner/compile/parse-code.ts';
 import { toolkitIn } from '../../runner/toolkit.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { realBundle } from '../../testing/workbook.ts';
@@ -88,7 +90,7 @@ export function compileHost(): {
       hostedCode: {
         task: 'a-task',
         ...contract,
-        submission: { file, ...script },
+        submission: { file, ...script, isStateless: isStateless(parseCode(code ?? '', 'module')) },
         own: {},
         references: Object.fromEntries(compiled.map(({ task, script: source }) => [task, source])),
       },

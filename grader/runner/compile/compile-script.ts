@@ -11,6 +11,8 @@ export interface CompiledScript {
   readonly code: string;
   /** Source map, as JSON text. */
   readonly map: string;
+  /** Whether concurrent runs can share one evaluation of the script. */
+  readonly isStateless?: boolean;
 }
 
 /** Generates the `#harness` module for scripts, which exports these names from that variable. */

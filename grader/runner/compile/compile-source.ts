@@ -14,6 +14,7 @@ import { codeFrame, excerpt } from './code-frame.ts';
 import { reexport } from './exported-names.ts';
 import { exportReplacerSource } from './export-replacer.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
+import { isStateless } from './module-state.ts';
 import { parseCode } from './parse-code.ts';
 import { inlineSourceMap } from './source-map.ts';
 import { findStubs } from './find-stubs.ts';
@@ -63,7 +64,10 @@ export async function compileSource(target: CompileTarget, source: string): Prom
     const module = program ? instrument(target, compiled, program) : compiled;
     const output =
       form === 'script'
-        ? JSON.stringify(await toScript(module.code, module.map, displayPath))
+        ? JSON.stringify({
+            ...(await toScript(module.code, module.map, displayPath)),
+            isStateless: isStateless(program),
+          })
         : withSourceMap(module, task.submission);
     const stubs = findStubs(compiled.code, task.manifest.exports);
     const found = program && findPortabilityProblem(program, compiled.map);

@@ -58,7 +58,7 @@ function readReference({ own: _own, ...unit }: JobUnit, references: Job['referen
   return url === undefined
     ? undefined
     : withDependencies(
-        { file: unit.submissionFile, code: readFileSync(new URL(url), 'utf8'), map: '{}' },
+        { file: unit.submissionFile, code: readFileSync(new URL(url), 'utf8'), map: '{}', isStateless: true },
         { ...unit, own: {} },
         references,
       );

@@ -19,6 +19,7 @@ export class CodeLoader {
    * fails the current test.
    */
   async loadSubmission(instances: readonly Instance[]): Promise<MonitoredCodeHost> {
+    this.#endListing();
     for (const instance of instances) {
       const fault = await this.#state.host.load(instance);
       if (!fault) continue;
@@ -39,6 +40,7 @@ export class CodeLoader {
 
   /** Runs the reference in place of these functions from now on. The search for faulty lines is then skipped. */
   useStandIns(standIns: readonly string[]): void {
+    this.#endListing();
     const { task, exports, options } = this.#state.binding;
     if (!this.#unmonitoredTrialHost) throw new Error(`No reference solution for ${task}`);
     const own = exports.filter((name) => !standIns.includes(name));
@@ -47,5 +49,9 @@ export class CodeLoader {
     this.#state.host = this.#state.monitor(host);
     this.#state.trialHost = this.#state.monitor(host);
     this.#state.host.begin(options.tell === 'whole');
+  }
+
+  #endListing(): void {
+    if (this.#state.listedScenarios) throw new Error('No code runs while a test’s scenarios are listed.');
   }
 }

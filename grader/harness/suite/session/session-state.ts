@@ -2,6 +2,7 @@ import type { CodeHost } from '../../cluster/code-host.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
 import { isComparableWithReference } from '../../protocol/registry.ts';
 import type { SuiteBinding } from '../binding.ts';
+import type { Lookahead, Simulated } from '../lookahead.ts';
 import { MonitoredCodeHost } from '../monitored-code-host.ts';
 import { TestRecord } from './test-record.ts';
 
@@ -15,7 +16,9 @@ export interface SessionHosts {
   readonly onTrial?: CodeHost | undefined;
 }
 
-type StateOverrides = Partial<Pick<SessionState, 'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed'>>;
+type StateOverrides = Partial<
+  Pick<SessionState, 'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed' | 'lookahead' | 'listedScenarios'>
+>;
 
 /**
  * The state that the parts of a session share. A test's body takes no arguments, so it is rerun with other code or
@@ -42,6 +45,10 @@ export class SessionState {
   isRerun = false;
   /** The seed of the generated case that is running. */
   caseSeed: number | undefined;
+  /** Set while a test's body runs on a host that prefers concurrent steps. */
+  lookahead: Lookahead | undefined;
+  /** Set while a body runs only to list its scenarios. The list ends where the body first needs the submission. */
+  listedScenarios: Simulated[] | undefined;
 
   constructor(binding: SuiteBinding, { submissionHost, reference, onTrial }: SessionHosts) {
     this.binding = binding;

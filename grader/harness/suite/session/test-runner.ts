@@ -4,6 +4,7 @@ import { takeGuardViolation } from '../../cluster/guard.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
 import { learnerFilesOf } from '../binding.ts';
 import { installHangReporter } from '../hang-report.ts';
+import { Lookahead, type Simulated } from '../lookahead.ts';
 import type { Measurement } from '../outcome.ts';
 import { TestFailure } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
@@ -36,7 +37,7 @@ export class TestRunner {
     testNames.push(name);
     binding.register(
       name,
-      () => this.#run(name, () => this.#caseRunner.run(body)),
+      () => this.#run(name, () => this.#caseRunner.run(() => this.#runWithLookahead(body))),
       () => this.#warmUp(body),
     );
   }
@@ -58,6 +59,26 @@ export class TestRunner {
     const output = state.host.printed;
     const measurements = await this.#measure();
     this.#reporter.end({ verdict: 'pass', ...(output.length > 0 && { output }) }, measurements);
+  }
+
+  async #runWithLookahead(body: TestBody): Promise<void> {
+    const { host, binding } = this.#state;
+    // A situation may depend on what its own scenario object has seen, and a transcript on the output budget.
+    if (host.width === 1 || binding.options.checkSituationsWith || binding.options.tell === 'whole') return body();
+    const lookahead = new Lookahead(host, () => this.#listScenarios(body), this.#hasFailedTest);
+    try {
+      await this.#state.withOverrides({ lookahead }, body);
+    } finally {
+      await lookahead.cancel();
+    }
+  }
+
+  async #listScenarios(body: TestBody): Promise<Simulated[]> {
+    const listedScenarios: Simulated[] = [];
+    await this.#state
+      .withOverrides({ isRerun: true, record: new TestRecord(), listedScenarios }, body)
+      .catch(() => undefined);
+    return listedScenarios;
   }
 
   async #endFailed(body: TestBody, error: unknown): Promise<void> {
