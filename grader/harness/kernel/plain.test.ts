@@ -206,3 +206,21 @@ describe('thawedCopy', () => {
     expect(canonicalText(frozen)).toBe(before);
   });
 });
+
+test.each([
+  { term: 1, command: { value: -0 } },
+  { term: 1, command: { value: 0, extra: undefined } },
+  { term: 1, command: { other: 0 } },
+  { term: 1, command: {} },
+  { term: 1, command: null },
+  { term: 1 },
+])('notices that an item became %j, and shares the other items', (changed) => {
+  const entry = () => ({ term: 1, command: { value: 0 } });
+  const stateWith = (last: object) => ({ log: [entry(), last], byId: new Map([entry(), last].entries()) });
+  const before = frozenCopy(stateWith(entry()));
+  expect(frozenCopy(stateWith(entry()), before)).toBe(before);
+  const after = frozenCopy(stateWith(changed), before);
+  expect([after.log[1], after.byId.get(1)]).toStrictEqual([changed, changed]);
+  expect(after.log[0]).toBe(before.log[0]);
+  expect(after.byId.get(0)).toBe(before.byId.get(0));
+});

@@ -34,16 +34,56 @@ const ReturnsArgument = function (object: object): object {
  * private field to the given object. That field is invisible, unforgeable, and much faster to check than a WeakSet.
  */
 class FrozenMark extends ReturnsArgument {
-  #text: string | undefined = undefined;
+  /** One field for all that is cached, because each private field slows every copy. */
+  #cache: { text?: string; fields?: readonly unknown[] } | undefined = undefined;
 
   static isOn(value: object): boolean {
-    return #text in value;
+    return #cache in value;
   }
 
   /** Caches the canonical text of a marked value, because a run serializes each entry and message many times. */
   static textOf(value: object, make: (value: object) => string): string {
-    return #text in value ? (value.#text ??= make(value)) : make(value);
+    return #cache in value ? ((value.#cache ??= {}).text ??= make(value)) : make(value);
   }
+
+  /** Caches a marked item's `flattenFields`, because each step compares every log entry with its copy. */
+  static fieldsOf(value: object): readonly unknown[] {
+    return #cache in value ? ((value.#cache ??= {}).fields ??= flattenFields(value)) : [];
+  }
+}
+
+/**
+ * Lists a record's keys, each followed by its value and, for an object, that value's own list. The list is empty for
+ * other objects, and if there are numeric keys, which would slow `hasFields` for all records.
+ */
+function flattenFields(value: object): readonly unknown[] {
+  const fields: unknown[] = [];
+  if (!isRecord(value)) return fields;
+  for (const key of Object.keys(value)) {
+    if (/^\d/.test(key)) return [];
+    const item = fieldOf(value, key);
+    fields.push(key, item, isObject(item) && FrozenMark.fieldsOf(item));
+  }
+  return fields;
+}
+
+/** A quick check for the common case. It may return false for an equal value. */
+function hasFields(live: unknown, fields: readonly unknown[]): boolean {
+  if (!isObject(live) || fields.length === 0) return false;
+  let at = 0;
+  for (const key in live) {
+    if (at === fields.length || key !== fields[at]) return false;
+    const item = live[key];
+    const nested = fields[at + 2] as readonly unknown[] | false;
+    if (!isSame(item, fields[at + 1]) && !(nested && hasFields(item, nested))) return false;
+    at += 3;
+  }
+  return at === fields.length;
+}
+
+/** For an item of an array or Map, which usually stays the same for many steps. */
+function isSurelyUnchanged(live: unknown, before: unknown): boolean {
+  return isSame(live, before) || (isObject(before) && hasFields(live, FrozenMark.fieldsOf(before)));
 }
 
 const DEPTH_MAX = 200;
@@ -69,7 +109,8 @@ function copyAny(live: unknown, before: unknown, depth: number): unknown {
   if (FrozenMark.isOn(live)) return before !== undefined && isEqual(live, before) ? before : live;
   if (depth > DEPTH_MAX) return notPlain;
   if (Array.isArray(live)) return copyItems(live, Array.isArray(before) ? before : undefined, depth + 1);
-  if (isCollection(live)) return isEqual(live, before) ? before : copyCollection(live, depth + 1);
+  if (live instanceof Map) return copyMap(live, before instanceof Map ? before : undefined, depth + 1);
+  if (live instanceof Set) return isEqual(live, before) ? before : copySet(live, depth + 1);
   return copyFields(live as Record<string, unknown>, isRecord(before) ? before : undefined, depth + 1);
 }
 
@@ -142,7 +183,7 @@ function copyItems(live: readonly unknown[], before: readonly unknown[] | undefi
     const shared = Math.min(live.length, before.length);
     while (equalCount < shared && firstChanged === noDifference) {
       const old: unknown = before[equalCount];
-      const item = isSame(live[equalCount], old) ? old : copyAny(live[equalCount], old, depth);
+      const item = isSurelyUnchanged(live[equalCount], old) ? old : copyAny(live[equalCount], old, depth);
       if (isSame(item, old)) equalCount++;
       else firstChanged = item;
     }
@@ -218,16 +259,28 @@ function countFields(record: Record<string, unknown>): number {
   return count;
 }
 
-function copyCollection(live: Collection, depth: number): unknown {
-  if (live instanceof Map) {
-    const copy = new FrozenMap<unknown, unknown>();
-    for (const [key, value] of live) {
-      const [keyCopy, valueCopy] = [copyAny(key, undefined, depth), copyAny(value, undefined, depth)];
-      if (keyCopy === notPlain || valueCopy === notPlain) return notPlain;
-      copy.put(keyCopy, valueCopy);
-    }
-    return markAndFreeze(copy);
+function copyMap(
+  live: ReadonlyMap<unknown, unknown>,
+  before: ReadonlyMap<unknown, unknown> | undefined,
+  depth: number,
+): unknown {
+  if (before && areEntriesEqual(live, before, isUnchangedItem)) return before;
+  const copy = new FrozenMap<unknown, unknown>();
+  for (const [key, value] of live) {
+    const keyCopy = copyAny(key, undefined, depth);
+    const old = before?.get(key);
+    const valueCopy = isSurelyUnchanged(value, old) ? old : copyAny(value, undefined, depth);
+    if (keyCopy === notPlain || valueCopy === notPlain) return notPlain;
+    copy.put(keyCopy, valueCopy);
   }
+  return markAndFreeze(copy);
+}
+
+function isUnchangedItem(live: unknown, before: unknown): boolean {
+  return isSurelyUnchanged(live, before) || isEqual(live, before);
+}
+
+function copySet(live: ReadonlySet<unknown>, depth: number): unknown {
   const copy = new FrozenSet<unknown>();
   for (const item of live) {
     const keyCopy = copyAny(item, undefined, depth);
@@ -298,11 +351,16 @@ export function isEqual(a: unknown, b: unknown): boolean {
   return isRecord(a) && isRecord(b) && areFieldsEqual(a, b);
 }
 
-function areEntriesEqual(a: ReadonlyMap<unknown, unknown>, b: ReadonlyMap<unknown, unknown>): boolean {
+function areEntriesEqual(
+  a: ReadonlyMap<unknown, unknown>,
+  b: ReadonlyMap<unknown, unknown>,
+  areValuesEqual = isEqual,
+): boolean {
   if (a.size !== b.size) return false;
   for (const [key, value] of a) {
-    if (!b.has(key)) return areAnyOrderEqual([...a], [...b]);
-    if (!isEqual(value, b.get(key))) return false;
+    const other = b.get(key);
+    if (other === undefined && !b.has(key)) return areAnyOrderEqual([...a], [...b]);
+    if (!areValuesEqual(value, other)) return false;
   }
   return true;
 }
