@@ -57,6 +57,6 @@ export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: rea
   return hashOf([tasks, entrant, attempts.map(({ name, timing, hold }) => [name, timing, hold])]);
 }
 
-function hashOf(value: unknown): string {
+export function hashOf(value: unknown): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex');
 }

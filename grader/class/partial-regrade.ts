@@ -4,8 +4,9 @@ import { followRenames } from './deadline.ts';
 import type { Download } from './download.ts';
 import { findMarkColumn } from './gradebook-column.ts';
 import { groupBy } from './group-by.ts';
+import { findManualMark, identifiersOf } from './manual-marks.ts';
 import { planClass } from './plan-class.ts';
-import type { ClassSettings } from './settings.ts';
+import type { ClassSettings, Member } from './settings.ts';
 import { readStored } from './stored.ts';
 
 /* Confines a run with `--only` to the selected submissions. */
@@ -43,6 +44,29 @@ export function findOthersAffected(
   const before = markInputsOf({ ...earlier, ...planClass(download, { ...earlier, deadline }) });
   const after = markInputsOf(settings);
   return settings.submissions.filter((id) => !only.includes(id) && before.get(id) !== after.get(id));
+}
+
+/** Names the others who would lose a result or mark because the download differs from that of the earlier run. */
+export function findOthersDisplaced(
+  only: readonly string[],
+  settings: ClassSettings,
+  { submissions, members = [], manualMarks = [] }: ClassSettings,
+): readonly string[] {
+  const current = groupBy(settings.members ?? [], identifiersOf);
+  const isDisplaced = (member: Member): boolean => {
+    const now = identifiersOf(member)
+      .map((key) => current.get(key))
+      .find((found) => found?.length === 1)?.[0];
+    if (only.some((id) => id === member.submission || id === now?.submission)) return false;
+    if (!now) return member.submission !== null && !settings.submissions.includes(member.submission);
+    const hasMoved = now.submission !== member.submission;
+    if (findManualMark(manualMarks, members, member, member.submission)) return hasMoved;
+    return member.submission !== null && (hasMoved || (!member.holds?.length && Boolean(now.holds?.length)));
+  };
+  return [
+    ...members.filter(isDisplaced).map((member) => member.name || identifiersOf(member).join(' ')),
+    ...submissions.filter((id) => !settings.submissions.includes(id) && !members.some((one) => one.submission === id)),
+  ];
 }
 
 /** Returns, by submission, a text that changes whenever a setting behind its mark does. */

@@ -12,10 +12,14 @@ import { readSettings, type ClassSettings } from '../../../class/settings.ts';
 import { readStored, type StoredSubmission } from '../../../class/stored.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
+import { shortId } from '../../../workbook/task-id.ts';
 import type { Session } from '../../session.ts';
 
 /** The ids of the tasks that each submission attempts. */
 type AttemptedTasks = readonly (readonly string[])[];
+
+/** So many submissions with the folder's tasks show that a download is the right one, without reading the rest. */
+const CONFIRMATIONS_MAX = 20;
 
 /**
  * Throws a UsageError if the folder has results of another assignment, whose column, extensions and marks would
@@ -33,8 +37,7 @@ export async function requireSameAssignment(
   const { tasks } = await session.loadTasks();
   const dependsOnDownload = !hasTaskSelection(next, tasks) && hasAssignmentOnlySettings(earlier);
   if (!dependsOnDownload && compareAssignments(earlier, next).length === 0) return;
-  const graded: (readonly string[])[] = [];
-  for (const id of earlier.submissions) graded.push(attemptedIn(await readStored(folder, id)));
+  const graded = await readGradedTasks(folder, earlier);
   // If the earlier run graded nothing, such as after a mistyped --tasks, it has no marks to protect.
   if (graded.flat().length === 0) return;
   const signs = signsOfOtherAssignment(
@@ -49,6 +52,36 @@ export async function requireSameAssignment(
   );
 }
 
+/** Throws a UsageError if the options fit the folder, but most of its marked work is gone in favour of other tasks. */
+export async function requireSameDownload(
+  session: Session,
+  args: { readonly folder: string; readonly out: string },
+  earlier: ClassSettings,
+  entrants: readonly Entrant[],
+): Promise<void> {
+  const graded = await readGradedTasks(resolve(session.cwd, args.out), earlier);
+  const expected = commonTasks(graded);
+  const hasExpected = (ids: readonly string[]): boolean => ids.some((id) => expected.includes(id));
+  const needed = Math.min(CONFIRMATIONS_MAX, graded.filter(hasExpected).length / 2);
+  const isConfirmed = (attempted: AttemptedTasks): boolean => attempted.filter(hasExpected).length >= needed;
+  if (isConfirmed(await readAttemptedTasks(session, entrants, expected, isConfirmed))) return;
+  const all = (await session.loadTasks()).tasks.map(({ id }) => id);
+  const found = commonTasks(await readAttemptedTasks(session, entrants, all));
+  if (found.length === 0 || hasExpected(found)) return;
+  const [before, after] = [expected, found].map((ids) => ids.map(shortId).sort().join(','));
+  throw new UsageError(
+    escapeText(
+      `${args.out} has the results of another assignment: they are for ${before}, but ${args.folder} has code for ${after}. Nothing was changed. Grade these submissions with --tasks ${after} and their own --out folder.`,
+    ),
+  );
+}
+
+export async function readGradedTasks(folder: string, { submissions }: ClassSettings): Promise<AttemptedTasks> {
+  const graded: (readonly string[])[] = [];
+  for (const id of submissions) graded.push(attemptedIn(await readStored(folder, id)));
+  return graded;
+}
+
 export function attemptedIn(submission: StoredSubmission | null): readonly string[] {
   return submission?.tasks.flatMap(({ result, isStarter }) => (isStarter ? [] : result.task)) ?? [];
 }
@@ -57,10 +90,12 @@ export async function readAttemptedTasks(
   session: Session,
   entrants: readonly Entrant[],
   assigned: readonly string[],
+  isEnough?: (attempted: AttemptedTasks) => boolean,
 ): Promise<AttemptedTasks> {
   const scope = await createSearchScope(session.root, (await session.loadTasks()).tasks, assigned, []);
   const attempted: (readonly string[])[] = [];
   for (const entrant of entrants) {
+    if (isEnough?.(attempted)) break;
     const { tasks } = await readSubmission(entrant, scope, assigned);
     attempted.push(
       tasks.flatMap(({ task, versions }) => (versions.every(({ copy }) => copy.facts?.isStarter) ? [] : task.id)),

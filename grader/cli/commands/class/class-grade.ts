@@ -10,10 +10,13 @@ import { fingerprintSuites } from '../../../class/fingerprint.ts';
 import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grade-class.ts';
 import { currentGrader, describeGrader } from '../../../class/grader-version.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
+import { describeLostExtensions } from '../../../class/lost-extensions.ts';
 import { findMembersNamed } from '../../../class/manual-marks.ts';
+import { readMergeBases, readState, writeMergeBases } from '../../../class/merge-base.ts';
 import { hasAssignmentOnlySettings } from '../../../class/other-assignment.ts';
 import {
   findOthersAffected,
+  findOthersDisplaced,
   findRescaledTask,
   hasOtherResults,
   withEarlierFingerprints,
@@ -30,6 +33,7 @@ import {
 import { selectShard } from '../../../class/shard.ts';
 import { mergeTimes } from '../../../class/stopwatch.ts';
 import { findChangedTasks, isTestedBy, readStored } from '../../../class/stored.ts';
+import { suggestNames } from '../../../class/suggest-names.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -40,12 +44,13 @@ import { run } from '../../../runner/run-once.ts';
 import { isElective, shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
-import { readAttemptedTasks, requireSameAssignment } from './class-assignment.ts';
+import { readAttemptedTasks, requireSameAssignment, requireSameDownload } from './class-assignment.ts';
 import { resolveChoices } from './class-choices.ts';
 import { resolveManualMarks } from './class-marks.ts';
 import type { ClassArguments } from './class-options.ts';
 import {
   parseFormats,
+  printNotices,
   tryLoadMistakes,
   resolveOutputFolder,
   requireSettings,
@@ -128,14 +133,22 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     throw host;
   }
   if (isRefused) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
+  const stored = await readSettings(source);
   await removeDrafts(out);
   await writeSettings(out, settings);
+  // Without --settings, a shard's options are meant to replace those of the merged folder.
+  if (settings.shard)
+    await writeMergeBases(
+      out,
+      stored && !stored.shard ? [...(await readMergeBases(out)), await readState(source, stored)] : [],
+    );
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
   );
   for (const line of describeSettings(settings)) terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined)
     terminal.note('Using the stored roster. Pass --people to read the file again.');
+  printNotices(session, describeLostExtensions(stored?.roster, settings));
 
   await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
@@ -155,6 +168,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     tasks,
     mistakes,
     formats,
+    isAppeal,
     // The folder may have outdated results of earlier appeals.
     ...(isAppeal && !isRefused && { suiteFingerprints }),
   });
@@ -209,7 +223,9 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   const stored = copied ?? earlier;
   const seeds = resolveSeeds(args, stored);
   if (earlier && formatSeedOptions(earlier) !== formatSeedOptions(seeds))
-    throw new UsageError(`The seeds of ${args.out} differ from those in --settings. Choose a new folder with --out.`);
+    throw new UsageError(
+      `${args.out} belongs to another assignment or class than ${args.settings}. Nothing was changed. Choose a new folder with --out.`,
+    );
   const shard = resolveShard(args, earlier);
   const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
   const chosen = (await resolveTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
@@ -230,7 +246,11 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
     .filter((id) => only?.includes(id) ?? true);
   // A student without a submission can still get a mark.
   if (only && selectedIds.length === 0 && args.mark === undefined)
-    throw new UsageError(`${args.folder} has no submission \`${args.only}\`.`);
+    throw new UsageError(
+      escapeText(
+        `${args.folder} has no submission \`${args.only}\`.${only.length > 0 ? ' It is in another shard.' : suggestNames(args.only ?? '', planClass(download, { tasks: chosen, roster }))}`,
+      ),
+    );
   const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
   const deadline =
     only && storedDeadline
@@ -272,6 +292,7 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
   const isAppeal = isCopy && only !== null;
   if (!isAppeal) await requireSameAs(args.out);
+  if (!isAppeal && earlier) await requireSameDownload(session, args, earlier, download.entrants);
   if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings);
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
@@ -288,7 +309,7 @@ async function makePlan(session: Session, args: ClassArguments, tasks: readonly 
   };
 }
 
-/** Keeps the results of everybody else. Throws a UsageError if the options would change them. */
+/** Keeps the results of everybody else. Throws a UsageError if the options or the download would change them. */
 function confineToSelected(
   only: readonly string[],
   settings: ClassSettings,
@@ -296,10 +317,18 @@ function confineToSelected(
   download: Download,
 ): ClassSettings {
   const affected = findOthersAffected(only, settings, earlier, download);
-  if (affected.length === 0) return withEarlierFingerprints(only, settings, earlier);
-  throw new UsageError(
-    `With --only, nothing may change for others, but these options would affect ${plural(affected.length, 'other submission')}, such as ${affected[0]}. Leave out --only, or the option that differs from the last run.`,
-  );
+  if (affected.length > 0)
+    throw new UsageError(
+      `With --only, nothing may change for others, but these options would affect ${plural(affected.length, 'other submission')}, such as ${affected[0]}. Leave out --only, or the option that differs from the last run.`,
+    );
+  const displaced = findOthersDisplaced(only, settings, earlier);
+  if (displaced.length > 0)
+    throw new UsageError(
+      escapeText(
+        `With --only, nothing may change for others, but the submissions of ${sortAndTruncate(displaced).join(', ')} are missing or not the ones graded before. Nothing was changed. Check that the submissions and --out belong to the same assignment. If they do, run without --only first.`,
+      ),
+    );
+  return withEarlierFingerprints(only, settings, earlier);
 }
 
 async function requireSubmissions(

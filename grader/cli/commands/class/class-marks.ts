@@ -2,6 +2,7 @@ import { findMarkColumn, parseNumber } from '../../../class/gradebook-column.ts'
 import { findMembersNamed, identifiersOf, isOwnedBy } from '../../../class/manual-marks.ts';
 import { roundPoints } from '../../../class/marks.ts';
 import type { ClassSettings, ManualMark, Member } from '../../../class/settings.ts';
+import { suggestNames } from '../../../class/suggest-names.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import type { ClassArguments } from './class-options.ts';
@@ -14,6 +15,7 @@ interface MarkContext extends Pick<ClassSettings, 'roster' | 'members'> {
   readonly total: number;
   /** Whether the run repeats a grading in another folder. */
   readonly isAppeal: boolean;
+  readonly submissions?: readonly string[];
 }
 
 /** A person on the roster, or a submission that belongs to nobody on it. */
@@ -40,7 +42,8 @@ export function resolveManualMarks(
   const replaced = students.length > 0 ? marksOf(students, stored) : stored.filter(({ name }) => name === only);
   const others = stored.filter((one) => !replaced.includes(one));
   if (mark === NONE && replaced.length > 0) return others;
-  if (students.length === 0) throw new UsageError(escapeText(`There is no student or submission \`${only}\`.`));
+  if (students.length === 0)
+    throw new UsageError(escapeText(`There is no student or submission \`${only}\`.${suggestNames(only, context)}`));
   if (mark === NONE) throw new UsageError(escapeText(`You have set no mark for \`${only}\`.`));
   if (!reason?.trim()) throw new UsageError('--mark needs a --reason, which the student will see.');
   const value = parseMark(mark, context);

@@ -1,5 +1,8 @@
 import { resolve } from 'node:path';
 import { createFingerprintsFor } from '../../../class/earlier-results.ts';
+import { sortAndTruncate } from '../../../class/list-names.ts';
+import { describeLostExtensions } from '../../../class/lost-extensions.ts';
+import { findDifferences, readState, stateOf, writeMergeBases } from '../../../class/merge-base.ts';
 import { mergeShards, type ShardFolder } from '../../../class/merge.ts';
 import { removeDrafts } from '../../../class/put-file.ts';
 import { formatSeedOptions, readSettings, writeSettings } from '../../../class/settings.ts';
@@ -7,15 +10,16 @@ import { mergeTimes } from '../../../class/stopwatch.ts';
 import { writeStored } from '../../../class/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { attemptedIn, requireSameAssignment } from './class-assignment.ts';
+import { attemptedIn, readGradedTasks, requireSameAssignment } from './class-assignment.ts';
 import {
   parseFormats,
+  printNotices,
   tryLoadMistakes,
   resolveOutputFolder,
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
-import { requireOverridesMerged } from './class-overrides.ts';
+import { requireCorrectionsMerged, requireOverridesMerged } from './class-overrides.ts';
 import type { Session } from '../../session.ts';
 
 /** `grade class merge`: combines the results folders of separately graded shards into one. */
@@ -50,10 +54,30 @@ export async function mergeClassResults(
     throw new UsageError(
       `${outArgument} was graded with ${formatSeedOptions(earlier)}, and the parts with ${formatSeedOptions(merged.settings)}. Nothing was changed. Choose a new folder with --out.`,
     );
-  if (earlier) for (const { settings } of shards) requireOverridesMerged(outArgument, earlier, settings);
+  const state = stateOf(merged.settings, merged.submissions);
+  if (earlier) {
+    const hasWork = merged.submissions.some((one) => one.tooLate !== undefined || attemptedIn(one).length > 0);
+    if (!hasWork && (await readGradedTasks(out, earlier)).flat().length > 0)
+      throw new UsageError(
+        `The parts have no code for the tasks of ${outArgument}, so they seem to be of another assignment. Nothing was changed. Check their --tasks, and choose a new folder with --out.`,
+      );
+    const current = await readState(out, earlier);
+    const replaced = findDifferences(current, state);
+    for (const shard of shards) {
+      requireOverridesMerged(outArgument, earlier, shard.settings);
+      await requireCorrectionsMerged(outArgument, current, replaced, shard.out);
+    }
+    const names = sortAndTruncate(replaced.filter((name) => name in current)).join(', ');
+    if (names) printNotices(session, [`Check: The parts replace ${names} in ${outArgument}.`]);
+    printNotices(session, describeLostExtensions(earlier.roster, merged.settings));
+  }
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   for (const submission of merged.submissions) await writeStored(root, out, submission);
+  // A read-only shard can still be merged.
+  await Promise.allSettled(
+    shards.filter(({ settings }) => settings.shard).map((one) => writeMergeBases(one.out, [state])),
+  );
   // The shards have no times for the results that they reused.
   await mergeTimes([out, ...shards.map((shard) => shard.out)], out);
   await reportClassResults(session, {

@@ -4,6 +4,7 @@ import { groupByMistake } from '../../../class/class-results.ts';
 import type { ClassRow } from '../../../class/class-rows.ts';
 import { FEEDBACK_ZIP, feedbackUploads } from '../../../class/feedback.ts';
 import { describeHold } from '../../../class/holds.ts';
+import { describeMarkChanges, readScoreRows } from '../../../class/mark-changes.ts';
 import { groupHolds, groupWarnings } from '../../../class/notices.ts';
 import { readSettings, type ClassSettings } from '../../../class/settings.ts';
 import { writeResults, type WriteRequest } from '../../../class/write-results.ts';
@@ -78,16 +79,23 @@ export async function tryLoadMistakes({ root, terminal }: Session): Promise<read
   }
 }
 
+export function printNotices({ terminal }: Session, notices: readonly string[]): void {
+  for (const notice of notices) terminal.print(wrap(escapeText(notice), terminal.width));
+}
+
 /** Writes the class's pages and tables and prints a summary. */
 export async function reportClassResults(
   { root, cwd, terminal }: Session,
-  request: Omit<WriteRequest, 'root'>,
+  { isAppeal, ...request }: Omit<WriteRequest, 'root'> & { readonly isAppeal?: boolean },
 ): Promise<void> {
+  const { shard } = request.settings;
+  // The folders of shards and appeals cover different students from run to run.
+  const earlierScores = shard || isAppeal ? [] : await readScoreRows(request.out);
   const { results, gradebook } = await writeResults({ ...request, root });
   const { rows, sameCode, settings } = results;
   const topMistakes = groupByMistake(results, request.mistakes).slice(0, MISTAKES_SHOWN_MAX);
   const out = shownPath({ cwd }, request.out);
-  const uploads = feedbackUploads(results).size;
+  const uploads = shard ? 0 : feedbackUploads(results).size;
   const held = groupHolds(rows).map(({ names, hold }) => `Held ${listNames(names)}: ${describeHold(hold)}`);
   const warnings = groupWarnings(results.warnings).map(
     ({ submissions, text }) => `${`Check ${listNames(submissions)}`.trim()}: ${text}`,
@@ -96,6 +104,7 @@ export async function reportClassResults(
     notices.flatMap((notice) => wrap(escapeText(notice), terminal.width));
   terminal.print([
     describeDecisions(rows, settings.roster !== undefined),
+    ...wrapAll(describeMarkChanges(earlierScores, await readScoreRows(request.out))),
     ...wrapAll([...limit(held, 'reasons for holding marks'), ...limit(warnings, 'to check')]),
     ...(topMistakes.length > 0 ? ['The commonest mistakes:'] : []),
     ...topMistakes.flatMap(({ mistake, task, submissions: affected }) =>
@@ -106,7 +115,11 @@ export async function reportClassResults(
       ...(gradebook ? [gradebook.summary] : []),
       ...(uploads > 0 ? [`${FEEDBACK_ZIP}: ${plural(uploads, 'report')}, named for a bulk upload.`] : []),
     ]),
-    `Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`,
+    ...(shard
+      ? wrapAll([
+          `This is part ${shard.index}/${shard.of}, so upload nothing from ${out}. When all parts are graded, combine them with \`grade class merge <parts> --out <folder>\`.`,
+        ])
+      : [`Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`]),
   ]);
 }
 

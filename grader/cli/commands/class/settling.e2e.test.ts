@@ -92,6 +92,51 @@ test.each([
   await expectRefusal(copyOf(graded), ['merge', part], message);
 });
 
+test.each([
+  ['the deadline', ['--due', '2026-12-21'], '20 20'],
+  ['the late penalty', ['--late-penalty', '50%'], '10 10'],
+  ['the work of W3_cem', [], '18 18 18'],
+])('old parts don’t undo a correction of %s', async (name, args, points) => {
+  hideSandbox();
+  const [folder, out, part] = [copyOf(submissions), copyOf(graded), scratchFolder()];
+  const gradePart = () => pointsAfter(part, [folder, '--settings', out, '--shard', '1/1']);
+  await gradePart();
+  if (args.length === 0) writeFileSync(join(folder, fileOf('cem')), solution);
+  await pointsAfter(out, [folder, '--tasks', '21', ...args]);
+  await expectRefusal(out, ['merge', part], `about ${name}.`);
+  await gradePart();
+  expect(await pointsAfter(out, ['merge', part])).toBe(points);
+});
+
+test('parts with new options replace the settings once, and say so', async () => {
+  hideSandbox();
+  const [out, part] = [copyOf(graded), scratchFolder()];
+  const shard = ['class', submissions, '--out', part, '--shard', '1/1', '--tasks', '21'];
+  expect((await grade(...shard, '--settings', out)).out).toMatch(/grade\sclass\smerge/);
+  await grade(...shard, '--late-penalty', '50%');
+  expect((await grade('class', 'merge', part, '--out', out)).out).toMatch(
+    /replace the late penalty[^]*Marks lowered: \S*ada 18 → 10/,
+  );
+  await pointsAfter(out, [submissions, ...options]);
+  await expectRefusal(out, ['merge', part], 'about the late penalty.');
+});
+
+test('a wrong download, name or appeal folder is refused with its cause', async () => {
+  hideSandbox();
+  const [folder, next, out, part] = [copyOf(submissions), scratchFolder(), copyOf(graded), scratchFolder()];
+  rmSync(join(folder, fileOf('ben')));
+  await expectRefusal(out, [folder, ...MARK], 'the submissions of W3_ben are missing');
+  for (const args of [[], MARK.slice(2)])
+    await expectRefusal(out, [submissions, '--only', 'BE', ...args], 'Did you mean "W3_ben"?');
+  writeFileSync(join(next, 'ada-two.ts'), 'const unfinished =');
+  await expectRefusal(out, [next, ...options], 'has code for task-22');
+  await pointsAfter(part, [next, '--settings', out, '--shard', '1/1']);
+  await expectRefusal(out, ['merge', part], 'The parts have no code');
+  const other = scratchFolder();
+  await pointsAfter(other, [next, '--tasks', '21']);
+  await expectRefusal(other, [submissions, '--only', 'W3_ada', '--settings', out], 'another assignment or class');
+});
+
 test('after an update, --only changes nothing for others, and a mixed class says so', async () => {
   const out = copyOf(graded);
   const helper = 'tasks/task-21-one/hidden/helper.ts';
