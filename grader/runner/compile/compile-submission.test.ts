@@ -77,6 +77,16 @@ test('the names that the grader adds to a script never collide with the learner�
   expect($countIteration).toHaveBeenCalledOnce();
 });
 
+test.each([
+  ['const first = 1;', 'first', true],
+  ['let calls = 0;', 'calls++', false],
+])('a script with %s records whether it is stateless', async (declaration, value, isStateless) => {
+  const source = `import { lastIndex } from '#harness'; ${declaration}
+    export function nextCommitIndex() { for (;;) return lastIndex(${value}); }`;
+  await compileSource(source, manifest.exports, 'script');
+  expect(JSON.parse(readFileSync(join(root, 'out.mjs'), 'utf8'))).toMatchObject({ isStateless });
+});
+
 test('locates a syntax error despite CRLF, tabs, non-ASCII text and a byte order mark', async () => {
   const problem = await findProblem('\uFEFFconst ä = 1;\r\n\tconst ö = "ü", add = (=>;\r\nexport {};\r\n');
   expect(problem?.kind).toBe('syntax');

@@ -1,6 +1,8 @@
 import type { AnyNode, Program } from 'acorn';
 import { full } from 'acorn-walk';
 
+const MUTATING_METHOD = /^(push|pop|shift|unshift|splice|sort|reverse|fill|add|delete|clear)$/;
+
 /**
  * Whether a module has only functions and constants, so that concurrent runs can share it. False when in doubt. A change
  * to an object through another name goes unnoticed, so this protects results from accidents only.
@@ -11,6 +13,7 @@ export function isStateless(program: Program | null): boolean {
   full(program, (node) => {
     if (node.type === 'AssignmentExpression') addTargets(node.left, assigned);
     if (node.type === 'UpdateExpression') addTargets(node.argument, assigned);
+    if (node.type === 'MemberExpression' && MUTATING_METHOD.test(nameOf(node.property))) addTargets(node, assigned);
   });
   const declared = new Set<string>();
   for (const statement of program.body) {
@@ -20,23 +23,32 @@ export function isStateless(program: Program | null): boolean {
   return ![...declared].some((name) => assigned.has(name));
 }
 
+function nameOf(node: AnyNode): string {
+  return node.type === 'Identifier' ? node.name : '';
+}
+
 function addTargets(target: AnyNode, names: Set<string>): void {
   if (target.type === 'MemberExpression') addTargets(target.object, names);
-  else full(target, (node) => node.type === 'Identifier' && names.add(node.name));
+  else if (target.type === 'Identifier' || target.type.endsWith('Pattern'))
+    full(target, (node) => node.type === 'Identifier' && names.add(node.name));
 }
 
 function isConstant(node: AnyNode | null | undefined): boolean {
   switch (node?.type) {
     case 'VariableDeclaration':
       return node.declarations.every(({ init }) => isConstant(init));
+    case 'ExpressionStatement':
+      return isConstant(node.expression);
     case 'ExportNamedDeclaration':
       return !node.declaration;
     case 'ObjectExpression':
       return node.properties.length > 0 && node.properties.every((one) => 'value' in one && isConstant(one.value));
+    case 'ArrayExpression':
+      return node.elements.length > 0 && node.elements.every(isConstant);
+    case 'NewExpression':
+      return nameOf(node.callee) === 'Set' && isConstant(node.arguments[0]);
     case 'CallExpression':
-      return (
-        node.callee.type === 'MemberExpression' && 'name' in node.callee.object && node.callee.object.name === 'Math'
-      );
+      return node.callee.type === 'MemberExpression' && nameOf(node.callee.object) === 'Math';
     case 'MemberExpression':
       return isConstant(node.object);
     case 'Literal':
