@@ -146,6 +146,19 @@ function speedSection({ speed }: Tallies): readonly string[] {
       '---',
     ),
     'Rejecting a history as not linearizable means ruling out every order, and an operation with an unknown outcome may take effect at any later point. With 50 clients on one key, that can take about a minute (`npm run proof -- speed linearizability`). Task 10’s scenarios have at most five clients.',
+    '### The sandbox',
+    '`grade <task> --reference --isolated` ran once between two plain runs, on two slow cores with Node.js 20. CPU time is that of all processes, from `perf stat`. Repeated runs differ by about a fifth.',
+    table(
+      ['Task', 'CPU seconds', 'CPU time, relative to plain', 'Wall time, relative to plain'],
+      [
+        ['3', 17, '1.8', '2.1'],
+        ['7', 25, '1.8', '1.7'],
+        ['10', 43, '2.0', '1.8'],
+        ['17', 19, '1.7', '2.0'],
+      ],
+    ),
+    'Code that may have module-level state gets one step at a time. In that mode, these tasks took 2.4 to 3.5 times the CPU time, and 3.4 to 4.7 times the wall time.',
+    'Beside other work on that machine, `grade class` took 232 CPU seconds for 30 submissions of task 19, and 1,745 for 300. Both peaked at 1.5 GB. The files were the task’s designs and, for a third, its mutants, each made distinct by an added line.',
   ];
 }
 
