@@ -1,5 +1,6 @@
-import { readSync, writeSync } from 'node:fs';
+import { readSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
+import { writeAll } from '../support/write-all.ts';
 
 /** Exchanges lines over a descriptor without the event loop, whose turns cost about as much as a node's step. */
 export class BlockingChannel {
@@ -28,7 +29,6 @@ export class BlockingChannel {
   }
 
   write(text: string): void {
-    let written = writeSync(this.#fd, text);
-    while (written < Buffer.byteLength(text)) written += writeSync(this.#fd, Buffer.from(text), written);
+    writeAll(this.#fd, text);
   }
 }

@@ -24,8 +24,8 @@ interface PendingRequest {
 }
 
 /**
- * A request-response channel to the child process that runs a submission. The requests of one run of microtasks
- * are sent as a batch. Anything but the next expected response kills the child, which must be assumed compromised.
+ * A request-response channel to the child process that runs a submission. Requests are batched until the microtask
+ * queue is empty. Anything but the next expected response kills the child, which must be assumed compromised.
  */
 export class Connection {
   readonly #process: HostProcess;
@@ -83,7 +83,7 @@ export class Connection {
     const batch = this.#outbox;
     this.#outbox = [];
     if (this.#closeError || batch.length === 0) return;
-    // With two batches under way, each process works on one while the other process has the other.
+    // If the child is idle, send two halves, so that it runs the second while the grader handles the first's responses.
     const isSplit = batch.length === this.#pending.length && batch.length >= SPLIT_LENGTH_MIN;
     if (isSplit) this.#process.send(JSON.stringify(batch.splice(0, batch.length >> 1)));
     this.#process.send(JSON.stringify(batch));

@@ -1,5 +1,5 @@
 import { decode, encode, type Json } from '../harness/kernel/codec.ts';
-import { define, frozenCopy, isObject } from '../harness/kernel/plain.ts';
+import { frozenCopy, isObject, setOwnField } from '../harness/kernel/plain.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import { MalformedResponse, requireArray, requireCount, requireRecord, text } from './read-json.ts';
 
@@ -63,7 +63,7 @@ function withChanges(before: StateCopy, delta: unknown): StateCopy {
       continue;
     }
     const field = text(change['field'], 'field');
-    define(after, field, changedValue(Object.hasOwn(before, field) ? before[field] : undefined, change));
+    setOwnField(after, field, changedValue(Object.hasOwn(before, field) ? before[field] : undefined, change));
   }
   return after;
 }

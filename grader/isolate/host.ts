@@ -47,7 +47,7 @@ interface NodeEntry {
 }
 
 const nodes = new Map<number, NodeEntry>();
-/** A fault may be an endless loop, and a chunk of those would look like a hang. */
+/** A step's fault is sent at once, because several endless loops without a response could trigger the watchdog. */
 let hasUnsentFault = false;
 let codeHost: RealmCodeHost | undefined;
 

@@ -6,7 +6,7 @@ import type { Delta } from './delta.ts';
 /**
  * A request from the grader to the process hosting a submission. Each line on the wire is a JSON array of requests or
  * responses. Every request gets one response, in order and with the same number. Responses are untrusted, and
- * `read-responses.ts` validates them.
+ * `read-responses.ts` and `delta.ts` validate them.
  */
 export type HostRequest =
   | ({ readonly op: 'configure' } & Configuration)

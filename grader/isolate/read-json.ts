@@ -19,7 +19,7 @@ export function readJson(text: string): Json {
   } catch {
     throw new MalformedResponse('a line that is not JSON');
   }
-  // Each level takes two brackets.
+  // Each level of nesting takes two characters, so a short text can't exceed the limit.
   if (text.length <= 2 * DEPTH_MAX) return json;
   const stack: { readonly value: Json; readonly depth: number }[] = [{ value: json, depth: 0 }];
   for (let next = stack.pop(); next; next = stack.pop()) {

@@ -1,3 +1,5 @@
+import { setOwnField } from './plain.ts';
+
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** The key that marks an object as the encoding of a non-JSON value. */
@@ -70,7 +72,7 @@ function decodeTagged(tag: Json | undefined, content: Json | undefined): unknown
     case 'o':
       return decodeFields({}, content as unknown as readonly Pair[]);
     case 'p':
-      return decodeFields(Object.create(null) as object, content as unknown as readonly Pair[]);
+      return decodeFields(Object.create(null) as Record<string, unknown>, content as unknown as readonly Pair[]);
     default:
       throw new TypeError(`This was not written by \`encode\`: it has a tag ${JSON.stringify(tag)}`);
   }
@@ -78,15 +80,7 @@ function decodeTagged(tag: Json | undefined, content: Json | undefined): unknown
 
 type Pair = readonly [Json, Json];
 
-function decodeFields(target: object, fields: readonly Pair[]): object {
-  for (const [key, item] of fields) {
-    // Assignment to `__proto__` would set the prototype instead of a key.
-    Object.defineProperty(target, key as string, {
-      value: decode(item),
-      enumerable: true,
-      writable: true,
-      configurable: true,
-    });
-  }
+function decodeFields(target: Record<string, unknown>, fields: readonly Pair[]): object {
+  for (const [key, item] of fields) setOwnField(target, key as string, decode(item));
   return target;
 }

@@ -67,7 +67,7 @@ function flattenFields(value: object): readonly unknown[] {
   return fields;
 }
 
-/** A quick check for the common case. It may return false for an equal value. */
+/** Whether `live` matches a list from `flattenFields`. May return false for an equal value. */
 function hasFields(live: unknown, fields: readonly unknown[]): boolean {
   if (!isObject(live) || fields.length === 0) return false;
   let at = 0;
@@ -81,7 +81,7 @@ function hasFields(live: unknown, fields: readonly unknown[]): boolean {
   return at === fields.length;
 }
 
-/** For an item of an array or Map, which usually stays the same for many steps. */
+/** A fast equality check for an item of an array or Map. False means that a full comparison is needed. */
 function isSurelyUnchanged(live: unknown, before: unknown): boolean {
   return isSame(live, before) || (isObject(before) && hasFields(live, FrozenMark.fieldsOf(before)));
 }
@@ -239,7 +239,7 @@ function copyFields(
           ? firstChanged
           : copyAny(fieldOf(live, key), old, depth);
     if (item === notPlain) return notPlain;
-    define(copy, key, item);
+    setOwnField(copy, key, item);
     index++;
   }
   return markAndFreeze(copy);
@@ -408,7 +408,7 @@ function thaw(value: unknown): unknown {
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [thaw(key), thaw(item)]));
   if (value instanceof Set) return new Set([...value].map(thaw));
   const copy = emptyLike(value);
-  for (const key of Object.keys(value)) define(copy, key, thaw((value as Record<string, unknown>)[key]));
+  for (const key of Object.keys(value)) setOwnField(copy, key, thaw((value as Record<string, unknown>)[key]));
   return copy;
 }
 
@@ -418,7 +418,7 @@ function emptyLike(value: object): Record<string, unknown> {
 }
 
 /** Assignment to `__proto__` would set the prototype instead of a key. */
-export function define(target: Record<string, unknown>, key: string, value: unknown): void {
+export function setOwnField(target: Record<string, unknown>, key: string, value: unknown): void {
   if (key === '__proto__') {
     Object.defineProperty(target, key, { value, enumerable: true, writable: true, configurable: true });
   } else {

@@ -42,14 +42,14 @@ export class Lookahead {
   #planned: Iterator<PlannedSeed, void> | undefined;
   #width: number;
 
-  /** Faulty code mostly fails on the first seeds. If it `isSuspect`, the number of concurrent runs doubles from one. */
-  constructor(host: MonitoredCodeHost, listScenarios: () => Promise<Simulated[]>, isSuspect: boolean) {
+  /** Faulty code mostly fails on the first seeds. After a failed test, concurrency therefore starts at one and doubles. */
+  constructor(host: MonitoredCodeHost, listScenarios: () => Promise<Simulated[]>, hasFailedTest: boolean) {
     this.#host = host;
     this.#listScenarios = listScenarios;
-    this.#width = isSuspect ? 1 : host.width;
+    this.#width = hasFailedTest ? 1 : host.width;
   }
 
-  /** Announces the scenario whose seeds are taken next. `plan` lists the seeds of scenarios that begin now. */
+  /** Announces the scenario whose seeds are taken next. `plan` lists the seeds of that scenario and later ones. */
   async begin(
     simulated: Simulated,
     plan: (scenarios: readonly Simulated[]) => Iterator<PlannedSeed, void>,
@@ -107,7 +107,7 @@ class EarlySeed {
     this.seed = seed;
     this.#host = host;
     this.#result = start(() => this.#createOpener(scenarioName));
-    // `finish` throws the error in its turn.
+    // Prevents an unhandled rejection; `finish` rethrows the error.
     this.#result.catch(() => undefined);
   }
 

@@ -18,7 +18,7 @@ import type { Session } from '../../session.ts';
 /** The ids of the tasks that each submission attempts. */
 type AttemptedTasks = readonly (readonly string[])[];
 
-/** So many submissions with the folder's tasks show that a download is the right one, without reading the rest. */
+/** A download is accepted without reading further once this many submissions contain the folder's tasks. */
 const CONFIRMATIONS_MAX = 20;
 
 /**
@@ -52,7 +52,7 @@ export async function requireSameAssignment(
   );
 }
 
-/** Throws a UsageError if the options fit the folder, but most of its marked work is gone in favour of other tasks. */
+/** Throws a UsageError if the download mostly has code for other tasks than those graded in the results folder. */
 export async function requireSameDownload(
   session: Session,
   args: { readonly folder: string; readonly out: string },

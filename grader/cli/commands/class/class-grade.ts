@@ -91,7 +91,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     throw error;
   });
   if (!host) throw new Error('A class is always graded in isolation.');
-  const isRefused = host instanceof UsageError;
+  const lacksSandbox = host instanceof UsageError;
 
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
   const source = args.settings === undefined ? out : resolve(cwd, args.settings);
@@ -102,12 +102,12 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     // A late file moves submissions to other shards, which find their results in the merged folder.
     createEarlierReader(settings.shard && !isAppeal ? [out, source] : [out], settings.submissions),
   ]);
-  const onEarlierNode = createFingerprintsFor(root, tasks);
+  const fingerprintsFor = createFingerprintsFor(root, tasks);
   const request: ClassRequest = {
     root,
     out,
     run: (submitted, listener) =>
-      isRefused
+      lacksSandbox
         ? Promise.reject(host)
         : run({ root, tasks: submitted, options, toolkit, host, children: 1, ...listener }),
     entrants,
@@ -119,11 +119,11 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     options,
     mistakes,
     readEarlier,
-    ...(isRefused && { keptFingerprints: onEarlierNode }),
-    ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(onEarlierNode, tasks) }),
+    ...(lacksSandbox && { keptFingerprints: fingerprintsFor }),
+    ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(fingerprintsFor, tasks) }),
   };
   const toGrade = request.keptFingerprints ? await findUngraded(request) : entrants.map(({ id }) => id);
-  if (isRefused && toGrade.length > 0) {
+  if (lacksSandbox && toGrade.length > 0) {
     if (await readSettings(out))
       terminal.note(
         escapeText(
@@ -132,7 +132,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
       );
     throw host;
   }
-  if (isRefused) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
+  if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
   const stored = await readSettings(source);
   await removeDrafts(out);
   await writeSettings(out, settings);
@@ -170,7 +170,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     formats,
     isAppeal,
     // The folder may have outdated results of earlier appeals.
-    ...(isAppeal && !isRefused && { suiteFingerprints }),
+    ...(isAppeal && !lacksSandbox && { suiteFingerprints }),
   });
   if (args.settings !== undefined && args.only !== undefined)
     await reportChangedCode(session, args.settings, out, entrants);

@@ -50,12 +50,12 @@ export async function mergeClassResults(
     Promise.resolve(merged.submissions.map(attemptedIn)),
   );
   const earlier = await readSettings(out);
-  if (earlier && formatSeedOptions(earlier) !== formatSeedOptions(merged.settings))
-    throw new UsageError(
-      `${outArgument} was graded with ${formatSeedOptions(earlier)}, and the parts with ${formatSeedOptions(merged.settings)}. Nothing was changed. Choose a new folder with --out.`,
-    );
   const state = stateOf(merged.settings, merged.submissions);
   if (earlier) {
+    if (formatSeedOptions(earlier) !== formatSeedOptions(merged.settings))
+      throw new UsageError(
+        `${outArgument} was graded with ${formatSeedOptions(earlier)}, and the parts with ${formatSeedOptions(merged.settings)}. Nothing was changed. Choose a new folder with --out.`,
+      );
     const hasWork = merged.submissions.some((one) => one.tooLate !== undefined || attemptedIn(one).length > 0);
     if (!hasWork && (await readGradedTasks(out, earlier)).flat().length > 0)
       throw new UsageError(

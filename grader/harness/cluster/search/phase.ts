@@ -51,7 +51,7 @@ export class Phase {
   readonly rates: Rates;
   readonly random: Random;
   readonly #milestones: MilestoneReader;
-  #occupiedAtMs = -Infinity;
+  #lastIdleRequestMs = -Infinity;
 
   constructor({ cluster, target, milestones, rates }: SearchContext, random: Random) {
     this.cluster = cluster;
@@ -102,16 +102,16 @@ export class Phase {
       if (last) return last.node;
       if (notable?.kind === 'term' && random.chance(rates.restart / 3)) yield* this.restartSoon(notable.node);
       const isIdle = kind !== 'step' && milestones.every((one) => one.kind === 'step');
-      if (isIdle) yield* this.#occupyLeaders();
+      if (isIdle) yield* this.#requestAtIdleLeaders();
     }
     return undefined;
   }
 
-  /** A server that polls for each waiting request looks idle ever more often, so these requests are spaced in time. */
-  *#occupyLeaders(): Steps {
+  /** Rate-limited for a server that polls: its polls count as idle steps, and each request adds more polls. */
+  *#requestAtIdleLeaders(): Steps {
     const { cluster } = this;
-    if (cluster.isPolling && cluster.now < this.#occupiedAtMs + HEARTBEAT_MS) return;
-    this.#occupiedAtMs = cluster.now;
+    if (cluster.isPolling && cluster.now < this.#lastIdleRequestMs + HEARTBEAT_MS) return;
+    this.#lastIdleRequestMs = cluster.now;
     for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, 1);
   }
 

@@ -19,7 +19,7 @@ export class CodeLoader {
    * fails the current test.
    */
   async loadSubmission(instances: readonly Instance[]): Promise<MonitoredCodeHost> {
-    this.#endListing();
+    this.#throwIfListingScenarios();
     for (const instance of instances) {
       const fault = await this.#state.host.load(instance);
       if (!fault) continue;
@@ -40,7 +40,7 @@ export class CodeLoader {
 
   /** Runs the reference in place of these functions from now on. The search for faulty lines is then skipped. */
   useStandIns(standIns: readonly string[]): void {
-    this.#endListing();
+    this.#throwIfListingScenarios();
     const { task, exports, options } = this.#state.binding;
     if (!this.#unmonitoredTrialHost) throw new Error(`No reference solution for ${task}`);
     const own = exports.filter((name) => !standIns.includes(name));
@@ -51,7 +51,7 @@ export class CodeLoader {
     this.#state.host.begin(options.tell === 'whole');
   }
 
-  #endListing(): void {
+  #throwIfListingScenarios(): void {
     if (this.#state.listedScenarios) throw new Error('No code runs while a test’s scenarios are listed.');
   }
 }

@@ -63,7 +63,8 @@ export class TestRunner {
 
   async #runWithLookahead(body: TestBody): Promise<void> {
     const { host, binding } = this.#state;
-    // A situation may depend on what its own scenario object has seen, and a transcript on the output budget.
+    // Early runs have their own scenario objects and output budgets. Situation checks need the test's scenario
+    // objects, and whole transcripts need its budget.
     if (host.width === 1 || binding.options.checkSituationsWith || binding.options.tell === 'whole') return body();
     const lookahead = new Lookahead(host, () => this.#listScenarios(body), this.#hasFailedTest);
     try {
