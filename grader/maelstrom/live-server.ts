@@ -4,7 +4,7 @@ import type { PendingEvent, Envelope, FleetEnvironment } from '../harness/cluste
 import { instantDisk } from '../harness/disk/disk.ts';
 import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId, RequestId } from '../harness/node/node.ts';
-import type { TraceEvent } from '../harness/trace/events.ts';
+import type { StateCopy, TraceEvent } from '../harness/trace/events.ts';
 import type { NodeDisk } from './node-disk.ts';
 import type { RealTime } from './real-time.ts';
 
@@ -40,6 +40,8 @@ export interface LiveServerOptions {
  * effects, with a single node and a real clock, disk and network. Effects therefore behave as they do in a simulation.
  */
 export class LiveServer implements FleetEnvironment {
+  /** The state after the latest step. */
+  state: StateCopy = {};
   readonly #options: LiveServerOptions;
   readonly #firstId: number;
   #fleet: Fleet | undefined;
@@ -67,7 +69,9 @@ export class LiveServer implements FleetEnvironment {
       contents: frozenCopy(disk.contents),
     });
     const onEvent = (event: TraceEvent): boolean => {
-      if (event.kind === 'step' && event.output.length > 0) this.#options.onOutput(event.output);
+      if (event.kind !== 'step') return false;
+      this.state = event.after;
+      if (event.output.length > 0) this.#options.onOutput(event.output);
       return false;
     };
     const fleet = new Fleet(

@@ -63,7 +63,7 @@ test.each([
 test('reports an unwritable disk', async () => {
   const folder = scratchFolder();
   writeFileSync(join(folder, 'file'), '');
-  await expect(openNodeDisk(join(folder, 'file'), 'n1', true)).rejects.toThrow(/can't be written.*--dir/);
+  await expect(openNodeDisk(join(folder, 'file'), 'n1', true)).rejects.toThrow(/can't be written.*another folder/);
   const disk = await openNodeDisk(join(folder, 'folder'), 'n1', true);
   rmSync(join(folder, 'folder'), { recursive: true });
   await expect(disk.write({})).rejects.toThrow(DiskProblem);

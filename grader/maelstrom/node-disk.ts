@@ -45,7 +45,7 @@ export async function openNodeDisk(folder: string, node: string, keepExisting: b
 
 function rethrowAsDiskProblem(file: string): (error: unknown) => never {
   return (error) => {
-    const advice = error instanceof FileLockedError ? '' : ' Free some space, or choose another folder with --dir.';
+    const advice = error instanceof FileLockedError ? '' : ' Free some space, or choose another folder.';
     throw new DiskProblem(`The server's disk ${file} can't be written: ${(error as Error).message}.${advice}`);
   };
 }
@@ -60,7 +60,7 @@ async function readDisk(
   });
   if (text === undefined) return undefined;
   const stored = parse(text);
-  const advice = 'Remove the file to start with an empty disk, or choose another folder with --dir.';
+  const advice = 'Remove the file to start with an empty disk, or choose another folder.';
   if (!stored)
     throw new DiskProblem(`The server's disk ${file} is damaged, or was not written by this command. ${advice}`);
   if (stored.node !== node)

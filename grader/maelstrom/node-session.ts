@@ -10,6 +10,7 @@ import { DiskProblem, type NodeDisk } from './node-disk.ts';
 import type { RealTime } from './real-time.ts';
 import { extractMessage, replyBody, extractReply, requestBody } from './peer-bodies.ts';
 import { errorBody, parseLine, type Body, type Envelope } from './wire.ts';
+import { statusOfState } from './server-status.ts';
 
 /** Limit on queued work. Further input lines are dropped, as a network might drop them. */
 const MAX_QUEUE_LENGTH = 50_000;
@@ -179,6 +180,8 @@ export class NodeSession {
     if (body.in_reply_to !== undefined) return this.#warn(`${excerpt(src)} sent a reply that matches no request.`);
     if (msgId === undefined)
       return this.#warn(`${excerpt(src)} sent a request without \`msg_id\`: it can't be answered.`);
+    if (type === 'status')
+      return this.#respond(src, msgId, { type: 'status_ok', status: statusOfState(this.#server?.state ?? {}) });
     if (!linKv.types.includes(type))
       return this.#sendError(
         src,

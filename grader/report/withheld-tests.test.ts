@@ -66,7 +66,7 @@ describe('a result of only the public tests', () => {
   test('is not followed by "Solved", unlike a task with nothing withheld', () => {
     const statuses = taskStatuses([published, nothingWithheld], progressOf(published));
     const footers = [published, nothingWithheld].map((task) => {
-      const view = solvedView(root, resultOf(task), []);
+      const view = solvedView(root, resultOf(task), [], [task]);
       return [solvedLines(view, { statuses, next: null, goal: '' }, false, options)[0], solvedNextView(view).sentence];
     });
     expect(footers).toEqual([

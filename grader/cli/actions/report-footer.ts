@@ -39,7 +39,7 @@ export async function reportFooter(
   const next = nextTask(statuses);
   const goal = next ? await readTaskGoal(next.task) : '';
   const lines = solvedLines(
-    solvedView(root, result, await readQuestions([task])),
+    solvedView(root, result, await readQuestions([task]), tasks),
     { statuses, next, goal },
     hasKeys,
     options,

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeIn } from '../testing/grade-in.ts';
-import { storeWorkbook } from '../testing/store-workbook.ts';
+import { beforeRequest, storeWorkbook } from '../testing/store-workbook.ts';
 
-const book = storeWorkbook();
+const book = storeWorkbook(beforeRequest(`if (request.key === '"bug"') throw new Error('no such branch');`));
 const { grade, start, finish } = gradeIn(book);
 
 test("runs a cluster of the task's node for a given number of operations", async () => {
@@ -29,6 +29,50 @@ test("runs a cluster of the task's node for a given number of operations", async
   expect(JSON.parse(readFileSync(join(folder, 'n2/n2.json'), 'utf8'))).toMatchObject({ node: 'n2', lives: 1 });
 });
 
+/** Pipes commands to the prompt. Each reply is what one command printed. */
+async function useStore(commands: readonly string[], ...args: string[]) {
+  const outcome = await finish(start(['cluster', '10', '--interactive', ...args], book.root, commands.join('\n')));
+  return { ...outcome, replies: outcome.out.split(/^> .*\n/m).slice(1) };
+}
+
+test('--interactive keeps values through faults, and until the next session', async () => {
+  const dialogue = [
+    ['put x 1', /^Stored x = 1 \(.*n\d answered\)/],
+    ['status', /^n1: process \d+, term \d+, lastApplied \d/],
+    ['kill leader', /^Killed n\d/],
+    ['cas x 1 2', /^Stored x = 2/],
+    ['isolate leader', /^Isolated n\d.\nNo majority: 1 of 3/],
+    ['get x', /^No result/],
+    ['heal', /^Reconnected/],
+    ['kill all', /No majority: 0 of 3/],
+    ['restart', /^Restarted n1, n2 and n3/],
+    ['get x', /^x = 2 [^]*✓ Linearizable.* 3 results/],
+  ] as const;
+  const first = await useStore(
+    dialogue.map(([command]) => command),
+    '--data',
+    'my store',
+  );
+  expect(first).toMatchObject({ code: 0, replies: dialogue.map(([, reply]): unknown => expect.stringMatching(reply)) });
+  expect(first.out).toContain('Your code: linearizable-kv.ts');
+
+  const second = await useStore(['ptu x 9', 'cas x 2 3', 'status', 'quit', 'put x 4'], '--data', 'my store');
+  expect(second.out).toMatch(/Nothing was changed[^]*Stored x = 3[^]*> quit\n\n✓ Linearizable/);
+  expect(second.code).toBe(2);
+  expect([...second.out.matchAll(/process (\d+)/g)].map(([, pid]) => isAlive(Number(pid)))).toEqual([
+    false,
+    false,
+    false,
+  ]);
+});
+
+test('--interactive shows where a server threw, and goes on without it', async () => {
+  const { code, replies } = await useStore(['put bug 1', 'put x 1']);
+  expect(replies[0]).toMatch(/^✗ n1 .*no such branch.* linearizable-kv\.ts:\d+.*\nOutcome unknown/);
+  expect(replies[1]).toMatch(/^Stored x = 1/);
+  expect(code).toBe(1);
+});
+
 test('reports a --bin program that exits unexpectedly', async () => {
   book.write('kv.mjs', `console.error('no store here'); process.exit(5);`);
   const { code, out } = await grade('cluster', '--bin', `${process.execPath} kv.mjs`, '--nodes', '1');
@@ -40,6 +84,8 @@ test('reports a --bin program that exits unexpectedly', async () => {
 test.each([
   [['cluster'], /Name a task.*or a program/],
   [['cluster', '10', '--bin', 'x'], /Name a task.*or a program/],
+  [['cluster', '10', '--data', 'x'], /--data needs --interactive/],
+  [['cluster', '10', '--interactive', '--time', '20'], /--time is for the automatic test/],
   [['cluster', '3'], /task-03 has no node/],
   [['cluster', '10', '--nodes', '0'], /--nodes needs a whole number from 1/],
   [['cluster', '10', '--clients', '4'], /--clients needs a whole number from 5/],

@@ -4,20 +4,21 @@ import { join, relative, resolve } from 'node:path';
 import { clusterLines, exitCodeOfCluster, statusLine } from '../../maelstrom/cluster/cluster-lines.ts';
 import { planFaults } from '../../maelstrom/cluster/fault-plan.ts';
 import { parseNodeCommand } from '../../maelstrom/cluster/node-command.ts';
-import {
-  defaultClusterLimits,
-  runCluster,
-  type ClusterResult,
-  type ClusterSettings,
-} from '../../maelstrom/cluster/run-cluster.ts';
+import { runCluster, type ClusterResult, type ClusterSettings } from '../../maelstrom/cluster/run-cluster.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { platform } from '../../support/platform.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { SEED_MAX, requireInteger } from '../options.ts';
-import { compileTaskNode } from '../actions/compile-task-node.ts';
+import { compileTaskNode, describeOwnCode, type TaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { suchAs } from '../actions/edition-examples.ts';
+import type { InferredOptionTypes } from 'yargs';
+import { defaultClusterLimits } from '../../maelstrom/cluster/process-cluster.ts';
+import { DEFAULT_SERVER_COUNT, openStoreFolder } from '../../maelstrom/interactive/store-folder.ts';
+import { describeReplacedSolutions } from '../../report/views/view.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { useStore } from '../actions/use-store.ts';
 
 const NON_TTY_STATUS_INTERVAL_MS = 5000;
 /** Heap limit of each node process. */
@@ -25,16 +26,40 @@ const NODE_MB_MAX = 512;
 const RUNS_MAX = 100_000;
 const OPERATIONS_MAX = 1_000_000;
 
+const defaults = { nodes: 5, time: 20, keys: 4, rate: 100 } as const;
+const WORKLOAD_OPTIONS = ['time', 'clients', 'keys', 'rate', 'operations'] as const;
+
 const clusterOptions = {
-  nodes: { type: 'number', requiresArg: true, default: 5, describe: 'Number of node processes' },
-  time: { type: 'number', requiresArg: true, default: 20, describe: 'Duration of the workload, in seconds' },
+  interactive: { type: 'boolean', describe: 'Use the store yourself: type or pipe in requests and faults' },
+  data: { type: 'string', requiresArg: true, describe: "With --interactive: keep the store's values in this folder" },
+  nodes: {
+    type: 'number',
+    requiresArg: true,
+    describe: `Number of node processes (default: ${defaults.nodes}, or ${DEFAULT_SERVER_COUNT} with --interactive)`,
+  },
+  time: {
+    type: 'number',
+    requiresArg: true,
+    defaultDescription: String(defaults.time),
+    describe: 'Duration of the workload, in seconds',
+  },
   clients: {
     type: 'number',
     requiresArg: true,
     describe: 'Number of clients, at least one per node (default: two per node)',
   },
-  keys: { type: 'number', requiresArg: true, default: 4, describe: 'Number of keys in use at a time' },
-  rate: { type: 'number', requiresArg: true, default: 100, describe: 'Total operations per second' },
+  keys: {
+    type: 'number',
+    requiresArg: true,
+    defaultDescription: String(defaults.keys),
+    describe: 'Number of keys in use at a time',
+  },
+  rate: {
+    type: 'number',
+    requiresArg: true,
+    defaultDescription: String(defaults.rate),
+    describe: 'Total operations per second',
+  },
   seed: {
     type: 'number',
     requiresArg: true,
@@ -44,7 +69,7 @@ const clusterOptions = {
     type: 'boolean',
     default: true,
     describe:
-      'Kill, pause and partition nodes; --no-faults disables this, but 1% of messages between nodes are still lost',
+      'Kill, pause and partition nodes, and restart them all at the end; --no-faults disables this, but 1% of messages between nodes are still lost',
   },
   operations: { type: 'number', requiresArg: true, describe: 'Stop after starting this many operations' },
   bin: {
@@ -55,16 +80,19 @@ const clusterOptions = {
   },
 } as const;
 
+type ClusterArguments = InferredOptionTypes<typeof clusterOptions> & { readonly task: string | undefined };
+
 export const addCluster: AddCommand = (yargs, session, finish) =>
   yargs.command(
     'cluster [task]',
-    "Run a task's node as a cluster of processes, inject faults and check linearizability",
+    'Run your store as real processes: use it at a prompt, or test it under faults',
     (command) =>
       command
         .positional('task', { type: 'string', describe: 'Task number, name or folder' })
         .options(clusterOptions)
         .example([
-          ['$0 cluster task-10', 'Run five nodes for twenty seconds'],
+          ['$0 cluster task-10 --interactive', 'Store values, and kill servers yourself'],
+          ['$0 cluster task-10', 'Test five nodes for twenty seconds'],
           ['$0 cluster task-10 --seed 7 --time 60', 'Inject the faults of seed 7 for a minute'],
           ['$0 cluster --bin "python3 kv.py"', "Test any program that implements Maelstrom's lin-kv workload"],
         ]),
@@ -73,64 +101,98 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
         throw new UsageError(
           `Name a task${await suchAs(session, 'grade cluster task-10')}, or a program, as in \`grade cluster --bin ./my-kv\`.`,
         );
-      const nodes = requireInteger('--nodes', args.nodes, 1, 25);
-      const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
-      const ids = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
-      const forMs = requireInteger('--time', args.time, 1, 3600) * 1000;
-      const baseSettings = {
-        nodes: ids,
-        seed,
-        clients: requireInteger('--clients', args.clients ?? 2 * nodes, nodes, 500),
-        keys: requireInteger('--keys', args.keys, 1, 1000),
-        rate: requireInteger('--rate', args.rate, 1, 2000),
-        forMs,
-        operationsMax: requireInteger('--operations', args.operations ?? OPERATIONS_MAX, 1, OPERATIONS_MAX),
-        plan: args.faults ? planFaults(seed, ids, forMs) : [],
-      };
-      if (args.bin !== undefined) {
-        const command = parseNodeCommand(args.bin, session.cwd);
-        if (!command) throw new UsageError(`--bin '${args.bin}' has a quotation mark that isn't closed.`);
-        return finish(
-          await runAndReport(session, {
-            ...defaultClusterLimits,
-            ...baseSettings,
-            command: () => command,
-            folder: createRunFolder(session.root),
-          }),
-        );
-      }
-      const prepared = await compileTaskNode(session, args.task ?? '');
-      if (!prepared) return finish(exitCodes.notLoaded);
-      const { compiledCode, remove } = prepared;
-      const command: ClusterSettings['command'] = (_id, dir) => ({
-        program: process.execPath,
-        args: [
-          `--max-old-space-size=${NODE_MB_MAX}`,
-          session.toolkit.node,
-          JSON.stringify({ compiledCode, settings: { dir, keepsDisk: true, seed } }),
-        ],
-      });
+      requireOneMode(args);
+      const node = args.task === undefined ? undefined : await compileTaskNode(session, args.task);
+      if (node === null) return finish(exitCodes.notLoaded);
       try {
-        finish(
-          await runAndReport(session, {
-            ...defaultClusterLimits,
-            ...baseSettings,
-            command,
-            folder: createRunFolder(session.root),
-          }),
-        );
+        const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
+        const command = node ? taskCommand(session, node, seed) : programCommand(session, args.bin ?? '');
+        finish(await (args.interactive ? runInteractively : runWorkload)(session, args, { seed, command }, node));
       } finally {
-        remove();
+        node?.remove();
       }
     },
   );
 
+function requireOneMode(args: ClusterArguments): void {
+  if (args.nodes !== undefined) requireInteger('--nodes', args.nodes, 1, 25);
+  if (args.data !== undefined && !args.interactive)
+    throw new UsageError('--data needs --interactive. The automatic test always starts with an empty store.');
+  if (args.data === '' || Array.isArray(args.data))
+    throw new UsageError('--data needs one folder, such as --data ../store.');
+  const unused = WORKLOAD_OPTIONS.find((name) => args[name] !== undefined);
+  if (args.interactive && unused !== undefined)
+    throw new UsageError(`--${unused} is for the automatic test. With --interactive, you send the requests yourself.`);
+}
+
+type Program = Pick<ClusterSettings, 'command' | 'seed'>;
+
+function taskCommand({ toolkit }: Session, { compiledCode }: TaskNode, seed: number): Program['command'] {
+  return (_id, dir) => ({
+    program: process.execPath,
+    args: [
+      `--max-old-space-size=${NODE_MB_MAX}`,
+      toolkit.node,
+      JSON.stringify({ compiledCode, settings: { dir, keepsDisk: true, seed } }),
+    ],
+  });
+}
+
+function programCommand({ cwd }: Session, bin: string): Program['command'] {
+  const command = parseNodeCommand(bin, cwd);
+  if (!command) throw new UsageError(`--bin '${bin}' has a quotation mark that isn't closed.`);
+  return () => command;
+}
+
+function nodeNames(count: number): readonly string[] {
+  return Array.from({ length: count }, (_, i) => `n${i + 1}`);
+}
+
+async function runInteractively(
+  session: Session,
+  { data, nodes }: ClusterArguments,
+  program: Program,
+  node?: TaskNode,
+): Promise<ExitCode> {
+  const folder = data === undefined ? createRunFolder(session.root) : resolve(session.cwd, data);
+  const task = node && shortId(node.task.id);
+  const store = openStoreFolder(folder, task ?? '--bin', nodes);
+  const settings = { ...defaultClusterLimits, ...program, folder, nodes: nodeNames(store.nodes) };
+  const introduction = node ? describeOwnCode(node) : [];
+  try {
+    return await interruptible((signal) => useStore(session, { settings, store, task, introduction }, signal));
+  } finally {
+    store.close();
+  }
+}
+
+function runWorkload(session: Session, args: ClusterArguments, program: Program, node?: TaskNode): Promise<ExitCode> {
+  const nodes = nodeNames(args.nodes ?? defaults.nodes);
+  const forMs = requireInteger('--time', args.time ?? defaults.time, 1, 3600) * 1000;
+  const settings = {
+    ...defaultClusterLimits,
+    ...program,
+    nodes,
+    clients: requireInteger('--clients', args.clients ?? 2 * nodes.length, nodes.length, 500),
+    keys: requireInteger('--keys', args.keys ?? defaults.keys, 1, 1000),
+    rate: requireInteger('--rate', args.rate ?? defaults.rate, 1, 2000),
+    forMs,
+    operationsMax: requireInteger('--operations', args.operations ?? OPERATIONS_MAX, 1, OPERATIONS_MAX),
+    plan: args.faults ? planFaults(program.seed, nodes, forMs) : [],
+    testsDurability: args.faults,
+    folder: createRunFolder(session.root),
+  };
+  for (const notice of describeReplacedSolutions(node ?? {})) session.terminal.note(notice);
+  return runAndReport(session, settings);
+}
+
 async function runAndReport({ root, terminal }: Session, settings: ClusterSettings): Promise<ExitCode> {
-  const { nodes, clients, seed, forMs, folder, plan } = settings;
+  const { nodes, clients, seed, forMs, folder } = settings;
   terminal.note(
     `${nodes.length} nodes, ${clients} clients, ${forMs / 1000} seconds, seed ${seed} (repeat these faults with --seed ${seed})`,
   );
-  if (plan.length === 0) terminal.note('No faults are planned, but 1% of messages between nodes are still lost.');
+  if (!settings.testsDurability)
+    terminal.note('No faults are planned, but 1% of messages between nodes are still lost.');
   else if (!platform.hasProcessGroups) terminal.note('On Windows, nodes are killed and partitioned, but not paused.');
   let printedAtMs = 0;
   let result: ClusterResult;

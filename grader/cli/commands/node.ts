@@ -5,6 +5,7 @@ import { exitCodes } from '../../results/exit-code.ts';
 import { SEED_MAX, requireInteger } from '../options.ts';
 import { compileTaskNode } from '../actions/compile-task-node.ts';
 import type { AddCommand } from '../session.ts';
+import { describeReplacedSolutions } from '../../report/views/view.ts';
 
 const help =
   'The node uses Maelstrom\'s protocol: one JSON message per line, with logs on standard error. With Maelstrom unpacked beside the workbook, and Java installed:\n\n  ./maelstrom test -w lin-kv --bin node_modules/.bin/grade --time-limit 60 --node-count 5 --concurrency 2n --nemesis partition -- node task-10\n\ngrade cluster runs a similar test without Maelstrom or Java. To try the node manually, type:\n\n  {"src":"c1","dest":"n1","body":{"type":"init","msg_id":1,"node_id":"n1","node_ids":["n1"]}}\n  {"src":"c1","dest":"n1","body":{"type":"write","msg_id":2,"key":0,"value":7}}';
@@ -37,6 +38,7 @@ export const addNode: AddCommand = (yargs, session, finish) =>
       const seed = args.seed === undefined ? randomInt(SEED_MAX) : requireInteger('--seed', args.seed, 0, SEED_MAX);
       const prepared = await compileTaskNode(session, args.task);
       if (!prepared) return finish(exitCodes.notLoaded);
+      for (const notice of describeReplacedSolutions(prepared)) session.terminal.note(notice);
       if (process.stdin.isTTY)
         session.terminal.note(
           'Waiting for JSON messages, one per line, starting with init. Ctrl-D exits. See `npx grade node --help` for examples.',

@@ -21,7 +21,7 @@ export interface CommandLine {
   readonly grade: (...args: string[]) => Promise<CommandOutcome>;
   /** Runs a command in a new process, as a shell would. */
   readonly spawnGrade: (...args: string[]) => Promise<CommandOutcome>;
-  readonly start: (args: readonly string[], cwd?: string) => ChildProcess;
+  readonly start: (args: readonly string[], cwd?: string, input?: string) => ChildProcess;
   /** Waits for a process from `start` to exit, and returns its exit code and output. */
   readonly finish: (child: ChildProcess) => Promise<CommandOutcome>;
 }
@@ -33,12 +33,14 @@ export function gradeIn(book: Pick<FixtureWorkbook, 'root' | 'bundle' | 'cli' | 
     `import { main } from ${JSON.stringify(pathToFileURL(book.cli).href)};
      process.exitCode = await main({ root: import.meta.dirname, bundle: ${JSON.stringify(book.bundle)}, argv: process.argv.slice(2) });`,
   );
-  const start: CommandLine['start'] = (args, cwd = book.root) => {
-    return spawn(process.execPath, [join(book.root, 'grade.mjs'), ...args], {
+  const start: CommandLine['start'] = (args, cwd = book.root, input?: string) => {
+    const child = spawn(process.execPath, [join(book.root, 'grade.mjs'), ...args], {
       cwd,
       env: environment(),
-      stdio: ['ignore', 'pipe', 'pipe'],
+      stdio: [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
     });
+    child.stdin?.end(input);
+    return child;
   };
   const toolkit = toolkitIn(book.bundle);
   // Loading TypeScript into a new thread would cost more than most of these gradings.

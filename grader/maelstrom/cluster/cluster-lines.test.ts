@@ -80,6 +80,11 @@ describe('cluster report', () => {
     expect(lines.join('\n')).toContain("c7 at n2's read of 3 is not linearizable");
   });
 
+  test.each([true, false])('mentions load after a stall only if the machine was busy: %s', (wasMachineBusy) => {
+    const lines = clusterLines({ ...passed, noProgressReason: 'n1 did not respond.', wasMachineBusy }, '', options);
+    expect(lines.join().includes('busy')).toBe(wasMachineBusy);
+  });
+
   test('shows a node failure first, escapes control characters and points to its log', () => {
     const lines = clusterLines({ ...passed, failure: { node: 'n2', message: 'n2 died: \u001b[31m' } }, 'here', options);
     expect(lines[0]).toBe('✗ n2 died: \\u{1b}[31m');

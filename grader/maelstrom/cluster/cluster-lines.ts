@@ -3,11 +3,16 @@ import { plural } from '../../support/plural.ts';
 import { historyLines, type HistoryOptions } from '../../report/terminal/history-lines.ts';
 import { historyView } from '../../report/views/history-view.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import type { Counts } from './history.ts';
+import type { CheckedHistory, Counts } from './history.ts';
 import type { ClusterResult, ClusterStatus } from './run-cluster.ts';
 
 /** Returns the exit code of `grade cluster`. */
-export function exitCodeOfCluster({ isInterrupted, failure, noProgressReason, history }: ClusterResult): ExitCode {
+export function exitCodeOfCluster({
+  isInterrupted,
+  failure,
+  noProgressReason,
+  history,
+}: Pick<ClusterResult, 'isInterrupted' | 'failure' | 'noProgressReason' | 'history'>): ExitCode {
   if (isInterrupted) return exitCodes.interrupted;
   if (failure?.failedToStart) return exitCodes.usage;
   if (failure || noProgressReason !== undefined || history.verdict === 'violated') return exitCodes.failed;
@@ -23,9 +28,11 @@ export function statusLine({ atMs, counts, activeFaults, phase }: ClusterStatus)
     case 'running':
       return `${progress}  ${activeFaults.length === 0 ? 'no active faults' : activeFaults.join(', ')}`;
     case 'healing':
-      return `${progress}  no more faults; waiting for every node to answer`;
+      return `${progress}  waiting for every node to answer`;
     case 'ending':
       return `${progress}  waiting for the last answers`;
+    case 'restarting':
+      return `${progress}  restarting all nodes`;
     case 'checking':
       return `${progress}  checking the history`;
   }
@@ -47,27 +54,47 @@ export function clusterLines(result: ClusterResult, folder: string, options: His
 }
 
 function verdictLines(result: ClusterResult, options: HistoryOptions): readonly string[] {
-  const { failure, noProgressReason, history, explanation, counts } = result;
+  const { failure, noProgressReason, history, counts, recoveredKeys = 0 } = result;
   const { paint } = options;
-  const bad = (text: string): string => `${paint.bad('✗')} ${escapeText(text)}`;
-  const lines: string[] = [];
-  if (failure) lines.push(bad(failure.message));
-  if (noProgressReason !== undefined) lines.push(bad(noProgressReason));
-  if (history.verdict === 'violated')
-    lines.push(bad(`Not linearizable: no order of the operations on key ${history.key} explains them all.`));
-  if (explanation) lines.push('', ...historyLines(historyView(explanation), options));
+  const lines = [failure?.message, noProgressReason].flatMap((text) =>
+    text === undefined ? [] : `${paint.bad('✗')} ${escapeText(text)}`,
+  );
+  if (result.wasMachineBusy && (failure?.isTimeout || noProgressReason !== undefined))
+    lines.push('  All processors were busy. To rule that out, try fewer --nodes.');
+  if (result.isBrokenByRestart)
+    lines.push(
+      `${paint.bad('✗')} All results were right until every node was killed and restarted.`,
+      '  A node must save a write before it confirms it, and recover before it reads.',
+    );
+  lines.push(...historyProblemLines(result, options));
   if (history.verdict === 'violated') return lines;
+  if (history.verdict === 'undecided') return [...lines, '  Run it again, with more --keys or a lower --rate.'];
+  if (result.isInterrupted) return [...lines, `${paint.warn('·')} Interrupted. The history so far is linearizable.`];
+  if (lines.length > 0) return [...lines, `${paint.dim('·')} The history so far is linearizable.`];
+  return [
+    `${paint.good('✓')} Linearizable: one order explains ${plural(counts.ok, 'result')}, and every node answers in the end.`,
+    ...(recoveredKeys > 0
+      ? [
+          `${paint.good('✓')} Durable: ${plural(recoveredKeys, 'value')} survived when every node was killed and restarted.`,
+        ]
+      : []),
+  ];
+}
+
+/** Explains a history that is not linearizable, or undecided. */
+export function historyProblemLines(
+  { history, explanation }: CheckedHistory,
+  options: HistoryOptions,
+): readonly string[] {
+  if (history.verdict === 'linearizable') return [];
+  const { paint } = options;
+  const key = escapeText(history.key);
   if (history.verdict === 'undecided')
-    lines.push(
-      `${paint.warn('?')} Undecided: on key ${history.key} too many operations have unknown outcomes to try all orders. Run it again, with more --keys or a lower --rate.`,
-    );
-  else if (result.isInterrupted) lines.push(`${paint.warn('·')} Interrupted. The history so far is linearizable.`);
-  else if (lines.length > 0) lines.push(`${paint.dim('·')} The history so far is linearizable.`);
-  else
-    lines.push(
-      `${paint.good('✓')} Linearizable: one order explains ${plural(counts.ok, 'result')}, and every node answers in the end.`,
-    );
-  return lines;
+    return [`${paint.warn('?')} Undecided: on key ${key} too many operations have unknown outcomes to try all orders.`];
+  return [
+    `${paint.bad('✗')} Not linearizable: no order of the operations on key ${key} explains them all.`,
+    ...(explanation ? ['', ...historyLines(historyView(explanation), options)] : []),
+  ];
 }
 
 function countsText({ ok, fail, info }: Counts): string {

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { KvOperation } from '../../harness/node/kv.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { History, outcomeOf, replyProblem } from './history.ts';
+import { History } from './history.ts';
+import { outcomeOf, replyProblem } from './outcome.ts';
 
 const read: KvOperation = { type: 'read', key: '0' };
 const write: KvOperation = { type: 'write', key: '0', value: 1 };
@@ -62,10 +63,10 @@ test.each([
   expect(replyProblem(operations[type], reply)).toBe(problem);
 });
 
-test('a history records real-time order, omits failures and leaves unfinished operations indefinite', async () => {
+test('a history records real-time order, omits failures and leaves unfinished operations indefinite', () => {
   const file = join(scratchFolder(), 'history.jsonl');
   let ms = 0;
-  const history = new History(file, () => ms++);
+  const history = new History(file, { now: () => ms++ });
   const first = history.invoke('c1', 'n1', write);
   const second = history.invoke('c2', 'n2', read);
   history.end(second, { type: 'ok', result: { type: 'read_ok', value: 1 } });
@@ -79,9 +80,9 @@ test('a history records real-time order, omits failures and leaves unfinished op
       client: 'c2 at n2',
       call: read,
       invokedAt: 1,
-      invokedMs: 3,
+      invokedMs: 2,
       returnedAt: 2,
-      returnedMs: 5,
+      returnedMs: 3,
       result: { type: 'read_ok', value: 1 },
     },
     {
@@ -91,14 +92,14 @@ test('a history records real-time order, omits failures and leaves unfinished op
       invokedAt: 0,
       invokedMs: 1,
       returnedAt: 7,
-      returnedMs: 13,
+      returnedMs: 8,
       result: { type: 'write_ok' },
     },
-    { id: 4, client: 'c4 at n1', call: cas, invokedAt: 6, invokedMs: 11 },
+    { id: 4, client: 'c4 at n1', call: cas, invokedAt: 6, invokedMs: 7 },
   ]);
   expect(history.commonReason).toEqual({ why: 'error 11', count: 1 });
   expect(history.counts).toEqual({ ok: 2, fail: 1, info: 1 });
-  await history.close();
+  history.close();
   const lines = readFileSync(file, 'utf8')
     .trimEnd()
     .split('\n')
@@ -117,10 +118,10 @@ test('a history records real-time order, omits failures and leaves unfinished op
   ]);
 });
 
-test('keeps counting a known failure reason after many distinct ones', async () => {
-  const history = new History(join(scratchFolder(), 'history.jsonl'), () => 0);
+test('keeps counting a known failure reason after many distinct ones', () => {
+  const history = new History(join(scratchFolder(), 'history.jsonl'));
   for (let i = 0; i < 300; i++)
     for (const why of [`error ${i}`, 'no leader']) history.end(history.invoke('c1', 'n1', read), { type: 'fail', why });
   expect(history.commonReason).toEqual({ why: 'no leader', count: 300 });
-  await history.close();
+  history.close();
 });

@@ -2,15 +2,18 @@ import { existsSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { NodeCommand } from './node-process.ts';
 
-/**
- * Splits a command line at unquoted whitespace. Returns null if a quote is unmatched. File names are resolved against
- * `cwd`, because each node runs in its own folder.
- */
-export function parseNodeCommand(text: string, cwd: string): NodeCommand | null {
+/** Splits a line at unquoted whitespace. Returns null if a quote is unmatched. */
+export function splitWords(text: string): readonly string[] | null {
   if (!/^(?:[^'"]|'[^']*'|"[^"]*")*$/.test(text)) return null;
-  const words = [...text.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) =>
+  return [...text.matchAll(/(?:[^\s'"]|'[^']*'|"[^"]*")+/g)].map(([word]) =>
     word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'),
   );
+}
+
+/** Returns null if a quote is unmatched. File names are resolved against `cwd`, because each node has its own folder. */
+export function parseNodeCommand(text: string, cwd: string): NodeCommand | null {
+  const words = splitWords(text);
+  if (!words) return null;
   const [program = '', ...args] = words;
   return {
     // A bare name is looked up on PATH.

@@ -10,7 +10,7 @@ import type { Guardian } from './guardian.ts';
 /** Limit on input buffered for a node that isn't reading. Further messages are dropped, as on a network. */
 const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 const LOG_BYTES_MAX = 16 * 1024 * 1024;
-const STDERR_TAIL_CHARACTERS = 4000;
+const STDERR_TAIL_CHARACTERS = 16_000;
 const CLOSING_MS_MAX = 500;
 
 export interface NodeCommand {
@@ -30,7 +30,7 @@ export interface NodeProcessOptions {
   readonly onLine: (line: string) => void;
   /** Called when output exceeds the limit on line rate or line length. */
   readonly onOutputLimit: (reason: string) => void;
-  readonly onUnexpectedExit: (reason: string, lastErrorLine: string) => void;
+  readonly onUnexpectedExit: (reason: string, stderrTail: string) => void;
   readonly onSpawnError: (reason: string) => void;
 }
 
@@ -86,7 +86,7 @@ export class NodeProcess {
         resolve();
         if (this.#isKilled) return;
         this.#isKilled = true;
-        onUnexpectedExit(reason, lastLine(this.#stderrTail));
+        onUnexpectedExit(reason, this.#stderrTail);
       };
       child.once('error', (error) => {
         this.#log.end();
@@ -112,6 +112,10 @@ export class NodeProcess {
         });
       });
     });
+  }
+
+  get pid(): number | undefined {
+    return this.#child.pid;
   }
 
   get isUp(): boolean {
@@ -160,8 +164,4 @@ export class NodeProcess {
     }
     return ++this.#linesInWindow;
   }
-}
-
-function lastLine(text: string): string {
-  return text.trimEnd().split('\n').at(-1)?.trim() ?? '';
 }

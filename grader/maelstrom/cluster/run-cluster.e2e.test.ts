@@ -34,12 +34,13 @@ const killTheFirst: readonly TimedFault[] = [
 describe('verdicts', () => {
   test('passes a store that persists before replying, across a restart', async () => {
     const folder = scratchFolder('cluster ');
-    const result = await shortRun(node('forwarding'), { folder, plan: killTheFirst, rate: 200 });
-    expect(result).toMatchObject({ history: { verdict: 'linearizable' }, faults: 1, isInterrupted: false });
+    const result = await shortRun(node('forwarding'), { folder, plan: killTheFirst, rate: 200, testsDurability: true });
+    expect(result).toMatchObject({ history: { verdict: 'linearizable' }, faults: 2, isInterrupted: false });
     expect(result).not.toHaveProperty('failure');
     expect(result).not.toHaveProperty('noProgressReason');
     expect(result.counts.ok).toBeGreaterThan(20);
-    expect(JSON.parse(readFileSync(join(folder, 'n1', 'n1.json'), 'utf8'))).toMatchObject({ lives: 2 });
+    expect(result.recoveredKeys).toBeGreaterThan(0);
+    expect(JSON.parse(readFileSync(join(folder, 'n1', 'n1.json'), 'utf8'))).toMatchObject({ lives: 3 });
     expect(readFileSync(join(folder, 'history.jsonl'), 'utf8')).toContain('"note":"n1 is killed"');
   });
 
@@ -47,6 +48,11 @@ describe('verdicts', () => {
     const { history, explanation } = await shortRun(node('forgetful'), { plan: killTheFirst, rate: 200, keys: 8 });
     expect(history.verdict).toBe('violated');
     expect(explanation?.shown.length).toBeGreaterThan(1);
+  });
+
+  test('fails a store without a disk, although no planned fault exposes it', async () => {
+    const result = await shortRun(node('forgetful'), { testsDurability: true, operationsMax: 60 });
+    expect(result).toMatchObject({ history: { verdict: 'violated' }, isBrokenByRestart: true });
   });
 
   test('fails replicas that do not order their writes', async () => {
@@ -119,7 +125,7 @@ describe('reports a misbehaving node', () => {
     ],
     ['its name is empty', { program: '', args: [] }, /could not be started/],
     ['it answers a client without a type', script('say({})'), /`type` is not a string/],
-    ['it dies at the first request', script('process.exit(3)'), /exited with code 3/],
+    ['it dies at the first request', script('body.log.at(0)'), /exited with code 1\. Its error: TypeError: /],
     ['it is ended by a signal', script(`process.kill(process.pid, 'SIGTERM')`), /was terminated by SIGTERM/],
     [
       'it prints',
@@ -163,11 +169,12 @@ describe('reports a misbehaving node', () => {
 
   test('it never replies', async () => {
     const { noProgressReason } = await shortRun(script(''), { timeoutMs: 50, progressMsMax: 500, operationsMax: 10 });
-    expect(noProgressReason).toContain('n1, n2, n3 did not respond within 0.5 seconds after all faults had ended.');
+    expect(noProgressReason).toBe('n1, n2, n3 did not respond within 0.5 seconds.');
   });
 
   test('it replies only with errors', async () => {
     const { noProgressReason } = await shortRun(script(`say({ type: 'error', code: 11 })`), {
+      plan: [{ atMs: 0, action: { do: 'isolate', node: 'n1', way: 'both' } }],
       progressMsMax: 500,
       operationsMax: 10,
     });

@@ -6,30 +6,38 @@ import { escapeText } from '../../support/escape.ts';
 import { parseEnvelope, type Body, type Envelope } from '../wire.ts';
 import type { Guardian } from './guardian.ts';
 import { NodeProcess, type NodeCommand } from './node-process.ts';
+import { describeCrash } from './crash-message.ts';
 
 /** Messages beyond this limit are dropped. */
 const MAX_IN_FLIGHT = 100_000;
 const EXCERPT_LENGTH = 160;
+const ERROR_LENGTH = 600;
 
 /** The behaviour of links that are not cut. Like Maelstrom's network, they never duplicate messages. */
 const linkOptions = { delayMsMin: 0, delayMsMax: 10, loss: 0.01, duplication: 0, late: 0.03, lateMsMax: 200 } as const;
 
-/** A node error that ends the run. */
+/** A node exited, failed to start or violated the wire protocol. */
 export interface NodeFailure {
   readonly node: string;
   readonly message: string;
   readonly failedToStart?: true;
+  readonly isTimeout?: true;
 }
 
-export interface GroupOptions {
-  readonly ids: readonly string[];
+export interface GroupSettings {
+  readonly nodes: readonly string[];
   readonly seed: number;
   readonly command: (id: string, folder: string) => NodeCommand;
+  /** The folder for the nodes' state, their logs and the history. */
   readonly folder: string;
+  readonly initMsMax: number;
+  /** A node that writes more lines per second than this fails. */
+  readonly linesPerSecondMax: number;
+}
+
+export interface GroupOptions extends GroupSettings {
   /** The watchdog that kills the nodes if the grader dies. */
   readonly guardian: Guardian;
-  readonly initMsMax: number;
-  readonly linesPerSecondMax: number;
   /** Called for each message addressed to a client. */
   readonly onClientMessage: (envelope: Envelope) => void;
   readonly onFailure: (failure: NodeFailure) => void;
@@ -63,7 +71,7 @@ export class ServerGroup {
     this.#options = options;
     this.#network = new Network(linkOptions, randomFor(options.seed, 'network'));
     this.#servers = new Map(
-      options.ids.map((id) => [
+      options.nodes.map((id) => [
         id,
         {
           id,
@@ -78,7 +86,7 @@ export class ServerGroup {
   }
 
   get ids(): readonly string[] {
-    return this.#options.ids;
+    return this.#options.nodes;
   }
 
   get down(): readonly string[] {
@@ -87,6 +95,10 @@ export class ServerGroup {
 
   get paused(): readonly string[] {
     return [...this.#servers.values()].filter(({ isPaused }) => isPaused).map(({ id }) => id);
+  }
+
+  pidOf(id: string): number | undefined {
+    return this.#server(id).process?.pid;
   }
 
   /** Starts a node and sends it `init`. Resolves when it replies, times out or is killed. */
@@ -126,14 +138,14 @@ export class ServerGroup {
       onLine: (line) => this.#handleLine(server, line),
       onOutputLimit: (reason) => this.#fail(server, `wrote ${reason}, and was terminated.`),
       onSpawnError: (reason) => this.#failToStart(server, reason),
-      onUnexpectedExit: (reason, lastErrorLine) =>
-        this.#fail(server, `${reason}.${lastErrorLine === '' ? '' : ` Last output: ${excerpt(lastErrorLine)}`}`),
+      onUnexpectedExit: (reason, stderrTail) =>
+        this.#fail(server, `${reason}. ${excerpt(describeCrash(stderrTail), ERROR_LENGTH)}`.trimEnd()),
     });
   }
 
   #failToStart(server: Server, reason: string): void {
     const advice = 'Check the program\'s name. For a script, name its interpreter too: --bin "python3 kv.py".';
-    this.#fail(server, `could not be started: ${reason}. ${advice}`, true);
+    this.#fail(server, `could not be started: ${reason}. ${advice}`, { failedToStart: true });
   }
 
   async kill(id: string): Promise<void> {
@@ -183,7 +195,7 @@ export class ServerGroup {
   }
 
   async #init(server: Server, process: NodeProcess): Promise<void> {
-    const { ids, initMsMax } = this.#options;
+    const { nodes, initMsMax } = this.#options;
     const reply = await new Promise<Body | null>((resolve) => {
       const timeout = this.#after(initMsMax, () => resolve(null));
       server.onInit = (body) => {
@@ -193,7 +205,7 @@ export class ServerGroup {
       process.send({
         src: 'c0',
         dest: server.id,
-        body: { type: 'init', msg_id: 1, node_id: server.id, node_ids: ids },
+        body: { type: 'init', msg_id: 1, node_id: server.id, node_ids: nodes },
       });
     });
     if (server.process === process) server.onInit = undefined;
@@ -201,7 +213,8 @@ export class ServerGroup {
     if (reply === null)
       this.#fail(
         server,
-        `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}. If the machine is busy, try fewer --nodes.`,
+        `did not answer init within ${initMsMax / 1000} seconds. Its first message must be {"type":"init_ok","in_reply_to":1}.`,
+        { isTimeout: true },
       );
     else if (reply.type !== 'init_ok')
       this.#fail(server, `answered init with ${excerpt(JSON.stringify(reply))}; it must answer with init_ok.`);
@@ -253,9 +266,9 @@ export class ServerGroup {
     process.send(envelope);
   }
 
-  #fail({ id }: Server, problem: string, failedToStart = false): void {
+  #fail({ id }: Server, problem: string, kind: Pick<NodeFailure, 'failedToStart' | 'isTimeout'> = {}): void {
     if (this.#isStopped) return;
-    this.#options.onFailure({ node: id, message: `${id} ${problem}`, ...(failedToStart && { failedToStart }) });
+    this.#options.onFailure({ node: id, message: `${id} ${problem}`, ...kind });
   }
 
   #after(ms: number, run: () => void): NodeJS.Timeout {
@@ -277,6 +290,6 @@ function isClientId(id: string): boolean {
   return /^c\d+$/.test(id);
 }
 
-function excerpt(text: string): string {
-  return escapeText(text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text);
+function excerpt(text: string, length = EXCERPT_LENGTH): string {
+  return escapeText(text.length > length ? `${text.slice(0, length)}…` : text);
 }

@@ -24,6 +24,11 @@ export class Workload {
     this.#nextKey = keys;
   }
 
+  /** All keys so far, including the retired ones. */
+  get allKeys(): readonly string[] {
+    return Array.from({ length: this.#nextKey }, (_, name) => String(name));
+  }
+
   /** Returns the next operation. Its `key` is the JSON text of the key sent over the wire. */
   next(kind: OperationKind): KvOperation {
     const random = this.#random;

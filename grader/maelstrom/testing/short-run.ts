@@ -1,6 +1,7 @@
 import { scratchFolder } from '../../testing/scratch.ts';
 import type { NodeCommand } from '../cluster/node-process.ts';
-import { defaultClusterLimits, runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
+import { runCluster, type ClusterResult, type ClusterSettings } from '../cluster/run-cluster.ts';
+import { defaultClusterLimits } from '../cluster/process-cluster.ts';
 
 /** Runs a cluster for a fixed number of operations rather than a fixed time, so tests also pass on slow machines. */
 export function shortRun(
@@ -20,6 +21,7 @@ export function shortRun(
       forMs: 60_000,
       operationsMax: 300,
       plan: [],
+      testsDurability: false,
       folder: scratchFolder('cluster '),
       ...settings,
     },

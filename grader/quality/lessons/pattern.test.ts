@@ -55,6 +55,6 @@ describe.each(lessons)('the lesson of $id', ({ id, manifest, lesson }) => {
     expect(withCommands.filter((text) => !text.startsWith(TERMINAL_LINE))).toEqual([]);
     // The site replaces the first of these lines.
     expect(lesson).toContain(`## Steps\n\n${TERMINAL_LINE}`);
-    expect(withCommands.length).toBeLessThanOrEqual(2);
+    expect(withCommands.filter((text) => !text.includes('--interactive')).length).toBeLessThanOrEqual(2);
   });
 });

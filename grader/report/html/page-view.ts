@@ -201,7 +201,7 @@ function withNextSteps(
   root: string,
 ): TaskView {
   if (!result || !isSolved(result) || !tasks.some(({ id }) => id === result.task)) return view;
-  const next = solvedNextView(solvedView(root, result, questions));
+  const next = solvedNextView(solvedView(root, result, questions, tasks));
   return next.commands.length > 0 ? { ...view, next } : view;
 }
 

@@ -25,7 +25,7 @@ export interface ProgressAfterSolving {
  * task. With `hasKeys`, shows watch-mode keys instead of commands.
  */
 export function solvedLines(
-  { designs, solution, questions, interview, fuzz, hasWithheldTests }: SolvedView,
+  { designs, solution, questions, interview, fuzz, store, hasWithheldTests }: SolvedView,
   { statuses, next, goal }: ProgressAfterSolving,
   hasKeys: boolean,
   options: ReportOptions,
@@ -47,6 +47,7 @@ export function solvedLines(
     ...wrap(`✓ ${hasWithheldTests ? '' : 'Solved. '}${counts.join(', ')}.`, width - 2).map(
       (line) => `  ${paint.good(line)}`,
     ),
+    ...(store === undefined ? [] : section('Use your store', null, store, [])),
     ...(fuzz === undefined ? [] : section('Search for remaining bugs', null, fuzz, [])),
     ...(designs === '' ? [] : section('Other correct solutions', 's', solution, wrap(designs, availableWidth))),
     ...(questions.length === 0

@@ -1,10 +1,11 @@
-import type { TaskResult } from '../../results/model.ts';
+import type { Task, TaskResult } from '../../results/model.ts';
 import { inlineText } from '../../support/inline-text.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import type { Question } from '../../study/questions.ts';
 import { hasFuzzTargets } from '../../workbook/fuzz-targets.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { NextView } from './next-view.ts';
+import { hasKeyValueNode } from '../../workbook/key-value-node.ts';
 
 const QUESTIONS_SHOWN = 2;
 
@@ -21,6 +22,8 @@ export interface SolvedView {
   readonly interview: string;
   /** The command that fuzzes the task, if it has targets. */
   readonly fuzz?: string;
+  /** The command that opens a prompt for the task's store, if it has one. */
+  readonly store?: string;
   /** Set if the course has more tests, so that the task must not be called solved. */
   readonly hasWithheldTests?: true;
 }
@@ -29,6 +32,7 @@ export function solvedView(
   root: string,
   { task, withheldPoints }: TaskResult,
   questions: readonly Question[],
+  tasks: readonly Task[],
 ): SolvedView {
   const designs = [...(designsIn(root, task)?.keys() ?? [])].filter((name) => name !== REFERENCE);
   return {
@@ -40,6 +44,9 @@ export function solvedView(
       .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,
     ...(hasFuzzTargets(root, task) && { fuzz: `npx grade fuzz ${shortId(task)}` }),
+    ...(tasks.some((one) => one.id === task && hasKeyValueNode(one)) && {
+      store: `npx grade cluster ${shortId(task)} --interactive`,
+    }),
     ...(withheldPoints !== undefined && { hasWithheldTests: true }),
   };
 }
@@ -54,11 +61,13 @@ export function solvedNextView({
   questions,
   interview,
   fuzz,
+  store,
   hasWithheldTests,
 }: SolvedView): NextView {
   return {
     sentence: hasWithheldTests ? 'Before you go on:' : 'Solved. Before you go on:',
     commands: [
+      ...(store === undefined ? [] : [{ command: store, does: 'Use your store, and kill its servers.' }]),
       ...(fuzz === undefined ? [] : [{ command: fuzz, does: 'Search for bugs that the tests missed.' }]),
       ...(designs === '' ? [] : [{ command: solution, does: `Other correct solutions: ${designs}.` }]),
       ...(questions.length === 0

@@ -1,0 +1,121 @@
+import { exitCodeOfCluster, historyProblemLines } from '../../maelstrom/cluster/cluster-lines.ts';
+import { ProcessCluster, type ProcessSettings } from '../../maelstrom/cluster/process-cluster.ts';
+import { checkSession, type CheckedSession } from '../../maelstrom/interactive/check-session.ts';
+import { formatKey } from '../../maelstrom/interactive/describe-request.ts';
+import { LiveStore } from '../../maelstrom/interactive/live-store.ts';
+import { parseCommand, type StoreCommand } from '../../maelstrom/interactive/parse-command.ts';
+import type { StoreFolder } from '../../maelstrom/interactive/store-folder.ts';
+import { readingWidth, widthOf, wrap } from '../../report/terminal/wrap.ts';
+import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
+import { escapeText } from '../../support/escape.ts';
+import { formatList } from '../../support/format-list.ts';
+import { plural } from '../../support/plural.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import type { Session } from '../session.ts';
+import { openCommandReader, type CommandReader } from '../terminal/command-reader.ts';
+import { shownPath } from '../terminal/shown-path.ts';
+import type { Terminal } from '../terminal/terminal.ts';
+
+export interface StoreRun {
+  readonly settings: ProcessSettings;
+  readonly store: StoreFolder;
+  /** The task's short id. Absent for `--bin`. */
+  readonly task: string | undefined;
+  /** Says whose code runs. */
+  readonly introduction: readonly string[];
+}
+
+/** `grade cluster --interactive`: starts the servers, runs commands until the input ends, and checks the history. */
+export async function useStore(session: Session, run: StoreRun, signal: AbortSignal): Promise<ExitCode> {
+  const { terminal } = session;
+  const { settings, store, task, introduction } = run;
+  const folder = shownPath(session, settings.folder) || '.';
+  const earlierCount = store.history.operations().length;
+  const reader = openCommandReader(terminal);
+  const say = (lines: readonly string[]): void => reader.print(fitLines(lines, terminal));
+  const cluster: ProcessCluster = new ProcessCluster(settings, ({ node, message }) => {
+    say([`✗ ${message}`]);
+    void cluster.kill([node]);
+  });
+  const stop = (): Promise<void> => {
+    reader.close();
+    return cluster.end();
+  };
+  signal.addEventListener('abort', () => void stop());
+  const live = new LiveStore({ ...store, cluster, isTask: task !== undefined, progressMsMax: settings.progressMsMax });
+  let hasTypos = false;
+  try {
+    say(introduction);
+    await cluster.start();
+    if (cluster.group.down.length < store.nodes) {
+      const files = store.session > 1 ? 'the files that they left' : 'new files';
+      say([`Started ${formatList(settings.nodes)}, with ${files} in ${folder}.`]);
+      if (terminal.canAsk) say(['Try `put x 1`, `kill leader` and `get x`, or `help`.']);
+      hasTypos = await runCommands(live, cluster, { read: reader.read, print: say });
+    }
+  } finally {
+    await stop();
+  }
+  const checked = await checkSession(store.history.operations(), earlierCount);
+  const problems = [
+    ...(cluster.failures.length > 0 ? [`✗ A server failed, as shown above. The logs are in ${folder}.`] : []),
+    ...(live.stallCount > 0 ? [`✗ ${plural(live.stallCount, 'request')} got no result from a majority.`] : []),
+  ];
+  const code = exitCodeOfCluster({
+    ...checked,
+    isInterrupted: signal.aborted,
+    failure: cluster.failures[0],
+    noProgressReason: problems[0],
+  });
+  terminal.print(['', ...fitLines(problems, terminal), ...verdictLines(checked, terminal)]);
+  if (task !== undefined && code === exitCodes.failed) terminal.print([`To look for the cause: npx grade ${task}`]);
+  else if (task !== undefined) {
+    const data = /^[\w./:-]+$/.test(folder) ? folder : `"${folder}"`;
+    terminal.print([`To come back: npx grade cluster ${task} --interactive --data ${data}`]);
+  }
+  // A script's author may never see the explanation of a mistyped line.
+  return code === exitCodes.passed && hasTypos && !terminal.canAsk ? exitCodes.usage : code;
+}
+
+/** Returns whether any line was mistyped. */
+async function runCommands(
+  live: LiveStore,
+  cluster: ProcessCluster,
+  { read, print }: Pick<CommandReader, 'read' | 'print'>,
+): Promise<boolean> {
+  let hasTypos = false;
+  while (!cluster.hasEnded()) {
+    const line = await read();
+    if (line === null) break;
+    let command: StoreCommand | null = null;
+    try {
+      command = parseCommand(line, cluster.group.ids);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      hasTypos = true;
+      print([`${error.message} Nothing was changed.`]);
+    }
+    if (command) print(await live.execute(command));
+  }
+  return hasTypos;
+}
+
+function verdictLines(checked: CheckedSession, terminal: Terminal): readonly string[] {
+  const { history, resultCount, skippedKeys } = checked;
+  const keys = formatList(skippedKeys.map(formatKey));
+  const skipped =
+    keys === '' ? [] : fitLines([`Not checked, after wrong results in an earlier session: ${keys}.`], terminal);
+  if (history.verdict !== 'linearizable') return [...historyProblemLines(checked, terminal), ...skipped];
+  const verdict =
+    resultCount === 0
+      ? 'There are no results to check.'
+      : `${terminal.paint.good('✓')} Linearizable: a single server could have given the same ${resultCount === 1 ? 'result' : `${resultCount} results`}.`;
+  return [verdict, ...skipped];
+}
+
+/** Piped output is not wrapped, so that a value stays on one line. */
+function fitLines(lines: readonly string[], { width, size }: Terminal): readonly string[] {
+  return lines
+    .map((line) => escapeText(line))
+    .flatMap((line) => (size && widthOf(line) > width ? wrap(line, readingWidth(width)) : line));
+}
