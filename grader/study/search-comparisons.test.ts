@@ -19,6 +19,7 @@ test('finds comparisons by name, title or keyword', () => {
   expect(search('raft-pbft')).toEqual(['raft-pbft']);
   expect(search('raft multi paxos')).toEqual(['raft-multi-paxos']);
   expect(search('crashes and lies')).toEqual(['raft-pbft']);
+  for (const word of ['vs.', 'versus', 'and']) expect(search(`raft ${word} paxos`)).toEqual(['raft-multi-paxos']);
   expect(search('lies')).toEqual(['raft-pbft']);
   expect(search('Raft')).toEqual(['raft-multi-paxos', 'raft-pbft']);
 });

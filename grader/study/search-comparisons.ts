@@ -1,5 +1,5 @@
 import type { Comparison } from './comparison.ts';
-import { correctTypo, mentions, wordsOf } from './words.ts';
+import { correctTypo, isJoiningWord, mentions, wordsOf } from './words.ts';
 
 /**
  * Finds comparisons by exact name or title, or else by keywords in the name, title or columns. Returns a message for
@@ -13,7 +13,12 @@ export function searchComparisons(topic: string, comparisons: readonly Compariso
   const found =
     exactMatches.length > 0
       ? exactMatches
-      : comparisons.filter((comparison) => mentions(searchableText(comparison), keywords));
+      : comparisons.filter((comparison) =>
+          mentions(
+            searchableText(comparison),
+            keywords.filter((word) => !isJoiningWord(word)),
+          ),
+        );
   if (found.length > 0) return found;
   const names = comparisons.flatMap((comparison) => [comparison.name, ...wordsOf(searchableText(comparison))]);
   const suggestion = correctTypo(topic, names);

@@ -38,6 +38,8 @@ test.each([
   ['Core', [2]],
   ['core 10', [2]],
   ['fsync', [2]],
+  ['quorum vs commitment', [3]],
+  ['3 and 19', [0, 3]],
 ])('`%s` selects the questions %j', (topic, indexes) => {
   expect(search(topic)).toEqual(indexes.map((i) => questions[i]?.question));
 });
@@ -48,6 +50,7 @@ test.each([
   ['1-2-3', 'is not a range'],
   ['30-40', 'Its first task is 3, and its last is 19.'],
   ['7', 'no interview questions'],
+  ['3 to 19', 'no interview questions'],
   ['core 3', 'no interview questions'],
   ['glossary', 'no interview questions'],
 ])('`%s` is answered with a message', (topic, message) => {

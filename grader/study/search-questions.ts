@@ -2,7 +2,7 @@ import type { Task } from '../results/model.ts';
 import { isCounted, shortId, slugOf, taskNumber } from '../workbook/task-id.ts';
 import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
-import { correctTypo, mentions, wordsOf } from './words.ts';
+import { correctTypo, isJoiningWord, mentions, wordsOf } from './words.ts';
 
 const CORE = 'core';
 const TASK_NUMBER = /^(?:task-?)?(\d{1,3})$/;
@@ -31,7 +31,10 @@ export function searchQuestions<Q extends Question>(
   const [problem] = ranges.flatMap((range) => checkRange(range, tasks) ?? []);
   if (problem !== undefined) return problem;
 
-  const others = words.filter((word) => word !== CORE && !RANGE.test(word));
+  // As keywords, `raft vs paxos` would find nothing. Between numbers, `to` may mean a range, so it is not dropped there.
+  const isIgnored = (word: string, i: number): boolean =>
+    isJoiningWord(word) && i + 1 < words.length && !(word === 'to' && TASK_NUMBER.test(words[i + 1] ?? ''));
+  const others = words.filter((word, i) => word !== CORE && !RANGE.test(word) && !isIgnored(word, i));
   const named = others.map((word) => lessons.filter((lesson) => isNamedBy(word, lesson, tasks)));
   const areNames = named.every(({ length }) => length > 0);
   const notFound = `There are no interview questions about \`${topic}\`.`;

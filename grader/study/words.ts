@@ -5,6 +5,11 @@ export function wordsOf(text: string): readonly string[] {
   return text.toLowerCase().match(/[\p{L}\p{N}+]+/gu) ?? [];
 }
 
+/** Whether the word only joins two topics, as in `raft vs paxos`. */
+export function isJoiningWord(word: string): boolean {
+  return /^(vs?\.?|versus|and|or|with|to|against|between|compared|differences?|&)$/.test(word);
+}
+
 /** Whether every keyword is a prefix of some word in the text: `lock` matches `locked`, but not `block`. */
 export function mentions(text: string, keywords: readonly string[]): boolean {
   const words = wordsOf(text);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 
-const book = fixtureWorkbook([]);
+const book = fixtureWorkbook([{ id: 'task-12-accept', testNames: ['a'], suite: '', submission: '' }]);
 const { grade } = gradeIn(book);
 const page = (title: string, column: string): string =>
   `# ${title}\n\n| | Raft | ${column} |\n|---|---|---|\n| Cost | one | two |\n\n**Verdict.** Either.\n`;
@@ -36,4 +36,9 @@ test('suggests a correction for a mistyped topic', async () => {
   const { code, out, err } = await grade('compare', 'pbtf');
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toContain('Did you mean `pbft`?');
+});
+
+test('names the interview card that compares what no table does', async () => {
+  book.write('tasks/task-12-accept/interview.md', '## How does Paxos differ from 2PC?\n\nIt never blocks.\n');
+  expect((await grade('compare', '2pc', 'vs', 'paxos')).err).toMatch(/from 2PC\?”\n +npx grade interview 2pc paxos/);
 });

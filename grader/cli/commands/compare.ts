@@ -6,6 +6,9 @@ import { jsonComparisons } from '../../report/json-study.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
+import { readAllQuestions } from '../../study/questions.ts';
+import { isJoiningWord, mentions, wordsOf } from '../../study/words.ts';
+import { inlineText } from '../../support/inline-text.ts';
 
 export const addCompare: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -30,12 +33,13 @@ export const addCompare: AddCommand = (yargs, session, finish) =>
     },
   );
 
-async function compare({ root, terminal }: Session, topic: string, json: boolean): Promise<void> {
+async function compare(session: Session, topic: string, json: boolean): Promise<void> {
+  const { root, terminal } = session;
   const options = reportOptions(root, terminal);
   const comparisons = await readComparisons(root);
   if (comparisons.length === 0) throw new UsageError('There are no comparisons in this workbook yet.');
   const found = topic === '' ? comparisons : searchComparisons(topic, comparisons);
-  if (typeof found === 'string') throw new UsageError(found);
+  if (typeof found === 'string') throw new UsageError(found + (await suggestCard(session, topic)));
   const [only, ...others] = found;
   if (json) terminal.printRaw(jsonComparisons(found));
   else if (topic !== '' && only && others.length === 0) terminal.print(comparisonLines(only, options));
@@ -44,4 +48,16 @@ async function compare({ root, terminal }: Session, topic: string, json: boolean
       ...(topic === '' ? [] : [`Several comparisons match \`${topic}\`:`, '']),
       ...comparisonListLines(found, options),
     ]);
+}
+
+/** Names an interview card that asks about the topic, if there is one. */
+async function suggestCard({ root, loadTasks }: Session, topic: string): Promise<string> {
+  const keywords = wordsOf(topic).filter((word) => !isJoiningWord(word));
+  const cards = (await readAllQuestions(root, (await loadTasks()).tasks)).filter(({ question }) =>
+    mentions(question, keywords),
+  );
+  const card = cards.find(({ isCore }) => isCore) ?? cards[0];
+  return card
+    ? `\nAn interview card asks: “${inlineText(card.question)}”\n  npx grade interview ${keywords.join(' ')}`
+    : '';
 }
