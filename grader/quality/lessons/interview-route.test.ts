@@ -8,6 +8,7 @@ import { selectTopics } from '../../study/quiz/quiz-topics.ts';
 import { searchQuestions } from '../../study/search-questions.ts';
 import { splitSections } from '../../study/sections.ts';
 import { releasedTasks } from './released-tasks.ts';
+import { NEW_QUESTIONS_MAX } from '../../study/drill-queue.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const solutions = await Promise.all(releasedTasks.map(({ id }) => readPuzzleSolutions(root, id)));
@@ -65,4 +66,18 @@ test('every quiz and drill of the route has questions', async () => {
       name === 'quiz' ? selectTopics(topic) : searchQuestions(topic, releasedTasks, questions, ''),
       command,
     ).toBeInstanceOf(Array);
+});
+
+test('every core card is met before day 10, with time to explain it', async () => {
+  const questions = await readAllQuestions(root, releasedTasks);
+  const met = new Set<unknown>();
+  const drills = route.split('## Day 10')[0]?.matchAll(/\*\*(Explain|Repeat), (\d+) min:.*(?:\n  .*)*/g) ?? [];
+  for (const [item, kind, minutes] of drills) {
+    const before = met.size;
+    for (const [, topic = ''] of item.matchAll(/`npx grade interview (.*?)`/g))
+      for (const card of searchQuestions(topic, releasedTasks, questions, '')) met.add(card);
+    const newMax = kind === 'Repeat' ? 0 : Math.min(NEW_QUESTIONS_MAX, Math.ceil(Number(minutes) / 2));
+    expect(met.size - before, item).toBeLessThanOrEqual(newMax);
+  }
+  expect(questions.filter((card) => card.isCore && !met.has(card))).toEqual([]);
 });
