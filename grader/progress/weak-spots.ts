@@ -14,6 +14,8 @@ export interface QuizOutcome {
   readonly card: string;
   /** The name of a puzzle on the same subject, which may belong to another task. */
   readonly puzzle?: string;
+  /** The name of the code change, if the question was about one. */
+  readonly change?: string;
   readonly isCorrect: boolean;
 }
 
@@ -42,8 +44,14 @@ export function practiceOf(records: PracticeRecords, lesson: string): LessonPrac
 }
 
 export function withQuizOutcome(records: PracticeRecords, outcome: QuizOutcome, now: Date): PracticeRecords {
-  const { lesson, card, puzzle, isCorrect } = outcome;
-  const answer = { card, isCorrect, at: now.toISOString(), ...(puzzle !== undefined && { puzzle }) };
+  const { lesson, card, puzzle, change, isCorrect } = outcome;
+  const answer = {
+    card,
+    isCorrect,
+    at: now.toISOString(),
+    ...(puzzle !== undefined && { puzzle }),
+    ...(change !== undefined && { change }),
+  };
   return mergePractice(records, { [lesson]: { ...NO_PRACTICE, answers: [answer] } });
 }
 
@@ -150,8 +158,10 @@ export function isLessonPractice(value: unknown): value is LessonPractice {
 
 function isQuizAnswer(value: unknown): boolean {
   if (!isRecord(value)) return false;
-  const { card, puzzle = '', isCorrect, at } = value;
-  return typeof card === 'string' && typeof puzzle === 'string' && typeof isCorrect === 'boolean' && isTime(at);
+  const { card, puzzle = '', change = '', isCorrect, at } = value;
+  return (
+    [card, puzzle, change].every((name) => typeof name === 'string') && typeof isCorrect === 'boolean' && isTime(at)
+  );
 }
 
 /** Accepts only the form of `toISOString`, so that times can be compared as text. */

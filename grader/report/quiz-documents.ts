@@ -1,19 +1,20 @@
 import { checkAnswer, describeForm, formatAnswer } from '../study/quiz/answer.ts';
+import type { NumberedQuestion } from '../study/quiz/question.ts';
 import { TOPICS } from '../study/quiz/quiz-topics.ts';
-import type { NumberedQuestion, Quiz } from '../study/quiz/quiz.ts';
+import type { Quiz } from '../study/quiz/quiz.ts';
 import { documentOf } from './json-study.ts';
 import { figureLines } from './terminal/quiz-figure-lines.ts';
-import { quizCommand } from './views/quiz-texts.ts';
+import { quizCommand, settingParagraphs } from './views/quiz-texts.ts';
 
 const QUIZ_HEADING = '# Consensus quiz';
 const FIGURE_WIDTH = 80;
 
 /** Formats the questions as Markdown. The seed is left out, because it gives the key away. */
 export function quizSheet(quiz: Quiz): string {
-  return formatDocument([QUIZ_HEADING], quiz, ({ setting, figures, prompt, form }) => [
-    ...setting,
-    ...figures.map((figure) => ['```text', ...figureLines(figure, FIGURE_WIDTH), '```'].join('\n')),
-    `**${prompt}** ${describeForm(form)}`,
+  return formatDocument([QUIZ_HEADING], quiz, (question) => [
+    ...settingParagraphs(question),
+    ...question.figures.map((figure) => ['```text', ...figureLines(figure, FIGURE_WIDTH), '```'].join('\n')),
+    `**${question.prompt}** ${describeForm(question.form)}`,
     'Answer: ____________________',
   ]);
 }
@@ -47,15 +48,17 @@ function formatDocument(
 }
 
 export function quizJson(quiz: Quiz): string {
-  const questions = [...quiz.questions()].map(({ topic, setting, figures, prompt, form, key, witnesses, study }) => ({
-    topic,
-    setting,
-    figures,
-    prompt,
-    form,
-    key,
-    witnesses: witnesses.map(({ option, text, events }) => ({ option, text, events })),
-    study,
-  }));
+  const questions = [...quiz.questions()].map(
+    ({ topic, setting, assumptions, figures, prompt, form, key, witnesses, study }) => ({
+      topic,
+      setting: setting.concat(assumptions ?? []),
+      figures,
+      prompt,
+      form,
+      key,
+      witnesses: witnesses.map(({ option, text, events }) => ({ option, text, events })),
+      study,
+    }),
+  );
   return documentOf('quiz', { seed: quiz.seed, topics: quiz.topics, questions });
 }

@@ -45,7 +45,9 @@ test('answers a wrong choice with the witness and the lesson, and saves each out
     '✗ Not quite. The answer is: safety.\n\n  - A server can vote twice.\n    1. S2 crashes.\n\n  Lesson: tasks/votes/README.md',
   );
   expect([results, isInterrupted]).toEqual([[false, true], false]);
-  expect(saved).toEqual(results.map((isCorrect) => ({ lesson: change.task, card: 'votes', isCorrect })));
+  expect(saved).toEqual(
+    results.map((isCorrect, i) => ({ lesson: change.task, card: 'votes', change: changes[i]?.name, isCorrect })),
+  );
 });
 
 test('counts neither unreadable input nor a skipped question', async () => {

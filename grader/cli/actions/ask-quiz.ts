@@ -3,7 +3,8 @@ import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { feedbackLines, quizParagraph, quizQuestionLines } from '../../report/terminal/quiz-lines.ts';
 import { hunkLines } from '../../report/terminal/hunk-lines.ts';
 import { spoilerWarning } from '../../report/views/quiz-texts.ts';
-import { checkAnswer, describeForm, parseAnswer } from '../../study/quiz/answer.ts';
+import { checkAnswer, describeForm } from '../../study/quiz/answer.ts';
+import { parseAnswer } from '../../study/quiz/parse-answer.ts';
 import type { Answer, QuizQuestion } from '../../study/quiz/question.ts';
 import type { Quiz } from '../../study/quiz/quiz.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
@@ -43,11 +44,11 @@ export async function askQuiz(quiz: Quiz, context: QuizContext): Promise<QuizEnd
     const answer = await readAnswer(context, question);
     if (typeof answer === 'string') return { results, isInterrupted: answer === 'interrupted' };
     const feedback = checkAnswer(question, answer);
-    const { isCorrect } = feedback;
-    print([...feedbackLines(feedback, lessonFolderOf(question.study.lesson), options), '']);
+    const { isCorrect, outcome } = feedback;
+    print([...feedbackLines(feedback, lessonFolderOf(outcome.lesson), options), '']);
     if (answer === null) continue;
     results.push(isCorrect);
-    await save({ ...question.study, isCorrect });
+    await save(outcome);
   }
   return { results, isInterrupted: false };
 }

@@ -5,7 +5,7 @@ import { availableCommands } from '../../workbook/command-words.ts';
 import { formats } from '../../report/formats/formats.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { hasArchive } from '../../workbook/archive.ts';
-import { TOPIC_NAMES } from '../../study/quiz/quiz-topics.ts';
+import { OFFERED_WORDS } from '../../study/quiz/quiz-topics.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { taskNumber } from '../../workbook/task-id.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -17,7 +17,7 @@ export const COMPLETE_FLAG = '--complete-line';
 const commandsWithoutTasks = new Set(['class', 'compare', 'concepts', 'import', 'init', 'site']);
 
 const shells = ['bash', 'zsh', 'fish'] as const;
-const argumentWords: Readonly<Record<string, readonly string[]>> = { completion: shells, quiz: TOPIC_NAMES };
+const argumentWords: Readonly<Record<string, readonly string[]>> = { completion: shells, quiz: OFFERED_WORDS };
 type Shell = (typeof shells)[number];
 
 export const addCompletion: AddCommand = (yargs, session, finish) =>

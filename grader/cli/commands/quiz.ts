@@ -1,13 +1,16 @@
 import { randomInt } from 'node:crypto';
+import { readPractice } from '../../progress/practice-store.ts';
+import { readProgress } from '../../progress/progress.ts';
 import { quizJson } from '../../report/quiz-documents.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { selectTopics, TOPIC_NAMES } from '../../study/quiz/quiz-topics.ts';
-import { createQuiz, FRESH_SEED_LIMIT, QUESTION_COUNT_MAX } from '../../study/quiz/quiz.ts';
+import { chooseSeed, FRESH_SEED_LIMIT } from '../../study/quiz/choose-seed.ts';
+import { OFFERED_WORDS, selectTopics } from '../../study/quiz/quiz-topics.ts';
+import { createQuiz, isQuizSeed, QUESTION_COUNT_MAX, SEED_RANGES } from '../../study/quiz/quiz.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { loadCodeChanges } from '../../workbook/load-code-changes.ts';
 import { practiseQuiz } from '../actions/practise-quiz.ts';
 import { writeQuiz } from '../actions/write-quiz.ts';
-import { requireInteger, SEED_MAX } from '../options.ts';
+import { requireInteger } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 
@@ -22,13 +25,13 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           array: true,
           default: [] as string[],
           defaultDescription: 'all',
-          describe: TOPIC_NAMES.join(', '),
+          describe: `${OFFERED_WORDS.join(', ')}, or a task’s number`,
         })
         .options({
           count: {
             type: 'number',
             requiresArg: true,
-            describe: 'Number of questions (default: 5, or 7 without a topic)',
+            describe: 'Number of questions (default: 5, or one of each kind)',
           },
           seed: { type: 'number', requiresArg: true, describe: 'Repeat the quiz with this seed' },
           json: { type: 'boolean', default: false, describe: 'Print the questions and their keys as JSON' },
@@ -42,6 +45,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 quiz', 'Answer one question of each kind'],
           ['$0 quiz elections --count 10', 'Practise one kind'],
+          ['$0 quiz pbft', 'Practise one protocol'],
           ['$0 quiz raft --format markdown --out week-3.md', 'Write week-3.md and week-3-key.md'],
         ]),
     async (args) => finish(await runQuiz(session, { ...args, topic: args.topic.join(' ') })),
@@ -59,9 +63,10 @@ interface QuizArguments {
 async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode> {
   const { root, terminal } = session;
   const output = chooseOutput(args);
+  if (Array.isArray(args.seed)) throw new UsageError('--seed can be given only once.');
+  if (args.seed !== undefined && !isQuizSeed(args.seed)) throw new UsageError(`--seed needs ${SEED_RANGES}.`);
   const request = {
     topics: selectTopics(args.topic),
-    seed: requireInteger('--seed', args.seed ?? randomInt(FRESH_SEED_LIMIT), 0, SEED_MAX),
     count: args.count === undefined ? undefined : requireInteger('--count', args.count, 1, QUESTION_COUNT_MAX),
   };
   const { tasks } = await session.loadTasks();
@@ -69,7 +74,15 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
     root,
     tasks.map(({ id }) => id),
   );
-  const quiz = createQuiz(request, changes);
+  const seed =
+    args.seed ??
+    chooseSeed(
+      request,
+      changes,
+      { progress: await readProgress(root), practice: await readPractice(root) },
+      randomInt(FRESH_SEED_LIMIT),
+    );
+  const quiz = createQuiz({ ...request, seed }, changes);
   if (quiz.count < (request.count ?? 0)) terminal.note(`This topic ends after question ${quiz.count}.`);
   if (output === 'json') terminal.printRaw(quizJson(quiz));
   if (output === 'markdown') await writeQuiz(session, quiz, args.out);

@@ -1,6 +1,8 @@
 import { describeForm, type Feedback } from '../../study/quiz/answer.ts';
 import { TOPICS } from '../../study/quiz/quiz-topics.ts';
-import type { NumberedQuestion } from '../../study/quiz/quiz.ts';
+import type { NumberedQuestion } from '../../study/quiz/question.ts';
+import { range } from '../../study/quiz/sampling.ts';
+import { settingParagraphs } from '../views/quiz-texts.ts';
 import type { ReportOptions } from './paint.ts';
 import { figureLines } from './quiz-figure-lines.ts';
 import { readingWidth, wrapAfter } from './wrap.ts';
@@ -16,11 +18,11 @@ export function quizQuestionLines(
   count: number,
   options: ReportOptions,
 ): readonly string[] {
-  const { number, topic, setting, figures, prompt, form } = question;
+  const { number, topic, figures, prompt, form } = question;
   const { paint, width } = options;
   return separated([
     wrapAfter(`${number} of ${count}: `, TOPICS[topic].title, width).map(paint.strong),
-    ...setting.map((text) => quizParagraph(text, options)),
+    ...settingParagraphs(question).map((text) => quizParagraph(text, options)),
     sideBySide(
       figures.map((figure) => figureLines(figure, width - INDENT.length)),
       width,
@@ -46,14 +48,18 @@ export function feedbackLines(
   ]);
 }
 
-/** Stacks the figures instead if they are too wide. */
+/** Puts as many figures beside each other as fit. */
 function sideBySide(figures: readonly (readonly string[])[], width: number): readonly string[] {
   const columnWidth = Math.max(...figures.flat().map(({ length }) => length)) + 2 * INDENT.length;
-  const lines =
-    columnWidth * figures.length > width
-      ? separated(figures).slice(1)
-      : (figures[0] ?? []).map((_, row) => figures.map((figure) => (figure[row] ?? '').padEnd(columnWidth)).join(''));
-  return lines.map((line) => (INDENT + line).trimEnd());
+  const perRow = Math.max(1, Math.floor((width + INDENT.length) / columnWidth));
+  const rows = range(Math.ceil(figures.length / perRow)).map((i) => {
+    const row = figures.slice(i * perRow, (i + 1) * perRow);
+    const height = Math.max(...row.map(({ length }) => length));
+    return range(height).map((line) => row.map((figure) => (figure[line] ?? '').padEnd(columnWidth)).join(''));
+  });
+  return separated(rows)
+    .slice(1)
+    .map((line) => (INDENT + line).trimEnd());
 }
 
 /** Puts a blank line before each block that has lines. */

@@ -1,10 +1,19 @@
-import { TOPIC_NAMES } from '../../study/quiz/quiz-topics.ts';
+import type { NumberedQuestion } from '../../study/quiz/question.ts';
 import type { Quiz } from '../../study/quiz/quiz.ts';
 
 /** Returns the command that repeats the quiz. */
-export function quizCommand({ topics, seed, count }: Quiz): string {
-  const words = topics.length === TOPIC_NAMES.length ? [] : topics;
-  return ['npx grade quiz', ...words, `--seed ${seed} --count ${count}`].join(' ');
+export function quizCommand({ words, seed, count }: Quiz): string {
+  return ['npx grade quiz', ...(words.join() === 'all' ? [] : words), `--seed ${seed} --count ${count}`].join(' ');
+}
+
+/** Returns the paragraphs above a question's figures, without repeating an earlier question's assumptions. */
+export function settingParagraphs({ setting, assumptions, assumptionsFrom }: NumberedQuestion): readonly string[] {
+  if (assumptions === undefined) return setting;
+  return [...setting, assumptionsFrom === undefined ? assumptions : sameAssumptions(assumptionsFrom)];
+}
+
+export function sameAssumptions(number: number): string {
+  return `The general assumptions are as in question ${number}.`;
 }
 
 /** `results` has an entry for each answered question. */

@@ -1,11 +1,32 @@
 import { expect, test } from 'vitest';
-import { checkAnswer, parseAnswer } from './answer.ts';
+import { checkAnswer } from './answer.ts';
+import { parseAnswer } from './parse-answer.ts';
 import type { AnswerForm, QuizQuestion } from './question.ts';
 
 const servers: AnswerForm = { kind: 'several', options: ['S1', 'S2', 'S3'] };
 const choice: AnswerForm = { kind: 'one', options: ['X', 'Y', 'none'] };
 const index: AnswerForm = { kind: 'number', max: 6 };
 const latency: AnswerForm = { kind: 'number', unit: 'ms' };
+const clusters: AnswerForm = { kind: 'several', options: ['A', 'B', 'C'] };
+const breaks: AnswerForm = { kind: 'one', options: ['safety', 'liveness', 'nothing'] };
+
+test.for<[string, AnswerForm, string[]]>([
+  ['S1,S3', servers, ['1 or 3', 'servers 1 & 3', '{S1, S3}', 'S1S3', 'all but S2', 'server 1 server 3']],
+  ['S1,S2,S3', servers, ['S1-S3', '1 to 3', 'all of them', 'every server']],
+  ['', servers, ['neither', 'no server', 'None of them.', 'nobody']],
+  ['B,C', clusters, ['BC', 'both B and C', 'clusters b/c']],
+  ['A', clusters, ['cluster A', 'site A', 'only a']],
+  [
+    '4',
+    index,
+    ['4 servers', 'index 4', 'up to 4', 'up to index 4', 'f=4', 'f = 4', 'four', 'at most 4 voting servers'],
+  ],
+  ['35', latency, ['after 35 milliseconds', '35ms']],
+  ['nothing', breaks, ['none', 'neither', 'It breaks nothing.']],
+  ['none', choice, ['nothing', 'no value']],
+])('reads natural ways to say [%s]', ([expected, form, texts]) => {
+  for (const text of texts) expect(parseAnswer(form, text)?.join(), text).toBe(expected);
+});
 
 test('reads an answer as people type it', () => {
   for (const text of ['S1 S3', 's3,s1', ' 1, and 3. ', 'S1; S3; S1', 'Ｓ１，Ｓ３'])
@@ -18,11 +39,46 @@ test('reads an answer as people type it', () => {
 });
 
 test('does not guess at anything else', () => {
-  for (const text of ['', ',', 'and', 'S1 S4', '13', '1-3', 'not S1', 'none S1'])
+  for (const text of [
+    '',
+    ',',
+    'and',
+    'S1 S4',
+    '13',
+    '3-1',
+    'S1-S4',
+    '2 servers',
+    '2 of them',
+    'both',
+    'no',
+    'all but S4',
+    'neither S1 nor S2',
+    'not S1',
+    'none S1',
+  ])
     expect(parseAnswer(servers, text), text).toBeNull();
-  for (const text of ['X Y', 'all', 'x?']) expect(parseAnswer(choice, text), text).toBeNull();
-  for (const text of ['', '7', '-1', '2.5', '1 2', '2 ms', '1e0']) expect(parseAnswer(index, text), text).toBeNull();
-  expect(parseAnswer(latency, '35 s')).toBeNull();
+  for (const text of ['X Y', 'XY', 'X or Y', 'all', 'x?']) expect(parseAnswer(choice, text), text).toBeNull();
+  for (const text of [
+    '',
+    '7',
+    '-1',
+    '2.5',
+    '1 2',
+    '2 ms',
+    '1e0',
+    '3 or 4',
+    '2f+1',
+    'below 4',
+    'after 4',
+    'not 4',
+    '1-4',
+    'term 2',
+    'S3',
+  ])
+    expect(parseAnswer(index, text), text).toBeNull();
+  for (const text of ['35 s', '3 servers', 'none']) expect(parseAnswer(latency, text), text).toBeNull();
+  for (const text of ['a cluster', 'BD', 'AA']) expect(parseAnswer(clusters, text), text).toBeNull();
+  for (const text of ['safe', 'both', 'not safety']) expect(parseAnswer(breaks, text), text).toBeNull();
 });
 
 const question: QuizQuestion = {

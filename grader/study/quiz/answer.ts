@@ -1,6 +1,7 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
+import type { QuizOutcome } from '../../progress/weak-spots.ts';
 import { formatList } from '../../support/format-list.ts';
-import type { Answer, AnswerForm, QuizQuestion, Witness } from './question.ts';
+import type { Answer, AnswerForm, QuizQuestion, Study, Witness } from './question.ts';
 
 export interface Feedback {
   readonly isCorrect: boolean;
@@ -9,23 +10,36 @@ export interface Feedback {
   readonly witnesses: readonly Witness[];
   /** Set if exactly one known misconception leads to the learner's answer. */
   readonly misconception: string | undefined;
+  /** What to record. After a wrong answer, it has the lesson on which the mistake rests. */
+  readonly outcome: QuizOutcome;
 }
 
 /** Checks an answer, or explains a skipped question if `answer` is null. */
 export function checkAnswer(question: QuizQuestion, answer: Answer | null): Feedback {
-  const { key, form, witnesses, misconceptions } = question;
+  const { key, form, witnesses, misconceptions, study, change } = question;
   const isCorrect = isEqual(answer, key);
   const opening = isCorrect ? 'Correct.' : answer ? 'Not quite.' : 'Skipped.';
   const verdict = `${opening} The answer is: ${formatAnswer(form, key)}.`;
-  if (isCorrect || !answer) return { isCorrect, verdict, witnesses, misconception: undefined };
+  const outcomeFor = (subject: Study): QuizOutcome => ({
+    ...subject,
+    isCorrect,
+    ...(change !== undefined && { change }),
+  });
+  if (isCorrect || !answer)
+    return { isCorrect, verdict, witnesses, misconception: undefined, outcome: outcomeFor(study) };
   const matching = misconceptions.filter((one) => isEqual(one.answer, answer));
+  const misconception = matching.length === 1 ? matching[0] : undefined;
+  const missed = witnesses.filter(
+    ({ option }) => option === undefined || key.includes(option) !== answer.includes(option),
+  );
+  // A witness that refutes a chosen option names the rule that the learner overlooked.
+  const decisive = missed.find(({ option }) => option !== undefined && answer.includes(option)) ?? missed[0];
   return {
     isCorrect,
     verdict,
-    witnesses: witnesses.filter(
-      ({ option }) => option === undefined || key.includes(option) !== answer.includes(option),
-    ),
-    misconception: matching.length === 1 ? matching[0]?.text : undefined,
+    witnesses: missed,
+    misconception: misconception?.text,
+    outcome: outcomeFor(misconception?.study ?? decisive?.study ?? study),
   };
 }
 
@@ -44,26 +58,4 @@ export function describeForm(form: AnswerForm): string {
     case 'several':
       return `List all that apply, or answer "none": ${form.options.join(', ')}.`;
   }
-}
-
-/** Returns null unless all of the text can be read as an answer. */
-export function parseAnswer(form: AnswerForm, text: string): Answer | null {
-  const typed = text
-    .normalize('NFKC')
-    .trim()
-    .toLowerCase()
-    .replaceAll(/["']|\.$/g, '');
-  if (form.kind === 'number') {
-    const [, digits, unit] = /^(\d{1,9})\s*([a-z]+)?$/.exec(typed) ?? [];
-    const isValid = Number(digits) <= (form.max ?? Infinity) && (unit === undefined || unit === form.unit);
-    return isValid ? [String(Number(digits))] : null;
-  }
-  const { kind, options } = form;
-  if (kind === 'several' && typed === 'none') return [];
-  if (kind === 'several' && typed === 'all') return options;
-  const words = typed.split(/[\s,;]+/).filter((word) => word !== '' && word !== 'and');
-  // A server may be named by its number alone.
-  const chosen = words.map((word) => options.find((option) => option.toLowerCase() === word || option === `S${word}`));
-  if (chosen.length === 0 || chosen.includes(undefined) || (kind === 'one' && chosen.length > 1)) return null;
-  return options.filter((option) => chosen.includes(option));
 }

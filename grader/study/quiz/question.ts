@@ -1,10 +1,13 @@
 import type { QuizOutcome } from '../../progress/weak-spots.ts';
+import type { TopicName } from './quiz-topics.ts';
 import type { Log, RaftScript } from './raft/model.ts';
 
 /** A question with a computed answer. It is plain JSON, and all its text is plain text. */
 export interface QuizQuestion {
-  /** The situation, with every assumption that the key needs, in paragraphs. */
+  /** The situation, in paragraphs. With `assumptions`, it has everything that the key needs. */
   readonly setting: readonly string[];
+  /** A last paragraph that other questions share, and that a quiz need show only once. */
+  readonly assumptions?: string;
   readonly figures: readonly Figure[];
   readonly prompt: string;
   readonly form: AnswerForm;
@@ -12,11 +15,28 @@ export interface QuizQuestion {
   readonly witnesses: readonly Witness[];
   /** The answers that common misconceptions lead to. Some may equal the key. */
   readonly misconceptions: readonly Misconception[];
-  /** What to study after a wrong answer. */
-  readonly study: Omit<QuizOutcome, 'isCorrect'>;
+  /** The answers of shortcuts that the quiz must not reward, but doesn't explain. */
+  readonly guesses?: readonly Answer[];
+  /** What to study after a wrong answer, unless its misconception or witness says otherwise. */
+  readonly study: Study;
   /** The name of the `CodeChange` that the question describes. */
   readonly change?: string;
 }
+
+export interface NumberedQuestion extends QuizQuestion {
+  /** From 1. */
+  readonly number: number;
+  readonly topic: TopicName;
+  /** The number of an earlier question that has shown the same `assumptions`. */
+  readonly assumptionsFrom?: number | undefined;
+}
+
+/** Equal for two questions that show the same situation. */
+export function identityOf({ setting, figures, change }: QuizQuestion): string {
+  return JSON.stringify([setting, figures, change]);
+}
+
+export type Study = Pick<QuizOutcome, 'lesson' | 'card' | 'puzzle'>;
 
 export type AnswerForm =
   | { readonly kind: 'one' | 'several'; readonly options: readonly string[] }
@@ -34,11 +54,13 @@ export interface Witness {
   readonly events?: readonly string[];
   /** That run, if the reference Raft can perform it. */
   readonly script?: RaftScript;
+  readonly study?: Study;
 }
 
 export interface Misconception {
   readonly answer: Answer;
   readonly text: string;
+  readonly study?: Study;
 }
 
 export type Figure = LogsFigure | HistoryFigure | TableFigure;

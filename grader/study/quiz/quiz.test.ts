@@ -2,13 +2,23 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { readPuzzleSolutions } from '../../authoring/puzzles.ts';
 import { hashString } from '../../harness/kernel/random.ts';
+import { encodeSeed } from '../../harness/suite/seed-version.ts';
+import { withQuizOutcome, type PracticeRecords } from '../../progress/weak-spots.ts';
+import { quizKey, quizSheet } from '../../report/quiz-documents.ts';
+import { quizCommand } from '../../report/views/quiz-texts.ts';
 import { discover } from '../../workbook/discover.ts';
 import { loadCodeChanges } from '../../workbook/load-code-changes.ts';
 import { readAllQuestions } from '../questions.ts';
-import { formatAnswer, parseAnswer } from './answer.ts';
-import { selectTopics, TOPIC_NAMES } from './quiz-topics.ts';
+import { checkAnswer, formatAnswer } from './answer.ts';
+import { chooseSeed } from './choose-seed.ts';
+import { parseAnswer } from './parse-answer.ts';
+import { identityOf } from './question.ts';
+import { KNOWN_WORDS, selectTopics, TOPIC_NAMES } from './quiz-topics.ts';
 import { createQuiz, type QuizRequest } from './quiz.ts';
-import { bestGuessRate } from './testing/sample-questions.ts';
+import { range } from './sampling.ts';
+import { sampleQuestions } from './testing/sample-questions.ts';
+import { matchIndexes, wrongRuleShares } from './testing/wrong-rules.ts';
+import { selectVariants } from './variants.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { tasks } = await discover(root);
@@ -16,28 +26,106 @@ const changes = await loadCodeChanges(
   root,
   tasks.map(({ id }) => id),
 );
+const SEED = encodeSeed(1, 2);
 const ask = (request: Partial<QuizRequest>, available = changes) => [
-  ...createQuiz({ topics: TOPIC_NAMES, seed: 1, ...request }, available).questions(),
+  ...createQuiz({ topics: ['all'], seed: SEED, ...request }, available).questions(),
 ];
-const byTopic = TOPIC_NAMES.map((topic) => [topic, ask({ topics: [topic], count: 60 })] as const);
+const byTopic = TOPIC_NAMES.map(
+  (topic) => [topic, topic === 'changes' ? ask({ topics: [topic], count: 100 }) : sampleQuestions(topic, 100)] as const,
+);
 
 test('a seed repeats its quiz, which has one question of each topic', () => {
-  expect(ask({ count: 20 }).slice(0, 7)).toEqual(ask({}));
-  expect(ask({ seed: 2 })).not.toEqual(ask({}));
+  expect(ask({ count: 20 }).slice(0, 9)).toEqual(ask({}));
+  expect(ask({ seed: SEED + 1 })).not.toEqual(ask({}));
   expect(new Set(ask({}).map(({ topic }) => topic))).toEqual(new Set(TOPIC_NAMES));
 });
 
 test('a printed seed keeps its figures and keys', () => {
-  const questions = ask({ count: 60 }, []).map(({ figures, key }) => [figures, key]);
+  const questions = ask({ seed: 1, count: 60 }, []).map(({ figures, key }) => [figures, key]);
   expect(hashString(JSON.stringify(questions))).toMatchInlineSnapshot(`1581338939`);
 });
 
-test.for(byTopic)('%s: no question repeats, every key can be typed, and guessing mostly fails', ([, questions]) => {
-  expect(new Set(questions.map(({ setting, figures }) => JSON.stringify([setting, figures]))).size).toBe(
-    questions.length,
-  );
+// The hashes are those of the release that introduced seed version 1.
+test.for<[string, number, number | undefined, number]>([
+  ['', 4711, undefined, 418709927],
+  ['raft', 7, 6, 4236672418],
+  ['paxos', 0, 6, 813311161],
+  ['byzantine', 4294967295, 15, 3291654507],
+  ['changes', 1, 100, 1795657001],
+  ['safety task-03 10', 2, undefined, 2223214195],
+])('`quiz %s --seed %i` keeps its released sheet and key', ([text, seed, count, hash]) => {
+  const quiz = createQuiz({ topics: selectTopics(text), seed, count }, changes);
+  expect(hashString(quizSheet(quiz) + quizKey(quiz))).toBe(hash);
+});
+
+test('a seed of version 2 keeps its questions', () => {
+  const questions = ask({ count: 63 }).map(({ figures, key, change }) => [figures, key, change]);
+  expect(hashString(JSON.stringify(questions))).toMatchInlineSnapshot(`3320166889`);
+});
+
+test.for(byTopic)('%s: every key can be typed, and no wrong rule answers more than half', ([topic, questions]) => {
   for (const { form, key } of questions) expect(parseAnswer(form, formatAnswer(form, key))).toEqual(key);
-  expect(bestGuessRate(questions)).toBeLessThan(0.5);
+  for (const { rule, share } of wrongRuleShares(topic, questions)) expect(share, rule).toBeLessThanOrEqual(0.5);
+});
+
+test('even the shortest commitment quiz has an unsafe entry on a majority', () => {
+  for (const question of range(30).flatMap((i) => ask({ topics: ['commitment'], seed: SEED + i, count: 1 })))
+    expect(matchIndexes(question)[2]).toBeGreaterThan(Number(question.key[0]));
+});
+
+test.for([
+  ['19', 16],
+  ['multi-paxos', 33],
+  ['quorums', 100],
+] as const)('the longest quiz on %s has %i different questions', ([word, count]) => {
+  expect(new Set(ask({ topics: [word], count: 100 }).map(identityOf)).size).toBe(count);
+});
+
+test('a sheet states shared assumptions once', () => {
+  const sheet = quizSheet(createQuiz({ topics: ['changes'], seed: SEED, count: 3 }, changes));
+  expect(sheet.match(/Messages can be lost|in question \d/g)).toEqual([
+    'Messages can be lost',
+    'in question 1',
+    'in question 1',
+  ]);
+});
+
+test('a wrong answer names the lesson of the rule that it overlooks', () => {
+  for (const question of sampleQuestions('logs', 30))
+    for (const { option = '', text } of question.witnesses.filter(({ script }) => !script))
+      expect(checkAnswer(question, [...question.key, option].sort()).outcome.lesson).toMatch(
+        /election/i.test(text) ? 'task-05' : 'task-01',
+      );
+  const withLearners = ask({ topics: ['quorums'], seed: 4711 }).filter(({ setting }) =>
+    setting.join().includes('learner'),
+  );
+  expect(withLearners.map((question) => checkAnswer(question, ['5']).outcome.lesson)).toEqual(['production']);
+});
+
+test.for([
+  [[], /task-0[1-3]|production/],
+  [['task-12-paxos-accept'], /task-12/],
+  [['task-17-pbft', 'task-20-tendermint'], /task-(17|19|20)/],
+] as const)('with points in %j, a mixed quiz starts with that material', ([ids, lesson]) => {
+  const progress = Object.fromEntries(ids.map((id) => [id, { best: 1, last: 1 }]));
+  for (const start of [0, 10_000, 20_000]) {
+    const seed = chooseSeed({ topics: ['all'] }, changes, { progress, practice: {} }, start);
+    for (const { topic, study } of ask({ seed, count: 2 }))
+      expect(topic === 'logs' ? 'task-02' : study.lesson).toMatch(lesson);
+  }
+});
+
+test('four quizzes in a row repeat no change', () => {
+  let practice: PracticeRecords = {};
+  const asked: unknown[] = [];
+  for (const start of range(4)) {
+    const seed = chooseSeed({ topics: ['changes'] }, changes, { progress: {}, practice }, start);
+    for (const question of ask({ topics: ['changes'], seed })) {
+      practice = withQuizOutcome(practice, checkAnswer(question, question.key).outcome, new Date(asked.length));
+      asked.push(question.change);
+    }
+  }
+  expect(new Set(asked).size).toBe(20);
 });
 
 test('every question points to a card and a puzzle that exist', async () => {
@@ -50,15 +138,35 @@ test('every question points to a card and a puzzle that exist', async () => {
 });
 
 test('goes on with the other topics when the changes run out', () => {
-  expect(ask({ topics: ['changes', 'paxos'], count: 9 }, changes.slice(0, 2))).toHaveLength(9);
+  expect(ask({ topics: ['changes', 'acceptors'], count: 9 }, changes.slice(0, 2))).toHaveLength(9);
   expect(ask({ topics: ['changes'], count: 9 }, changes.slice(0, 2))).toHaveLength(2);
   expect(() => ask({ topics: ['changes'] }, [])).toThrow('Choose another topic');
 });
 
-test('selects topics by name, subject or task', () => {
-  expect(selectTopics('Raft')).toEqual(['elections', 'commitment', 'logs']);
-  expect(selectTopics('paxos, task-03 10')).toEqual(['commitment', 'reads', 'paxos']);
-  expect(selectTopics(' ')).toEqual(TOPIC_NAMES);
+test.for([
+  ['Raft', 'elections commitment logs changes quorums', 'Raft'],
+  ['paxos', 'paxos changes quorums', 'Paxos Multi-Paxos'],
+  ['Multi Paxos', 'changes quorums', 'Multi-Paxos'],
+  ['pbft', 'changes quorums certificates', 'PBFT'],
+  ['task-20', 'changes quorums locks', 'Tendermint'],
+  ['byzantine', 'changes quorums certificates locks', 'PBFT Tendermint'],
+  ['changes, bft', 'changes', 'PBFT Tendermint'],
+  ['locks task 05', 'elections changes locks', 'Raft Tendermint'],
+])('"%s" selects %s', ([text = '', topics, protocols = '']) => {
+  const words = selectTopics(text);
+  const quiz = createQuiz({ topics: words, seed: SEED }, changes);
+  expect(quiz.topics.join(' ')).toBe(topics);
+  expect(new Set(selectVariants(words, changes).map(({ protocol }) => protocol))).toEqual(
+    new Set(protocols.split(' ')),
+  );
+  expect(selectTopics(/quiz (.*) --seed/.exec(quizCommand(quiz))?.[1] ?? '')).toEqual(words);
+});
+
+test('accepts exactly the words that have questions', () => {
+  expect(KNOWN_WORDS.filter((word) => selectVariants([word], changes).length === 0)).toEqual([]);
+  expect(KNOWN_WORDS).toEqual(
+    expect.arrayContaining(selectVariants(['all'], changes).flatMap(({ subjects }) => subjects)),
+  );
   expect(() => selectTopics('elektions')).toThrow('Did you mean "elections"?');
   expect(() => selectTopics('reads 9')).toThrow('There is no quiz about "9". The topics are: elections, ');
 });

@@ -1,79 +1,92 @@
-import { randomFor, shuffled, type Random } from '../../harness/kernel/random.ts';
+import { randomFor } from '../../harness/kernel/random.ts';
+import { decodeSeed, isEncodedSeed } from '../../harness/suite/seed-version.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
-import type { QuizQuestion } from './question.ts';
-import type { TopicName } from './quiz-topics.ts';
-import { changeQuestion } from './topics/changes.ts';
-import { commitmentQuestion } from './topics/commitment.ts';
-import { electionQuestion } from './topics/elections.ts';
-import { logsQuestion } from './topics/logs.ts';
-import { paxosQuestion } from './topics/paxos.ts';
-import { quorumQuestions } from './topics/quorums.ts';
-import { readQuestion } from './topics/reads.ts';
+import { drawTrap } from './draw-trap.ts';
+import { planQuiz } from './plan-quiz.ts';
+import { identityOf, type NumberedQuestion } from './question.ts';
+import { TOPIC_NAMES, type TopicName } from './quiz-topics.ts';
+import { RELEASED_TOPICS, releasedQuestions, releasedTopics } from './released-quiz.ts';
+import { drawUntilFound } from './sampling.ts';
+import { selectVariants, type Variant } from './variants.ts';
 
 export const QUESTION_COUNT_MAX = 100;
-/** A new quiz gets a seed below this, which is short enough to type. */
-export const FRESH_SEED_LIMIT = 1_000_000;
+export const QUIZ_SEED_VERSION = 2;
+export const SEED_RANGES = 'a whole number from 0 to 4294967295, or from 10000000000 to 14294967295';
 const DEFAULT_COUNT = 5;
 
 export interface QuizRequest {
-  readonly topics: readonly TopicName[];
+  /** The words from `selectTopics`. */
+  readonly topics: readonly string[];
+  /** Includes its version, as in `encodeSeed`. */
   readonly seed: number;
   /** By default five, or one per topic if that is more. */
   readonly count?: number | undefined;
 }
 
-export interface NumberedQuestion extends QuizQuestion {
-  /** From 1. */
-  readonly number: number;
-  readonly topic: TopicName;
-}
-
-export interface Quiz extends QuizRequest {
-  /** Less than requested if the only topic runs out of questions. */
+export interface Quiz {
+  readonly topics: readonly TopicName[];
+  /** The words that select the same questions again. */
+  readonly words: readonly string[];
+  readonly seed: number;
+  /** Less than requested if the topics run out of questions. */
   readonly count: number;
   /** Generates the questions as they are needed. A longer quiz with the same seed begins with the same ones. */
   readonly questions: () => Generator<NumberedQuestion, undefined>;
 }
 
-/** Returns a topic's next question, or undefined if it has no more. */
-type QuestionSource = () => QuizQuestion | undefined;
-
-const SOURCES: Readonly<Record<TopicName, (random: Random, changes: readonly CodeChange[]) => QuestionSource>> = {
-  elections: (random) => () => electionQuestion(random),
-  commitment: (random) => () => commitmentQuestion(random),
-  logs: (random) => () => logsQuestion(random),
-  reads: (random) => () => readQuestion(random),
-  paxos: (random) => () => paxosQuestion(random),
-  changes: (random, changes) => {
-    const remaining = shuffled(changes, random).map(changeQuestion);
-    return () => remaining.pop();
-  },
-  quorums: quorumQuestions,
-};
+export function isQuizSeed(value: unknown): value is number {
+  return isEncodedSeed(value) && decodeSeed(value).version <= QUIZ_SEED_VERSION;
+}
 
 /** Creates a quiz that takes its topics in turn, and repeats no question. Throws a UsageError if it would be empty. */
-export function createQuiz({ topics, seed, count: requested }: QuizRequest, changes: readonly CodeChange[]): Quiz {
-  const available = topics.every((topic) => topic === 'changes') ? changes.length : Infinity;
-  if (available === 0)
+export function createQuiz(request: QuizRequest, changes: readonly CodeChange[]): Quiz {
+  const quiz = releasedQuiz(request, changes) ?? currentQuiz(request, changes);
+  if (quiz.count === 0)
     throw new UsageError('This edition of the workbook has no questions about changes. Choose another topic.');
+  return quiz;
+}
+
+function releasedQuiz(
+  { topics: words, seed, count: requested }: QuizRequest,
+  changes: readonly CodeChange[],
+): Quiz | undefined {
+  const topics = releasedTopics(words);
+  if (!topics || decodeSeed(seed).version > 1) return undefined;
+  const available = topics.every((topic) => topic === 'changes') ? changes.length : Infinity;
   const count = Math.min(available, requested ?? Math.max(DEFAULT_COUNT, topics.length));
-  function* questions(): Generator<NumberedQuestion, undefined> {
-    const sources = shuffled(topics, randomFor(seed, 'quiz')).map((topic) => ({
-      topic,
-      next: SOURCES[topic](randomFor(seed, `quiz ${topic}`), changes),
-    }));
-    const asked = new Set<string>();
-    for (;;) {
-      for (const { topic, next } of sources) {
-        if (asked.size === count) return;
-        const question = next();
-        const identity = JSON.stringify([question?.setting, question?.figures, question?.change]);
-        if (!question || asked.has(identity)) continue;
-        asked.add(identity);
-        yield { number: asked.size, topic, ...question };
-      }
-    }
+  return {
+    topics,
+    words: topics.length === RELEASED_TOPICS.length ? ['all'] : topics,
+    seed,
+    count,
+    questions: () => releasedQuestions(topics, seed, count, changes),
+  };
+}
+
+function currentQuiz({ topics: words, seed, count }: QuizRequest, changes: readonly CodeChange[]): Quiz {
+  const variants = selectVariants(words, changes);
+  const topics = TOPIC_NAMES.filter((name) => variants.some(({ topic }) => topic === name));
+  const plan = planQuiz(variants, seed, count ?? Math.max(DEFAULT_COUNT, topics.length));
+  return { topics, words, seed, count: plan.length, questions: () => drawQuestions(plan, seed) };
+}
+
+function* drawQuestions(plan: readonly Variant[], seed: number): Generator<NumberedQuestion, undefined> {
+  const asked = new Set<string>();
+  const firstWithAssumptions = new Map<string | undefined, number>();
+  for (const [i, variant] of plan.entries()) {
+    const number = i + 1;
+    const random = randomFor(seed, `question ${number}`);
+    const turn = plan.slice(0, i).filter((one) => one === variant).length;
+    const question = drawTrap(random, () =>
+      drawUntilFound(() => {
+        const drawn = variant.draw(random, turn);
+        return asked.has(identityOf(drawn)) ? undefined : drawn;
+      }),
+    );
+    asked.add(identityOf(question));
+    const assumptionsFrom = firstWithAssumptions.get(question.assumptions);
+    if (question.assumptions !== undefined) firstWithAssumptions.set(question.assumptions, assumptionsFrom ?? number);
+    yield { number, topic: variant.topic, assumptionsFrom, ...question };
   }
-  return { topics, seed, count, questions };
 }

@@ -1,14 +1,24 @@
+import { encodeSeed } from '../../../harness/suite/seed-version.ts';
 import type { Figure, QuizQuestion } from '../question.ts';
-import type { TopicName } from '../quiz-topics.ts';
-import { createQuiz } from '../quiz.ts';
+import { TOPICS, type TopicName } from '../quiz-topics.ts';
+import { createQuiz, QUIZ_SEED_VERSION } from '../quiz.ts';
 import { range } from '../sampling.ts';
 
 /** Multiplies the samples, for a longer check after changing a generator. */
 const SCALE = Number(process.env['QUIZ_SAMPLE_SCALE'] ?? 1);
 
-/** Returns the first question of the quizzes with seeds from 0. */
+const QUIZ_LENGTH = 5;
+const samples = new Map<TopicName, QuizQuestion[]>();
+
+/** Returns the questions of default quizzes with seeds from 0. Tests share them, because drawing takes the most time. */
 export function sampleQuestions(topic: TopicName, count: number): readonly QuizQuestion[] {
-  return range(count * SCALE).flatMap((seed) => [...createQuiz({ topics: [topic], seed, count: 1 }, []).questions()]);
+  const questions = samples.get(topic) ?? [];
+  samples.set(topic, questions);
+  while (questions.length < count * SCALE) {
+    const seed = encodeSeed(questions.length / QUIZ_LENGTH, QUIZ_SEED_VERSION);
+    questions.push(...createQuiz({ topics: TOPICS[topic].words, seed, count: QUIZ_LENGTH }, []).questions());
+  }
+  return questions.slice(0, count * SCALE);
 }
 
 export function figureOf<Kind extends Figure['kind']>(

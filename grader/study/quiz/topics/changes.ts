@@ -10,8 +10,8 @@ export function changeQuestion(change: CodeChange): QuizQuestion {
   return {
     setting: [
       `An implementation of ${protocol} is changed in one way, and otherwise follows its paper. ${description}`,
-      DEFINITIONS,
     ],
+    assumptions: DEFINITIONS,
     figures: [],
     prompt: 'What does this change break?',
     form: { kind: 'one', options: ['safety', 'liveness', 'nothing'] },

@@ -1,6 +1,6 @@
 import type { Random } from '../../../harness/kernel/random.ts';
-import { preferTraps } from '../prefer-traps.ts';
 import type { QuizQuestion, Witness } from '../question.ts';
+import { figure8Run } from '../raft/figure-8.ts';
 import {
   commonPrefixLength,
   compareLogs,
@@ -18,7 +18,18 @@ import { drawUntilFound, majorityOf } from '../sampling.ts';
 
 /** Which entries are safe to apply? */
 export function commitmentQuestion(random: Random): QuizQuestion {
-  return preferTraps(random, () => drawUntilFound(() => questionAbout(randomCluster(random))));
+  return drawUntilFound(() => questionAbout(randomCluster(random)));
+}
+
+/**
+ * In the first question, and in every second one after it, a majority stores an entry that can still be overwritten. Some
+ * of the others look the same, although the entry is safe.
+ */
+export function balancedCommitmentQuestion(random: Random, turn: number): QuizQuestion {
+  const isTrap = turn % 2 === 0;
+  return isTrap || random.chance(0.15)
+    ? drawUntilFound(() => questionAbout(figure8Run(random, !isTrap)))
+    : commitmentQuestion(random);
 }
 
 /** Asks about the last leader's log. Returns undefined if there is no short proof of the answer. */
@@ -31,6 +42,9 @@ function questionAbout(run: RaftRun): QuizQuestion | undefined {
   const safeIndex = Math.min(...matchIndexes.filter((_, other) => winners.includes(other)));
   const safety = proveSafe(logs, log.slice(0, safeIndex));
   if (!safety) return undefined;
+  const [majorityIndex = 0, indexWithSpareCopy] = matchIndexes
+    .toSorted((a, b) => b - a)
+    .slice(majorityOf(logs.length) - 1);
   const rival = winners.find((other) => matchIndexes[other] === safeIndex && safeIndex < log.length);
   return {
     setting: [
@@ -44,7 +58,7 @@ function questionAbout(run: RaftRun): QuizQuestion | undefined {
     witnesses: rival === undefined ? [safety] : [safety, explainOverwrite(run, server, rival, safeIndex + 1)],
     misconceptions: [
       {
-        answer: [String(matchIndexes.toSorted((a, b) => b - a)[majorityOf(logs.length) - 1])],
+        answer: [String(majorityIndex)],
         text: 'Your answer is the last entry that a majority stores. That is not enough while a server without the entry can win an election, as in Figure 8 of the Raft paper.',
       },
       {
@@ -52,6 +66,7 @@ function questionAbout(run: RaftRun): QuizQuestion | undefined {
         text: 'Your answer counts only the entries that all servers store. It is enough that every server that can ever win has them.',
       },
     ],
+    guesses: [[String(majorityIndex - 1)], [String(indexWithSpareCopy)]],
     study: {
       lesson: 'task-03-commitment',
       card: 'why-may-a-leader-not-commit-an-entry-of-an-earlier-term-once-it-is-on-a-majority',

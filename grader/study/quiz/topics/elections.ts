@@ -1,5 +1,4 @@
 import type { Random } from '../../../harness/kernel/random.ts';
-import { preferTraps } from '../prefer-traps.ts';
 import type { QuizQuestion, Witness } from '../question.ts';
 import {
   electableServers,
@@ -16,7 +15,7 @@ import { randomCluster, RESTARTED_CLUSTER } from '../raft/restarted-cluster.ts';
 
 /** Which of these servers can be elected? */
 export function electionQuestion(random: Random): QuizQuestion {
-  return preferTraps(random, () => questionAbout(randomCluster(random)));
+  return questionAbout(randomCluster(random));
 }
 
 function questionAbout(run: RaftRun): QuizQuestion {

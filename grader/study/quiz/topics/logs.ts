@@ -1,5 +1,5 @@
 import { shuffled, type Random } from '../../../harness/kernel/random.ts';
-import type { QuizQuestion, Witness } from '../question.ts';
+import type { QuizQuestion, Study, Witness } from '../question.ts';
 import { REFUTATIONS } from '../raft/log-invariants.ts';
 import { describeTerm, hasConflict, lastTerm, randomRun, type Log, type RaftRun } from '../raft/model.ts';
 import { drawUntilFound, range } from '../sampling.ts';
@@ -9,6 +9,24 @@ const CLUSTERS = ['A', 'B', 'C'];
 const SERVER_COUNT = 3;
 const TERM_MAX = 4;
 const LOG_LENGTH_MAX = 5;
+
+const REPLICATION_STUDY: Study = {
+  lesson: 'task-01-log-replication',
+  card: 'how-does-appendentries-guarantee-that-two-logs-agree-although-it-compares-only-one-entry',
+  puzzle: 'long-enough',
+};
+const ONE_LEADER_STUDY: Study = {
+  lesson: 'task-05-election-restriction',
+  card: 'can-two-servers-lead-at-the-same-time-in-raft',
+  puzzle: 'two-leaders',
+};
+const RESTRICTION_STUDY: Study = {
+  lesson: 'task-05-election-restriction',
+  card: 'how-does-raft-make-sure-that-a-new-leader-has-all-committed-entries',
+  puzzle: 'longer-log',
+};
+/** What teaches each of `REFUTATIONS`. */
+const STUDIES = [REPLICATION_STUDY, REPLICATION_STUDY, ONE_LEADER_STUDY, RESTRICTION_STUDY];
 
 interface Cluster {
   readonly logs: readonly Log[];
@@ -33,19 +51,26 @@ export function logsQuestion(random: Random): QuizQuestion {
     form: { kind: 'several', options: CLUSTERS },
     key: clusters.filter(({ isPossible }) => isPossible).map(({ name }) => name),
     witnesses: clusters.map(({ name, witness }) => ({ option: name, ...witness })),
-    misconceptions: [],
-    study: {
-      lesson: 'task-01-log-replication',
-      card: 'how-does-appendentries-guarantee-that-two-logs-agree-although-it-compares-only-one-entry',
-      puzzle: 'long-enough',
-    },
+    misconceptions: [
+      {
+        answer: clusters
+          .filter(({ isPossible, witness }) => isPossible || witness.study === RESTRICTION_STUDY)
+          .map(({ name }) => name),
+        text: 'Your answer checks only that the logs fit together. The leader of each term must also have been able to win its election.',
+      },
+    ],
+    study: STUDIES.findLast((study) => clusters.some(({ witness }) => witness.study === study)) ?? REPLICATION_STUDY,
   };
 }
 
 function possibleCluster(random: Random, name: string): Cluster {
   const { logs, script } = drawRun(random);
   const events = script.terms.map((term, i) => describeTerm(term, i + 1));
-  return { logs, isPossible: true, witness: { text: `${name} is possible, for example in this run.`, events, script } };
+  return {
+    logs,
+    isPossible: true,
+    witness: { text: `${name} is possible, for example in this run.`, events, script, study: REPLICATION_STUDY },
+  };
 }
 
 /** Alters a real run's logs until the given invariant is the first that they violate. */
@@ -56,7 +81,11 @@ function impossibleCluster(random: Random, name: string, invariant: number): Clu
     const reasons = REFUTATIONS.map((refute) => refute(logs));
     const reason = reasons[invariant];
     if (reason === undefined || reasons.find(Boolean) !== reason || !isPresentable(logs)) return undefined;
-    return { logs, isPossible: false, witness: { text: `${name} is impossible. ${reason}` } };
+    return {
+      logs,
+      isPossible: false,
+      witness: { text: `${name} is impossible. ${reason}`, study: STUDIES[invariant] ?? REPLICATION_STUDY },
+    };
   });
 }
 

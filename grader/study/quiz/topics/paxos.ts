@@ -10,7 +10,6 @@ import {
   type Acceptor,
   type Proposal,
 } from '../acceptors.ts';
-import { preferTraps } from '../prefer-traps.ts';
 import type { QuizQuestion, Witness } from '../question.ts';
 import { drawUntilFound } from '../sampling.ts';
 
@@ -19,20 +18,20 @@ const OWN_VALUE = 'W';
 const NO_VALUE = 'none';
 
 /** Given these acceptors, what may be proposed, and what is chosen? */
-export function paxosQuestion(random: Random): QuizQuestion {
-  const questionAbout = random.chance(0.65) ? proposalQuestion : chosenQuestion;
-  return preferTraps(random, () =>
-    drawUntilFound(() => {
-      const acceptors = randomAcceptors(random);
-      if (valuesOf(latestProposals(acceptors)).length < 2) return undefined;
-      const question = questionAbout(acceptors);
-      // Most random runs choose nothing.
-      return question.key.includes(NO_VALUE) && random.chance(0.7) ? undefined : question;
-    }),
-  );
+export function paxosQuestion(
+  random: Random,
+  questionAbout: (acceptors: readonly Acceptor[]) => QuizQuestion,
+): QuizQuestion {
+  return drawUntilFound(() => {
+    const acceptors = randomAcceptors(random);
+    if (valuesOf(latestProposals(acceptors)).length < 2) return undefined;
+    const question = questionAbout(acceptors);
+    // Most random runs choose nothing.
+    return question.key.includes(NO_VALUE) && random.chance(0.7) ? undefined : question;
+  });
 }
 
-function proposalQuestion(acceptors: readonly Acceptor[]): QuizQuestion {
+export function proposalQuestion(acceptors: readonly Acceptor[]): QuizQuestion {
   const reported = valuesOf(latestProposals(acceptors));
   const options = [OWN_VALUE, ...reported];
   const quorumFor = (value: string): readonly Acceptor[] | undefined =>
@@ -67,6 +66,7 @@ function proposalQuestion(acceptors: readonly Acceptor[]): QuizQuestion {
         text: 'You chose the values in the table. The three promises decide: the proposer takes the value with the highest ballot among them, or its own if they report none.',
       },
     ],
+    guesses: [options],
     study: { lesson: LESSON, card: 'which-value-may-a-proposer-propose-and-why-that-one', puzzle: 'own-value' },
   };
 }
@@ -87,7 +87,7 @@ function explainExclusion(acceptors: readonly Acceptor[], value: string): string
   return `any three acceptors include one of ${acceptorNames(higher)}, and each of those reports ${report}`;
 }
 
-function chosenQuestion(acceptors: readonly Acceptor[]): QuizQuestion {
+export function chosenQuestion(acceptors: readonly Acceptor[]): QuizQuestion {
   const proposals = [...new Set(acceptors.flatMap(({ accepted }) => accepted))].sort((a, b) => a.ballot - b.ballot);
   const acceptorsOf = (proposal: Proposal): readonly Acceptor[] =>
     acceptors.filter(({ accepted }) => accepted.includes(proposal));

@@ -1,7 +1,7 @@
 import { shuffled, type Random } from '../../../harness/kernel/random.ts';
 import { formatList } from '../../../support/format-list.ts';
 import type { Answer, QuizQuestion } from '../question.ts';
-import { majorityOf } from '../sampling.ts';
+import { majorityOf, sum } from '../sampling.ts';
 
 const SITE_NAMES = ['A', 'B', 'C', 'D'];
 const LOCAL_ROUND_TRIP_MS = 1;
@@ -15,8 +15,8 @@ interface Site {
 }
 
 /** Which site's loss does this cluster survive? */
-export function siteLossQuestion(random: Random): QuizQuestion {
-  const isByzantine = random.chance(0.3);
+export function siteLossQuestion(random: Random, protocol: string): QuizQuestion {
+  const isByzantine = protocol === 'Tendermint';
   const sites = randomSites(random, isByzantine ? 4 : random.pick([2, 3, 3, 3]));
   const total = sum(sites.map(({ voters }) => voters));
   const running = sum(sites.map(runningIn));
@@ -30,7 +30,7 @@ export function siteLossQuestion(random: Random): QuizQuestion {
         'A Tendermint cluster has these voters (validators). They have equal voting power, and none of them lies.',
         'two thirds',
       ]
-    : ['A Raft cluster has these voting servers.', 'half'];
+    : [`A ${protocol} cluster has these voting servers.`, 'half'];
   return {
     setting: [
       `${cluster} Now one whole site fails. No server comes back, the other sites stay connected, and the membership does not change.`,
@@ -58,7 +58,10 @@ export function siteLossQuestion(random: Random): QuizQuestion {
         text: 'Your answer fits a quorum that leaves out the server that was already down. It still counts as a member.',
       },
     ],
-    study: { lesson: 'production', card: 'placement-across-zones' },
+    guesses: [[], ...(isByzantine ? [survivedWith(majorityOf(total))] : [])],
+    study: isByzantine
+      ? { lesson: 'task-20-tendermint', card: 'what-does-the-lock-protect-and-from-what', puzzle: 'half-a-quorum' }
+      : { lesson: 'production', card: 'placement-across-zones' },
   };
 }
 
@@ -124,8 +127,4 @@ function describeVoters({ voters, down }: Site): string {
 
 function runningIn({ voters, down }: Site): number {
   return voters - down;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }

@@ -1,14 +1,21 @@
 import type { Random } from '../../../harness/kernel/random.ts';
 import { plural } from '../../../support/plural.ts';
-import type { QuizQuestion } from '../question.ts';
+import type { QuizQuestion, Study } from '../question.ts';
 import { majorityOf } from '../sampling.ts';
 
 const THRESHOLD_LESSON = 'task-19-fault-threshold';
+const MAJORITY_STUDY: Study = {
+  lesson: 'task-03-commitment',
+  card: 'you-need-to-tolerate-the-loss-of-two-servers-why-five-and-not-four',
+  puzzle: 'half-is-enough',
+};
+const LEARNER_STUDY: Study = { lesson: 'production', card: 'replacing-a-failed-server' };
 
 /** How many crashes does this cluster survive? */
 export function crashQuestion(random: Random): QuizQuestion {
   const [voters, learners] = [random.between(2, 10), random.between(0, 3)];
   const quorum = majorityOf(voters);
+  const spareIfLearnersVote = voters + learners - majorityOf(voters + learners);
   const learnersText =
     learners === 0 ? '' : ` and ${plural(learners, 'learner')}. A learner receives the log, but does not vote`;
   return {
@@ -28,17 +35,14 @@ export function crashQuestion(random: Random): QuizQuestion {
       {
         answer: [String(Math.floor(voters / 2))],
         text: 'Exactly half is not a quorum, because two halves could commit different entries.',
+        study: MAJORITY_STUDY,
       },
       {
-        answer: [String(voters + learners - majorityOf(voters + learners))],
+        answer: [String(spareIfLearnersVote)],
         text: 'Your answer fits a cluster in which learners vote. They count towards no quorum.',
       },
     ],
-    study: {
-      lesson: 'task-03-commitment',
-      card: 'you-need-to-tolerate-the-loss-of-two-servers-why-five-and-not-four',
-      puzzle: 'half-is-enough',
-    },
+    study: spareIfLearnersVote === voters - quorum ? MAJORITY_STUDY : LEARNER_STUDY,
   };
 }
 

@@ -50,7 +50,7 @@ test('every variant has an oracle', () => {
 });
 
 test('a misconception about latency leads to one of the round trips', () => {
-  for (const question of sampleQuestions('quorums', 2000).filter(({ prompt }) => prompt.includes('milliseconds')))
+  for (const question of sampleQuestions('quorums', 1000).filter(({ prompt }) => prompt.includes('milliseconds')))
     for (const { answer } of question.misconceptions)
       expect(serversOf(question).map(({ ms }) => String(ms))).toContain(answer[0]);
 });

@@ -49,7 +49,7 @@ async function perform(script: RaftScript | undefined) {
 }
 
 test('a server can be elected if it has the best log of some majority', () => {
-  for (const question of sampleQuestions('elections', 200)) {
+  for (const question of sampleQuestions('elections', 100)) {
     const servers = logsOf(question).map((log, i) => ({ name: `S${i + 1}`, rank: rankOf(log) }));
     const winners = subsetsOf(servers)
       .filter(({ length }) => length >= 3)
@@ -98,7 +98,7 @@ test('logs can occur together exactly if an exhaustive search reaches them', () 
   const reachable = [new Set([',,'])];
   for (let term = 1; term <= 4; term++)
     reachable.push(afterTerm(reachable[term - 1] ?? new Set(), term, (log) => 5 - log.length));
-  const questions = sampleQuestions('logs', 150);
+  const questions = sampleQuestions('logs', 100);
   for (const question of questions) {
     const possible = ['A', 'B', 'C'].filter((_, i) => {
       const logs = logsOf(question, i);

@@ -1,5 +1,4 @@
 import type { Random } from '../../../harness/kernel/random.ts';
-import { preferTraps } from '../prefer-traps.ts';
 import type { Answer, QuizQuestion, Witness } from '../question.ts';
 import {
   explainIllegalRead,
@@ -16,12 +15,10 @@ const TIMEOUT_RULE: Witness = { text: 'A write that times out may take effect at
 
 /** Which values may this read return? */
 export function readQuestion(random: Random): QuizQuestion {
-  return preferTraps(random, () =>
-    drawUntilFound(() => {
-      const history = randomHistory(random);
-      return questionAbout(history, random.pick(history.filter(({ type }) => type === 'read').slice(-2)));
-    }),
-  );
+  return drawUntilFound(() => {
+    const history = randomHistory(random);
+    return questionAbout(history, random.pick(history.filter(({ type }) => type === 'read').slice(-2)));
+  });
 }
 
 /** Returns undefined if the read may return every value. */

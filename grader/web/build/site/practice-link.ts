@@ -14,7 +14,7 @@ export interface PracticeContext {
 }
 
 const PUZZLE_COMMAND = /^(npx grade play )?--puzzle (\S+)$/;
-const QUIZ_COMMAND = /^npx grade quiz(?: ([a-z]+))?(?: --count (\d+))?$/;
+const QUIZ_COMMAND = /^npx grade quiz(?: (\w[\w-]*))?(?: --count (\d+))?$/;
 const INTERVIEW_COMMAND = /^npx grade interview((?: \w[\w-]*)*)$/;
 
 /** Returns the link for a puzzle's name, or for the command of a puzzle, quiz or drill. Returns null for other code. */
@@ -22,7 +22,7 @@ export function practiceLink(code: string, { puzzleLink, pageLink }: PracticeCon
   const quiz = QUIZ_COMMAND.exec(code);
   if (quiz && pageLink) {
     const [, topic, count] = quiz;
-    const text = topic ? `quiz on ${topic}` : 'mixed quiz';
+    const text = topic ? `quiz on ${topic.replace(/^\d+$/, 'task $&')}` : 'mixed quiz';
     return { address: pageLink('quiz/') + queryString({ topic, count }), text, prefix: 'the ' };
   }
   const search = INTERVIEW_COMMAND.exec(code)?.[1]?.trim();

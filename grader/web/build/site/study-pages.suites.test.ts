@@ -57,7 +57,7 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
       await page.getByLabel('Your answer').fill(text);
       await page.getByRole('button', { name: 'Check' }).tap();
     };
-    await answer('two');
+    await answer('2 or 3');
     await page.getByText('Answer with a whole number').waitFor();
     await answer('0');
     const verdict = page.getByText(`Not quite. The answer is: ${question?.key.join()}.`);
@@ -94,6 +94,11 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     await page.getByLabel('Topic').selectOption('changes');
     expect(await page.locator('.quiz summary').textContent()).toContain('which you have not solved yet');
     expect(await page.locator('.diff-listing').isHidden()).toBe(true);
+
+    await page.getByLabel('Topic').selectOption('locks');
+    await page.getByRole('button', { name: 'Skip' }).click();
+    await page.getByRole('button', { name: 'Next question' }).click();
+    expect(await page.locator('.quiz details').textContent()).toMatch(/as in question 1.*2018 paper/);
 
     await page.goto(`${site.url}quiz/?count=many`);
     await page.getByText('The count in this address must be a whole number').waitFor();

@@ -1,6 +1,7 @@
 import { h, render } from 'preact';
-import { TOPIC_NAMES, TOPICS } from '../../../study/quiz/quiz-topics.ts';
-import { createQuiz, FRESH_SEED_LIMIT } from '../../../study/quiz/quiz.ts';
+import { chooseSeed, FRESH_SEED_LIMIT } from '../../../study/quiz/choose-seed.ts';
+import { PROTOCOL_WORDS, TOPIC_NAMES, TOPICS } from '../../../study/quiz/quiz-topics.ts';
+import { createQuiz } from '../../../study/quiz/quiz.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import type { CodeChange } from '../../../workbook/code-change.ts';
 import { html } from '../../viewer/elements.ts';
@@ -18,7 +19,10 @@ startPage(async (page) => {
   /** Shows the quiz that the address names. */
   function show(): void {
     const query = new URLSearchParams(location.search);
-    const quiz = createQuiz(readQuizRequest(query, Math.floor(Math.random() * FRESH_SEED_LIMIT)), changes);
+    const request = readQuizRequest(query);
+    const learner = { progress: page.workspace.progress(), practice: page.workspace.practice() };
+    const seed = request.seed ?? chooseSeed(request, changes, learner, Math.floor(Math.random() * FRESH_SEED_LIMIT));
+    const quiz = createQuiz({ ...request, seed }, changes);
     if (!query.has('seed')) keepInUrl('seed', String(quiz.seed));
     const onNewQuiz = (): void => {
       startOver();
@@ -35,7 +39,11 @@ startPage(async (page) => {
 
   const chosen = page.query.get('topic') ?? '';
   const offered = TOPIC_NAMES.filter((name) => name !== 'changes' || changes.length > 0);
-  const options = new Map([['', 'All topics'], ...offered.map((name) => [name, TOPICS[name].title] as const)]);
+  const options = new Map([
+    ['', 'All topics'],
+    ...Object.keys(PROTOCOL_WORDS).map((name) => [name.toLowerCase(), name] as const),
+    ...offered.map((name) => [TOPICS[name].words[0], TOPICS[name].title] as const),
+  ]);
   if (!options.has(chosen)) options.set(chosen, chosen);
   const select = labelledSelect('Topic', [...options], chosen, (topic) => {
     keepInUrl('topic', topic);

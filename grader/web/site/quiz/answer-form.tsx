@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { describeForm, parseAnswer } from '../../../study/quiz/answer.ts';
+import { describeForm } from '../../../study/quiz/answer.ts';
+import { parseAnswer } from '../../../study/quiz/parse-answer.ts';
 import type { Answer, QuizQuestion } from '../../../study/quiz/question.ts';
 
 /** An option of its own, so that an untouched form is not taken for an answer. */

@@ -1,18 +1,24 @@
 import { selectTopics } from '../../../study/quiz/quiz-topics.ts';
-import { QUESTION_COUNT_MAX, type QuizRequest } from '../../../study/quiz/quiz.ts';
+import { isQuizSeed, QUESTION_COUNT_MAX, SEED_RANGES, type QuizRequest } from '../../../study/quiz/quiz.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 
 /** Reads the same choices as the command's arguments. Throws a UsageError if one is invalid. */
-export function readQuizRequest(query: URLSearchParams, defaultSeed: number): QuizRequest {
-  const readInteger = (name: string, min: number, max: number): number | undefined => {
+export function readQuizRequest(
+  query: URLSearchParams,
+): Omit<QuizRequest, 'seed'> & { readonly seed: number | undefined } {
+  const readInteger = (name: string, isValid: (value: number) => boolean, expected: string): number | undefined => {
     const text = query.get(name);
     if (text === null) return undefined;
-    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-    throw new UsageError(`The ${name} in this address must be a whole number from ${min} to ${max}.`);
+    if (/^\d+$/.test(text) && isValid(Number(text))) return Number(text);
+    throw new UsageError(`The ${name} in this address must be ${expected}.`);
   };
   return {
     topics: selectTopics(query.get('topic') ?? ''),
-    seed: readInteger('seed', 0, 2 ** 32 - 1) ?? defaultSeed,
-    count: readInteger('count', 1, QUESTION_COUNT_MAX),
+    seed: readInteger('seed', isQuizSeed, SEED_RANGES),
+    count: readInteger(
+      'count',
+      (count) => count >= 1 && count <= QUESTION_COUNT_MAX,
+      `a whole number from 1 to ${QUESTION_COUNT_MAX}`,
+    ),
   };
 }

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { describeScore, spoilerWarning } from '../../../report/views/quiz-texts.ts';
+import { describeScore, sameAssumptions, spoilerWarning } from '../../../report/views/quiz-texts.ts';
 import { PRODUCTION_LESSON } from '../../../study/lesson.ts';
 import { checkAnswer } from '../../../study/quiz/answer.ts';
-import type { Answer } from '../../../study/quiz/question.ts';
+import type { Answer, NumberedQuestion } from '../../../study/quiz/question.ts';
 import { TOPICS } from '../../../study/quiz/quiz-topics.ts';
-import type { NumberedQuestion, Quiz } from '../../../study/quiz/quiz.ts';
+import type { Quiz } from '../../../study/quiz/quiz.ts';
 import type { CodeChange } from '../../../workbook/code-change.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { DiffListing } from '../../play/diff-listing.tsx';
@@ -70,12 +70,13 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
       </section>
     );
 
-  const { topic, setting, figures, study } = question;
+  const { topic, setting, assumptions, assumptionsFrom, figures, study } = question;
   const change = changes.find(({ name }) => name === question.change);
   const isSolved = solvedTaskIds(page).has(study.lesson);
+  const feedback = answer === undefined ? undefined : checkAnswer(question, answer);
   const onAnswer = (given: Answer | null): void => {
-    const { isCorrect } = checkAnswer(question, given);
-    if (given) page.workspace.saveQuizOutcome({ ...study, isCorrect });
+    const { isCorrect, outcome } = checkAnswer(question, given);
+    if (given) page.workspace.saveQuizOutcome(outcome);
     setPosition({ assets, number, answer: given, results: given ? [...results, isCorrect] : results });
   };
   return (
@@ -89,6 +90,14 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
       {setting.map((text) => (
         <p>{text}</p>
       ))}
+      {assumptionsFrom === undefined ? (
+        assumptions && <p>{assumptions}</p>
+      ) : (
+        <details>
+          <summary>{sameAssumptions(assumptionsFrom)}</summary>
+          <p>{assumptions}</p>
+        </details>
+      )}
       {figures.length > 0 && (
         <div class="quiz-figures" translate={false}>
           {figures.map(renderFigure)}
@@ -101,9 +110,9 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
         </details>
       )}
       <AnswerForm question={question} answer={answer} onAnswer={onAnswer} />
-      {answer !== undefined && (
+      {feedback && (
         <div class="quiz-result">
-          <FeedbackPanel feedback={checkAnswer(question, answer)} change={question.change} />
+          <FeedbackPanel feedback={feedback} change={question.change} />
           <p class="actions">
             <button
               type="button"
@@ -112,7 +121,7 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
             >
               {number < quiz.count ? 'Next question' : 'Finish'}
             </button>
-            {lessonLink(page, study.lesson)}
+            {lessonLink(page, feedback.outcome.lesson)}
           </p>
         </div>
       )}
