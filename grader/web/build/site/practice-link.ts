@@ -1,3 +1,5 @@
+import { formatList } from '../../../support/format-list.ts';
+
 /** The link that replaces a command on the site. */
 export interface PracticeLink {
   readonly address: string;
@@ -41,7 +43,13 @@ function queryString(parameters: Readonly<Record<string, string | undefined>>): 
 function describeCards(search: string): string {
   if (search === '') return 'interview cards';
   if (search === 'core') return 'core cards';
-  if (/^\d+$/.test(search)) return `cards of task ${search}`;
-  if (/^\d+-\d+$/.test(search)) return `cards of tasks ${search.replace('-', ' to ')}`;
-  return `cards on “${search}”`;
+  const [, core = '', topic = ''] = /^(core )?(.*)$/.exec(search) ?? [];
+  const words = topic.split(' ');
+  const tasks = words.filter((word) => /^\d+(-\d+)?$/.test(word));
+  if (tasks.length === 0) return `${core}cards on “${topic}”`;
+  const lessons = [
+    ...tasks.map((range) => range.replace('-', ' to ')),
+    ...words.filter((word) => !tasks.includes(word)),
+  ];
+  return `${core}cards of ${/^\d+$/.test(tasks.join()) ? 'task' : 'tasks'} ${formatList(lessons)}`;
 }
