@@ -38,7 +38,7 @@ export function lastRunFile(root: string, task: string): string {
 }
 
 /** An unreadable file counts as empty. So does a pipe or device, since reading it might never end. */
-async function hashOf({ submission }: Task): Promise<string> {
+export async function hashOf({ submission }: Task): Promise<string> {
   const contents = await stat(submission)
     .then(async (stats) => (stats.isFile() ? readFile(submission) : ''))
     .catch(() => '');

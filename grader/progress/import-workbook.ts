@@ -1,7 +1,11 @@
-import { lstat, readdir, readFile } from 'node:fs/promises';
+import { lstat, readdir, readFile, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { backUp } from './backup.ts';
-import type { Task } from '../results/model.ts';
+import { hashOf, lastRunFile } from './changed-files.ts';
+import type { CurrentFile } from './merge-progress.ts';
+import { readProgress } from './progress.ts';
+import type { ByTask } from './task-records.ts';
+import type { Progress, Task } from '../results/model.ts';
 import { resetFile, compareWithStarter } from './reset-file.ts';
 import { isReleasedStarter, normalizeText } from '../workbook/released-starters.ts';
 
@@ -53,6 +57,20 @@ export async function importSolution({
 
 async function hasContents(file: string, text: string): Promise<boolean> {
   return (await compareWithStarter(file, normalizeText(text))).kind === 'same';
+}
+
+export async function fileAfterImport(task: Task, { kind }: ImportOutcome): Promise<CurrentFile> {
+  const origins = { 'taken': 'imported', 'kept': 'own', 'problem': 'own', 'nothing-new': undefined } as const;
+  return { sourceHash: await hashOf(task), origin: origins[kind] };
+}
+
+/** Removes the last results whose grade an import has replaced, so that no hint or report describes other code. */
+export async function removeReplacedResults(root: string, before: Progress, files: ByTask<CurrentFile>): Promise<void> {
+  const after = await readProgress(root);
+  for (const [task, { origin, sourceHash }] of Object.entries(files)) {
+    const currentHash = origin === 'imported' ? sourceHash : after[task]?.sourceHash;
+    if (before[task]?.sourceHash !== currentHash) await rm(lastRunFile(root, task), { force: true });
+  }
 }
 
 /** Imports the backups from an older workbook's `.grade/`. */

@@ -52,16 +52,6 @@ export function withCurrentTask(progress: Progress, taskId: string): Progress {
   };
 }
 
-/** Keeps the higher best score of each task, and the latest score of `progress`. */
-export function mergedProgress(progress: Progress, other: Progress): Progress {
-  return Object.fromEntries(
-    Object.entries({ ...other, ...progress }).map(([task, entry]) => [
-      task,
-      { ...entry, best: Math.max(progress[task]?.best ?? 0, other[task]?.best ?? 0) },
-    ]),
-  );
-}
-
 export function isTaskProgress(value: unknown): value is TaskProgress {
   const { best, last } = (value ?? {}) as { best?: unknown; last?: unknown };
   return typeof best === 'number' && typeof last === 'number';

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { CurrentFile } from '../progress/merge-progress.ts';
+import type { ByTask } from '../progress/task-records.ts';
 import { openTaskStore } from '../progress/task-store.ts';
 import { ENTRY_CHECKS, RECORD_MERGES, RECORD_NAMES, type RecordName } from './records.ts';
 
@@ -8,9 +10,13 @@ import { ENTRY_CHECKS, RECORD_MERGES, RECORD_NAMES, type RecordName } from './re
 export const RECORD_FILES: readonly string[] = RECORD_NAMES.map((name) => `${name}.json`);
 
 /** Merges an older workbook's records into this one's. Returns a warning for each damaged file. Throws if saving fails. */
-export async function importRecords(root: string, oldRoot: string): Promise<readonly string[]> {
+export async function importRecords(
+  root: string,
+  oldRoot: string,
+  files: ByTask<CurrentFile> = {},
+): Promise<readonly string[]> {
   const warnings: (string | null)[] = [];
-  for (const name of RECORD_NAMES) warnings.push(await importRecord(root, oldRoot, name, RECORD_MERGES[name]));
+  for (const name of RECORD_NAMES) warnings.push(await importRecord(root, oldRoot, name, RECORD_MERGES[name], files));
   return warnings.filter((warning) => warning !== null);
 }
 
@@ -19,16 +25,21 @@ async function importRecord<Name extends RecordName>(
   oldRoot: string,
   name: Name,
   merge: (typeof RECORD_MERGES)[Name],
+  files: ByTask<CurrentFile>,
 ): Promise<string | null> {
   const path = `.grade/${name}.json`;
   const source = openTaskStore(join(oldRoot, path), ENTRY_CHECKS[name]);
-  if (await source.isDamaged()) {
+  const target = openTaskStore(join(root, path), ENTRY_CHECKS[name]);
+  const isDamaged = await source.isDamaged();
+  const imported = isDamaged ? {} : await source.read();
+  // A replaced file loses its grade even if the import brings none.
+  const hasOwnGrades = name === 'progress' && Object.keys(await target.read()).length > 0;
+  const needsMerge = hasOwnGrades || Object.keys(imported).length > 0;
+  const backup = needsMerge ? await target.update((own) => merge(own, imported, files)) : null;
+  if (isDamaged) {
     // The learner may delete the old copy, and still want to repair the file.
     if (!existsSync(join(root, path))) await cp(join(oldRoot, path), join(root, path), { dereference: true });
     return `The old ${path} is damaged, so its entries can’t be used. Repair it, and import again.`;
   }
-  const imported = await source.read();
-  if (Object.keys(imported).length === 0) return null;
-  const backup = await openTaskStore(join(root, path), ENTRY_CHECKS[name]).update((own) => merge(own, imported));
   return backup === null ? null : `This workbook’s ${path} could not be read. It was moved to ${backup}.`;
 }

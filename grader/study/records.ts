@@ -1,6 +1,7 @@
 import { isHintRecord, type HintRecord } from '../progress/hint-level.ts';
 import { isPuzzleScores, withSolved, type PuzzleScores } from '../progress/puzzle-scores.ts';
-import { isTaskProgress, mergedProgress } from '../progress/scores.ts';
+import { mergedProgress, type CurrentFile } from '../progress/merge-progress.ts';
+import { isTaskProgress } from '../progress/scores.ts';
 import { getOwn, type ByTask } from '../progress/task-records.ts';
 import { isLessonPractice, mergePractice, type LessonPractice } from '../progress/weak-spots.ts';
 import type { TaskProgress } from '../results/model.ts';
@@ -38,7 +39,7 @@ export function collectRecords(read: <Name extends RecordName>(name: Name) => By
   };
 }
 
-type Merge<Entry> = (own: ByTask<Entry>, imported: ByTask<Entry>) => ByTask<Entry>;
+type Merge<Entry> = (own: ByTask<Entry>, imported: ByTask<Entry>, files: ByTask<CurrentFile>) => ByTask<Entry>;
 
 /** An import keeps the best scores, the latest review of each question, both practice histories and the own hint levels. */
 export const RECORD_MERGES: { readonly [Name in RecordName]: Merge<RecordEntries[Name]> } = {
@@ -49,8 +50,8 @@ export const RECORD_MERGES: { readonly [Name in RecordName]: Merge<RecordEntries
   practice: mergePractice,
 };
 
-export function mergeRecords(own: Records, imported: Records): Records {
-  return collectRecords((name) => RECORD_MERGES[name](own[name], imported[name]));
+export function mergeRecords(own: Records, imported: Records, files: ByTask<CurrentFile>): Records {
+  return collectRecords((name) => RECORD_MERGES[name](own[name], imported[name], files));
 }
 
 function mergeReviews(own: ByTask<ReviewsOfTask>, imported: ByTask<ReviewsOfTask>): ByTask<ReviewsOfTask> {

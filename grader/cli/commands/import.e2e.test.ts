@@ -81,15 +81,28 @@ test('overwrites local edits only with --yes, after backing them up', async () =
   book.write(one, 'new\n');
   book.write('.grade/progress.json', progressJson(3));
   old.write('.grade/progress.json', progressJson(2));
+  const lastRun = '.grade/last/task-41-one.json';
+  book.write(lastRun, '{}');
   const withoutYes = await grade('import', old.root);
   expect(withoutYes.code).toBe(1);
   expect(withoutYes.out).toContain('was skipped, because you have edited it here');
   expect(read(one)).toBe('new\n');
   expect(JSON.parse(read('.grade/progress.json'))).toMatchObject({ tasks: { 'task-41-one': { best: 3, last: 3 } } });
+  expect(read(lastRun)).toBe('{}');
   const { code, out } = await grade('import', old.root, '--yes');
   expect(code).toBe(0);
   expect(out.replaceAll('\n', ' ')).toContain('The previous file is saved as .grade/backup/task-41-one/1-one.ts');
   expect([read(one), read('.grade/backup/task-41-one/1-one.ts')]).toEqual(['old\n', 'new\n']);
+  expect(JSON.parse(read('.grade/progress.json'))).toEqual(JSON.parse(progressJson(3, 2)));
+  expect(existsSync(join(book.root, lastRun))).toBe(false);
+});
+
+test('an ungraded import keeps only the best points of the file that it replaces', async () => {
+  old.write(one, 'old\n');
+  book.write(one, 'new\n');
+  book.write('.grade/progress.json', progressJson(3));
+  await grade('import', old.root, '--yes');
+  expect(JSON.parse(read('.grade/progress.json'))).toEqual(JSON.parse(progressJson(3, 0)));
 });
 
 test('reports and skips a removed task, a duplicated folder and a symlink', async () => {

@@ -6,7 +6,15 @@ import { discover } from '../../workbook/discover.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
 import { progressBar } from '../../report/terminal/progress-bar.ts';
-import { importSolution, importBackups, type ImportOutcome } from '../../progress/import-workbook.ts';
+import {
+  fileAfterImport,
+  importSolution,
+  importBackups,
+  removeReplacedResults,
+  type ImportOutcome,
+} from '../../progress/import-workbook.ts';
+import type { CurrentFile } from '../../progress/merge-progress.ts';
+import { readProgress } from '../../progress/progress.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Discovery } from '../../results/model.ts';
 import { printMessage } from '../terminal/print-message.ts';
@@ -89,7 +97,7 @@ async function importWorkbook(
   const { root } = session;
   const current = await session.loadTasks();
   let code: ExitCode = exitCodes.passed;
-  let imported = 0;
+  const files: Record<string, CurrentFile> = {};
   const oldTasks = [...previous.tasks, ...(previous.withdrawn ?? [])];
   for (const [done, oldTask] of oldTasks.entries()) {
     session.terminal.status(`${progressBar(done, oldTasks.length)}  ${escapeText(oldTask.id)}`);
@@ -102,7 +110,7 @@ async function importWorkbook(
     const starter = await loadStarter(root, task);
     const isOldStarter = (text: string): Promise<boolean> => isStarterOf(oldRoot, oldTask, text);
     const outcome = await importSolution({ root, task, starter, from, isOldStarter, force: overwrite });
-    if (outcome.kind === 'taken') imported += 1;
+    files[task.id] = await fileAfterImport(task, outcome);
     if (outcome.kind === 'problem' || outcome.kind === 'kept') code = exitCodes.failed;
     const message = describeOutcome(session, task.submission, outcome);
     if (message !== null) printMessage(session, message);
@@ -111,11 +119,13 @@ async function importWorkbook(
   }
   for (const { id } of previous.broken)
     printMessage(session, `The old task.json of ${id} can’t be read. Copy your file for that task manually.`);
-  for (const warning of await importRecords(root, oldRoot)) printMessage(session, warning);
+  const progressBefore = await readProgress(root);
+  for (const warning of await importRecords(root, oldRoot, files)) printMessage(session, warning);
+  await removeReplacedResults(root, progressBefore, files);
   await importBackups(root, oldRoot, current.tasks);
   printMessage(
     session,
-    imported === 0
+    Object.values(files).every(({ origin }) => origin !== 'imported')
       ? 'Your points were imported, but no files.'
       : 'Your points were imported too. Grade again, because there may be new tests: npx grade all',
   );

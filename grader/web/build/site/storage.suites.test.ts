@@ -4,6 +4,8 @@ import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import type { BrowserContext, Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { gradeIn } from '../../../cli/testing/grade-in.ts';
+import { digestOf } from '../../../harness/trace/trace.ts';
+import { formatTaskRecords } from '../../../progress/task-records.ts';
 import { sandboxForTests } from '../../../isolate/testing/sandbox-for-tests.ts';
 import { accessibilityProblems, hasBrowser, killBrowser, openProfileOnDisk } from '../../../testing/browser.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
@@ -376,6 +378,35 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     await click(page, 'Replace 1 file');
     await page.getByText('Imported 2 files.').waitFor();
     await expect.poll(() => editorText(editor)).toBe('// older');
+  });
+
+  test('points, step marks and the result follow the code through imports and a restore', async () => {
+    const editor = await open(`one/${PAGE}`);
+    await write(editor, '// mine');
+    await grade(editor);
+    const page = await open('one/work/', editor.context());
+    const shown = async () => ({
+      row: await page.locator('tbody td').first().innerText(),
+      heading: await editor.locator('.score h2').textContent(),
+      hasOpenSteps: (await editor.locator('.step-marks a:not([data-status=passed])').count()) > 0,
+      hasDetails: (await editor.locator('#panel-summary').count()) > 0,
+    });
+    const progress = formatTaskRecords({ [TASK]: { best: 20, last: 20, sourceHash: digestOf(CODE) } });
+    await importFile(page, 'work.zip', zipSync({ [FILE]: strToU8(CODE), '.grade/progress.json': strToU8(progress) }));
+    await click(page, 'Replace 1 file');
+    const solved = { row: '20/20', heading: '20 of 20 points', hasOpenSteps: false, hasDetails: false };
+    await expect.poll(shown).toEqual(solved);
+    await editor.reload();
+    await expect.poll(shown).toEqual(solved);
+
+    await importFile(page, 'commitment.ts', strToU8('// never graded'));
+    await click(page, 'Replace 1 file');
+    await expect.poll(shown).toMatchObject({ row: 'Not graded (best 20)', hasOpenSteps: true, hasDetails: false });
+
+    await click(editor, 'Versions');
+    await editor.locator('.history-panel summary', { hasText: /\b0\/20/ }).click();
+    await click(editor, 'Restore this version');
+    await expect.poll(shown).toMatchObject({ row: '0/20 (best 20)', heading: '0 of 20 points', hasDetails: true });
   });
 
   test('refuses a bad import before anything changes, and runs no imported code', async () => {

@@ -1,7 +1,9 @@
 import { digestOf } from '../../../harness/trace/trace.ts';
 import { nextLevel } from '../../../progress/hint-level.ts';
+import { mergedProgress, type CurrentFile } from '../../../progress/merge-progress.ts';
 import { withSolved } from '../../../progress/puzzle-scores.ts';
 import { progressAfterRun } from '../../../progress/scores.ts';
+import { stepRecordOf } from '../../../progress/step-arrival.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
 import { withDiagnosedMistakes, withForgottenCard, withQuizOutcome } from '../../../progress/weak-spots.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
@@ -21,6 +23,7 @@ import {
   type RecordEntries,
   type RecordName,
 } from '../../../study/records.ts';
+import type { Version } from './work.ts';
 import type { Grading, Workspace, WorkspaceChange } from './workspace-types.ts';
 
 /** `site` names the databases and starts every key in `localStorage`. */
@@ -90,14 +93,17 @@ export function createWorkspace(site: string): Workspace {
     sources: () => Object.fromEntries(sources.files().map(({ task, text }) => [task, text])),
     saveSource: ({ id, manifest }, source) => sources.save(id, manifest.file, source),
     resetSource: ({ id, manifest }) => sources.replace(id, manifest.file, null, 'reset'),
-    restoreVersion: ({ task, file, text }) => sources.replace(task, file, text, 'restore'),
+    restoreVersion: ({ task, file, text, score }) => {
+      sources.replace(task, file, text, 'restore');
+      write('progress', mergedProgress(read('progress'), {}, { [task]: currentFile(text, 'imported', score) }));
+    },
     versions: versions.list,
 
     recordGrading: async (tasks, grading) => {
       const { source: text, result } = grading;
       const { task, points, maxPoints } = result;
       const file = result.file.slice(result.file.lastIndexOf('/') + 1);
-      const score = isConclusive(result) && { score: { points, maxPoints } };
+      const score = isConclusive(result) && { score: { points, maxPoints, ...stepRecordOf(result, digestOf(text)) } };
       const kept = versions.keep({ task, file, text, reason: 'graded', savedAt: new Date().toISOString(), ...score });
       if (score) write('progress', progressAfterRun(tasks, read('progress'), [result], { [task]: digestOf(text) }));
       const known = read('practice');
@@ -114,8 +120,12 @@ export function createWorkspace(site: string): Workspace {
       const graded = (await versions.list(taskId)).filter(({ reason }) => reason === 'graded');
       return starts.some((startedAt) => graded.every(({ savedAt }) => savedAt < startedAt));
     },
-    lastGrading: async (taskId) =>
-      unstoredGradings.get(taskId) ?? orUndefined(async () => (await database()).get('gradings', taskId)),
+    lastGrading: async (taskId) => {
+      const last =
+        unstoredGradings.get(taskId) ?? (await orUndefined(async () => (await database()).get('gradings', taskId)));
+      if (!last || last.source === sources.records.get(taskId)?.text) return last;
+      return read('progress')[taskId]?.sourceHash === digestOf(last.source) ? last : undefined;
+    },
     progress: () => read('progress'),
     changedTasks: () => {
       const texts = new Map(sources.files().map(({ task, text }) => [task, text]));
@@ -159,8 +169,14 @@ export function createWorkspace(site: string): Workspace {
       };
     },
     importWork: async (work) => {
+      const scored = [...(await versions.list()), ...work.versions].filter(({ score }) => score);
       for (const { task, file, text } of work.files) sources.replace(task, file, text, 'import');
-      const merged = mergeRecords(collectRecords(read), work.records);
+      const files = sources.files().map(({ task, text }) => {
+        const origin = work.files.some((file) => file.task === task) ? 'imported' : 'own';
+        const version = scored.find((one) => one.task === task && one.text === text);
+        return [task, currentFile(text, origin, version?.score)] as const;
+      });
+      const merged = mergeRecords(collectRecords(read), work.records, Object.fromEntries(files));
       for (const name of RECORD_NAMES) write(name, merged[name]);
       for (const version of work.versions) await versions.keep(version);
       requestPersistenceQuietly();
@@ -175,6 +191,11 @@ export function createWorkspace(site: string): Workspace {
       return () => void listeners.delete(listener);
     },
   };
+}
+
+function currentFile(text: string, origin: CurrentFile['origin'], score: Version['score']): CurrentFile {
+  const sourceHash = digestOf(text);
+  return { sourceHash, origin, grade: score && { ...score, last: score.points, sourceHash } };
 }
 
 /** For dispensable data, whose loss is not reported. */

@@ -1,4 +1,5 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
+import type { TaskProgress } from '../../../results/model.ts';
 import type { Records } from '../../../study/records.ts';
 
 /** What a download contains and an import adds. */
@@ -36,7 +37,7 @@ export interface Version extends TaskFile {
   /** ISO 8601 in UTC. */
   readonly savedAt: string;
   /** From the text's last conclusive grading. */
-  readonly score?: { readonly points: number; readonly maxPoints: number };
+  readonly score?: { readonly points: number; readonly maxPoints: number } & Pick<TaskProgress, 'step'>;
 }
 
 export function isVersion(value: unknown): value is Version {

@@ -19,7 +19,7 @@ export interface Workspace {
   readonly saveSource: (task: Task, source: string) => void;
   /** Keeps the current text as a version and returns to the starter. Emits a `source` change. */
   readonly resetSource: (task: Task) => void;
-  /** Keeps the current text as a version and replaces it. Emits a `source` change. */
+  /** Keeps the current text as a version, and replaces it and its points. Emits a `source` change. */
   readonly restoreVersion: (version: Version) => void;
   /** A task's versions, newest first. */
   readonly versions: (taskId: string) => Promise<readonly Version[]>;
@@ -33,7 +33,7 @@ export interface Workspace {
   readonly markGrading: (taskId: string) => () => void;
   /** Whether a page crashed while it graded this task. Each crash is reported once. */
   readonly takeGradingCrash: (taskId: string) => Promise<boolean>;
-  /** Last results are dropped when space runs out. */
+  /** Undefined if an import or a restore has replaced the graded code, or if the result was dropped for space. */
   readonly lastGrading: (taskId: string) => Promise<Grading | undefined>;
   readonly progress: () => Progress;
   /** Ids of the tasks whose text has changed since it was graded, for `taskStatuses`. */
@@ -55,7 +55,7 @@ export interface Workspace {
 
   /** Everything but the last results, including what is only in memory. */
   readonly exportWork: () => Promise<Work>;
-  /** Keeps each replaced text as a version, and merges the records. */
+  /** Keeps each replaced text as a version, and merges the records. Points follow the code. */
   readonly importWork: (work: Work) => Promise<void>;
 
   /** Why work is not being saved, or null. */

@@ -6,6 +6,7 @@ import { render } from './render.ts';
 import type { ResultView } from './result-view.ts';
 import { RunStatus } from './run-status.ts';
 import { showStepMarks } from './step-marks.ts';
+import type { StoredGrade } from './stored-grade.ts';
 import { Tabs } from './tabs.ts';
 import { GRADE_SHORTCUT } from './toolbar.ts';
 
@@ -41,12 +42,19 @@ export class ResultPanel {
     this.element.addEventListener('click', (event) => this.#handleClick(event));
   }
 
-  /** Shows the first step if the file is still the starter. */
-  showUngraded(isStarter: boolean): void {
-    const steps = isStarter ? stepsView({ steps: this.#task.manifest.steps ?? [], tests: [] }) : null;
-    if (steps) showStepMarks(steps.rows);
+  get isRunning(): boolean {
+    return this.element.dataset['state'] === 'running';
+  }
+
+  /** Shows the first step if the file is still the starter, or else the stored points, if any. */
+  showWithoutResult(isStarter: boolean, grade: StoredGrade | undefined): void {
+    const { steps: all = [] } = this.#task.manifest;
+    const steps = isStarter ? stepsView({ steps: all, tests: [] }) : null;
+    this.#shown = undefined;
+    showStepMarks(steps?.rows ?? grade?.stepMarks ?? all.map(() => ({ status: 'untested', isCurrent: false })));
     render(this.#content, 'noResult', {
       isStarter,
+      grade,
       shortcut: GRADE_SHORTCUT,
       steps: steps && { ...steps, isOpen: true },
     });

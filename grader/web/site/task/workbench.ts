@@ -19,6 +19,7 @@ import { resultView } from './result-view.ts';
 import { retryNotice } from './retry-notice.ts';
 import { solvedLinks } from './solved-links.ts';
 import { stepLinks } from './step-marks.ts';
+import { storedGradeOf, type StoredGrade } from './stored-grade.ts';
 import { Toolbar } from './toolbar.ts';
 import { messageOf } from '../../../support/message-of.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
@@ -51,6 +52,7 @@ class Workbench {
   readonly #cluster: ClusterPane;
   readonly #grader: TaskGrader;
   #versions: HTMLDialogElement | undefined;
+  #storedGrade: StoredGrade | undefined;
   #currentRun: AbortController | undefined;
   #shown: (Grading & { readonly marks: readonly LineMark[] }) | undefined;
 
@@ -102,18 +104,23 @@ class Workbench {
     this.#grader = openGrader(book, task.id);
     // The first grading tries again, and reports the error.
     this.#grader.preload(this.#sources()).catch(() => undefined);
-    this.#panel.showUngraded(this.#storedSource() === this.#starter);
+    this.#showStoredGrade();
     this.#listen();
   }
 
+  /** Shows the stored points, and their result if this browser has it. */
   async showLastGrading(): Promise<void> {
-    const last = await this.#workspace.lastGrading(this.#task.id);
+    const shown = this.#shown;
+    const last = await this.#workspace.lastGrading(this.#task.id).catch(() => undefined);
+    // A grading has ended meanwhile.
+    if (this.#shown && this.#shown !== shown) return;
+    this.#showStoredGrade();
     try {
-      if (last && !this.#shown) this.#show(last);
-      if (!this.#currentRun) this.#showPoints();
+      if (last) this.#show(last);
     } catch {
       // The stored result is damaged. The next grading replaces it.
     }
+    if (!this.#panel.isRunning) this.#showPoints();
   }
 
   async reportCrash(): Promise<void> {
@@ -123,6 +130,13 @@ class Workbench {
   }
 
   #listen(): void {
+    const gradedHash = (): string | undefined => this.#workspace.progress()[this.#task.id]?.sourceHash;
+    let knownHash = gradedHash();
+    this.#workspace.subscribe(({ kind }) => {
+      if (kind !== 'records' || (this.#shown && gradedHash() === knownHash)) return;
+      knownHash = gradedHash();
+      void this.showLastGrading();
+    });
     this.#workspace.subscribe((change) => {
       if (change.kind !== 'source' || change.taskId !== this.#task.id) return;
       this.#editor.setSource(this.#storedSource());
@@ -156,7 +170,10 @@ class Workbench {
     const source = this.#editor.getSource();
     const shown = this.#shown;
     this.#toolbar.withdrawUndo();
-    if (!shown) return;
+    if (!shown)
+      return this.#panel.setOutdated(
+        this.#storedGrade !== undefined && this.#workspace.changedTasks().includes(this.#task.id),
+      );
     this.#panel.setOutdated(source !== shown.source);
     if (source === shown.source) this.#editor.markLines(shown.marks);
   }
@@ -212,6 +229,15 @@ class Workbench {
     }
   }
 
+  #showStoredGrade(): void {
+    const isStarter = this.#storedSource() === this.#starter;
+    this.#shown = undefined;
+    this.#storedGrade = isStarter ? undefined : storedGradeOf(this.#task, this.#workspace.progress());
+    this.#panel.showWithoutResult(isStarter, this.#storedGrade);
+    this.#editor.markLines([]);
+    this.#compareWithResult();
+  }
+
   #show({ source, result }: Grading, graderError?: string): void {
     const task = this.#task;
     const view = resultView(result, {
@@ -229,6 +255,7 @@ class Workbench {
 
   #showPoints(): void {
     const result = this.#shown?.result;
-    this.#panes.setResultBadge(result && isConclusive(result) ? `${result.points}/${result.maxPoints}` : '');
+    const score = result ? isConclusive(result) && result : this.#storedGrade;
+    this.#panes.setResultBadge(score ? `${score.points}/${score.maxPoints}` : '');
   }
 }

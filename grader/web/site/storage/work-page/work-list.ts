@@ -1,3 +1,4 @@
+import { hasGrade } from '../../../../progress/merge-progress.ts';
 import { taskStatuses, type TaskStatus } from '../../../../progress/task-status.ts';
 import { compareTaskIds } from '../../../../workbook/task-id.ts';
 import { taskTitle } from '../../../../workbook/task-title.ts';
@@ -46,10 +47,11 @@ async function renderList(workspace: Workspace, book: Book): Promise<HTMLElement
     ]);
   const rows = [...ids].sort(compareTaskIds).map((id) => {
     const status = statuses.find(({ task }) => task.id === id);
-    const score = status && id in records.progress ? `${status.last}/${status.max}` : 'Not graded';
+    const score = status && hasGrade(records.progress[id]) ? `${status.last}/${status.max}` : 'Not graded';
+    const best = status && status.best > status.last ? ` (best ${status.best})` : '';
     return html('tr', {}, [
       html('th', { scope: 'row' }, taskCell(id, status)),
-      html('td', { class: status?.isDone ? 'is-solved' : undefined }, status ? score : ''),
+      html('td', { class: status?.isDone ? 'is-solved' : undefined }, status ? score + best : ''),
       html('td', {}, String(versions.filter(({ task }) => task === id).length)),
     ]);
   });
