@@ -69,6 +69,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(interview.page, '.drill')).toMatch(/mistake in your task-01 code[^]*persist an entry/);
     await interview.page.close();
     await expectFactsInView(page);
+    expect(await text(page, '#requirement')).toMatch(/^Step 5: .*\s+Your code must set .* written it to disk\.$/);
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
@@ -138,6 +139,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
       'Compare solutions',
       'Practise interview questions',
     ]);
+    expect(await page.locator('#requirement').isVisible()).toBe(false);
     expect(await page.locator('.step-marks [data-status=passed]').count()).toBe(6);
     await expectAccessible(page);
     await click(page, 'Watch it run');
@@ -153,6 +155,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const lessonTop = () => page.evaluate<number>(`document.querySelector('#content').scrollTop`);
     await waitForResult(page, 'idle');
     expect(await visiblePanes(page)).toEqual(['Lesson']);
+    expect(await page.locator('#requirement').isVisible()).toBe(false);
     await openTab(page, 'Code');
     await page.getByRole('link', { name: 'Step 3:' }).tap();
     const top = await lessonTop();
@@ -161,6 +164,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.getByRole('tab', { name: 'Lesson' }).press('ArrowRight');
     await grade(page, 'export const broken = ;');
     expect(await visiblePanes(page)).toEqual(['Result']);
+    expect(await text(page, '#requirement')).toContain('Your code must give every follower');
     await expectAccessible(page);
     await page.locator('.notice [data-line="1"]').tap();
     await page.keyboard.type('// typed');

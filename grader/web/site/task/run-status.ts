@@ -5,6 +5,7 @@ import { titleNamed } from '../../../results/test-title.ts';
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { render } from './render.ts';
+import { showRequirement } from './requirement.ts';
 import { resultView } from './result-view.ts';
 import { stepLinks } from './step-marks.ts';
 
@@ -46,7 +47,9 @@ export class RunStatus {
 
   showFailure(partial: TaskResult): void {
     const element = html('div', { class: 'first-failure' });
-    render(element, 'explanation', resultView(partial, { task: this.#task, stepLinks: stepLinks() }));
+    const view = resultView(partial, { task: this.#task, stepLinks: stepLinks() });
+    render(element, 'explanation', view);
+    showRequirement(view.lessonStep?.url);
     this.element.append(element);
   }
 

@@ -1,6 +1,7 @@
 import { isSolved } from '../../../results/is-conclusive.ts';
 import type { TaskResult } from '../../../results/model.ts';
 import { currentStep, stepProgress, type StepStatus } from '../../../results/step-progress.ts';
+import { showRequirement } from './requirement.ts';
 
 export interface StepMark {
   readonly status: StepStatus;
@@ -21,10 +22,11 @@ export function stepMarksOf(result: TaskResult): readonly StepMark[] {
   return steps.map((step) => ({ status: isComplete ? 'passed' : step.status, isCurrent: step === current }));
 }
 
-/** Updates the page's links to the lesson's steps, unless the lesson has other steps than the grader. */
+/** Updates the links to the steps and the current requirement, unless the lesson has other steps than the grader. */
 export function showStepMarks(marks: readonly StepMark[]): void {
   const links = document.querySelectorAll<HTMLElement>('.step-marks a');
   if (links.length !== marks.length) return;
+  showRequirement(stepLinks()[marks.findIndex(({ isCurrent }) => isCurrent)]);
   for (const [i, { status, isCurrent }] of marks.entries()) {
     const link = links.item(i);
     link.dataset['status'] = status;
