@@ -90,7 +90,7 @@ function articlePage(path: string, { title, html, headings }: RenderedMarkdown):
   const sections = headings.filter(({ level }) => level === 2);
   const kind = path.slice(0, path.indexOf('/'));
   const view = { html, kind, sections: sections.length > 2 ? sections : [] };
-  return { path, title, template: 'article', ...(kind === 'glossary' && { entry: 'glossary' }), view };
+  return { path, title, template: 'article', view };
 }
 
 /** Returns a task's page, and its contract's page if it has a contract. */

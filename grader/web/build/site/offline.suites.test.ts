@@ -51,6 +51,10 @@ describe.runIf(hasBrowser())('the service worker', () => {
       true,
       true,
     ]);
+    await page.getByRole('button', { name: 'Search' }).click();
+    await page.getByRole('combobox', { name: 'Search' }).fill('quorum');
+    await page.getByRole('option').first().click();
+    await page.locator('#quorum:target').waitFor();
     await page.getByRole('link', { name: 'The Consensus' }).click();
     await statusOf(page).toBe('Available offline');
     expect(requests.filter((url) => !url.startsWith(server.url) && !url.startsWith('blob:'))).toEqual([]);

@@ -137,22 +137,41 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
-  test('the header leads to the glossary, which can be filtered', async () => {
-    const { page, problems } = await openSitePage(server);
-    const termsFor = async (query: string) => {
-      await page.getByLabel('Filter').fill(query);
-      return page.locator('.prose h2:visible').allInnerTexts();
+  test('the search loads on request, and leads by keyboard to a definition or a covered step', async () => {
+    const { page, problems } = await openSitePage(server, FIRST_TASK);
+    const searchFor = async (query: string) => {
+      await page.keyboard.press('/');
+      await page.getByRole('combobox', { name: 'Search' }).fill(query);
+      await page.locator('#search-hits').waitFor();
     };
-    await page.getByRole('link', { name: 'Reference' }).click();
-    await page.getByRole('link', { name: 'Glossary' }).click();
-    expect(await termsFor('fault THRESHOLD')).toEqual(['3f+1']);
-    expect(await termsFor('signatures alone lower')).toEqual(['3f+1']);
+    await page.locator('.cm-content').press('/');
+    await page.getByRole('tab', { name: 'Result' }).click();
+    expect(await page.evaluate(`performance.getEntries().some(({ name }) => name.includes('/search'))`)).toBe(false);
+    await searchFor('count only real copies');
     expect(await accessibilityProblems(page)).toEqual([]);
-    expect(await termsFor('xyzzy')).toEqual([]);
-    expect(await page.locator('.term-filter').innerText()).toContain('No entry mentions “xyzzy”');
-    await page.evaluate(`location.hash = 'quorum'`);
-    await page.locator('#quorum').waitFor();
+    await page.keyboard.press('Enter');
+    await page.locator('#step-5-count-only-real-copies:target').waitFor();
+    await page.locator('.search-dialog').waitFor({ state: 'detached' });
+    await searchFor('ctx.primaryOf');
+    const second = await page.getByRole('option').nth(1).getAttribute('href');
+    await page.keyboard.press('ArrowDown');
+    await page.keyboard.press('Enter');
+    await page.locator('tr:target', { hasText: 'ctx.primaryOf' }).waitFor();
+    expect(page.url()).toBe(second);
     expect(problems).toEqual([]);
+  });
+
+  test('the search says when it could not be loaded, and when it finds nothing', async () => {
+    const { page } = await openSitePage(server, 'glossary/', { viewport: PHONE });
+    const button = page.getByRole('button', { name: 'Search' });
+    await page.route('**/search.json', (route) => route.abort(), { times: 1 });
+    await button.click();
+    await page.getByRole('alert').getByText('The search could not be loaded').waitFor();
+    await button.click();
+    await page.getByRole('combobox').fill('xyzzyq');
+    await page.getByText('Nothing mentions “xyzzyq”').waitFor();
+    await page.keyboard.press('Escape');
+    await button.and(page.locator(':focus')).waitFor();
   });
 
   test('a figure’s run loads on request and plays to its violation', async () => {

@@ -45,6 +45,7 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
   }
   labelCells(tokens);
   const headings = addAnchors(tokens);
+  addMemberAnchors(tokens);
   const noteIndex = firstCommandBlock(tokens);
   const render = (part: Token[]): string => parser.renderer.render(part, parser.options, {});
   const html =
@@ -162,6 +163,16 @@ function addAnchors(tokens: readonly Token[]): readonly Heading[] {
     token.attrSet('id', id);
     return [{ level: Number(token.tag.slice(1)), id, text }];
   });
+}
+
+/** Gives an id such as `context-persist` to each table row that describes a member of `ctx`. */
+function addMemberAnchors(tokens: readonly Token[]): void {
+  let section = '';
+  for (const [i, token] of tokens.entries()) {
+    if (token.type === 'heading_open') section = String(token.attrGet('id'));
+    const member = token.type === 'tr_open' && /^ctx\.([\w.]+)/.exec(plainText(tokens[i + 2]))?.[1];
+    if (member) token.attrSet('id', `${section}-${member}`);
+  }
 }
 
 /** Returns the index at which the first top-level block with an unmarked terminal command starts, or -1. */
