@@ -50,7 +50,7 @@ export const RECORD_MERGES: { readonly [Name in RecordName]: Merge<RecordEntries
   practice: mergePractice,
 };
 
-export function mergeRecords(own: Records, imported: Records, files: ByTask<CurrentFile>): Records {
+export function mergeRecords(own: Records, imported: Records, files: ByTask<CurrentFile> = {}): Records {
   return collectRecords((name) => RECORD_MERGES[name](own[name], imported[name], files));
 }
 

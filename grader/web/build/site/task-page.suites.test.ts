@@ -125,6 +125,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
       state.nextIndex[peer] = ctx.log.lastIndex(state) + 1;
       state.matchIndex[peer] = 0;
     }`;
+    await grade(page, starter.replace("return notWritten('becomeLeader');", firstStep.replace(' of ', ' in ')));
+    expect(await page.locator('.type-error code').allInnerTexts()).toEqual(['for…in', 'of', 'in']);
     await grade(page, starter.replace("return notWritten('becomeLeader');", firstStep));
     expect(await text(page, '.result')).toMatch(/^2 of 20 points[^]*Step 1 passes[^]*Next, write makeAppendEntries/);
     expect(await stepLabel(page, 1)).toBe('Step 1: Start as leader (passed)');

@@ -1,5 +1,6 @@
 import { html } from '../../viewer/elements.ts';
 import type { Description, Span } from '../language/editor-service.ts';
+import { withCodeSpans } from '../code-spans.ts';
 
 /** Renders a signature and its documentation as text. `emphasis` is a part of the signature. */
 export function renderDescription({ signature, documentation }: Description, emphasis?: Span): HTMLElement {
@@ -15,8 +16,4 @@ export function renderDescription({ signature, documentation }: Description, emp
     html('div', { class: 'cm-signature' }, code),
     ...paragraphs.map((text) => html('p', { translate: 'yes' }, withCodeSpans(text))),
   ]);
-}
-
-function withCodeSpans(text: string): readonly (string | Node)[] {
-  return text.split(/`([^`]+)`/).map((part, i) => (i % 2 === 1 ? html('code', {}, part) : part));
 }

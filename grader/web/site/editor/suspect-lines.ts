@@ -1,6 +1,7 @@
 import { RangeSet, StateEffect, StateField, type Extension, type Text, type Transaction } from '@codemirror/state';
 import { Decoration, EditorView, gutter, GutterMarker, WidgetType, type DecorationSet } from '@codemirror/view';
 import { html } from '../../viewer/elements.ts';
+import { withCodeSpans } from '../code-spans.ts';
 
 export interface LineMark {
   /** 1-based. */
@@ -41,7 +42,7 @@ class MessageWidget extends WidgetType {
   }
 
   override toDOM(): HTMLElement {
-    return html('div', { class: 'cm-suspect-message' }, this.message);
+    return html('div', { class: 'cm-suspect-message' }, withCodeSpans(this.message));
   }
 }
 

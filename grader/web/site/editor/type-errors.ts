@@ -3,6 +3,7 @@ import { StateEffect, StateField, type Extension } from '@codemirror/state';
 import { keymap, showPanel, type Panel } from '@codemirror/view';
 import { html } from '../../viewer/elements.ts';
 import { askWorker, setEditorSource } from '../language/connection.ts';
+import { withCodeSpans } from '../code-spans.ts';
 
 /** Long enough not to underline a word that is still being typed. */
 const PAUSE_MS = 500;
@@ -35,7 +36,13 @@ export function typeErrors(path: string): Extension {
           view.state.doc === doc ? worker.errors({ path, source }) : [],
         ).catch(() => undefined);
         if (view.state.doc === doc) view.dispatch({ effects: setFailed.of(!errors) });
-        return errors?.map((error) => ({ ...error, severity: 'error' })) ?? [];
+        return (
+          errors?.map((error) => ({
+            ...error,
+            severity: 'error',
+            renderMessage: () => html('span', {}, withCodeSpans(error.message)),
+          })) ?? []
+        );
       },
       { delay: PAUSE_MS },
     ),

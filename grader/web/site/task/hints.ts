@@ -12,6 +12,7 @@ import { retryNotice } from './retry-notice.ts';
 import { sitePointers } from './site-pointers.ts';
 import { walkthroughId } from './walkthrough-id.ts';
 import { messageOf } from '../../../support/message-of.ts';
+import { withCodeSpans } from '../code-spans.ts';
 
 /** Returns the step that the result's hints are about, if the lesson on this page has its walkthrough. */
 export function stepWithWalkthrough(result: TaskResult, task: Task): HintedStep | undefined {
@@ -97,6 +98,6 @@ function show(parent: HTMLElement, hints: readonly HTMLElement[], controls: read
 function hintElement(title: string, paragraphs: readonly string[]): HTMLElement {
   return html('div', { tabindex: -1 }, [
     html('h3', {}, title),
-    ...paragraphs.map((text) => html('p', { class: 'text' }, escapeText(text.trim()))),
+    ...paragraphs.map((text) => html('p', { class: 'text' }, withCodeSpans(escapeText(text.trim())))),
   ]);
 }

@@ -8,6 +8,7 @@ import lineLink from '../../../../templates/site/result-line-link.html.hbs';
 import noResult from '../../../../templates/site/result-none.html.hbs';
 import steps from '../../../../templates/site/result-steps.html.hbs';
 import result from '../../../../templates/site/result.html.hbs';
+import { withCodeSpans } from '../code-spans.ts';
 
 const TEMPLATES = { result, noResult, explanation };
 const PARTIALS = { counterexample, diagnoses, explanation, lineLink, problem, scorecard, steps, tests };
@@ -15,4 +16,6 @@ const PARTIALS = { counterexample, diagnoses, explanation, lineLink, problem, sc
 /** Replaces an element's content. The templates escape every value, so a learner's text never becomes markup. */
 export function render(parent: HTMLElement, template: keyof typeof TEMPLATES, view: object): void {
   parent.innerHTML = TEMPLATES[template](view, { partials: PARTIALS });
+  for (const message of parent.querySelectorAll('.type-error'))
+    message.replaceChildren(...withCodeSpans(message.textContent));
 }
