@@ -125,7 +125,7 @@ export const raftRules = {
     id: 'VOTE',
     name: 'One vote per server and term',
     source: 'Raft §5.2, Fig. 2 (RequestVote RPC, receiver 2)',
-    about: ['votedFor'],
+    about: ['votedFor', 'voteGranted'],
   },
   votesCounted: {
     id: 'TALLY',
