@@ -72,10 +72,16 @@ export class Autopilot {
     const requests = this.#playSetup.requests(count);
     const clients = [...fleet.nodes.keys()].filter(isClient);
     const free = clients.filter((client) => fleet.isFree(client));
-    const node = clients.length > 0 ? free[count % free.length] : (this.#leader() ?? [...fleet.states().keys()][0]);
+    const node = clients.length > 0 ? free[count % free.length] : (this.leader() ?? [...fleet.states().keys()][0]);
     // A protocol lists its write first.
     const message = isWrite || clients.length === 0 ? requests[0] : requests.at(-1);
     return node === undefined || message === undefined ? undefined : { do: 'ask', node, message };
+  }
+
+  /** The current proposer's proposal is already on its way, so only the next one would be missed. */
+  crashOfNextProposer(): Choice | undefined {
+    const node = this.#playSetup.nextProposer?.(this.#run.fleet.states());
+    return node === undefined ? undefined : { do: 'crash', node };
   }
 
   /** Returns the event with the times that the clock uses for it. */
@@ -83,7 +89,7 @@ export class Autopilot {
     return this.#restarted.get(event) ?? event;
   }
 
-  #leader(): string | undefined {
+  leader(): string | undefined {
     try {
       return this.#view.leader(this.#run.fleet.states());
     } catch {
@@ -94,7 +100,7 @@ export class Autopilot {
 
   #nextAutomaticRequest(): Choice | undefined {
     const request = this.request(this.#requestCount % REQUESTS_PER_READ !== REQUESTS_PER_READ - 1);
-    return request?.do === 'ask' && (isClient(request.node) || request.node === this.#leader()) ? request : undefined;
+    return request?.do === 'ask' && (isClient(request.node) || request.node === this.leader()) ? request : undefined;
   }
 
   #choiceFor(event: PlannedEvent): readonly TimedChoice[] {

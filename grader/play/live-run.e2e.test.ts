@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadMutant } from '../authoring/load-mutant.ts';
@@ -13,6 +14,8 @@ import { sentenceOf } from '../harness/diagram/sentence.ts';
 import { discover } from '../workbook/discover.ts';
 import type { Puzzle } from '../workbook/puzzle.ts';
 import type { Workload } from './autopilot.ts';
+import { explainStandstill } from './explain-standstill.ts';
+import { startingPointsOf } from './play-setup.ts';
 import { LiveRun, type LiveRunSetup } from './live-run.ts';
 import '../protocols/index.ts';
 
@@ -55,7 +58,12 @@ async function openRun(task: string, setup: LiveRunSetup = { hasClock: true }, c
     await run.act({ do: 'choose', choices: [choice] }, now());
     update();
   };
-  return { run, index, part, open, update, now, frame, runUntil, choose };
+  const notice = () => {
+    const { standstill } = update();
+    return standstill && explainStandstill(standstill, { runsLearnerCode: code !== undefined, hasRandomFaults: false });
+  };
+  const runUntilSentence = (pattern: RegExp) => runUntil(() => pattern.test(sentenceOf(index, index.last)));
+  return { notice, runUntilSentence, run, index, part, open, update, now, frame, runUntil, choose };
 }
 
 const rowsOf = (index: DiagramIndex) => [...index.diagram.moments.keys()];
@@ -87,6 +95,12 @@ test.each(puzzles)('$name: buttons solve the puzzle, and no text shows a digest 
   expect(buttons).not.toContain(undefined);
   expect(index.diagram.ending?.rule).toContain(checkersNamed([puzzle.breaks])[0]?.name);
   expect([...new Set([...textsOf(index), ...buttons])].filter((text) => UNREADABLE.test(text ?? ''))).toEqual([]);
+  const markedAt = (row: number) => gridAt(index, row).rows.filter(({ offendingIndex }) => offendingIndex);
+  expect(markedAt(index.last - 1)).toEqual([]);
+  if (puzzle.breaks === 'LC') {
+    const [marked] = markedAt(index.last);
+    expect(index.diagram.ending?.summary).toMatch(new RegExp(`^${marked?.id} .* lacks entry ${marked?.offendingIndex} `));
+  }
 });
 
 test('names a block by a letter, points out a conflicting vote and keeps the full state available', async () => {
@@ -169,6 +183,14 @@ describe('a Raft cluster', () => {
     expect(index.milestones.map(({ kind }) => kind)).toEqual(['election', 'crash', 'election']);
   });
 
+  test('marks the leader’s matchIndex and nextIndex in each follower’s row', async () => {
+    const { index, runUntil } = await openRun(task);
+    await runUntil(() => statusesOf(index).includes('committed'));
+    const { rows, leader } = gridAt(index, index.last);
+    const marks = rows.filter(({ id }) => id !== leader).map(({ matchIndex, nextIndex }) => `${matchIndex} ${nextIndex}`);
+    expect(marks.sort()).toEqual(['0 1', '1 2']);
+  });
+
   test('reconnects one link and leaves the others cut', async () => {
     const { index, run, choose } = await openRun(task);
     await choose({ do: 'cut', node: 'S1' });
@@ -242,5 +264,63 @@ describe('a Raft cluster', () => {
     for (let step = 0; step < 5; step++) await run.advance(QUIET);
     update();
     expect(index.diagram.arrows.slice(0, 2)).toMatchObject([{ fate: 'lost' }, { fate: 'lost' }]);
+  });
+});
+
+describe('a Tendermint cluster', () => {
+  const task = 'task-20-tendermint';
+  const [fresh, earlier] = startingPointsOf(partOf(task), {});
+
+  test.each([0, 20, 45])('changes the round after a crash at %i ms, and lets the validator catch up', async (atMs) => {
+    const { run, frame, update, choose, runUntilSentence, notice } = await openRun(task, { hasClock: true, stage: fresh.stage });
+    await run.advance(CALM, atMs);
+    await run.act({ do: 'crash-next-proposer' }, atMs);
+    update();
+    const { id } = frame().nodes.find(({ condition }) => condition === 'down') ?? expect.fail();
+    await runUntilSentence(/prevote\(height [23], round 0: nil/);
+    await runUntilSentence(/starts round 1/);
+    await runUntilSentence(/starts height 6/);
+    await choose({ do: 'restart', node: id });
+    await runUntilSentence(new RegExp(`^${id} .*starts height 8`));
+    expect(notice()).toBeUndefined();
+  });
+
+  test('still opens a run of one height, and says that it is over', async () => {
+    const { run, notice } = await openRun(task, { hasClock: true, stage: earlier?.stage });
+    await run.advance(CALM, 1000);
+    expect(earlier?.successor).toBe(fresh);
+    expect(notice()).toBe('This run is over: its last height, 1, is decided. Press Start over.');
+  });
+});
+
+describe('a run without progress', () => {
+  test.each([
+    ['task-05-election-restriction', 'crash', ['S1', 'S2'], /2 of S1, S2, S3, but only 1 is up. Press Repair/],
+    ['task-17-pbft', 'cut', ['S2', 'S1'], /3 of .* largest connected group has 2/],
+    ['task-17-pbft', 'cut', ['S1'], /primary S1 .* no view change/],
+    ['view-change', 'cut', ['S1', 'S2'], /largest connected group has 2/],
+    ['task-20-tendermint', 'crash', ['S1', 'S2'], /only 2 are up/],
+    ['viewstamped', 'crash', ['S1', 'S2'], /lost their memory.*Press Start over/],
+    ['lock-service', 'crash', ['S1', 'S4'], /S4 is the only storage server/],
+    ['membership', 'crash', ['S1', 'S2'], /a quorum is/],
+  ] as const)('%s: explains the last %s of %j', async (task, fault, nodes, expected) => {
+    const { choose, notice } = await openRun(task);
+    for (const node of nodes) {
+      expect(notice()).toBeUndefined();
+      await choose({ do: fault, node });
+    }
+    expect(notice()).toMatch(expected);
+  });
+
+  test.each([
+    [0, 'your code made no progress before that either'],
+    [900, 'no fault has caused that. Your code may be unfinished'],
+  ])('points to unfinished code, despite a fault at %i ms', async (atMs, expected) => {
+    const reference = readFileSync(`${root}/solutions/task-17-pbft/pbft.ts`, 'utf8');
+    const code = reference.replace('export function onCommit', '$&() {}\nfunction unused');
+    const { runUntil, now, choose, notice } = await openRun('task-17-pbft', { hasClock: true }, code);
+    await runUntil(() => now() >= atMs);
+    await choose({ do: 'cut', node: 'S1' });
+    expect(notice()).toContain(expected);
   });
 });

@@ -17,6 +17,7 @@ import { MessagesInFlight } from './messages-in-flight.ts';
 import { formatFull, OfferedActions, type Action, type OfferedAction } from './offered-actions.ts';
 import { Rescheduler, type Reschedule } from './rescheduler.ts';
 import { RunRecorder } from './run-recorder.ts';
+import { ProgressMonitor, type Standstill } from './progress-monitor.ts';
 
 /** A run keeps its whole history for undoing and replaying, so these limits bound its memory. */
 const STEPS_MAX = 20_000;
@@ -58,7 +59,13 @@ export interface RunUpdate {
   /** The time of the autopilot's next step. Undefined if there is none. */
   readonly nextAt: Milliseconds | undefined;
   readonly limitReached: 'steps' | 'messages' | undefined;
-  readonly abilities: { readonly canRequest: boolean; readonly canCrash: boolean; readonly hasLeader: boolean };
+  readonly abilities: {
+    readonly canRequest: boolean;
+    readonly canCrash: boolean;
+    readonly hasLeader: boolean;
+    readonly rotatesProposer: boolean;
+  };
+  readonly standstill: Standstill | undefined;
   /** The trace hash, as printed by `grade replay`. */
   readonly hash: string;
 }
@@ -84,6 +91,7 @@ export class LiveRun {
   readonly #recorder: RunRecorder;
   readonly #messages = new MessagesInFlight();
   readonly #autopilot: Autopilot;
+  readonly #progress: ProgressMonitor;
   readonly #rescheduler: Rescheduler;
   readonly #failedStepById: ReadonlyMap<number, ScheduleStep>;
   readonly #deliveredInFailure: ReadonlySet<string>;
@@ -109,6 +117,7 @@ export class LiveRun {
     // `openManualRun` has rejected a part without one.
     this.#playSetup = byHand?.(code.part) as ManualPlaySetup;
     this.#autopilot = new Autopilot(view, this.#playSetup, run, this.#messages);
+    this.#progress = new ProgressMonitor(view, this.#playSetup, run);
     this.#rescheduler = new Rescheduler(this.#messages, recorder.builder.messages, setup.reschedules ?? []);
     this.#isReplayingFailure = setup.failedSchedule !== undefined;
     this.#failedStepById = new Map(setup.failedSchedule?.map((step) => [step.id, step]));
@@ -169,9 +178,13 @@ export class LiveRun {
       return true;
     }
     const countBefore = this.schedule.length;
-    const request = action.do === 'request' ? this.#autopilot.request() : undefined;
-    for (const choice of action.do === 'choose' ? action.choices : request ? [request] : [])
-      await this.#choose(choice, this.#timeFor(choice, now), 'arrow' in action ? action.arrow : undefined);
+    const autopilot = this.#autopilot;
+    const choices =
+      action.do === 'choose'
+        ? action.choices
+        : [action.do === 'request' ? autopilot.request() : autopilot.crashOfNextProposer()];
+    for (const choice of choices)
+      if (choice) await this.#choose(choice, this.#timeFor(choice, now), 'arrow' in action ? action.arrow : undefined);
     return this.schedule.length > countBefore;
   }
 
@@ -205,7 +218,7 @@ export class LiveRun {
 
   takeUpdate(workload: Workload): RunUpdate {
     const { run } = this.#run;
-    const { requests, neverCrashes, hasPassiveServers } = this.#playSetup;
+    const { requests, neverCrashes, hasPassiveServers, nextProposer } = this.#playSetup;
     const firstStep = this.#reportedStepCount;
     this.#reportedStepCount = run.schedule.length;
     return {
@@ -219,9 +232,18 @@ export class LiveRun {
         canRequest: requests(0).length > 0,
         canCrash: !neverCrashes,
         hasLeader: !hasPassiveServers,
+        rotatesProposer: nextProposer !== undefined,
       },
+      standstill:
+        this.#setup.hasClock && !this.hasFailed && !this.#isReplayingFailure
+          ? this.#progress.standstill(this.#isIdle)
+          : undefined,
       hash: run.trace.hash(),
     };
+  }
+
+  get #isIdle(): boolean {
+    return this.#messages.count === 0 && this.#run.plannedEvents().length === 0;
   }
 
   get #limitReached(): RunUpdate['limitReached'] {
@@ -274,6 +296,9 @@ export class LiveRun {
       if (isLost) builder.loseArrow(sentArrow);
       else builder.messages.edit(sentArrow).dueAt = this.#messages.add(sentArrow, envelope, step.at).dueAt;
     }
+    const isDelaying = this.#messages.all.some(({ dueAt }) => dueAt < step.at) || this.#rescheduler.made.length > 0;
+    if (isDelaying || this.#isReplayingFailure) this.#progress.noteFault();
+    this.#progress.observe(step, this.#autopilot.leader(), this.#isIdle);
     if (this.#setup.hasClock)
       for (const node of this.#run.fleet.nodes.keys()) builder.showTimer(node, this.#timeoutOf(node));
   }

@@ -29,6 +29,7 @@ const COMMON_ORDER: readonly Choice['do'][] = [
 export type Action =
   | { readonly do: 'choose'; readonly choices: readonly Choice[]; readonly arrow?: number }
   | { readonly do: 'request' }
+  | { readonly do: 'crash-next-proposer' }
   | { readonly do: 'delay' | 'duplicate'; readonly arrow: number };
 
 export interface OfferedAction {

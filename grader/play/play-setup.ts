@@ -1,7 +1,7 @@
-import { isComparableWithReference, isWholeNodeTask } from '../harness/protocol/registry.ts';
+import { isComparableWithReference, isWholeNodeTask, nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { Schedule } from '../harness/cluster/schedule.ts';
 import type { NodeId } from '../harness/node/node.ts';
-import { manualRunNodeIds, initialSchedule } from '../harness/protocol/manual-run.ts';
+import { manualRunNodeIds, manualRunNodes, initialSchedule } from '../harness/protocol/manual-run.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { PlayableRun } from '../harness/suite/outcome.ts';
 import type { Task, TaskManifest } from '../results/model.ts';
@@ -31,6 +31,8 @@ export interface StartingPoint {
   readonly initialSteps: Schedule;
   /** The cluster's settings, if they differ from the protocol's defaults. */
   readonly stage?: RunSetup;
+  /** Set if this point only opens runs that earlier versions saved. Starting over leads to the successor. */
+  readonly successor?: StartingPoint;
   /** A failed run to load, paused before its last step. */
   readonly failed?: Pick<FailedRun, 'schedule' | 'summary' | 'isStall'>;
 }
@@ -163,14 +165,18 @@ export function startingPointsOf(
         stage: { checkers: [puzzle.breaks] },
       },
     ];
-  return [
-    {
-      name: '',
-      nodes: manualRunNodeIds(part, stage),
-      initialSteps: initialSchedule(part, stage),
-      ...(stage && { stage }),
-    },
-  ];
+  const point = {
+    name: '',
+    nodes: manualRunNodeIds(part, stage),
+    initialSteps: initialSchedule(part, stage),
+    ...(stage && { stage }),
+  };
+  const start = nodeFactoryOf(part)
+    .byHand?.(part)
+    ?.liveStart?.(manualRunNodes(part, stage)?.servers ?? []);
+  if (!start || stage?.start) return [point];
+  const successor = { ...point, stage: { ...stage, start } };
+  return [successor, { ...point, successor }];
 }
 
 function leadingStartSteps(schedule: Schedule): Schedule {

@@ -1,5 +1,6 @@
 import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../protocol/diagram-adapter.ts';
 import type { HistoryDiagram } from './history-diagram.ts';
+import type { EntryPlace } from '../trace/checker.ts';
 
 /**
  * The data from which the cluster view and the sequence diagram draw a run: one row per event, and arrows for messages.
@@ -177,6 +178,7 @@ export interface DiagramEnding {
    * after that row.
    */
   readonly isEvent: boolean;
+  readonly offendingEntry?: EntryPlace;
   /** The last row of each node involved. Their causal history explains the failure. */
   readonly causes: readonly number[];
 }

@@ -1,6 +1,6 @@
 import { isClient } from '../node/node.ts';
 import type { DiagramValue, EntrySpan, LogRow, NodeSummary } from '../protocol/diagram-adapter.ts';
-import type { Tally } from './diagram.ts';
+import type { DiagramEnding, Tally } from './diagram.ts';
 import type { DiagramIndex, NodeState } from './diagram-index.ts';
 
 /** The grid has at least `min` index columns, and at most the last `max`. */
@@ -22,6 +22,11 @@ export interface GridRow {
   readonly values: readonly (DiagramValue | undefined)[];
   readonly tallies: readonly (Tally | undefined)[];
   readonly note: string;
+  /** The leader's view of this follower. */
+  readonly matchIndex: number | undefined;
+  readonly nextIndex: number | undefined;
+  /** The index at which this log violates a rule, at the end of a failing run. */
+  readonly offendingIndex: number | undefined;
 }
 
 /** One row per node, under columns for log indexes, for named values and for tallies. */
@@ -33,6 +38,8 @@ export interface Grid {
   readonly valueNames: readonly string[];
   readonly places: readonly string[];
   readonly rows: readonly GridRow[];
+  /** The leader whose matchIndex and nextIndex the rows have. */
+  readonly leader: string | undefined;
   /** Whether the nodes store their logs, so that an entry can be unwritten. */
   readonly hasStoredLogs: boolean;
   /** Says how many votes are enough. */
@@ -58,12 +65,17 @@ export function gridAt(
   // A log shows the outcome of its votes.
   const places = logs.length > 0 ? [] : [...new Set(tallies.map(({ place }) => place))].slice(-TALLY_COLUMNS_MAX);
   const [leader] = nodes
-    .filter(({ summary }) => summary.peerNotes)
+    .filter(({ summary }) => summary.peerNotes ?? summary.peerIndexes)
     .sort((a, b) => (b.nodeState.eraRole?.era ?? 0) - (a.nodeState.eraRole?.era ?? 0));
+  const offending = offendingEntryAt(index, row);
   const rows = nodes.map(({ id, nodeState, summary }): GridRow => {
     const isDown = nodeState.condition === 'down';
+    const [matchIndex, nextIndex] = (id === leader?.id ? undefined : leader?.summary.peerIndexes?.[id]) ?? [];
     return {
       id,
+      matchIndex,
+      nextIndex,
+      offendingIndex: offending?.node === id ? offending.index : undefined,
       isDown,
       entries: indexes.map((at) => entryAt(summary.log, isDown ? undefined : nodeState.diskSummary?.log, at)),
       values: valueNames.map((name) => summary.columns?.[name]),
@@ -80,6 +92,7 @@ export function gridAt(
     valueNames,
     places,
     rows,
+    leader: leader?.summary.peerIndexes && leader.id,
     hasStoredLogs: nodes.some(({ nodeState }) => nodeState.diskSummary?.log),
     tallyLegend: nodes.find(({ summary }) => summary.tallyLegend)?.summary.tallyLegend,
   };
@@ -89,8 +102,12 @@ export function gridAt(
 export function gridInputsAt(index: DiagramIndex, row: number): readonly unknown[] {
   return index.diagram.nodes.flatMap((_, node) => {
     const { condition, eraRole, summary, diskSummary, tallies, state, disk } = index.at(node, row);
-    return [condition, eraRole, summary ?? state, diskSummary ?? disk, tallies];
+    return [condition, eraRole, summary ?? state, diskSummary ?? disk, tallies, offendingEntryAt(index, row)];
   });
+}
+
+function offendingEntryAt({ diagram, last }: DiagramIndex, row: number): DiagramEnding['offendingEntry'] {
+  return row === last ? diagram.ending?.offendingEntry : undefined;
 }
 
 function shownSummary({ condition, summary, diskSummary, state, disk }: NodeState): NodeSummary {

@@ -54,6 +54,8 @@ export interface NodeSummary {
   readonly keyNote?: string | undefined;
   /** While the node leads, these replace the notes of its followers. */
   readonly peerNotes?: Readonly<Record<string, string>> | undefined;
+  /** While the node leads, its matchIndex and nextIndex for each follower. The grid marks them. */
+  readonly peerIndexes?: Readonly<Record<string, readonly [match: number, next: number]>> | undefined;
 }
 
 export interface LogRow {

@@ -3,6 +3,8 @@ import type { RequestsAfter } from '../cluster/next-steps.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeId, NodeProgram } from '../node/node.ts';
+import type { LiveServers, Obstacle } from './obstacle.ts';
+import type { RunSetup } from './stage.ts';
 
 /** A module's exports, not yet checked against a task's contract. */
 export type LoadedModule = Readonly<Record<string, unknown>>;
@@ -82,4 +84,12 @@ export interface ManualPlaySetup {
   readonly neverCrashes?: true;
   /** Set if servers only answer clients, as acceptors answer proposers. They have no leader, and no links to each other. */
   readonly hasPassiveServers?: true;
+  /** Returns the disks with which a new live run begins. A saved run records them, so older ones replay as they were. */
+  readonly liveStart?: (servers: readonly NodeId[]) => RunSetup['start'];
+  /** If the servers take turns to propose, returns the next that is up and has not begun its turn. */
+  readonly nextProposer?: (states: LiveServers['states']) => NodeId | undefined;
+  /** Says why not even correct code could make progress now. Without it, no fault is named as the reason. */
+  readonly findObstacle?: (cluster: LiveServers) => Obstacle | undefined;
+  /** Set if correct code need not resend a lost message, so that it may stall for good. */
+  readonly needsReliableLinks?: boolean;
 }

@@ -79,6 +79,7 @@ async function fail(session: Session, shown: Run, facts: FailureDetails): Promis
       rule,
       violation: violation.summary,
       nodes: violation.nodes,
+      ...(violation.offendingEntry && { offendingEntry: violation.offendingEntry }),
       ...(!isUnmetExpectation(shown) && { step: details.events }),
       ...(violation.got !== undefined && { got: violation.got }),
       ...(violation.expected !== undefined && { expected: violation.expected }),

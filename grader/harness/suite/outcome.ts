@@ -9,6 +9,7 @@ import type { CondensedEvent } from '../transcript/condense-trace.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
 import type { Stall } from '../localize/explain-stall.ts';
+import type { EntryPlace } from '../trace/checker.ts';
 
 export type { Cause, CodeFrame, Deviation, LineFindings, MarkedLine, ReportedAction } from '../localize/findings.ts';
 
@@ -72,6 +73,7 @@ export interface Failure extends LineFindings {
   readonly stalledState?: readonly string[];
   /** The servers involved in the violation. */
   readonly nodes?: readonly string[];
+  readonly offendingEntry?: EntryPlace;
   readonly location?: SourceLocation;
   /** For a linearizability violation, the operations that contradict each other. */
   readonly history?: Explanation;
@@ -194,6 +196,7 @@ export interface RunEnding {
    * event.
    */
   readonly isEvent: boolean;
+  readonly offendingEntry?: EntryPlace;
   /** For an unmet expectation, where the run is stuck. */
   readonly stall?: Stall;
 }

@@ -7,7 +7,7 @@ export function endingOf({ trace, broken, error }: Pick<Run, 'trace' | 'broken' 
   if (error) return { summary: error.fault.summary, nodes: [error.node], isEvent: false };
   if (!broken) return undefined;
   const { rule, violation, isInvariant } = broken;
-  const { got, expected, nodes } = violation;
+  const { got, expected, nodes, offendingEntry } = violation;
   const stall = explainStall({ trace, broken });
   return {
     summary: `${violation.summary}.`,
@@ -15,6 +15,7 @@ export function endingOf({ trace, broken, error }: Pick<Run, 'trace' | 'broken' 
     ...(got !== undefined && { got }),
     ...(expected !== undefined && { expected }),
     nodes,
+    ...(offendingEntry && { offendingEntry }),
     isEvent: isInvariant,
     ...(stall && { stall }),
   };

@@ -11,6 +11,14 @@ export interface Violation {
   readonly nodes: readonly string[];
   /** The values that the violation is about. Reports show the events that stored and lost them. */
   readonly subjects?: readonly Subject[] | undefined;
+  /** Set only if the violation is about exactly one place in one log. The cluster view marks it. */
+  readonly offendingEntry?: EntryPlace | undefined;
+}
+
+/** An index in a server's log, which may have no entry there. */
+export interface EntryPlace {
+  readonly node: string;
+  readonly index: number;
 }
 
 /** Returned by a checker's `step`, instead of its next state, to report a violation. */
@@ -19,15 +27,17 @@ export class Broken implements Violation {
   readonly nodes: readonly string[];
   readonly got?: string;
   readonly expected?: string;
+  declare readonly offendingEntry?: EntryPlace;
   /** Private, so that a violation can be copied and compared as plain data. */
   readonly #subjects: Violation['subjects'];
 
-  constructor({ summary, nodes, got, expected, subjects }: Violation) {
+  constructor({ summary, nodes, got, expected, subjects, offendingEntry }: Violation) {
     this.#subjects = subjects;
     this.summary = summary;
     this.nodes = nodes;
     if (got !== undefined) this.got = got;
     if (expected !== undefined) this.expected = expected;
+    if (offendingEntry) this.offendingEntry = offendingEntry;
   }
 
   get subjects(): Violation['subjects'] {

@@ -9,6 +9,7 @@ import { createFixture } from './fixture.ts';
 import type { LockServiceParts } from './parts.ts';
 import { lockInvariants, lockRules } from './rules.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
+import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 export const lockServiceFactory: NodeFactory = defineFactory<LockServiceParts>({
   tasks: { lockService: 'lock-service' },
@@ -31,5 +32,20 @@ export const lockServiceFactory: NodeFactory = defineFactory<LockServiceParts>({
     doublesClients: true,
     liveness: lockRules.progress,
   },
-  byHand: () => ({ servers: 4, serversMin: 2, clients: 2, requests: () => [increment('a')], checkers: lockInvariants }),
+  byHand: () => ({
+    servers: 4,
+    serversMin: 2,
+    clients: 2,
+    requests: () => [increment('a')],
+    checkers: lockInvariants,
+    findObstacle,
+  }),
 });
+
+/** The last server is the storage, and the others replicate the locks. */
+function findObstacle(cluster: LiveServers): Obstacle | undefined {
+  const storage = cluster.servers.at(-1) ?? '';
+  return cluster.states.has(storage)
+    ? findLostQuorum(cluster, cluster.servers.slice(0, -1))
+    : { reason: `No increment can finish: ${storage} is the only storage server, and it is down.` };
+}

@@ -14,6 +14,7 @@ import { freshMembershipState, membershipDurableFields, type MembershipState, ty
 import { withCheckedAppend } from './checked-part.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
 import type { MembershipTypes } from './trace-types.ts';
+import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 export const membershipFactory: NodeFactory = defineFactory<MembershipParts>({
   tasks: { membership: 'membership' },
@@ -41,6 +42,7 @@ export const membershipFactory: NodeFactory = defineFactory<MembershipParts>({
     servers: 4,
     requests: (count) => [put(`x${count + 1}`), ...['S1', 'S2'].flatMap((id) => [removeServer(id), addServer(id)])],
     checkers: membershipInvariants,
+    findObstacle,
   }),
 });
 
@@ -63,4 +65,12 @@ function createFixture(module: LoadedModule, parts: MembershipParts): NodeProgra
 function membersAtLeader(states: ReadonlyMap<NodeId, ServerState>): readonly NodeId[] | undefined {
   const leader = states.get(leaderOf(states) ?? '');
   return leader && configurationAt(leader).servers;
+}
+
+/** The servers may disagree about the members, and a majority of any configuration in use may be enough. */
+function findObstacle(cluster: LiveServers): Obstacle | undefined {
+  const obstacles = [...cluster.states.values()].map((state) =>
+    findLostQuorum(cluster, configurationAt(state as unknown as ServerState).servers),
+  );
+  return obstacles.includes(undefined) ? undefined : (obstacles[0] ?? { reason: 'Every server is down.' });
 }

@@ -7,6 +7,7 @@ import { put } from '../raft/script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
+import { findLostQuorum } from '../../harness/protocol/obstacle.ts';
 
 /** The task modules that form a replica: the state machine (task 4), ballots (task 11) and Multi-Paxos (task 14). */
 const nodeParts: readonly (keyof MultiPaxosParts)[] = ['machine', 'prepare', 'replica'];
@@ -28,6 +29,7 @@ export const multiPaxosFactory: NodeFactory = defineFactory<MultiPaxosParts>({
   // The cluster setup for the interactive `grade play` command.
   byHand: () => ({
     servers: 3,
+    findObstacle: findLostQuorum,
     requests: (requestCount) => [put(`x${requestCount + 1}`)],
     checkers: [
       'BALLOT-UNIQUE',

@@ -9,6 +9,7 @@ import { propose } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
+import { findLostQuorum } from '../../harness/protocol/obstacle.ts';
 
 /** The modules ("parts") that form a node, and the task that implements each. */
 const nodeTasks = {
@@ -58,6 +59,7 @@ export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
       ? null
       : {
           servers: 3,
+          findObstacle: findLostQuorum,
           clients: 2,
           hasPassiveServers: true,
           requests: (requestCount) => [propose(`v${requestCount + 1}`)],

@@ -51,7 +51,7 @@ describe('assemblePbft', () => {
     expect(text).toContain('S4 is faulty: it sends nothing');
     expect(text).toContain('S1 sends pre-prepare(view 0, seq 1, ');
     expect(text).toMatch(/S2 ──prepare\(view 0, seq 1, [0-9a-f]{6}\) by S2──▶ S3/);
-    expect(text).toContain("S2 executes C1's request 1, put x 1, at sequence number 1: null");
+    expect(text).toContain("S2 executes put x 1 as seq 1 (C1's request 1; old value null)");
     expect(text).toContain('C1 finishes put x 1: result null');
     expect(reachOf(trace.events)).toMatchObject({ 'faulty: silent': 1, 'requests carried out': 3 });
   });

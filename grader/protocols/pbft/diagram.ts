@@ -40,7 +40,7 @@ export const pbftDiagram: DiagramAdapter = {
     if (isPbftMessage(message) && message.type === 'pre-prepare')
       return `pre-prepare ${message.seq}: ${nameOf(message.digest)} (${formatOperation(message.request.op)})`;
     if (isBallot(message)) return `${message.type} ${message.seq}: ${nameOf(message.digest)}`;
-    if (message.type === 'evidence') return message.type;
+    if (message.type === 'evidence' || message.type === 'gossip') return message.type;
     if (!isPbftMessage(message)) return undefined;
     if (message.type === 'request') return `request ${formatOperation(message.op)}`;
     return message.type === 'reply' ? `reply ${inlineValue(message.result)}` : undefined;
@@ -61,6 +61,7 @@ export const pbftDiagram: DiagramAdapter = {
     return { role, tallyLegend, note, keyNote: state['lastExecuted'] === 0 ? undefined : note };
   },
   token: (message, nameOf) => {
+    if (message.type === 'gossip') return { kind: 'heartbeat', text: message.type };
     if (!isPbftMessage(message)) return undefined;
     if (message.type === 'request') return { kind: 'value', text: message.type };
     if (message.type === 'pre-prepare') return { kind: 'value', text: `pre-prepare ${nameOf(message.digest)}` };

@@ -1,6 +1,6 @@
 import { pbftView } from './view.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import { assemblePbft, isClientTimer, pbftContext } from './assemble.ts';
+import { assemblePbft, isClientTimer, pbftContext, primaryOf } from './assemble.ts';
 import { pbftForgeries } from './forgeries.ts';
 import type { PbftParts } from './parts.ts';
 import { freshPbftClient, freshReplica } from './state.ts';
@@ -9,6 +9,7 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
 import { isPbftMessage } from './messages.ts';
+import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 /** The task that implements each module ("part") of a node. */
 const nodeTasks = {
@@ -22,6 +23,8 @@ export const pbftPlayConfig: ManualPlaySetup = {
   servers: 4,
   clients: 2,
   neverCrashes: true,
+  needsReliableLinks: true,
+  findObstacle: (cluster) => findLostPbftQuorum(cluster) ?? findLostPrimary(cluster),
   requests: (requestCount) => [invoke(put('x', requestCount + 1))],
   checkers: ['UNFORGED', 'NO-EQUIV', 'PREP-AGREE', 'BFT-AGREE', 'EXECUTION', 'BFT-RESULT'],
 };
@@ -52,3 +55,18 @@ export const pbftFactory: NodeFactory = defineFactory<PbftParts>({
   // The cluster setup for the interactive `grade play` command.
   byHand: (part) => (part === 'threshold' ? null : pbftPlayConfig),
 });
+
+export function findLostPbftQuorum(cluster: LiveServers): Obstacle | undefined {
+  return findLostQuorum(cluster, cluster.servers, freshReplica(cluster.servers.length).config.quorum);
+}
+
+function findLostPrimary(cluster: LiveServers): Obstacle | undefined {
+  const primary = primaryOf(0, cluster.servers.length);
+  const groups = cluster.groups.filter((group) => group.includes(primary));
+  return (
+    findLostPbftQuorum({ ...cluster, groups }) && {
+      reason: `No new request can be ordered: the primary ${primary} can’t reach a quorum, and this task has no view change to replace it.`,
+      elective: 'view-change',
+    }
+  );
+}

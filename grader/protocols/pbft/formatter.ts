@@ -110,7 +110,9 @@ function describeOutcome(reply: unknown): string | undefined {
 function describeApplied({ index, entry, result }: ApplyEffect<ProtocolTypes>): string | undefined {
   const request = entry as PbftRequest | null | undefined;
   if (request?.type !== 'request') return undefined;
-  return `executes ${requestText(request)}, at sequence number ${index}: ${canonicalText(result)}`;
+  const { client, timestamp, op } = request;
+  const resultName = isRecord(op) && op['type'] === 'put' ? 'old value' : 'result';
+  return `executes ${opText(op)} as seq ${index} (${client}'s request ${timestamp}; ${resultName} ${canonicalText(result)})`;
 }
 
 /** Describes PBFT replicas and clients in transcripts. */

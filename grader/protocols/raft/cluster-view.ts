@@ -31,11 +31,16 @@ export function raftSummary(state: StateCopy, eraOf: EraOf, node: string): NodeS
     ([peer, next]) =>
       [peer, `${node} thinks: match ${inlineValue(matchIndex?.[peer])}, next ${inlineValue(next)}`] as const,
   );
+  const toIndex = (value: unknown): number => (Number.isInteger(value) ? (value as number) : 0);
+  const peerIndexes = Object.entries(nextIndex ?? {}).map(
+    ([peer, next]) => [peer, [toIndex(matchIndex?.[peer]), toIndex(next)]] as const,
+  );
   return {
     role: formatIfDefined(role),
     log: termLogRow(log, lastDiscardedIndex, commitIndex ?? 0, eraOf),
     note: commitIndex === undefined ? undefined : `commitIndex ${inlineValue(commitIndex)}${vote}`,
     peerNotes: role === 'leader' && log.length + lastDiscardedIndex > 0 ? Object.fromEntries(peerNotes) : undefined,
+    peerIndexes: role === 'leader' ? Object.fromEntries(peerIndexes) : undefined,
   };
 }
 

@@ -11,6 +11,7 @@ import { isClient } from '../../harness/node/node.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
 import { uncompactedLog } from './log.ts';
+import { findLostQuorum } from '../../harness/protocol/obstacle.ts';
 
 /** The modules ("parts") that form a Raft node, and the task that implements each. */
 const tasks = {
@@ -79,10 +80,14 @@ export const raftFactory: NodeFactory = defineFactory<RaftParts>({
   view: raftView,
   // The cluster setup for the interactive `grade play` command.
   byHand: (part) => {
-    const defaults = { servers: 3, requests: (requestCount: number) => [put(`x${requestCount + 1}`)] };
+    const defaults = {
+      servers: 3,
+      findObstacle: findLostQuorum,
+      requests: (requestCount: number) => [put(`x${requestCount + 1}`)],
+    };
     switch (part) {
       case 'store':
-        return { servers: 3, clients: 2, requests: nextOperations, checkers: ['SNAPSHOT', ...safetyCheckers, 'LIN'] };
+        return { ...defaults, clients: 2, requests: nextOperations, checkers: ['SNAPSHOT', ...safetyCheckers, 'LIN'] };
       case 'snapshots':
         return { ...defaults, checkers: ['SNAPSHOT', ...safetyCheckers] };
       default:

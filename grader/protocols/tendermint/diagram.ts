@@ -4,6 +4,7 @@ import { digest } from '../../harness/signing/digest.ts';
 import { isTendermintMessage } from './messages.ts';
 import { proposerOf } from './accessors.ts';
 import type { ValidatorState } from './state.ts';
+import { isGossipRequest, type LongRunConfig } from './gossip.ts';
 
 /** Labels Tendermint validators and messages in diagrams. */
 export const tendermintDiagram: DiagramAdapter = {
@@ -18,6 +19,7 @@ export const tendermintDiagram: DiagramAdapter = {
       validRound = -1,
       decisions,
     } = state as Partial<ValidatorState>;
+    const { isLongRun } = (state['config'] ?? {}) as Partial<LongRunConfig>;
     const formatValue = (value: unknown, since: number): string =>
       since === -1 ? '–' : `${inlineValue(value)} (round ${since})`;
     return {
@@ -29,6 +31,7 @@ export const tendermintDiagram: DiagramAdapter = {
       decided:
         decisions &&
         (Object.entries(decisions)
+          .slice(isLongRun ? -1 : 0)
           .map(([at, value]) => `${at}: ${inlineValue(value)}`)
           .join(', ') ||
           undefined),
@@ -52,7 +55,7 @@ export const tendermintDiagram: DiagramAdapter = {
       ? [digest(message.value), inlineValue(message.value)]
       : undefined,
   label: (message, nameOf) => {
-    if (message.type === 'gossip') return message.type;
+    if (isGossipRequest(message)) return message.type;
     if (!isTendermintMessage(message)) return undefined;
     return `${message.type} r${message.round}: ${message.type === 'proposal' ? inlineValue(message.value) : nameOf(message.id)}`;
   },
@@ -85,9 +88,10 @@ export const tendermintDiagram: DiagramAdapter = {
     ];
   },
   token: (message, nameOf) => {
-    if (message.type === 'gossip') return { kind: 'heartbeat', text: message.type };
+    if (isGossipRequest(message)) return { kind: 'heartbeat', text: message.type };
     if (!isTendermintMessage(message)) return undefined;
     if (message.type === 'proposal') return { kind: 'value', text: `proposal ${nameOf(digest(message.value))}` };
     return { kind: message.id === null ? 'refusal' : 'signal', text: `${message.type} ${nameOf(message.id)}` };
   },
+  replyToken: (request) => (isGossipRequest(request) ? { kind: 'heartbeat', text: 'missed messages' } : undefined),
 };

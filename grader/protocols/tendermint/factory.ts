@@ -9,6 +9,7 @@ import { defineFactory } from '../../harness/protocol/define.ts';
 import { parseTimerName } from './accessors.ts';
 import { gossipTimer } from './gossip.ts';
 import { isTendermintMessage } from './messages.ts';
+import { tendermintPlaySetup } from './play-setup.ts';
 
 /** The task that implements each module ("part") of a validator. */
 const tasks = {
@@ -34,6 +35,5 @@ export const tendermintFactory: NodeFactory = defineFactory<TendermintParts>({
   shell: { lies: tendermintForgeries, isSigned: true },
   // Lets the simulator inspect node states and check progress.
   view: tendermintView,
-  // The setup for the interactive `grade play` command. Validators generate their own values, so it has no requests.
-  byHand: () => ({ servers: 4, requests: () => [], checkers: ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'] }),
+  byHand: () => tendermintPlaySetup,
 });

@@ -61,6 +61,7 @@ export const tendermintFormatter: TraceFormatter = {
   toldFields: ['height', 'round', 'step', 'lockedValue', 'lockedRound'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'signed', 'later'],
+  hiddenFields: ['archive'],
   disk: (state) =>
     `height ${String(state['height'])}, round ${String(state['round'])}, step ${String(state['step'])}, ${lockText(state)}`,
   changes: describeChanges,

@@ -1,12 +1,36 @@
 import type { Context, NodeId } from '../../harness/node/node.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import { isTendermintMessage, type TendermintMessage, type GossipRequest, type GossipReply } from './messages.ts';
-import type { ValidatorState } from './state.ts';
+import type { TendermintConfig, ValidatorState } from './state.ts';
 
 /** Interval between requests for missed messages. */
 const GOSSIP_INTERVAL_MS = 250;
 
+/** A reply covers this many archived heights, which is more than a cluster decides between two requests. */
+const ARCHIVED_HEIGHTS_PER_REPLY = 12;
+
 export const gossipTimer = 'gossip';
+
+export interface LongRunConfig extends TendermintConfig {
+  /** Set in a live run, which has hundreds of heights. */
+  readonly isLongRun?: true;
+}
+
+interface LongRunState extends ValidatorState {
+  config: LongRunConfig;
+  /** The messages of each decided height from 1, as JSON. */
+  archive?: string[];
+}
+
+/** Every step copies and hashes all of `heard`, so a long run would get slower with each height that stayed there. */
+function archiveDecidedHeights(state: LongRunState): void {
+  if (!state.config.isLongRun) return;
+  const archive = (state.archive ??= []);
+  const messages = Object.values(state.heard);
+  while (archive.length + 1 in state.decisions)
+    archive.push(JSON.stringify(messages.filter(({ height }) => height === archive.length + 1)));
+  state.heard = Object.fromEntries(Object.entries(state.heard).filter(([, { height }]) => height > archive.length));
+}
 
 /**
  * Asks all peers for missed messages and schedules the next request, so a message received by one correct validator
@@ -14,6 +38,7 @@ export const gossipTimer = 'gossip';
  */
 export function requestMissedMessages(state: ValidatorState, ctx: Context): void {
   if (!state.config.gossip) return;
+  archiveDecidedHeights(state);
   const { height } = state;
   const have = Object.entries(state.heard).flatMap(([signature, message]) =>
     message.height >= height ? [signature] : [],
@@ -29,9 +54,12 @@ export function isGossipRequest(message: unknown): message is GossipRequest {
 }
 
 /** Returns the stored messages that the requester lacks, if any. `have` lists the signatures of those it has. */
-export function answerGossipRequest(state: ValidatorState, { height, have }: GossipRequest): GossipReply | undefined {
+export function answerGossipRequest(state: LongRunState, { height, have }: GossipRequest): GossipReply | undefined {
   const known = new Set(have);
-  const messages = Object.values(state.heard).filter(
+  const archived = (state.archive ?? [])
+    .slice(height - 1, height - 1 + ARCHIVED_HEIGHTS_PER_REPLY)
+    .flatMap((json) => JSON.parse(json) as Signed<TendermintMessage>[]);
+  const messages = [...archived, ...Object.values(state.heard)].filter(
     (message) => message.height >= height && !known.has(message.signature),
   );
   return messages.length > 0 ? { messages } : undefined;

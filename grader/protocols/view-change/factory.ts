@@ -2,7 +2,7 @@ import type { Lies } from '../../harness/node/behaviour.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import { isClientTimer } from '../pbft/assemble.ts';
-import { pbftPlayConfig } from '../pbft/factory.ts';
+import { findLostPbftQuorum, pbftPlayConfig } from '../pbft/factory.ts';
 import { pbftForgeries } from '../pbft/forgeries.ts';
 import { pbftView } from '../pbft/view.ts';
 import { assembleViewChange, VIEW_TIMER, viewChangeContext } from './assemble.ts';
@@ -68,5 +68,11 @@ export const viewChangeFactory: NodeFactory = defineFactory<ViewChangeParts>({
       servers.flatMap(({ id, state }) => ('status' in state ? `${id} is ${describeView(state)}` : [])).join('; '),
     liveness: viewChangeRules.progress,
   },
-  byHand: () => ({ ...pbftPlayConfig, serversMin: 4, checkers: viewChangeInvariants }),
+  byHand: () => ({
+    ...pbftPlayConfig,
+    serversMin: 4,
+    checkers: viewChangeInvariants,
+    findObstacle: findLostPbftQuorum,
+    needsReliableLinks: false,
+  }),
 });

@@ -12,6 +12,7 @@ import { describeStatus } from './presentation.ts';
 import { vrInvariants, vrRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
 import type { VrTypes } from './trace-types.ts';
+import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 type States = ReadonlyMap<NodeId, Replica>;
 
@@ -59,5 +60,21 @@ export const viewstampedFactory: NodeFactory = defineFactory<VrParts, VrPart>({
       isMessage,
     }),
   view,
-  byHand: () => ({ servers: 3, serversMin: 3, requests: (count) => [put(`x${count + 1}`)], checkers: vrInvariants }),
+  byHand: () => ({
+    servers: 3,
+    serversMin: 3,
+    requests: (count) => [put(`x${count + 1}`)],
+    checkers: vrInvariants,
+    findObstacle,
+  }),
 });
+
+function findObstacle(cluster: LiveServers): Obstacle | undefined {
+  const { servers, states } = cluster;
+  const erased = servers.filter((id) => !states.has(id) || states.get(id)?.['status'] === 'recovering');
+  if (2 * erased.length <= servers.length) return findLostQuorum(cluster);
+  return {
+    reason: `${erased.length} of ${servers.length} replicas have lost their memory. They have no disks, and too few others are left to recover from.`,
+    isPermanent: true,
+  };
+}

@@ -10,6 +10,7 @@ import type { WholeRaftParts } from './parts.ts';
 import { assembleServer } from './server.ts';
 import type { NodeFields } from './trace-types.ts';
 import { wholeRaftView } from './view.ts';
+import { findLostQuorum } from '../../harness/protocol/obstacle.ts';
 
 /** Builds the program of the learner's servers and the workbook's clients. */
 function assembleCluster({ wholeRaft }: WholeRaftParts): NodeProgram<object> {
@@ -40,6 +41,7 @@ export const wholeRaftFactory: NodeFactory = defineFactory<WholeRaftParts>({
   view: wholeRaftView,
   byHand: () => ({
     servers: 3,
+    findObstacle: findLostQuorum,
     clients: 2,
     requests: nextOperations,
     checkers: [...Object.keys(wholeRaftCheckers), 'LIN'],

@@ -5,7 +5,7 @@ import type { ValueNames } from '../../harness/diagram/value-names.ts';
 
 /** Describes the failure that ends a drawn run, with the diagram's value names. */
 export function diagramEndingOf(
-  { summary, rule, got, expected, nodes, isEvent }: RunEnding,
+  { summary, rule, got, expected, nodes, isEvent, offendingEntry }: RunEnding,
   { firstRow, moments, lastRowByNode }: DrawnRun,
   { rename }: ValueNames,
 ): DiagramEnding {
@@ -15,6 +15,7 @@ export function diagramEndingOf(
     ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }),
     ...(got !== undefined && { got: rename(got) }),
     ...(expected !== undefined && { expected: rename(expected) }),
+    ...(offendingEntry && { offendingEntry }),
     isEvent,
     causes: [...new Set([lastRow, ...nodes.flatMap((node) => lastRowByNode.get(node) ?? [])])],
   };

@@ -23,7 +23,7 @@ type Fault = Pick<Failure, 'faultyEvent' | 'cause' | 'valueNames'>;
  * in a table test. `taskCause` is the function found at fault for the task as a whole.
  */
 export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
-  const { trace, summary, rule, got, expected, nodes = [], step, history } = failure;
+  const { trace, summary, rule, got, expected, nodes = [], step, history, offendingEntry } = failure;
   // Drop the event number, because diagrams number their steps differently.
   const sentence = summary.replace(`Broken at event ${step}: `, '');
   // A linearizability violation involves every client in the history shown.
@@ -36,6 +36,7 @@ export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
       ...(got !== undefined && { got }),
       ...(expected !== undefined && { expected }),
       nodes: involved,
+      ...(offendingEntry && { offendingEntry }),
       isEvent: step !== undefined,
     },
     withReliableCause(failure, taskCause),

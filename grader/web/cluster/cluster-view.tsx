@@ -11,7 +11,7 @@ import { PictureKey } from './picture-key.tsx';
 import type { Playback } from './playback.ts';
 import { RecentEvents } from './recent-events.tsx';
 import { usePrinting } from './printing.ts';
-import { Ring } from './ring.tsx';
+import { Ring, type OutsideClient } from './ring.tsx';
 import type { Selection, SelectionMenu } from './selection.ts';
 import { SequenceTab } from './sequence-tab.tsx';
 import { TimeControls } from './time-controls.tsx';
@@ -33,6 +33,7 @@ export interface ClusterViewProps {
   readonly codeLinks?: CodeLinks | undefined;
   /** Whether the view takes the keys that are pressed anywhere on the page, and not only within it. */
   readonly ownsPageKeys?: boolean | undefined;
+  readonly client?: OutsideClient | undefined;
   /** Further actions by key. */
   readonly keys?: Readonly<Record<string, () => void>>;
   /** Shown above the caption. */
@@ -146,6 +147,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
           ) : (
             <Ring
               frame={frame}
+              client={props.client}
               actor={diagram.moments[describedRow]?.node}
               selection={selection}
               isMoving={isMoving}

@@ -7,7 +7,7 @@ import type { DiagramIndex, NodeState } from '../../harness/diagram/diagram-inde
 const CUT_MESSAGE_MS = 5;
 /** In a stepwise run, where a message appears, and where it waits if its delivery is unknown. */
 const STEPWISE_PROGRESS = { start: 0.2, waiting: 0.5 };
-const DEFAULT_ROLES = { leads: 'leader', runs: 'candidate', follows: '' };
+export const DEFAULT_ROLES = { leads: 'leader', runs: 'candidate', follows: '' };
 
 /** A point in a run. Between two rows, `timeMs` lies between their times. */
 export interface Moment {

@@ -7,11 +7,21 @@ import { gridAt, type EntryStatus, type Grid, type GridEntry } from '../../harne
 import { useSize } from './hooks.ts';
 import { Value } from './values.tsx';
 
+/** The symbols that can be attached to a place in a log, by the field of its row that has the index. */
+const MARKS = {
+  matchIndex: { symbol: 'm', name: 'matchIndex', look: 'is-match' },
+  nextIndex: { symbol: 'n', name: 'nextIndex', look: 'is-next' },
+  offendingIndex: { symbol: '✗', name: 'the rule is violated here', look: 'is-offending' },
+} as const;
+type MarkKind = keyof typeof MARKS;
+const MARK_KINDS = Object.keys(MARKS) as readonly MarkKind[];
+
 /** Shows every node's log under one row of indexes, or else its promises, votes and tallies. */
 export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly row: number }): JSX.Element {
   const grid = gridAt(index, row);
   const { log, indexes, lastIndex, valueNames, places, rows } = grid;
   const hasNotes = rows.some(({ note }) => note !== '');
+  const hasOffender = rows.some(({ offendingIndex = NaN }) => indexes.includes(offendingIndex));
   const scroller = useRef<HTMLDivElement>(null);
   const { width } = useSize(scroller);
   useLayoutEffect(() => {
@@ -21,7 +31,9 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
     const spareWidth =
       Math.max(0, (indexes.at(-1) ?? 0) - lastIndex - 1) * (element.querySelector('tbody td')?.clientWidth ?? 0);
     element.scrollLeft = element.scrollWidth - element.clientWidth - spareWidth;
-  }, [lastIndex, places.at(-1), width]);
+    const offender = element.querySelector('.is-offending')?.parentElement;
+    if (offender) element.scrollLeft = offender.offsetLeft - element.clientWidth / 2;
+  }, [hasOffender, lastIndex, places.at(-1), width]);
   return (
     <div class="log-grid">
       <div ref={scroller} class="log-scroller" tabIndex={0} role="group" aria-label={log ? 'Logs' : 'Votes'}>
@@ -38,12 +50,13 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
             </tr>
           </thead>
           <tbody>
-            {rows.map(({ id, isDown, entries, values, tallies, note }) => (
+            {rows.map(({ id, isDown, entries, values, tallies, note, ...marked }) => (
               <tr key={id} class={isDown ? 'is-down' : undefined}>
                 <th scope="row">{id}</th>
                 {entries.map((entry, i) => (
-                  <td key={indexes[i]}>
+                  <td key={indexes[i]} class="log-place">
                     <Entry entry={entry} />
+                    {MARK_KINDS.map((kind) => marked[kind] === indexes[i] && <Mark key={kind} kind={kind} />)}
                   </td>
                 ))}
                 {values.map((value, i) => (
@@ -62,7 +75,7 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
           </tbody>
         </table>
       </div>
-      <Legend grid={grid} aliases={index.diagram.aliases ?? []} />
+      <Legend grid={grid} hasOffender={hasOffender} aliases={index.diagram.aliases ?? []} />
     </div>
   );
 }
@@ -76,6 +89,11 @@ function Entry({ entry }: { readonly entry: GridEntry | undefined }): JSX.Elemen
       <span class="unseen">, {status}</span>
     </span>
   );
+}
+
+function Mark({ kind }: { readonly kind: MarkKind }): JSX.Element {
+  const { symbol, name, look } = MARKS[kind];
+  return <span class={`log-mark ${look}`} role="img" aria-label={name} data-symbol={symbol} />;
 }
 
 function TallyCell({ tally }: { readonly tally: Tally }): JSX.Element {
@@ -93,11 +111,12 @@ function TallyCell({ tally }: { readonly tally: Tally }): JSX.Element {
 
 interface LegendProps {
   readonly grid: Grid;
+  readonly hasOffender: boolean;
   readonly aliases: readonly { readonly name: string; readonly value: string }[];
 }
 
-function Legend({ grid, aliases }: LegendProps): JSX.Element {
-  const { log, places, rows, hasStoredLogs, tallyLegend } = grid;
+function Legend({ grid, hasOffender, aliases }: LegendProps): JSX.Element {
+  const { log, places, rows, hasStoredLogs, tallyLegend, leader } = grid;
   const hasStatus = (status: EntryStatus): boolean =>
     rows.some(({ entries }) => entries.some((entry) => entry?.status === status));
   // The first three come and go within moments, and the legend should stand still.
@@ -122,6 +141,16 @@ function Legend({ grid, aliases }: LegendProps): JSX.Element {
               <span class={`log-entry is-${status}`} /> {name}
             </span>
           ),
+      )}
+      {leader !== undefined && (
+        <span class="log-leader-key">
+          {leader}’s <Mark kind="matchIndex" /> matchIndex and <Mark kind="nextIndex" /> nextIndex
+        </span>
+      )}
+      {hasOffender && (
+        <span>
+          <Mark kind="offendingIndex" /> {MARKS.offendingIndex.name}
+        </span>
       )}
       {places.length > 0 && <span>● a vote that the node has received or cast. {tallyLegend}</span>}
       {aliases

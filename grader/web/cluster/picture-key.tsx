@@ -4,7 +4,10 @@ import type { JSX } from 'preact';
 export function PictureKey(): JSX.Element {
   const mark = (kind: string): JSX.Element => <span class={`time-mark is-${kind}`} />;
   const items: readonly (readonly [symbol: JSX.Element, meaning: string])[] = [
-    [<span class="key-node is-filled era-1" />, 'A leader. Each term, ballot, view or round has its own colour.'],
+    [
+      <span class="key-node is-filled era-1" />,
+      'A leader, primary or round’s proposer. Each term, ballot, view or round has its own colour.',
+    ],
     [<span class="key-node has-arc era-1" />, 'The arc is a timeout. When it has shrunk to nothing, the timer fires.'],
     [<span class="key-node has-halo era-1" />, 'The node that the sentence is about.'],
     [<span class="ring-writing">writing</span>, 'A write to disk has begun. What the node sends after it must wait.'],

@@ -138,10 +138,6 @@ export function separateMessages(
   isDot: (message: FrameMessage) => boolean,
 ): readonly PlacedMessage[] {
   const placed: PlacedMessage[] = [];
-  const heightOf = ({ message }: PlacedMessage): number => (isDot(message) ? TOKEN.dotSize : TOKEN.height);
-  const overlap = (a: PlacedMessage, b: PlacedMessage): boolean =>
-    2 * Math.abs(a.x - b.x) < widthOf(a.message, isDot) + widthOf(b.message, isDot) &&
-    2 * Math.abs(a.y - b.y) < heightOf(a) + heightOf(b);
   for (const message of messages) {
     const { x, y, angle } = message;
     const [dx, dy] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
@@ -151,9 +147,31 @@ export function separateMessages(
     ];
     const isOnNode = (one: Point): boolean =>
       centres.some((centre) => Math.hypot(centre.x - one.x, centre.y - one.y) < radius + TOKEN.height / 2);
-    placed.push(candidates.find((one) => !isOnNode(one) && !placed.some((other) => overlap(one, other))) ?? message);
+    placed.push(
+      candidates.find((one) => !isOnNode(one) && !placed.some((other) => overlap(one, other, isDot))) ?? message,
+    );
   }
   return placed;
+}
+
+/** Returns the messages to draw as dots: those of `isDot`, and any whose label would cover an earlier label. */
+export function chooseDots(
+  messages: readonly PlacedMessage[],
+  isDot: (message: FrameMessage) => boolean,
+): ReadonlySet<FrameMessage> {
+  const labelled: PlacedMessage[] = [];
+  for (const one of messages)
+    if (!isDot(one.message) && !labelled.some((other) => overlap(one, other, isDot))) labelled.push(one);
+  return new Set(messages.filter((one) => !labelled.includes(one)).map(({ message }) => message));
+}
+
+function overlap(a: PlacedMessage, b: PlacedMessage, isDot: (message: FrameMessage) => boolean): boolean {
+  const heightOf = ({ message }: PlacedMessage): number => (isDot(message) ? TOKEN.dotSize : TOKEN.height);
+  // Neighbours in a queue touch, and rounding must not count as an overlap.
+  return (
+    2 * Math.abs(a.x - b.x) + 1 < widthOf(a.message, isDot) + widthOf(b.message, isDot) &&
+    2 * Math.abs(a.y - b.y) + 1 < heightOf(a) + heightOf(b)
+  );
 }
 
 function widthOf(message: FrameMessage, isDot: (message: FrameMessage) => boolean): number {

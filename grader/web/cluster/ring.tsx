@@ -4,6 +4,7 @@ import { eraClass } from './era-class.ts';
 import type { Frame, FrameMessage, FrameNode } from './frame.ts';
 import { useSize } from './hooks.ts';
 import {
+  chooseDots,
   layOutRing,
   layOutRows,
   placeMessages,
@@ -22,8 +23,16 @@ const MESSAGES_DRAWN_MAX = 150;
 /** A node shows only the last word of a longer era name. */
 const ERA_LENGTH_MAX = 8;
 const TOKEN_LENGTH_MAX = 18;
+const OUTSIDE_CLIENT_CENTRE: Point = { x: 50, y: 72 };
+
+/** A client that is no node of the run, because its request goes straight into a server. */
+export interface OutsideClient {
+  readonly server: string;
+  readonly status: string;
+}
 
 interface RingProps {
+  readonly client: OutsideClient | undefined;
   readonly frame: Frame;
   /** The node that the sentence is about. */
   readonly actor: number | undefined;
@@ -34,7 +43,7 @@ interface RingProps {
 }
 
 /** Draws the nodes in a ring, with their links and the messages on them. */
-export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps): JSX.Element {
+export function Ring({ frame, client, actor, selection, isMoving, onSelect }: RingProps): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(element);
   const { nodes, messages, hasPassiveServers } = frame;
@@ -50,6 +59,7 @@ export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps)
   const onLinks = placeMessages(messages.slice(-MESSAGES_DRAWN_MAX), layout, isDot);
   // Moving messages would jump about.
   const placedMessages = isMoving ? onLinks : separateMessages(onLinks, layout, isDot);
+  const dots = chooseDots(placedMessages, isDot);
   return (
     <div
       ref={element}
@@ -60,6 +70,12 @@ export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps)
     >
       {width > 0 && (
         <>
+          {client && (
+            <Client
+              status={client.status}
+              server={layout.centres[nodes.findIndex(({ id }) => id === client.server)] as Point}
+            />
+          )}
           <Links frame={frame} layout={layout} selection={selection} onSelect={onSelect} />
           {nodes.map((node, i) => (
             <NodeButton
@@ -77,7 +93,7 @@ export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps)
               key={placed.message.index}
               placed={placed}
               nodes={nodes}
-              isDot={isDot(placed.message)}
+              isDot={dots.has(placed.message)}
               isMoving={isMoving}
               isSelected={selection?.kind === 'message' && selection.arrow === placed.message.index}
               onSelect={() => onSelect({ kind: 'message', arrow: placed.message.index })}
@@ -87,6 +103,20 @@ export function Ring({ frame, actor, selection, isMoving, onSelect }: RingProps)
         </>
       )}
     </div>
+  );
+}
+
+function Client({ status, server }: { readonly status: string; readonly server: Point }): JSX.Element {
+  const { x, y } = OUTSIDE_CLIENT_CENTRE;
+  return (
+    <>
+      <svg class="ring-client-link" aria-hidden="true">
+        <line x1={x} y1={y} x2={server.x} y2={server.y} />
+      </svg>
+      <p class="ring-client" style={{ left: `${x}px`, top: `${y}px` }}>
+        <b>Client</b> {status}
+      </p>
+    </>
   );
 }
 

@@ -9,6 +9,7 @@ import { TimelineGraph } from './timeline-graph.tsx';
 import { TimelineLayout, type RowRange } from './timeline-layout.ts';
 import { timelineAt } from './timeline-model.ts';
 import { TimelineRows } from './timeline-rows.tsx';
+import { DEFAULT_ROLES } from './frame.ts';
 
 /** Extra rows that are drawn above and below the visible ones. */
 const OVERSCAN_ROWS = 8;
@@ -75,7 +76,7 @@ export function SequenceTab({ index, version, row, onPick, onSelect }: SequenceT
             <TimelineGraph index={index} layout={layout} model={model} />
           </div>
         </div>
-        <Legend hasPartitions={index.diagram.partitions.length > 0} />
+        <Legend index={index} first={first} last={last} />
       </div>
     </div>
   );
@@ -110,10 +111,20 @@ function Headings({ index, row, onSelect }: Pick<SequenceTabProps, 'index' | 'ro
   );
 }
 
-function Legend({ hasPartitions }: { readonly hasPartitions: boolean }): JSX.Element {
+/** Explains the drawn rows, with the protocol's own words for the roles. */
+function Legend({ index, first, last }: RowRange & { readonly index: DiagramIndex }): JSX.Element {
+  const { nodes, partitions } = index.diagram;
+  const hasPartitions = partitions.length > 0;
+  const states = nodes.flatMap((_, node) => index.segmentsOf(node, first, last).map(({ nodeState }) => nodeState));
+  const roles = (['leads', 'runs'] as const).flatMap((standing) => {
+    const names = states
+      .filter(({ eraRole, condition }) => condition === 'up' && eraRole?.role === standing)
+      .map(({ summary }) => summary?.role ?? DEFAULT_ROLES[standing]);
+    const line = <line class={`timeline-life is-${standing}`} x1={7} x2={7} y2={12} />;
+    return names.length === 0 ? [] : [[[...new Set(names)].join(' or '), line] as const];
+  });
   const items = [
-    ['leader', <line class="timeline-life is-leads" x1={7} x2={7} y2={12} />],
-    ['candidate', <line class="timeline-life is-runs" x1={7} x2={7} y2={12} />],
+    ...roles,
     ['led to this event', <path class="timeline-key-arrow" d="M0 6h13M9 3l4 3-4 3" />],
     ['lost', <path class="timeline-key-loss" d="M0 6h2m1 0h2M7 3l6 6m0-6l-6 6" />],
     ['not delivered', <path class="timeline-key-stub" d="M0 4l14 4" />],

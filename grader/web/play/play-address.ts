@@ -70,7 +70,7 @@ export class PlayAddress {
   }
 
   async startOver(): Promise<void> {
-    const { startingPoint } = this;
+    const startingPoint = this.startingPoint.successor ?? this.startingPoint;
     this.#replace(startingPoint.failed ? `#${startingPoint.name}` : '#');
     await this.#whileOpening(() => this.#begin(startingPoint));
   }

@@ -6,6 +6,8 @@ export interface PlayHost {
   readonly adviceForDamagedRun?: string;
   /** Follows the notice that the run was saved. */
   readonly afterSaving: ComponentChildren;
+  /** Renders a sentence that leads to an elective's cluster. */
+  readonly linkToElective: (id: string) => ComponentChildren;
   /** Whether a solved puzzle shows where its bug is. The engine then needs the task's reference solution. */
   readonly explainsPuzzles: boolean;
   readonly bestStepCount: (puzzle: string) => number | undefined;

@@ -88,6 +88,7 @@ function PlayPage({ setup, session, address, host }: PlayPageProps): JSX.Element
         session={session}
         setup={setup}
         failed={address.startingPoint.failed}
+        linkToElective={host.linkToElective}
         ownsPageKeys
         keys={puzzle ? { '?': hint } : {}}
         notice={notice?.position === position() ? notice.content : undefined}

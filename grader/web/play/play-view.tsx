@@ -11,7 +11,8 @@ import { useChanges } from '../cluster/hooks.ts';
 import { Facts } from '../cluster/values.tsx';
 import type { PlaySession } from './play-session.ts';
 import { QuickActions } from './quick-actions.tsx';
-import { sessionNotice } from './session-notice.tsx';
+import { sessionNotice, standstillNotice } from './session-notice.tsx';
+import type { PlayHost } from './play-host.ts';
 
 const STAND_IN_CAVEAT =
   'The reference stands in for the functions that you haven’t written. Two correct designs need not fit together, so this may be no mistake of yours.';
@@ -22,6 +23,7 @@ export interface PlayViewProps {
   /** The failed run that was opened, if any. */
   readonly failed?: StartingPoint['failed'];
   readonly codeLinks?: CodeLinks | undefined;
+  readonly linkToElective?: PlayHost['linkToElective'];
   readonly ownsPageKeys?: boolean;
   /** A message that stays until the cursor moves. */
   readonly notice?: ComponentChildren;
@@ -38,6 +40,7 @@ export function PlayView({
   failed,
   notice,
   keys,
+  linkToElective,
   onStartOver,
   children,
   ...view
@@ -60,12 +63,13 @@ export function PlayView({
   const shownNotice =
     sessionNotice(session) ??
     (comparison?.position === position ? <p>{comparison.text}</p> : notice) ??
-    (isAtEndOfFailure &&
-      (failed.isStall && isEqual(session.schedule, failed.schedule) ? (
-        <p class="cluster-wrong">In the grading, this run failed here: {failed.summary}</p>
-      ) : (
-        <p>These steps violate no rule.</p>
-      )));
+    (!isAtEndOfFailure ? (
+      standstillNotice(session, runsLearnerCode, linkToElective)
+    ) : failed.isStall && isEqual(session.schedule, failed.schedule) ? (
+      <p class="cluster-wrong">In the grading, this run failed here: {failed.summary}</p>
+    ) : (
+      <p>These steps violate no rule.</p>
+    ));
   if (!session.status)
     return (
       <div class="cluster-view">

@@ -1,24 +1,32 @@
 import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import type { Choice } from '../../harness/cluster/schedule.ts';
 import { leaderIn, nodeAt } from '../cluster/frame.ts';
 import type { PlaySession } from './play-session.ts';
+import type { Action } from '../../play/offered-actions.ts';
 
 /** The most common actions, which need no selection and don't stop the run. */
 export function QuickActions({ session }: { readonly session: PlaySession }): JSX.Element {
   const { playback, status, workload } = session;
   const { index, cursor, timeMs } = playback;
-  const { canRequest = false, canCrash = false, hasLeader = false } = status?.abilities ?? {};
+  const { canRequest = false, canCrash = false, hasLeader = false, rotatesProposer = false } = status?.abilities ?? {};
   const nodes = index.diagram.nodes.map((_, node) => nodeAt(index, node, { row: cursor.row, timeMs }));
   const isOver = index.diagram.ending !== null && cursor.row === index.last;
   const leader = leaderIn(nodes);
+  // The button keeps the protocol's word while nobody leads.
+  const leaderRole = useRef('leader');
+  if (leader) leaderRole.current = leader.role;
   const cutNodes = new Set(index.cutLinksAt(cursor.row).flat());
   const repairs = nodes.flatMap(({ id: node, condition }, i): readonly Choice[] => [
     ...(cutNodes.has(i) ? [{ do: 'heal', node } as const] : []),
     ...(condition === 'down' ? [{ do: 'restart', node } as const] : []),
   ]);
-  const button = (label: string, choices: readonly Choice[] | 'request'): JSX.Element => {
-    const isDisabled = isOver || choices.length === 0;
-    const act = (): void => void session.act(choices === 'request' ? { do: 'request' } : { do: 'choose', choices });
+  const choose = (choices: readonly Choice[]): Action | false => choices.length > 0 && { do: 'choose', choices };
+  const leaderCutCount = index.cutLinksAt(cursor.row).filter(([from]) => nodes[from] === leader).length;
+  const canHitLeader = leader && (canCrash || leaderCutCount < nodes.filter(({ isClient }) => !isClient).length - 1);
+  const button = (label: string, action: Action | false): JSX.Element => {
+    const isDisabled = isOver || !action;
+    const act = (): void => void (action && session.act(action));
     return (
       <button type="button" aria-disabled={isDisabled} onClick={isDisabled ? undefined : act}>
         {label}
@@ -37,13 +45,18 @@ export function QuickActions({ session }: { readonly session: PlaySession }): JS
   );
   return (
     <>
-      {hasLeader &&
-        button(
-          `${canCrash ? 'Crash' : 'Cut off'} the ${leader?.role ?? 'leader'}`,
-          leader ? [{ do: canCrash ? 'crash' : 'cut', node: leader.id }] : [],
-        )}
-      {button('Repair', repairs)}
-      {canRequest && button('Send a write', 'request')}
+      {rotatesProposer
+        ? button(
+            'Crash the next proposer',
+            nodes.some(({ condition }) => condition === 'up') && { do: 'crash-next-proposer' },
+          )
+        : hasLeader &&
+          button(
+            `${canCrash ? 'Crash' : 'Cut off'} the ${leaderRole.current}`,
+            choose(canHitLeader ? [{ do: canCrash ? 'crash' : 'cut', node: leader.id }] : []),
+          )}
+      {button('Repair', choose(repairs))}
+      {canRequest && button('Send a write', { do: 'request' })}
       {canRequest && toggle('Clients write', 'hasRequests')}
       {toggle('Random faults', 'hasFaults')}
     </>

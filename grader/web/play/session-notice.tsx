@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
 import type { PlaySession, SessionProblem } from './play-session.ts';
+import { explainStandstill } from '../../play/explain-standstill.ts';
+import type { PlayHost } from './play-host.ts';
 
 /** In simulated milliseconds. */
 const REFUSAL_SHOWN_MS = 50;
 
-/** Returns a notice about an error, a refused request, or why the run stands still at the cursor. */
+/** Returns a notice about an error, a refused request, a stopped clock or a limit. */
 export function sessionNotice(session: PlaySession): JSX.Element | undefined {
   const { problem, status, playback } = session;
   if (problem)
@@ -32,7 +34,30 @@ export function sessionNotice(session: PlaySession): JSX.Element | undefined {
     );
   if (status.limitReached === 'steps')
     return <p>This run is as long as a run can be. You can still look back, or start over.</p>;
-  return <p>No message or timer is left, so nothing more happens by itself.</p>;
+  return undefined;
+}
+
+/** Returns a notice about why the run makes no progress, if the cursor is at its end. */
+export function standstillNotice(
+  { status, playback, workload, hasClock }: PlaySession,
+  runsLearnerCode: boolean,
+  linkToElective: PlayHost['linkToElective'] | undefined,
+): JSX.Element | undefined {
+  if (!status || !hasClock || playback.isFinished || playback.cursor.row < playback.index.last) return undefined;
+  const { standstill, abilities } = status;
+  if (!standstill)
+    return playback.hasNext ? undefined : (
+      <p>No message or timer is left. Press {abilities.canRequest ? 'Send a write' : 'Start over'}.</p>
+    );
+  const obstacle = standstill.precedesFaults ? undefined : standstill.obstacle;
+  // Random faults are repaired before anyone could read about them.
+  if (workload.hasFaults && obstacle && !obstacle.isPermanent) return undefined;
+  return (
+    <p>
+      {explainStandstill(standstill, { runsLearnerCode, hasRandomFaults: workload.hasFaults })}{' '}
+      {obstacle?.elective !== undefined && linkToElective?.(obstacle.elective)}
+    </p>
+  );
 }
 
 function describeProblem(problem: SessionProblem): string {

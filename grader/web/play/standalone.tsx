@@ -14,6 +14,11 @@ export function start(setup: PlaySetup): void {
         To replay it in the terminal: <code>{replay} run.json</code>
       </>
     ),
+    linkToElective: (id) => (
+      <>
+        An elective overcomes this: <code>npx grade play {id}</code>
+      </>
+    ),
     explainsPuzzles: false,
     bestStepCount,
     saveBest,

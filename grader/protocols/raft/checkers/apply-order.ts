@@ -107,6 +107,7 @@ function onApply(byNode: ProgressByNode, { index }: ApplyEffect<ApplyTypes>, nod
   if (index > progress.commitIndex) {
     return new Broken({
       summary: `${node} applied entry ${index}, which is above its commitIndex`,
+      offendingEntry: { node, index },
       got: `entry ${index} applied with commitIndex ${progress.commitIndex}`,
       expected: `nothing beyond entry ${progress.commitIndex}`,
       nodes: [node],
@@ -128,6 +129,7 @@ function outOfOrder(node: NodeId, index: Index, { applied, restored }: ApplyProg
       : `but skipped ${applied + 1 === index - 1 ? `entry ${index - 1}` : `entries ${applied + 1} to ${index - 1}`}`;
   return new Broken({
     summary: `${node} applied entry ${index} ${problem}: ${last === 0 ? 'it had applied nothing before' : `its last applied entry was ${last}`}`,
+    offendingEntry: { node, index },
     got: `entry ${index}`,
     expected: `entry ${last + 1}`,
     nodes: [node],

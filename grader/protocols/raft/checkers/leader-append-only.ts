@@ -18,6 +18,7 @@ export const leaderAppendOnly = defineChecker<RaftTypes, null>({
       summary: `${node}, leader of term ${after.currentTerm}, changed or deleted entry ${index} of its own log`,
       got: `its log now ends at ${lastIndexOf(after)}`,
       expected: `entries 1 to ${lastIndexOf(before)} unchanged`,
+      offendingEntry: { node, index },
       nodes: [node],
     });
   },

@@ -82,6 +82,7 @@ function missingEntryViolation(leader: ElectedLeader, entry: CommittedEntry): Br
         : `entry ${entry.index} of ${leader.node} has term ${actualTerm}`,
     expected: `entry ${entry.index} of term ${entry.term} in the log of every later leader`,
     nodes: [entry.by, leader.node],
+    offendingEntry: { node: leader.node, index: entry.index },
     subjects: [
       entrySubject(entry.index, entry.term),
       indexSubject(entry.index, [leader.node]),

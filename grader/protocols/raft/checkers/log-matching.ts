@@ -80,6 +80,7 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, fro
         got: command,
         expected: known.command,
         nodes: [known.node, node],
+        offendingEntry: { node, index },
         subjects: [indexSubject(index, [known.node, node])],
       });
     } else if (known.prevTerm !== prevTerm && prevTerm !== undefined && known.prevTerm !== undefined) {
@@ -88,6 +89,7 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, fro
         got: `entry ${index - 1} of ${node} has term ${prevTerm}`,
         expected: `term ${known.prevTerm}, as in the log of ${known.node}`,
         nodes: [known.node, node],
+        offendingEntry: { node, index: index - 1 },
         subjects: [indexSubject(index - 1, [known.node, node])],
       });
     }

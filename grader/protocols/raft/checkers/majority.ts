@@ -26,6 +26,7 @@ export const commitMajority = defineChecker<RaftTypes, Disks>({
       got: `${storedOn.length} of ${servers.length} disks have the entry`,
       expected: `${Math.floor(servers.length / 2) + 1} or more`,
       nodes: [node],
+      offendingEntry: { node, index },
       subjects: [{ ...entrySubject(index, term), nodes: servers }],
     });
   },

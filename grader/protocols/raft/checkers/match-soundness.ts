@@ -97,6 +97,7 @@ function matchViolation(leader: NodeId, peer: NodeId, { matchIndex }: LeaderStat
     got: `matchIndex[${peer}] = ${believed}`,
     expected: `at most ${persistedThrough}`,
     nodes: [leader, peer],
+    offendingEntry: { node: peer, index: persistedThrough + 1 },
     subjects: [indexSubject(persistedThrough + 1, [leader, peer])],
   });
 }

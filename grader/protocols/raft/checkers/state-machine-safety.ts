@@ -61,6 +61,7 @@ function recordEntry(
     got: text,
     expected: known.text,
     nodes: [known.node, node],
+    offendingEntry: { node, index },
     subjects: [...(isSameTerm ? [] : [entrySubject(index, known.term)]), indexSubject(index, [node, known.node])],
   });
 }

@@ -58,7 +58,9 @@ export async function openOwnCluster(page: AppPage, task: Task): Promise<void> {
     // A failed run stays in the URL after a later grading has replaced its result.
     ...(savedStage ? startingPointsOf(part, { stage: savedStage }) : []),
   ];
-  const hasOwnStage = isFailedRun || (savedStage !== undefined && !isEqual(savedStage, stage));
+  const hasOwnStage =
+    isFailedRun ||
+    (savedStage !== undefined && !setup.startingPoints.some((point) => isEqual(savedStage, point.stage)));
   const hasChanged = isFailedRun && grading?.source !== workspace.sources()[task.id];
   const status = html('p', { role: 'status' }, [
     describeCode(task, code, {}),

@@ -6,6 +6,7 @@ import { showPlayPage } from '../../play/play-page.tsx';
 import { html } from '../../viewer/elements.ts';
 import { pageUrl, type AppPage } from '../study/app-page.ts';
 import { engineScriptFor } from './engine-script.ts';
+import { electiveLink } from './elective-link.tsx';
 
 /** Starts the engine on the code, and fills the page with the cluster below a bar of `barItems`. */
 export async function showCluster(
@@ -21,7 +22,7 @@ export async function showCluster(
   showPlayPage(container, setup, script, siteHost(page, task));
 }
 
-function siteHost({ workspace }: AppPage, { id: task }: Task): PlayHost {
+function siteHost({ book, workspace }: AppPage, { id: task }: Task): PlayHost {
   return {
     adviceForDamagedRun: 'Check that you copied the whole address, or play from the start.',
     afterSaving: (
@@ -30,6 +31,7 @@ function siteHost({ workspace }: AppPage, { id: task }: Task): PlayHost {
         terminal: <code>npx grade replay {shortId(task)} --schedule run.json</code>
       </>
     ),
+    linkToElective: (id) => electiveLink(book, id),
     explainsPuzzles: true,
     bestStepCount: (name) => workspace.bestSteps({ task, name }),
     saveBest: (name, steps) => workspace.saveSolved({ task, name }, steps),

@@ -10,6 +10,7 @@ import { downloadRun, savedRunOf } from '../../play/open-run.ts';
 import { PlayView } from '../../play/play-view.tsx';
 import { renderHistory } from '../../viewer/history.ts';
 import { TaskCluster, type LiveCluster, type RecordedFailure, type TaskClusterOptions } from './task-cluster.ts';
+import { electiveLink } from './elective-link.tsx';
 
 export function showTaskCluster(element: HTMLElement, options: TaskClusterOptions): TaskCluster {
   const cluster = new TaskCluster(options);
@@ -35,7 +36,8 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
       ) : (
         <div class="task-cluster-start" role="status">
           {content.kind === 'compiling' && <p>Compiling your code…</p>}
-          {content.kind === 'waiting' && (
+          {!cluster.isPlayable && <p>There is no failing run to show.</p>}
+          {content.kind === 'waiting' && cluster.isPlayable && (
             <p>
               Watch your code run in a cluster, and break it by hand. The reference stands in for what you haven’t
               written.
@@ -51,7 +53,7 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
               )}
             </>
           )}
-          {content.kind !== 'compiling' && (
+          {content.kind !== 'compiling' && cluster.isPlayable && (
             <button type="button" onClick={() => void cluster.watchCode()}>
               Run your code
             </button>
@@ -148,6 +150,7 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
           session={session}
           setup={setup}
           failed={failed}
+          linkToElective={(id) => electiveLink(cluster.options.book, id)}
           codeLinks={{
             lineOf: (name) => lineOfFunction(cluster.currentSource, name),
             goToLine: cluster.options.goToLine,

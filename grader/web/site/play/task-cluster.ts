@@ -124,6 +124,16 @@ export class TaskCluster {
     this.#show({ kind: 'recorded', source, test, playback: playbackOf(test.diagram), replay });
   }
 
+  /** Closes a failing run, recorded or taken over, once a grading has passed its test. */
+  closeFixedFailure({ result }: Grading): void {
+    const content = this.#content;
+    const isShown = ({ name }: TestResult, i: number): boolean =>
+      content.kind === 'recorded'
+        ? name === content.test.name
+        : content.kind === 'live' && content.options.failed?.[0]?.name === anchorOf(result.task, i);
+    if (result.tests.find(isShown)?.verdict === 'pass') this.#show({ kind: 'waiting' });
+  }
+
   /** Replays the failure with the code that failed, and stops at the event that was shown. */
   async takeOver({ source, playback: { index, cursor }, replay = {} }: RecordedFailure): Promise<void> {
     const event = index.diagram.moments.slice(0, cursor.row + 1).findLast((row) => row.number !== undefined)?.number;

@@ -1,5 +1,6 @@
 import type { Choice } from '../../../harness/cluster/schedule.ts';
 import type { ClusterState } from './cluster-state.ts';
+import type { OutsideClient } from '../../cluster/ring.tsx';
 
 /** Takes a run from one pause to the next: an action, if any, and then time until a condition holds. */
 export interface Move {
@@ -24,6 +25,8 @@ export interface Beat {
 export interface Scene {
   readonly title: string;
   readonly serverCount: number;
+  /** Returns the client to draw at any moment of the guided run. */
+  readonly client?: (cluster: ClusterState) => OutsideClient | undefined;
   /** The moves that are made before the reader sees the cluster. */
   readonly opening: readonly ((cluster: ClusterState) => Move)[];
   /** `first` is the cluster at the first beat. */

@@ -84,6 +84,15 @@ const election: Scene = {
 const write: Scene = {
   title: 'A write',
   serverCount: 3,
+  client: ({ leaders: [leader] }) => {
+    if (!leader) return undefined;
+    const status = hasCommitted(leader, 1)
+      ? '✓ has a reply'
+      : leader.log.length > 0
+        ? `waits for ${leader.id}`
+        : 'has a write';
+    return { server: leader.id, status };
+  },
   opening: [electLeader],
   beats: [
     (cluster) => {

@@ -8,6 +8,7 @@ import { PlaySession } from '../../play/play-session.ts';
 import { sessionNotice } from '../../play/session-notice.tsx';
 import { SceneGuide } from './scene-guide.ts';
 import { SCENES } from './scenes.ts';
+import { clusterStateAt } from './cluster-state.ts';
 
 const AWAY = 'You have left the guided run. Explore as you like: click a server, a link or a message.';
 
@@ -36,12 +37,14 @@ interface SceneProps {
 function SceneView({ guide }: SceneProps): JSX.Element {
   const { scene, session } = guide;
   useChanges(session.playback);
+  const { index, cursor } = session.playback;
   return (
     <>
       <GuidePanel guide={guide} />
       <ClusterView
         playback={session.playback}
         label={`${scene.title}: cluster`}
+        client={guide.phase === 'away' ? undefined : scene.client?.(clusterStateAt(index, cursor.row))}
         menuOf={session.menuOf}
         notice={
           <div class="cluster-notice" role="status">
@@ -57,9 +60,9 @@ function GuidePanel({ guide }: SceneProps): JSX.Element {
   const { scene, beat, beatNumber, phase } = guide;
   const [label, action] = mainButtonOf(guide);
   const mainButton = useRef<HTMLButtonElement>(null);
-  const startOver = (): void => {
+  const returnTo = (number: number): void => {
     mainButton.current?.focus();
-    void guide.returnTo(1);
+    void guide.returnTo(number);
   };
   return (
     <div class="scene-guide" data-phase={phase} role="group" aria-label={scene.title}>
@@ -73,8 +76,17 @@ function GuidePanel({ guide }: SceneProps): JSX.Element {
         <button ref={mainButton} type="button" class="scene-next" aria-disabled={!action} onClick={action}>
           {label}
         </button>
+        {phase !== 'away' && beatNumber > 1 && (
+          <button
+            type="button"
+            class="cluster-link"
+            onClick={() => returnTo(phase === 'playing' ? beatNumber : beatNumber - 1)}
+          >
+            Previous
+          </button>
+        )}
         {(phase === 'away' || (beatNumber > 1 && beat.next)) && (
-          <button type="button" class="cluster-link" onClick={startOver}>
+          <button type="button" class="cluster-link" onClick={() => returnTo(1)}>
             Start over
           </button>
         )}

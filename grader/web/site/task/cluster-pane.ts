@@ -12,6 +12,8 @@ export interface ClusterPane {
   /** Runs the editor's code in a fresh cluster. */
   watchCode(): void;
   showFailure(grading: Grading, testIndex: number): void;
+  /** Call it after each grading. */
+  followGrading(grading: Grading): void;
   /** Call it when the editor's text changes. */
   followSource(): void;
 }
@@ -38,6 +40,9 @@ export function createClusterPane(options: TaskClusterOptions): ClusterPane {
     },
     watchCode: () => use((cluster) => cluster.watchCode()),
     showFailure: (grading, testIndex) => use((cluster) => cluster.showFailure(grading, testIndex)),
+    followGrading: (grading) => {
+      if (loading) use((cluster) => cluster.closeFixedFailure(grading));
+    },
     followSource: () => {
       if (loading) use((cluster) => cluster.refresh());
     },

@@ -214,6 +214,7 @@ class Workbench {
       void this.#workspace.recordGrading(tasksOf(this.#book), grading);
       this.#show(grading, finished.graderError);
       this.#panel.endRun();
+      this.#cluster.followGrading(grading);
       const [mark] = source === this.#editor.getSource() ? (this.#shown?.marks ?? []) : [];
       if (mark) this.#editor.revealLine(mark.line);
     } catch (error) {
