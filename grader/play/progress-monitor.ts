@@ -4,7 +4,7 @@ import type { ScheduleStep } from '../harness/cluster/schedule.ts';
 import { isClient, type Milliseconds, type NodeId } from '../harness/node/node.ts';
 import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import type { Obstacle } from '../harness/protocol/obstacle.ts';
-import { isFaultEvent, type TraceEvent } from '../harness/trace/events.ts';
+import { isFaultEvent, type Link, type TraceEvent } from '../harness/trace/events.ts';
 
 /** How long work may wait before the run counts as stalled. Recovering from a fault can take several timeouts. */
 const WAIT_MAX_MS = { withoutFaults: 600, afterFaults: 1200 };
@@ -38,7 +38,7 @@ export class ProgressMonitor {
   #obstacle: Obstacle | undefined;
   #hasProgressed = false;
   #hasHadFault = false;
-  #hasLostMessage = false;
+  readonly #lossyLinks = new Map<string, Link>();
   #hasCutLinks = false;
   #precedesFaults = false;
 
@@ -77,18 +77,21 @@ export class ProgressMonitor {
   standstill(isIdle: boolean): Standstill | undefined {
     const isOverdue = this.#isWaiting && (isIdle || this.#waitedMs >= WAIT_MAX_MS.afterFaults);
     if (!this.#obstacle && !this.#precedesFaults && !isOverdue) return undefined;
+    // Without an obstacle, the cluster should manage without the links that are still cut.
+    const hasLoss = [...this.#lossyLinks.values()].some((link) => this.#obstacle ?? !this.#run.isCut(...link));
     return {
       obstacle: this.#obstacle,
       precedesFaults: this.#precedesFaults,
       hasEverProgressed: this.#hasProgressed,
       needsRepair: this.#hasCutLinks || [...this.#run.fleet.nodes.values()].some(({ isUp }) => !isUp),
-      hasFatalLoss: this.#hasLostMessage && this.#playSetup.needsReliableLinks === true,
+      hasFatalLoss: hasLoss && this.#playSetup.needsReliableLinks === true,
     };
   }
 
   #read(event: TraceEvent): void {
     if (isFaultEvent(event) || event.kind === 'network') this.noteFault();
-    if (event.kind === 'network' && !isClient(event.from) && !isClient(event.to)) this.#hasLostMessage = true;
+    if (event.kind === 'network' && !isClient(event.from) && !isClient(event.to))
+      this.#lossyLinks.set(`${event.from} ${event.to}`, [event.from, event.to]);
     if (event.kind === 'links') this.#hasCutLinks = event.cut.length > 0;
     if (event.kind !== 'leave' || !this.#isProgress(event)) return;
     if (event.departure.kind === 'apply') this.#lastApplied = event.departure.index;

@@ -91,5 +91,5 @@ export interface ManualPlaySetup {
   /** Says why not even correct code could make progress now. Without it, no fault is named as the reason. */
   readonly findObstacle?: (cluster: LiveServers) => Obstacle | undefined;
   /** Set if correct code need not resend a lost message, so that it may stall for good. */
-  readonly needsReliableLinks?: boolean;
+  readonly needsReliableLinks?: true;
 }

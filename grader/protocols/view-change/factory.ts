@@ -73,6 +73,5 @@ export const viewChangeFactory: NodeFactory = defineFactory<ViewChangeParts>({
     serversMin: 4,
     checkers: viewChangeInvariants,
     findObstacle: findLostPbftQuorum,
-    needsReliableLinks: false,
   }),
 });

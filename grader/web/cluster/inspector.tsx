@@ -21,6 +21,8 @@ export function Inspector({ index, row, frame, selection, menu, onClose }: Inspe
   useLayoutEffect(() => {
     const first = element.current?.querySelector<HTMLElement>('.inspector-actions button');
     (first ?? element.current)?.focus({ preventScroll: true });
+    // A moving message is selected before the tap ends, and scrolling could put a button under the finger.
+    if (selection.kind !== 'message') element.current?.scrollIntoView({ block: 'nearest' });
   }, [selection, menu === undefined]);
   const [title, status] = describe(index, frame, selection);
   const { commands = [], details = [] } = menu ?? {};

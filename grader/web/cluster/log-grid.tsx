@@ -43,7 +43,7 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
               <th scope="col">{log?.unit ?? <span class="unseen">Node</span>}</th>
               {[...indexes, ...valueNames, ...places].map((name) => (
                 <th key={name} scope="col" class={typeof name === 'number' ? undefined : 'is-named'}>
-                  {name}
+                  {String(name).replaceAll(', ', '\n')}
                 </th>
               ))}
               {hasNotes && <td class="log-note" />}

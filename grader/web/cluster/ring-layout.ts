@@ -24,6 +24,8 @@ const RADIUS = { min: 22, max: 40 };
 const SIDE_MARGIN = 16;
 /** A wider ring would have links that are almost parallel. */
 const ASPECT_RATIO_MAX = 2.3;
+/** A low ring still needs room for labels between its nodes. */
+const HALF_WIDTH_MIN = 170;
 /** Messages keep to the right of their link. */
 const LANE_OFFSET = 11;
 /** How far a message may be moved to make room, in pixels. */
@@ -37,7 +39,10 @@ export function layOutRing(isClient: readonly boolean[], width: number, height: 
   const radius = radiusFor(height / (serverCount > 5 ? 11.5 : 9), width / (clientCount > 0 ? 18 : 15));
   const left = clientCount > 0 ? 2 * radius + 12 : 0;
   const halfHeight = Math.max(0, height / 2 - radius - LABEL_HEIGHT);
-  const halfWidth = Math.min((width - left) / 2 - radius - SIDE_MARGIN, halfHeight * ASPECT_RATIO_MAX);
+  const halfWidth = Math.min(
+    (width - left) / 2 - radius - SIDE_MARGIN,
+    Math.max(HALF_WIDTH_MIN, halfHeight * ASPECT_RATIO_MAX),
+  );
   const middle = { x: (width + left) / 2, y: height / 2 };
   const servers = unitRing(serverCount).map(({ x, y }) => ({
     x: middle.x + x * halfWidth,

@@ -23,6 +23,8 @@ const MESSAGES_DRAWN_MAX = 150;
 /** A node shows only the last word of a longer era name. */
 const ERA_LENGTH_MAX = 8;
 const TOKEN_LENGTH_MAX = 18;
+/** A share of the link's length. Links cross at their middles. */
+const CUT_LABEL_POSITION = 0.42;
 const OUTSIDE_CLIENT_CENTRE: Point = { x: 50, y: 72 };
 
 /** A client that is no node of the run, because its request goes straight into a server. */
@@ -153,7 +155,7 @@ function Links({
             <line class="ring-link-target" {...ends} />
             <line {...ends} />
             {cutCount > 0 && (
-              <text x={(from.x + to.x) / 2} y={(from.y + to.y) / 2}>
+              <text x={from.x + (to.x - from.x) * CUT_LABEL_POSITION} y={from.y + (to.y - from.y) * CUT_LABEL_POSITION}>
                 {cutCount === 1 ? '✕ one way' : '✕ cut'}
               </text>
             )}

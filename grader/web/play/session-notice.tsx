@@ -53,7 +53,7 @@ export function standstillNotice(
   // Random faults are repaired before anyone could read about them.
   if (workload.hasFaults && obstacle && !obstacle.isPermanent) return undefined;
   return (
-    <p>
+    <p class="cluster-standstill">
       {explainStandstill(standstill, { runsLearnerCode, hasRandomFaults: workload.hasFaults })}{' '}
       {obstacle?.elective !== undefined && linkToElective?.(obstacle.elective)}
     </p>

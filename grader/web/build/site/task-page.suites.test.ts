@@ -95,6 +95,9 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.locator('#pane-cluster .ring-node').first().waitFor();
     expect(await visiblePanes(page)).toEqual(['Cluster', 'Code']);
     await expectAccessible(page);
+    await page.locator('#pane-cluster .ring-node').first().press('Enter');
+    const logs = (await page.locator('#pane-cluster .log-grid').boundingBox()) ?? expect.fail();
+    expect((await page.locator('.inspector').boundingBox())?.y).toBeGreaterThanOrEqual(logs.y + logs.height);
 
     await page.reload();
     await openTab(page, 'Result');
