@@ -319,6 +319,12 @@ describe('a run without progress', () => {
     expect(notice()).toMatch(expected);
   });
 
+  test('says that Paxos is over once every proposer knows the value', async () => {
+    const { runUntil, notice } = await openRun('task-12-paxos-accept');
+    await runUntil(() => notice() !== undefined);
+    expect(notice()).toMatch(/^This run is over.*Press Start over/);
+  });
+
   test('doesn’t blame lost messages for an unwritten view change', async () => {
     const reference = readFileSync(`${root}/solutions/electives/view-change/view-change.ts`, 'utf8');
     const code = reference.replace('export function onTimeout', '$&() {}\nfunction unused');

@@ -113,8 +113,9 @@ export class ProgressMonitor {
       const reached = groups.filter((group) => group.some((other) => !this.#run.isCut(node, other)));
       groups = [...groups.filter((group) => !reached.includes(group)), [...reached.flat(), node]];
     }
+    const clientStates = this.#clients.map((client) => fleet.node(client).recorded);
     try {
-      return this.#playSetup.findObstacle?.({ servers: fleet.servers, states, groups });
+      return this.#playSetup.findObstacle?.({ servers: fleet.servers, states, groups, clientStates });
     } catch {
       // The learner's code may have left a state malformed.
       return undefined;

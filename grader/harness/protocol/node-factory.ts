@@ -3,7 +3,7 @@ import type { RequestsAfter } from '../cluster/next-steps.ts';
 import type { ProtocolView } from '../cluster/scenario.ts';
 import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeId, NodeProgram } from '../node/node.ts';
-import type { LiveServers, Obstacle } from './obstacle.ts';
+import type { LiveNodes, Obstacle } from './obstacle.ts';
 import type { RunSetup } from './stage.ts';
 
 /** A module's exports, not yet checked against a task's contract. */
@@ -87,9 +87,9 @@ export interface ManualPlaySetup {
   /** Returns the disks with which a new live run begins. A saved run records them, so older ones replay as they were. */
   readonly liveStart?: (servers: readonly NodeId[]) => RunSetup['start'];
   /** If the servers take turns to propose, returns the next that is up and has not begun its turn. */
-  readonly nextProposer?: (states: LiveServers['states']) => NodeId | undefined;
+  readonly nextProposer?: (states: LiveNodes['states']) => NodeId | undefined;
   /** Says why not even correct code could make progress now. Without it, no fault is named as the reason. */
-  readonly findObstacle?: (cluster: LiveServers) => Obstacle | undefined;
+  readonly findObstacle?: (cluster: LiveNodes) => Obstacle | undefined;
   /** Set if correct code need not resend a lost message, so that it may stall for good. */
   readonly needsReliableLinks?: true;
 }

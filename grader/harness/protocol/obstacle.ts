@@ -1,13 +1,14 @@
 import type { NodeId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
 
-/** The servers of a live run at one moment. */
-export interface LiveServers {
+/** The nodes of a live run at one moment. */
+export interface LiveNodes {
   readonly servers: readonly NodeId[];
   /** The states of the servers that are up. */
   readonly states: ReadonlyMap<NodeId, StateCopy>;
   /** Those servers, in groups that can reach each other, if only through others. */
   readonly groups: readonly (readonly NodeId[])[];
+  readonly clientStates: readonly StateCopy[];
 }
 
 /** A reason why not even correct code can make progress. */
@@ -22,7 +23,7 @@ export interface Obstacle {
 
 /** Returns an obstacle unless a quorum of the voters, by default a majority of all servers, is in one group. */
 export function findLostQuorum(
-  { servers, groups }: LiveServers,
+  { servers, groups }: LiveNodes,
   voters: readonly NodeId[] = servers,
   quorum: number = Math.floor(voters.length / 2) + 1,
 ): Obstacle | undefined {

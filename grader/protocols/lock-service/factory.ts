@@ -9,7 +9,7 @@ import { createFixture } from './fixture.ts';
 import type { LockServiceParts } from './parts.ts';
 import { lockInvariants, lockRules } from './rules.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
-import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 export const lockServiceFactory: NodeFactory = defineFactory<LockServiceParts>({
   tasks: { lockService: 'lock-service' },
@@ -43,7 +43,7 @@ export const lockServiceFactory: NodeFactory = defineFactory<LockServiceParts>({
 });
 
 /** The last server is the storage, and the others replicate the locks. */
-function findObstacle(cluster: LiveServers): Obstacle | undefined {
+function findObstacle(cluster: LiveNodes): Obstacle | undefined {
   const storage = cluster.servers.at(-1) ?? '';
   return cluster.states.has(storage)
     ? findLostQuorum(cluster, cluster.servers.slice(0, -1))

@@ -14,7 +14,7 @@ import { freshMembershipState, membershipDurableFields, type MembershipState, ty
 import { withCheckedAppend } from './checked-part.ts';
 import { electiveBaseParts, isRaftTimer } from '../raft/factory.ts';
 import type { MembershipTypes } from './trace-types.ts';
-import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 export const membershipFactory: NodeFactory = defineFactory<MembershipParts>({
   tasks: { membership: 'membership' },
@@ -68,7 +68,7 @@ function membersAtLeader(states: ReadonlyMap<NodeId, ServerState>): readonly Nod
 }
 
 /** The servers may disagree about the members, and a majority of any configuration in use may be enough. */
-function findObstacle(cluster: LiveServers): Obstacle | undefined {
+function findObstacle(cluster: LiveNodes): Obstacle | undefined {
   const obstacles = [...cluster.states.values()].map((state) =>
     findLostQuorum(cluster, configurationAt(state as unknown as ServerState).servers),
   );

@@ -9,7 +9,7 @@ import { propose } from './script.ts';
 import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
-import { findLostQuorum } from '../../harness/protocol/obstacle.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 /** The modules ("parts") that form a node, and the task that implements each. */
 const nodeTasks = {
@@ -59,10 +59,20 @@ export const paxosFactory: NodeFactory = defineFactory<PaxosParts>({
       ? null
       : {
           servers: 3,
-          findObstacle: findLostQuorum,
+          findObstacle,
           clients: 2,
           hasPassiveServers: true,
           requests: (requestCount) => [propose(`v${requestCount + 1}`)],
           checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
         },
 });
+
+function findObstacle(cluster: LiveNodes): Obstacle | undefined {
+  const proposers = cluster.clientStates;
+  if (proposers.length === 0 || proposers.some(({ chosen }) => !chosen)) return findLostQuorum(cluster);
+  return {
+    reason:
+      'This run is over: Paxos chooses only one value, and every proposer knows it. To see a fault matter, pause a new run and cause it earlier.',
+    isPermanent: true,
+  };
+}

@@ -9,7 +9,7 @@ import { fixtureProgram } from '../../harness/suite/fixture-program.ts';
 import type { ManualPlaySetup, NodeFactory } from '../../harness/protocol/node-factory.ts';
 import { defineFactory } from '../../harness/protocol/define.ts';
 import { isPbftMessage } from './messages.ts';
-import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 /** The task that implements each module ("part") of a node. */
 const nodeTasks = {
@@ -56,11 +56,11 @@ export const pbftFactory: NodeFactory = defineFactory<PbftParts>({
   byHand: (part) => (part === 'threshold' ? null : pbftPlayConfig),
 });
 
-export function findLostPbftQuorum(cluster: LiveServers): Obstacle | undefined {
+export function findLostPbftQuorum(cluster: LiveNodes): Obstacle | undefined {
   return findLostQuorum(cluster, cluster.servers, freshReplica(cluster.servers.length).config.quorum);
 }
 
-function findLostPrimary(cluster: LiveServers): Obstacle | undefined {
+function findLostPrimary(cluster: LiveNodes): Obstacle | undefined {
   const primary = primaryOf(0, cluster.servers.length);
   const groups = cluster.groups.filter((group) => group.includes(primary));
   return (

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../harness/node/node.ts';
 import type { ManualPlaySetup } from '../../harness/protocol/node-factory.ts';
-import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 import type { RunSetup } from '../../harness/protocol/stage.ts';
 import { proposerOf } from './accessors.ts';
 import type { LongRunConfig } from './gossip.ts';
@@ -27,18 +27,18 @@ function liveStart(servers: readonly NodeId[]): RunSetup['start'] {
   return Object.fromEntries(servers.map((id) => [id, { config }]));
 }
 
-function validatorsIn(states: LiveServers['states']): readonly ValidatorState[] {
+function validatorsIn(states: LiveNodes['states']): readonly ValidatorState[] {
   return [...states.values()] as unknown as readonly ValidatorState[];
 }
 
-function nextProposer(states: LiveServers['states']): NodeId | undefined {
+function nextProposer(states: LiveNodes['states']): NodeId | undefined {
   const [first] = validatorsIn(states).toSorted((a, b) => b.height - a.height);
   if (!first) return undefined;
   const ids = Object.keys(first.config.powers);
   return ids.map((_, round) => proposerOf(first.height + 1, round, ids)).find((id) => states.has(id));
 }
 
-function findObstacle(cluster: LiveServers): Obstacle | undefined {
+function findObstacle(cluster: LiveNodes): Obstacle | undefined {
   const { servers, states } = cluster;
   const validators = validatorsIn(states);
   const { lastHeight, powers } = (validators[0] ?? freshValidator(servers)).config;

@@ -12,7 +12,7 @@ import { describeStatus } from './presentation.ts';
 import { vrInvariants, vrRules } from './rules.ts';
 import { freshReplica, type Replica } from './state.ts';
 import type { VrTypes } from './trace-types.ts';
-import { findLostQuorum, type LiveServers, type Obstacle } from '../../harness/protocol/obstacle.ts';
+import { findLostQuorum, type LiveNodes, type Obstacle } from '../../harness/protocol/obstacle.ts';
 
 type States = ReadonlyMap<NodeId, Replica>;
 
@@ -69,7 +69,7 @@ export const viewstampedFactory: NodeFactory = defineFactory<VrParts, VrPart>({
   }),
 });
 
-function findObstacle(cluster: LiveServers): Obstacle | undefined {
+function findObstacle(cluster: LiveNodes): Obstacle | undefined {
   const { servers, states } = cluster;
   const erased = servers.filter((id) => !states.has(id) || states.get(id)?.['status'] === 'recovering');
   if (2 * erased.length <= servers.length) return findLostQuorum(cluster);
