@@ -72,7 +72,7 @@ function findObstacle(cluster: LiveNodes): Obstacle | undefined {
   if (proposers.length === 0 || proposers.some(({ chosen }) => !chosen)) return findLostQuorum(cluster);
   return {
     reason:
-      'This run is over: Paxos chooses only one value, and every proposer knows it. To see a fault matter, pause a new run and cause it earlier.',
+      'This run is over: Paxos chooses only one value, and every proposer knows it. Only an earlier fault can have an effect.',
     isPermanent: true,
   };
 }
