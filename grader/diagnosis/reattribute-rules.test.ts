@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { BrokenRule, Failure } from '../harness/suite/outcome.ts';
 import type { TestResult } from '../results/model.ts';
 import { reattributeRules } from './reattribute-rules.ts';
+import { raftRules } from '../protocols/raft/rules.ts';
 
 const ruleAbout = (id: string, ...about: readonly string[]): BrokenRule => ({ id, name: id, source: 's', about });
 const [check, conflicts, stable] = [
@@ -50,4 +51,9 @@ test('keeps the rule of a row if it matches, if no rule matches, or if no differ
 
 test('never changes a rule that was violated in a simulated run', () => {
   expect(rulesOf({ rule: check, step: 4, ...differing('log') }, { rule: conflicts })).toEqual(['CHECK', 'CONFLICTS']);
+});
+
+test('a wrongly refused vote is not blamed on the comparison of logs just because that fails too', () => {
+  const rules = [raftRules.oneVote, raftRules.upToDate];
+  expect(rulesOf(...rules.map((rule) => ({ rule, ...differing('voteGranted') })))).toEqual(rules.map(({ id }) => id));
 });

@@ -15,7 +15,7 @@ export interface CommandReader {
 export function openCommandReader(terminal: Terminal): CommandReader {
   const { canAsk } = terminal;
   const reader = createInterface({ input: process.stdin, prompt: PROMPT, ...(canAsk && { output: process.stderr }) });
-  const lines = reader[Symbol.asyncIterator]();
+  const lines: AsyncIterator<string, undefined> = reader[Symbol.asyncIterator]();
   let canPrompt = canAsk;
   let isPrompting = false;
   reader.on('close', () => (canPrompt = false));
