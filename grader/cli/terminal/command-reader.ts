@@ -21,8 +21,8 @@ export function openCommandReader(terminal: Terminal): CommandReader {
   reader.on('close', () => (canPrompt = false));
   // While readline has the terminal, Ctrl-C sends no signal.
   reader.on('SIGINT', () => process.emit('SIGINT'));
-  // readline pauses the input after Ctrl-Z.
-  reader.on('SIGCONT', () => reader.resume());
+  // Ignore Ctrl-Z. readline would suspend this process but not npx, so the shell would never get the terminal back.
+  reader.on('SIGTSTP', () => undefined);
   return {
     read: async () => {
       isPrompting = true;
