@@ -5,6 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { fixtureWorkbook } from '../testing/workbook.ts';
 import { gradeIn } from './testing/grade-in.ts';
+import { commandWords } from '../workbook/command-words.ts';
 
 const marker = join(scratchFolder(), 'running');
 const book = fixtureWorkbook([
@@ -97,7 +98,8 @@ test('--html with --json keeps stdout valid JSON', async () => {
   expect(JSON.parse(out)).toMatchObject({ exitCode: 0 });
 });
 
-test('an unwritable report affects neither the other output nor the exit code', async () => {
+test('an unwritable report leaves the other output intact, and never exits with 0', async () => {
+  expect((await grade('1', '--html', 'grade.mjs/a.html')).code).toBe(3);
   const { code, out, err } = await grade('2', '--html', 'grade.mjs/a.html', '--markdown');
   expect(code).toBe(1);
   expect(out).toContain('Test: b');
@@ -153,6 +155,9 @@ test.each([
   [['replay', '1', '7'], 'Unexpected argument `7`. Did you mean `--seed 7`?'],
   [['class', 'x', '--out', 'y', '--tasks', '3', '4'], 'Unexpected argument `4`. Did you mean `--tasks 3,4`?'],
   [['next', '1', 'more'], 'Unexpected argument `more`. Run `npx grade next --help`'],
+  [['report', '--json'], 'Did you mean `--format json`?'],
+  [['report', '--everything'], 'Run `npx grade report --help`'],
+  [['dev', 'check', '--jobs'], 'Run `npx grade dev check --help`'],
   [['dev', 'chek'], 'Did you mean check?'],
   [['--html', 'task-01-good'], 'Put the tasks before the option: grade task-03 --html'],
   [['1', '--markdown', 'tasks/task-01-good/part.ts'], 'ends in .md'],
@@ -176,7 +181,9 @@ test.each([
 test('prints the help and the version', async () => {
   const help = await grade('--help');
   expect(help).toMatchObject({ code: 0, err: '' });
-  expect(help.out).toContain('Examples:');
+  expect(help.out).toMatch(/^Start here:\n(?: {2}grade .*\n){4}\nLearning:[^]*Examples:/);
+  const listed = help.out.split('Positionals:')[0]?.match(/(?<=^ {2}grade )\w+/gm);
+  expect(listed?.toSorted()).toEqual(commandWords.toSorted());
   expect((await grade('--version')).out).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 

@@ -4,6 +4,7 @@ import type { ExitCode } from '../results/exit-code.ts';
 import { exitCodes } from '../results/exit-code.ts';
 import { availableCommands, isCommand, type CommandWord } from '../workbook/command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
+import { formats } from '../report/formats/formats.ts';
 import { hasArchive } from '../workbook/archive.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { adaptHelpExamples } from './actions/edition-examples.ts';
@@ -28,6 +29,7 @@ import { addQuiz } from './commands/quiz.ts';
 import { addReplay } from './commands/replay.ts';
 import { addReport } from './commands/report.ts';
 import { addReset } from './commands/reset.ts';
+import { withGroupedCommands } from './grouped-help.ts';
 import type { AddCommand, Session } from './session.ts';
 import { addSite } from './commands/site.ts';
 import { addSolution } from './commands/solution.ts';
@@ -100,7 +102,7 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     return code;
   }
   await parser.parseAsync([...argv], {}, (_error, _args, output) => {
-    if (output !== '') session.terminal.print([output]);
+    if (output !== '') session.terminal.print([withGroupedCommands(output, available, session.terminal.width)]);
   });
   return code;
 }
@@ -110,12 +112,12 @@ function explainParseError(message: string, knownOptions: readonly string[], arg
   // For a mistyped command, yargs gives a suggestion without stating the problem.
   if (message.startsWith('Did you mean')) return `There is no such command. ${message}`;
   const unknown = /^Unknown arguments?: (.*)$/.exec(message)?.[1];
-  if (unknown === undefined) return `${message}\nRun \`npx grade --help\` for usage.`;
+  if (unknown === undefined) return `${message}\nRun ${helpCommand(argv)} for usage.`;
   const words = unknown.split(', ');
   const surplus = words.find((word) => argv.includes(word));
   if (surplus !== undefined) return explainExtraArgument(surplus, knownOptions, argv);
   return words
-    .map((word) => `There is no option \`--${word}\`. ${formatSuggestion(nearest(word, knownOptions))}`)
+    .map((word) => `There is no option \`--${word}\`. ${formatSuggestion(word, knownOptions, argv)}`)
     .join('\n');
 }
 
@@ -135,7 +137,7 @@ function explainExtraArgument(word: string, knownOptions: readonly string[], arg
     : /^\d+$/.test(word) && knownOptions.includes('seed')
       ? `--seed ${word}`
       : null;
-  return `Unexpected argument \`${word}\`. ${suggestion === null ? `Run \`npx grade ${argv[0] ?? ''} --help\` for usage.` : `Did you mean \`${suggestion}\`?`}`;
+  return `Unexpected argument \`${word}\`. ${suggestion === null ? `Run ${helpCommand(argv)} for usage.` : `Did you mean \`${suggestion}\`?`}`;
 }
 
 /** Returns the long option names of the command being parsed. `getOptions` is missing from yargs' type declarations. */
@@ -146,6 +148,15 @@ function optionsOf(parser: Argv): readonly string[] {
   return Object.keys(key).filter((name) => name.length > 1);
 }
 
-function formatSuggestion(suggestion: string | null): string {
-  return suggestion === null ? 'Run `npx grade --help` to list the options.' : `Did you mean \`--${suggestion}\`?`;
+function formatSuggestion(word: string, knownOptions: readonly string[], argv: readonly string[]): string {
+  const isFormat = argv[0] === 'report' && formats.some(({ name }) => name === word);
+  const suggestion = isFormat ? `format ${word}` : nearest(word, knownOptions);
+  return suggestion === null ? `Run ${helpCommand(argv)} to list the options.` : `Did you mean \`--${suggestion}\`?`;
+}
+
+/** Quotes the command that prints the help for the command in `argv`. */
+function helpCommand([first, second = '']: readonly string[]): string {
+  const isSubcommand = first === 'dev' ? /^\w/.test(second) : first === 'class' && second === 'merge';
+  const words = isCommand(first) ? [first, ...(isSubcommand ? [second] : [])] : [];
+  return `\`${['npx grade', ...words, '--help'].join(' ')}\``;
 }

@@ -24,7 +24,6 @@ const learnerCommands = [
 /** These need the sources of the solutions and hidden tests, which the learner edition lacks. */
 const sourceCommands = ['init', 'class', 'handout', 'site', 'dev'] as const;
 
-/** Every command's name, in the order that `--help` lists them. */
 export const commandWords = [...learnerCommands, ...sourceCommands] as const;
 
 export type CommandWord = (typeof commandWords)[number];

@@ -131,6 +131,7 @@ export function exitCodeForDocuments(
   areWritten: boolean,
   code: ExitCode,
 ): ExitCode {
+  if (!areWritten && code === exitCodes.passed) return exitCodes.graderError;
   if (documents.every(({ format }) => format.kind !== 'grade')) return code;
   if (!areWritten) return exitCodes.graderError;
   return code === exitCodes.failed || code === exitCodes.notLoaded ? exitCodes.passed : code;

@@ -12,10 +12,10 @@ export function runLines(
   formatTask: (task: TaskView, options: ReportOptions) => readonly string[] = taskViewLines,
 ): readonly string[] {
   const view = runView(result, options.root);
-  return [
-    ...view.tasks.flatMap((task, index) => [...(index > 0 ? [''] : []), ...formatTask(task, options)]),
-    ...runFooterLines(view, options),
-  ];
+  const reports = view.tasks.map((task) => formatTask(task, options));
+  // Reports of one line form a list.
+  const needsGap = (i: number): boolean => i > 0 && reports.slice(i - 1, i + 1).some(({ length }) => length > 1);
+  return [...reports.flatMap((lines, i) => (needsGap(i) ? ['', ...lines] : lines)), ...runFooterLines(view, options)];
 }
 
 /** Formats the total of several tasks, and the reason if the results are incomplete. */

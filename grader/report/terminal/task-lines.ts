@@ -61,7 +61,7 @@ export function titleLine(
 ): string {
   const left = `${id} ${title}${isCached ? ' (cached)' : ''}`;
   const totals = isPartial ? 'counting the points…' : `${tests}, ${points}`;
-  const right = isCached && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
+  const right = !isPartial && widthOf(left + totals) + COLUMN_GAP > width ? points : totals;
   const gap = ' '.repeat(Math.max(2, Math.min(width, 100) - widthOf(left) - widthOf(right)));
   return paint.strong(left) + gap + (isComplete ? paint.good(right) : right);
 }
