@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { buildArchive } from '../authoring/build-archive.ts';
 import { checkpointSources } from '../authoring/checkpoints/checkpoint-sources.ts';
-import { loadKnownSolutions } from '../class/known-solutions.ts';
+import { loadKnownSolutions } from '../class/uploads/known-solutions.ts';
 import { readPractice } from '../progress/practice-store.ts';
 import type { RunResult, Task } from '../results/model.ts';
 import { copyTask } from '../testing/copy-task.ts';

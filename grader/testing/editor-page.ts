@@ -18,7 +18,7 @@ export async function buildEditorPage(taskId: string): Promise<string> {
   const source = { root, workbook: root, tasks, hasSolutions: false };
   const [task] = tasksOf({ tasks: tasks.map((one) => ({ ...one, starter: '' })), hasSolutions: false });
   const contents = `
-    import './templates/report.css';
+    import './templates/report/report.css';
     import { createEditor } from './grader/web/site/editor/editor.ts';
     import * as language from './grader/web/site/language/client.ts';
     const calls = [];

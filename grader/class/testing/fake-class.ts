@@ -3,9 +3,9 @@ import { dirname, join, relative } from 'node:path';
 import Papa from 'papaparse';
 import type { RunResult, Task, TaskResult, TestResult } from '../../results/model.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
-import type { ClassRequest } from '../grade-class.ts';
-import { readDownload } from '../download.ts';
-import { TIMES_FILE } from '../stopwatch.ts';
+import type { ClassRequest } from '../grading/grade-class.ts';
+import { readDownload } from '../uploads/download.ts';
+import { TIMES_FILE } from '../grading/stopwatch.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
 export const tasks: readonly Task[] = [fakeTask('task-01-one'), fakeTask('task-02-two')];

@@ -1,8 +1,8 @@
 import { realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { folderTree } from '../../class/folder-tree.ts';
-import { isClutter, type SubmissionTree } from '../../class/tree.ts';
-import { zipTree } from '../../class/zip-tree.ts';
+import { folderTree } from '../../class/uploads/folder-tree.ts';
+import { isClutter, type SubmissionTree } from '../../class/uploads/tree.ts';
+import { zipTree } from '../../class/uploads/zip-tree.ts';
 import { DOWNLOAD_INDEX, IMPORT_BYTES_MAX, isNewerDownload } from '../../progress/download-layout.ts';
 import { RECORD_FILES } from '../../study/import-records.ts';
 import type { Task } from '../../results/model.ts';

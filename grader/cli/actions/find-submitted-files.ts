@@ -1,6 +1,6 @@
 import { realpath, stat } from 'node:fs/promises';
 import { sortAndTruncate } from '../../class/list-names.ts';
-import { createSearchScope, readSubmission, type Submission } from '../../class/read-submission.ts';
+import { createSearchScope, readSubmission, type Submission } from '../../class/uploads/read-submission.ts';
 import type { SubmittedSource, Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 

@@ -11,8 +11,8 @@ import { runLines } from '../terminal/run-lines.ts';
 import { screenLines } from '../terminal/screen-lines.ts';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
-const css = readFileSync(`${workbook}/templates/report.css`, 'utf8');
-const script = readFileSync(`${workbook}/templates/report-find.js`, 'utf8');
+const css = readFileSync(`${workbook}/templates/report/report.css`, 'utf8');
+const script = readFileSync(`${workbook}/templates/report/find.js`, 'utf8');
 
 const html = await renderWorkbook(everyOutcome, smallWorkbook, workbook);
 const markdown = await renderMarkdownPage(everyOutcome, workbook);

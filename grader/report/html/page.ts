@@ -88,21 +88,21 @@ async function htmlPage(
     tasks: linkTo(join(root, 'tasks')),
     playPages: new Map([...playPages].map(([anchor, path]) => [anchor, `${linkTo(path)}#${anchor}`])),
   };
-  const script = await readFile(join(root, 'templates', 'report-find.js'), 'utf8');
+  const script = await readFile(join(root, 'templates', 'report/find.js'), 'utf8');
   return {
-    template: 'report.html.hbs',
+    template: 'report/report.html.hbs',
     partials: {
-      style: 'report.css',
-      map: 'report-map.html.hbs',
-      stations: 'report-stations.html.hbs',
-      outcome: 'report-outcome.html.hbs',
-      problem: 'report-problem.html.hbs',
-      counterexample: 'report-counterexample.html.hbs',
-      diagnoses: 'report-diagnoses.html.hbs',
-      tests: 'report-tests.html.hbs',
-      scorecard: 'report-scorecard.html.hbs',
+      style: 'report/report.css',
+      map: 'report/map.html.hbs',
+      stations: 'report/stations.html.hbs',
+      outcome: 'report/outcome.html.hbs',
+      problem: 'report/problem.html.hbs',
+      counterexample: 'report/counterexample.html.hbs',
+      diagnoses: 'report/diagnoses.html.hbs',
+      tests: 'report/tests.html.hbs',
+      scorecard: 'report/scorecard.html.hbs',
       // The increasingly specific hints for a mistake.
-      ladder: 'report-ladder.html.hbs',
+      ladder: 'report/ladder.html.hbs',
     },
     helpers: { ...createProseHelpers(), run: createDiagramHelper(result) },
     view: {
@@ -115,7 +115,7 @@ async function htmlPage(
 
 function markdownPage(result: Results, root: string): Page {
   return {
-    template: 'report.md.hbs',
+    template: 'report/report.md.hbs',
     partials: {},
     // Handlebars escapes for HTML by default; these helpers escape for Markdown.
     helpers: {

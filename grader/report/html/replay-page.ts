@@ -19,7 +19,7 @@ export async function renderReplay(result: RunResult, reference: RunResult | nul
   return renderTemplate(
     {
       template: 'replay.html.hbs',
-      partials: { style: 'report.css' },
+      partials: { style: 'report/report.css' },
       helpers: {},
       view: { title: headingOf(result, task), viewer: await loadViewer(root), runs: runs.map(runView) },
     },

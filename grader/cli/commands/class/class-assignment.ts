@@ -1,15 +1,15 @@
 import { resolve } from 'node:path';
-import { hasTaskSelection } from '../../../class/describe-settings.ts';
-import type { Entrant } from '../../../class/download.ts';
+import { hasTaskSelection } from '../../../class/output/describe-settings.ts';
+import type { Entrant } from '../../../class/uploads/download.ts';
 import {
   commonTasks,
   compareAssignments,
   hasAssignmentOnlySettings,
   signsOfOtherAssignment,
-} from '../../../class/other-assignment.ts';
-import { createSearchScope, readSubmission } from '../../../class/read-submission.ts';
-import { readSettings, type ClassSettings } from '../../../class/settings.ts';
-import { readStored, type StoredSubmission } from '../../../class/stored.ts';
+} from '../../../class/storage/other-assignment.ts';
+import { createSearchScope, readSubmission } from '../../../class/uploads/read-submission.ts';
+import { readSettings, type ClassSettings } from '../../../class/storage/settings.ts';
+import { readStored, type StoredSubmission } from '../../../class/storage/stored.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { shortId } from '../../../workbook/task-id.ts';

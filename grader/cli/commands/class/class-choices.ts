@@ -1,6 +1,6 @@
-import type { Entrant, FileChoice } from '../../../class/download.ts';
+import type { Entrant, FileChoice } from '../../../class/uploads/download.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
-import { createSearchScope, readSubmission } from '../../../class/read-submission.ts';
+import { createSearchScope, readSubmission } from '../../../class/uploads/read-submission.ts';
 import type { Task } from '../../../results/model.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';

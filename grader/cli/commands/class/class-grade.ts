@@ -1,39 +1,43 @@
 import { readdir, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { assignedPoints } from '../../../class/class-results.ts';
-import { followRenames } from '../../../class/deadline.ts';
-import { describeSettings } from '../../../class/describe-settings.ts';
-import { readDownload, type Download, type Entrant } from '../../../class/download.ts';
-import { createEarlierReader, createFingerprintsFor, withStoredFingerprints } from '../../../class/earlier-results.ts';
+import { assignedPoints } from '../../../class/marking/class-results.ts';
+import { followRenames } from '../../../class/deadlines/deadline.ts';
+import { describeSettings } from '../../../class/output/describe-settings.ts';
+import { readDownload, type Download, type Entrant } from '../../../class/uploads/download.ts';
+import {
+  createEarlierReader,
+  createFingerprintsFor,
+  withStoredFingerprints,
+} from '../../../class/storage/earlier-results.ts';
 import { fileNameKey } from '../../../class/file-name-key.ts';
-import { fingerprintSuites } from '../../../class/fingerprint.ts';
-import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grade-class.ts';
-import { currentGrader, describeGrader } from '../../../class/grader-version.ts';
+import { fingerprintSuites } from '../../../class/storage/fingerprint.ts';
+import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grading/grade-class.ts';
+import { currentGrader, describeGrader } from '../../../class/storage/grader-version.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
-import { describeLostExtensions } from '../../../class/lost-extensions.ts';
-import { findMembersNamed } from '../../../class/manual-marks.ts';
-import { readMergeBases, readState, writeMergeBases } from '../../../class/merge-base.ts';
-import { hasAssignmentOnlySettings } from '../../../class/other-assignment.ts';
+import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
+import { findMembersNamed } from '../../../class/marking/manual-marks.ts';
+import { readMergeBases, readState, writeMergeBases } from '../../../class/storage/merge-base.ts';
+import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignment.ts';
 import {
   findOthersAffected,
   findOthersDisplaced,
   findRescaledTask,
   hasOtherResults,
   withEarlierFingerprints,
-} from '../../../class/partial-regrade.ts';
-import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/plan-class.ts';
-import { removeDrafts } from '../../../class/put-file.ts';
+} from '../../../class/grading/partial-regrade.ts';
+import { planClass, createRosterMatchScorer, type ClassPlan } from '../../../class/grading/plan-class.ts';
+import { removeDrafts } from '../../../class/storage/put-file.ts';
 import {
   readSettings,
   formatSeedOptions,
   writeSettings,
   type ClassSettings,
   type Roster,
-} from '../../../class/settings.ts';
-import { selectShard } from '../../../class/shard.ts';
-import { mergeTimes } from '../../../class/stopwatch.ts';
-import { findChangedTasks, isTestedBy, readStored } from '../../../class/stored.ts';
-import { suggestNames } from '../../../class/suggest-names.ts';
+} from '../../../class/storage/settings.ts';
+import { selectShard } from '../../../class/grading/shard.ts';
+import { mergeTimes } from '../../../class/grading/stopwatch.ts';
+import { findChangedTasks, isTestedBy, readStored } from '../../../class/storage/stored.ts';
+import { suggestNames } from '../../../class/grading/suggest-names.ts';
 import type { Task } from '../../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { escapeText } from '../../../support/escape.ts';

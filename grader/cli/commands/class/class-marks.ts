@@ -1,8 +1,8 @@
-import { findMarkColumn, parseNumber } from '../../../class/gradebook-column.ts';
-import { findMembersNamed, identifiersOf, isOwnedBy } from '../../../class/manual-marks.ts';
-import { roundPoints } from '../../../class/marks.ts';
-import type { ClassSettings, ManualMark, Member } from '../../../class/settings.ts';
-import { suggestNames } from '../../../class/suggest-names.ts';
+import { findMarkColumn, parseNumber } from '../../../class/roster/gradebook-column.ts';
+import { findMembersNamed, identifiersOf, isOwnedBy } from '../../../class/marking/manual-marks.ts';
+import { roundPoints } from '../../../class/marking/marks.ts';
+import type { ClassSettings, ManualMark, Member } from '../../../class/storage/settings.ts';
+import { suggestNames } from '../../../class/grading/suggest-names.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import type { ClassArguments } from './class-options.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sortAndTruncate } from '../../../class/list-names.ts';
-import { readMergeBases, type ClassState } from '../../../class/merge-base.ts';
-import type { ClassSettings, Override } from '../../../class/settings.ts';
+import { readMergeBases, type ClassState } from '../../../class/storage/merge-base.ts';
+import type { ClassSettings, Override } from '../../../class/storage/settings.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 

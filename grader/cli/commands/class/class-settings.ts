@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { DateTime, FixedOffsetZone, IANAZone } from 'luxon';
-import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/dates.ts';
-import type { Deadline } from '../../../class/deadline.ts';
-import { findMarkColumn } from '../../../class/gradebook-column.ts';
-import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster-table.ts';
-import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/settings.ts';
-import { parseShard, type Shard } from '../../../class/shard.ts';
+import { parseTime, parseZone, toIso, toUniqueInstant } from '../../../class/deadlines/dates.ts';
+import type { Deadline } from '../../../class/deadlines/deadline.ts';
+import { findMarkColumn } from '../../../class/roster/gradebook-column.ts';
+import { exportingSystem, parseRosterTable, type RosterTable } from '../../../class/roster/roster-table.ts';
+import { formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
+import { parseShard, type Shard } from '../../../class/grading/shard.ts';
 import { UsageError, withContext } from '../../../support/usage-error.ts';
 import type { ClassArguments } from './class-options.ts';
 import { suiteOptions } from '../../options.ts';

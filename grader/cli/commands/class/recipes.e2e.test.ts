@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import glob from 'fast-glob';
 import { expect, test } from 'vitest';
-import { readSettings } from '../../../class/settings.ts';
+import { readSettings } from '../../../class/storage/settings.ts';
 import { indexedJob, runOnGitHub, runOnKubernetes, workflow, type Execute } from '../../../class/testing/run-recipe.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';

@@ -36,5 +36,8 @@ export async function renderPlay(
     page,
     hash: policyHash(page),
   };
-  return renderTemplate({ template: 'play.html.hbs', partials: { style: 'report.css' }, helpers: {}, view }, root);
+  return renderTemplate(
+    { template: 'play.html.hbs', partials: { style: 'report/report.css' }, helpers: {}, view },
+    root,
+  );
 }

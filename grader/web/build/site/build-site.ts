@@ -13,7 +13,7 @@ import { linkBetween, NOT_FOUND_PAGE, pageFile } from './site-paths.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { renderSiteTemplate } from './site-template.ts';
 
-const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'report-stations.html.hbs' };
+const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'report/stations.html.hbs' };
 
 /** Builds every file of the site. The same source always gives the same files. */
 export async function buildSite(source: SiteSource): Promise<SiteFiles> {

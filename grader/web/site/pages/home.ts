@@ -1,4 +1,4 @@
-import stations from '../../../../templates/report-stations.html.hbs';
+import stations from '../../../../templates/report/stations.html.hbs';
 import standing from '../../../../templates/site/home-standing.html.hbs';
 import { taskStatuses } from '../../../progress/task-status.ts';
 import { loadBook } from '../assets.ts';

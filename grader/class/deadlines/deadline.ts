@@ -1,0 +1,228 @@
+import { DateTime, Duration } from 'luxon';
+import { plural } from '../../support/plural.ts';
+import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
+import type { Attempt, Entrant } from '../uploads/download.ts';
+import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
+import { looksLikeDate } from './unread-dates.ts';
+
+export interface Deadline {
+  /** ISO time with offset. Work submitted at exactly this second is on time. */
+  readonly due: string;
+  /** The default time zone for submission times and extensions. */
+  readonly zone: string;
+  /** The zone was given with `--zone`, so a new due time doesn't replace it. */
+  readonly isZoneExplicit: boolean;
+  /** Percent of the points lost per started day; null if late work is not graded. */
+  readonly latePenalty: number | null;
+  /** Work submitted up to this long after its due time is punctual. Later work is late from the due time. */
+  readonly graceMinutes?: number;
+  /** Extensions granted by regrading one submission with a later `--due`, as opposed to those listed in a file. */
+  readonly extensions: readonly { readonly submission: string; readonly due: string }[];
+  /** Penalties set by regrading one submission with another `--late-penalty`. */
+  readonly penalties?: readonly { readonly submission: string; readonly latePenalty: number }[];
+}
+
+/** What the roster and the rest of the class say about the times of one submission. */
+export interface TimeContext {
+  /** The authors' own due times. */
+  readonly extensions: readonly string[];
+  /** Their extensions that are short dates without a single meaning. */
+  readonly unclearExtensions: readonly RosterCell[];
+  /** The authors' roster cells that may be a submission time or an extension, but were not understood. */
+  readonly unreadCells: readonly RosterCell[];
+  /** The class has submission times, so a missing time is a reason to hold the mark. */
+  readonly expectsTime: boolean;
+}
+
+/** Reads an extension, which is a date or a duration such as `2 days` or `+48h`. Returns the new due time. */
+export function parseExtension(text: string, { due, zone }: Deadline): string {
+  const [, amount, weeks, days] = /^\+? ?(\d{1,4}(?:[.,]\d\d?)?) ?(?:(w|weeks?)|(d|days?)|h|hours?)$/i.exec(text) ?? [];
+  if (amount === undefined) return toIso(toUniqueInstant(parseTime(text), zone).setZone(zone));
+  return toIso(
+    DateTime.fromISO(due, { zone }).plus({
+      [weeks ? 'weeks' : days ? 'days' : 'hours']: Number(amount.replace(',', '.')),
+    }),
+  );
+}
+
+/**
+ * Adds the submission time, lateness and penalty (`timing`) to each attempt of a student or team (`entrant`), allowing
+ * for extensions. Drops the attempts that don't count.
+ */
+export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, context: TimeContext): Entrant {
+  if (!deadline) return { ...entrant, attempts: entrant.attempts.map((attempt) => withTiming(attempt, undefined)) };
+  const own = ownDeadline(entrant.id, deadline, context.extensions);
+  // If lateness costs nothing, no doubt about a time can change the mark.
+  const isTimeRelevant = own.latePenalty !== 0;
+  // A date up to the due time is neither an extension nor a late submission.
+  const mayMatter = (cell: RosterCell): boolean => isTimeRelevant && !isDateUpTo(cell, own);
+  const unreadCells = context.unreadCells.filter(mayMatter);
+  const timed = entrant.attempts.map((attempt) => {
+    const withTime = withTiming(withSettledTime(attempt, entrant, own), own);
+    const doubt = withTime.timing ? dayHold(withTime, own) : untimedHold(attempt, entrant, { ...context, unreadCells });
+    const hold = isTimeRelevant && doubt;
+    return { ...withTime, ...(hold && { hold }) };
+  });
+  const attempts = countedAttempts(timed, own.latePenalty);
+  const isLate = timed.some(({ timing }) => timing?.secondsLate);
+  const doubts = [
+    ...(entrant.holds ?? []),
+    ...(isLate ? unreadCells.map(holds.possibleExtension) : []),
+    ...(isLate ? context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension) : []),
+    // These attempts are not read, so it is unknown whether they matter.
+    ...timed.flatMap((attempt) => (attempts.includes(attempt) ? [] : (attempt.hold ?? []))),
+  ];
+  const tooLate = attempts.length === 0 ? timed[0]?.timing : undefined;
+  return {
+    ...entrant,
+    attempts,
+    notes: [
+      ...(entrant.notes ?? []),
+      ...describeOwnDeadline(own, deadline),
+      ...describeAttempts(timed, attempts),
+      ...describeSettledTime(timed),
+      ...(attempts.some((one) => isInGracePeriod(one, own)) ? ['Submitted within the grace period.'] : []),
+    ],
+    due: own.due,
+    ...(doubts.length > 0 && { holds: doubts }),
+    ...(tooLate && { tooLate }),
+  };
+}
+
+function ownDeadline(id: string, deadline: Deadline, extensions: readonly string[]): Deadline {
+  const granted = deadline.extensions.filter(({ submission }) => submission === id).map(({ due }) => due);
+  const { latePenalty } = deadline.penalties?.find(({ submission }) => submission === id) ?? deadline;
+  return { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due), latePenalty };
+}
+
+function isDateUpTo({ text, readings }: RosterCell, { due, zone }: Deadline): boolean {
+  const time = tryParseTime(readings?.at(-1) ?? text, zone);
+  return time !== null && toInstant(time, zone).toMillis() <= Date.parse(due);
+}
+
+/** If all readings of an unclear time give the same mark, replaces it with the one closest to the due time. */
+function withSettledTime(attempt: Attempt, { attempts }: Entrant, deadline: Deadline): Attempt {
+  // Beside attempts with other times, the reading could also decide which is the last.
+  if (!attempt.unclearTime?.readings || attempts.some(({ time }) => time !== attempt.time)) return attempt;
+  const timed = attempt.unclearTime.readings.map((time) => withTiming({ ...attempt, time }, deadline));
+  const outcomes = new Set(timed.map(({ timing }) => (timing?.secondsLate ? timing.penaltyPercent : 'punctual')));
+  return (outcomes.size === 1 && timed.at(outcomes.has('punctual') ? -1 : 0)) || attempt;
+}
+
+function describeSettledTime([first]: readonly Attempt[]): readonly string[] {
+  if (!first?.unclearTime || !first.timing || first.hold) return [];
+  const { text, readings = [] } = first.unclearTime;
+  return [`The submission time \`${text}\` can mean ${readings.join(' or ')}, which give the same mark.`];
+}
+
+/** A date without a time of day is read as the day's end. That is certain only if its start gives the same mark. */
+function dayHold(attempt: Attempt, deadline: Deadline): Hold | undefined {
+  const { time, timing } = attempt;
+  if (time === null || !timing?.secondsLate) return undefined;
+  const { timing: _, ...untimed } = attempt;
+  const atStart = withTiming({ ...untimed, time: `${time} 00:00:01` }, deadline).timing;
+  const isSame = !atStart || (atStart.secondsLate !== 0 && atStart.penaltyPercent === timing.penaltyPercent);
+  return isSame ? undefined : holds.dayWithoutTime(time);
+}
+
+function untimedHold(
+  { time, unclearTime, isLate }: Attempt,
+  { senders }: Entrant,
+  { unreadCells, expectsTime }: TimeContext,
+): Hold | undefined {
+  if (unclearTime) return holds.unclearTime(unclearTime);
+  if (time !== null) return holds.unreadableTime(time);
+  // Canvas gives no times, but marks late work.
+  if (!isLate && senders.some(({ system }) => system === 'canvas')) return undefined;
+  if (expectsTime) return holds.missingTime();
+  const date = unreadCells.find(({ text }) => looksLikeDate(text));
+  return date && holds.possibleTime(date);
+}
+
+function describeOwnDeadline(own: Deadline, deadline: Deadline): readonly string[] {
+  return [
+    ...(own.due === deadline.due ? [] : [`Extension until ${describeTime(own.due, own.zone)}.`]),
+    ...(own.latePenalty === deadline.latePenalty ? [] : [`For this submission, late work ${describePenalty(own)}.`]),
+  ];
+}
+
+function describeAttempts(all: readonly Attempt[], counted: readonly Attempt[]): readonly string[] {
+  const leftOut = counted.length > 0 ? all.filter((one) => !counted.includes(one)) : [];
+  // Some systems list each file of an attempt separately.
+  const count = new Set(leftOut.map(({ timing }) => timing?.submitted)).size;
+  const what = leftOut[0]?.isAssignmentFolder ? leftOut.map(({ name }) => name).join(', ') : plural(count, 'attempt');
+  const notes = count > 0 ? [`${what} after the due date left out.`] : [];
+  const untimed = counted.filter(({ timing, hold }) => !timing && !hold);
+  if (untimed.some(({ isLate }) => isLate))
+    return [...notes, 'Marked as late by the course system, which gives no time: no penalty was applied here.'];
+  return untimed.length > 0 ? [...notes, 'The submission time is unknown.'] : notes;
+}
+
+function isInGracePeriod({ timing }: Attempt, { due }: Deadline): boolean {
+  return timing?.secondsLate === 0 && Date.parse(timing.submitted) > Date.parse(due);
+}
+
+function later(a: string, b: string): string {
+  return Date.parse(b) > Date.parse(a) ? b : a;
+}
+
+function countedAttempts(attempts: readonly Attempt[], latePenalty: number | null): readonly Attempt[] {
+  if (latePenalty === null) return attempts.filter(({ timing }) => !timing?.secondsLate);
+  // An attempt that can earn nothing must not replace an earlier one.
+  const earning = attempts.filter(({ timing }) => timing?.penaltyPercent !== 100);
+  return earning.length > 0 ? earning : attempts;
+}
+
+function withTiming(attempt: Attempt, deadline: Deadline | undefined): Attempt {
+  const at = attempt.time === null ? null : tryParseTime(attempt.time, deadline?.zone);
+  if (!at) return attempt;
+  if (!deadline) {
+    const submitted = at.zone === null ? at.local : toIso(toInstant(at, at.zone));
+    return { ...attempt, timing: { submitted, secondsLate: null, penaltyPercent: 0 } };
+  }
+  const time = toInstant(at, deadline.zone).setZone(deadline.zone);
+  const secondsLate = (time.toMillis() - Date.parse(deadline.due)) / 1000;
+  if (secondsLate <= 60 * (deadline.graceMinutes ?? 0))
+    return { ...attempt, timing: { submitted: toIso(time), secondsLate: 0, penaltyPercent: 0 } };
+  // Calendar days, like those of an extension, so that a clock change doesn't start another.
+  const { days } = time.diff(DateTime.fromISO(deadline.due, { zone: deadline.zone }), 'days');
+  const penaltyPercent = Math.min(100, Math.ceil(days) * (deadline.latePenalty ?? 0));
+  return { ...attempt, timing: { submitted: toIso(time), secondsLate, penaltyPercent } };
+}
+
+/** Hours, minutes and seconds, which spreadsheets read as a duration. */
+export function formatLateness(seconds: number): string {
+  return Duration.fromObject({ seconds }, { locale: 'en-US' }).toFormat('h:mm:ss');
+}
+
+/** Moves the extensions and penalties of renamed students to their submissions, by the course system's id. */
+export function followRenames(deadline: Deadline, entrants: readonly Entrant[]): Deadline {
+  const follow = <Setting extends { readonly submission: string }>(setting: Setting): Setting => {
+    if (entrants.some(({ id }) => id === setting.submission)) return setting;
+    const number = /_(\d+)$/.exec(setting.submission)?.[1] ?? '';
+    const [only, another] = entrants.filter(({ senders }) => senders.some(({ ids }) => ids.includes(number)));
+    return only && !another ? { ...setting, submission: only.id } : setting;
+  };
+  const { extensions, penalties } = deadline;
+  return { ...deadline, extensions: extensions.map(follow), ...(penalties && { penalties: penalties.map(follow) }) };
+}
+
+/** Sentences that say how the deadline was understood. */
+export function describeDeadline(deadline: Deadline): readonly string[] {
+  const { due, zone, graceMinutes, extensions, penalties = [] } = deadline;
+  return [
+    `Due ${describeTime(due, zone)}. Submission times without a zone are read in this zone. Late work ${describePenalty(deadline)}.`,
+    ...(graceMinutes ? [describeGrace(graceMinutes)] : []),
+    ...extensions.map((one) => `Extension for ${one.submission}: until ${describeTime(one.due, zone)}.`),
+    ...penalties.map((one) => `Late work of ${one.submission} ${describePenalty(one)}.`),
+  ];
+}
+
+function describeGrace(minutes: number): string {
+  const length = minutes % 60 === 0 ? plural(minutes / 60, 'hour') : plural(minutes, 'minute');
+  return `Grace period: ${length}, also after an extension. Beyond it, lateness counts from the due time.`;
+}
+
+function describePenalty({ latePenalty }: Pick<Deadline, 'latePenalty'>): string {
+  return latePenalty === null ? 'is not graded' : `loses ${latePenalty}% per started day`;
+}

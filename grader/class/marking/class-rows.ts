@@ -1,0 +1,68 @@
+import { compareTexts } from '../compare-texts.ts';
+import { decide, type Decision, type GradebookCell, type StudentFacts } from './decision.ts';
+import { mayContainWork } from '../uploads/download.ts';
+import { groupBy } from '../group-by.ts';
+import { holds } from './holds.ts';
+import { findManualMark } from './manual-marks.ts';
+import type { ClassSettings, Member } from '../storage/settings.ts';
+import type { StoredSubmission } from '../storage/stored.ts';
+
+/** A person on the roster, or a submission or file that belongs to nobody on it. */
+export interface ClassRow {
+  /** The submission's id or, if there is no submission, the name of the person or rejected file. */
+  readonly label: string;
+  readonly member?: Member | undefined;
+  readonly submission?: StoredSubmission;
+  /** The submission is still waiting to be graded. */
+  readonly isPending: boolean;
+  readonly decision: Decision;
+}
+
+/** Returns the marked rows, then those without a mark, then the pending ones. */
+export function classRows(
+  { members = [], refused, deadline, manualMarks = [] }: ClassSettings,
+  submissions: readonly StoredSubmission[],
+  pendingIds: readonly string[],
+  cellOf: ((member: Member) => GradebookCell) | undefined,
+  total: number,
+): readonly ClassRow[] {
+  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total' | 'cell' | 'manual'>): ClassRow => ({
+    label,
+    member: facts.member,
+    isPending: facts.submission === 'pending',
+    decision: decide({
+      ...facts,
+      deadline,
+      total,
+      cell: facts.member && cellOf?.(facts.member),
+      manual: findManualMark(manualMarks, members, facts.member, facts.member ? facts.member.submission : label),
+    }),
+  });
+  const authors = groupBy(members, ({ submission }) => [submission ?? '']);
+  const authorsOf = (id: string): readonly (Member | undefined)[] => authors.get(id) ?? [undefined];
+  const rows = [
+    ...submissions.flatMap((submission) =>
+      authorsOf(submission.id).map((member) => ({ ...rowOf(submission.id, { member, submission }), submission })),
+    ),
+    ...refused.map(({ name, why }) =>
+      rowOf(name, { submission: { absence: why }, holds: mayContainWork(name) ? [holds.refusedEntry(name, why)] : [] }),
+    ),
+    ...members.flatMap((member) =>
+      member.submission === null ? rowOf(nameOf(member), { member, submission: { absence: member.why } }) : [],
+    ),
+  ];
+  return [
+    ...rows.filter(({ decision }) => decision.kind === 'marked'),
+    ...rows.filter(({ decision }) => decision.kind !== 'marked').sort((a, b) => compareTexts(a.label, b.label)),
+    ...pendingIds.flatMap((id) => authorsOf(id).map((member) => rowOf(id, { member, submission: 'pending' }))),
+  ];
+}
+
+/** Names a row in a message for the instructor. */
+export function describeRow({ label, member }: ClassRow): string {
+  return member ? nameOf(member) : label;
+}
+
+function nameOf({ name, email, login, id }: Member): string {
+  return name || email || login || id;
+}

@@ -1,0 +1,35 @@
+import { plural } from '../../support/plural.ts';
+import { fileNameKey } from '../file-name-key.ts';
+import type { ManualMark, Member } from '../storage/settings.ts';
+
+/** Lists a member's identifiers, starting with the one that is least likely to change. */
+export function identifiersOf({ id, login, email, name }: Member): readonly string[] {
+  return [id, login, email, name].filter((identifier) => identifier !== '');
+}
+
+/** Returns the members who have this id, login, email or name. */
+export function findMembersNamed(members: readonly Member[], name: string): readonly Member[] {
+  return members.filter((member) => identifiersOf(member).map(fileNameKey).includes(fileNameKey(name)));
+}
+
+export function isOwnedBy({ owner }: ManualMark, member: Member | undefined, submission: string | null): boolean {
+  if ('submission' in owner) return owner.submission === submission;
+  return member !== undefined && identifiersOf(member).includes(owner.person);
+}
+
+/** A mark applies to nobody if a changed roster makes its person ambiguous. Of several marks, the latest applies. */
+export function findManualMark(
+  marks: readonly ManualMark[],
+  members: readonly Member[],
+  member: Member | undefined,
+  submission: string | null,
+): ManualMark | undefined {
+  return marks.findLast(
+    (mark) =>
+      isOwnedBy(mark, member, submission) && !members.some((other) => other !== member && isOwnedBy(mark, other, null)),
+  );
+}
+
+export function formatManualMark({ mark, maximum }: Pick<ManualMark, 'mark' | 'maximum'>): string {
+  return maximum === null ? plural(mark, 'point') : `${mark} of ${maximum}`;
+}

@@ -1,0 +1,17 @@
+import type { Mistake } from '../../diagnosis/mistake.ts';
+import { renderTemplate } from '../../report/html/page.ts';
+import type { ClassResults } from '../marking/class-results.ts';
+import { classView } from './class-view.ts';
+
+/** Renders the instructor's overview: common mistakes and everyone's scores. */
+export function renderClassPage(results: ClassResults, mistakes: readonly Mistake[], root: string): Promise<string> {
+  return renderTemplate(
+    {
+      template: 'class.html.hbs',
+      partials: { style: 'report/report.css', 'class-style': 'class.css' },
+      helpers: {},
+      view: classView(results, mistakes),
+    },
+    root,
+  );
+}

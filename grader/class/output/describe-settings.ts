@@ -1,0 +1,59 @@
+import type { Task } from '../../results/model.ts';
+import { plural } from '../../support/plural.ts';
+import { withoutElectives, isElective, shortId } from '../../workbook/task-id.ts';
+import { describeDeadline } from '../deadlines/deadline.ts';
+import { formatManualMark } from '../marking/manual-marks.ts';
+import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from '../roster/roster-table.ts';
+import { formatSeedOptions, type ClassSettings, type Roster } from '../storage/settings.ts';
+
+/** Sentences that say how the deadline and the roster were understood, and which versions and marks the instructor chose. */
+export function describeSettings({
+  deadline,
+  roster,
+  members = [],
+  takesBest,
+  choices = [],
+  manualMarks = [],
+}: ClassSettings): readonly string[] {
+  return [
+    ...(deadline ? describeDeadline(deadline) : []),
+    ...(roster ? [describeRoster(roster, members.length)] : []),
+    ...(takesBest ? ['Of versions in no known order, the best counts.'] : []),
+    ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
+    ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)}. Reason: ${one.reason}`),
+  ];
+}
+
+function describeRoster({ table: { header }, teams }: Roster, size: number): string {
+  const uses: readonly (readonly [string, readonly ColumnKind[]])[] = [
+    ['identified by', IDENTITY_COLUMNS],
+    [teams ? 'teams from' : 'groups from', ['group']],
+    ['sections from', ['section']],
+    ['extensions from', ['extension']],
+    ['submission times from', ['submitted']],
+  ];
+  const parts = uses.flatMap(([use, kinds]) => {
+    const headings = findColumns(header, ...kinds).map((i) => `"${header[i]?.trim()}"`);
+    return headings.length > 0 ? [`${use} ${headings.join(', ')}`] : [];
+  });
+  return `Roster: ${plural(size, 'student')}, ${parts.join('; ')}.`;
+}
+
+/** Whether the class was assigned anything but the default, which is all numbered tasks. */
+export function hasTaskSelection({ tasks }: ClassSettings, workbookTasks: readonly Task[]): boolean {
+  return tasks.some(isElective) || tasks.length < withoutElectives(workbookTasks).length;
+}
+
+/** Returns the command-line options that reproduce a submission's mark, for regrading after an appeal. */
+export function appealOptions(settings: ClassSettings, workbookTasks: readonly Task[]): string {
+  const { tasks, deadline, roster, takesBest, choices } = settings;
+  return [
+    formatSeedOptions(settings),
+    ...(hasTaskSelection(settings, workbookTasks) ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
+    ...(deadline ? [`--due ${deadline.due} --zone ${deadline.zone}`] : []),
+    ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
+    ...(deadline?.graceMinutes ? [`--grace ${deadline.graceMinutes}m`] : []),
+    ...(takesBest ? ['--take-best'] : []),
+    ...(roster || choices || settings.manualMarks || deadline?.extensions.length ? ['--settings <this folder>'] : []),
+  ].join(' ');
+}

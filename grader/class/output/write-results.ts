@@ -1,0 +1,49 @@
+import { join } from 'node:path';
+import type { Mistake } from '../../diagnosis/mistake.ts';
+import { BYTE_ORDER_MARK } from '../../report/formats/csv.ts';
+import type { Format } from '../../report/formats/formats.ts';
+import type { Task } from '../../results/model.ts';
+import { renderClassPage } from './class-page.ts';
+import { classResults, type ClassResults } from '../marking/class-results.ts';
+import { writeFeedback } from './feedback.ts';
+import { fillGradebook, GRADEBOOK_FILE, type Gradebook } from './gradebook.ts';
+import { putFile } from '../storage/put-file.ts';
+import { scoresTable } from './scores-table.ts';
+import type { ClassSettings } from '../storage/settings.ts';
+import { isTestedBy, readCurrent } from '../storage/stored.ts';
+
+export interface WriteRequest {
+  /** The workbook's folder. */
+  readonly root: string;
+  /** Folder of the results. */
+  readonly out: string;
+  readonly settings: ClassSettings;
+  readonly tasks: readonly Task[];
+  readonly mistakes: readonly Mistake[];
+  /** By task id. If given, results with other fingerprints are ignored. */
+  readonly suiteFingerprints?: ReadonlyMap<string, string> | undefined;
+  /** Formats to write for each submission in addition to its HTML report. */
+  readonly formats: readonly Format[];
+}
+
+/** Writes the class's page, tables and feedback, from the settings and the stored results alone. */
+export async function writeResults({
+  root,
+  out,
+  settings,
+  tasks,
+  mistakes,
+  suiteFingerprints,
+  formats,
+}: WriteRequest): Promise<{ readonly results: ClassResults; readonly gradebook: Gradebook | null }> {
+  const submissions = (await readCurrent(out, settings)).filter(
+    (one) => !suiteFingerprints || isTestedBy(suiteFingerprints, one),
+  );
+  const results = await classResults(settings, submissions, tasks, root);
+  const gradebook = fillGradebook(results);
+  await writeFeedback(root, out, results, formats);
+  await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));
+  await putFile(join(out, GRADEBOOK_FILE), gradebook?.csv ?? null);
+  await putFile(join(out, 'index.html'), await renderClassPage(results, mistakes, root));
+  return { results, gradebook };
+}

@@ -1,0 +1,133 @@
+import Papa from 'papaparse';
+import { decodeText } from '../../support/decode-text.ts';
+import { UsageError } from '../../support/usage-error.ts';
+
+/** A roster's cells as they were saved. */
+export interface RosterTable {
+  readonly header: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  /** The number that a spreadsheet shows for `rows[0]`. */
+  readonly firstRow: number;
+}
+
+/** The headings of each kind of column, as `nameKey` spells them. Other columns are only searched for dates. */
+const headings = {
+  name: /^(?:(?:full|student|display|sortable)?name|student|participant|vollstandigername|nomcomplet|nombrecompleto)$/,
+  firstName: /^(?:first(?:name)?|givennames?|forename|vorname|prenom|nombre)$/,
+  lastName: /^(?:last(?:name)?|surname|familyname|nachname|nom(?:defamille)?|apellidos?)$/,
+  /** The id that a course system may put into file names. */
+  systemId: /^(?:(?:canvas)?(?:user)?id|identifier|identifiant|identificador|participant(?:id|number))$/,
+  id: /^(?:[su]id|sis(?:user)?id|(?:orgdefined|integration)id|idn(?:umber|ummer)|student(?:id|number|no)|matric(?:ulation)?(?:number|no)|matrikel(?:nummer|nr)|rosteridentifier)$/,
+  login:
+    /^(?:(?:sis)?login(?:id|name)?|user(?:name)?|netid|github(?:username|login|handle)?|benutzername|anmeldename|studentrepositoryname)$/,
+  email: /^(?:(?:student)?e?mail(?:address|adresse)?|adressedecourriel|courriel|direcciondecorreo)$/,
+  group: /^(?:(?:project)?(?:group|team|pair)(?:s|name|number|no)?|gruppen?|groupes?|grupos?)$/,
+  section: /^(?:section(?:s|name)?|class|lab)$/,
+  extension:
+    /^(?:extension(?:until|date|duedate|days|hours)?|extended(?:until|to|deadline|duedate)|due(?:date)?|deadline|falligkeitsdatum|datelimite|fechadeentrega)$/,
+  submitted:
+    /^(?:lastmodifiedsubmission|submissiontime(?:stamp)?|zuletztgeandertabgabe|dernieremodificationtravailremis|ultimamodificacionentrega)$/,
+  status: /^(?:statu[st]|estado)$/,
+  editable: /^(?:gradecanbechanged|bewertungkanngeandertwerden|lanotepeutetremodifiee|lacalificacionpuedesercambiada)$/,
+  grade: /^(?:grade|bewertung|note|calificacion)$/,
+  maximumGrade: /^(?:maximumgrade|bestwertung|notemaximale|calificacionmaxima)$/,
+  scale: /^(?:scale|skala|bareme|escala)$/,
+  gradedAt: /^(?:lastmodifiedgrade|zuletztgeandertbewertung|dernieremodificationnote|ultimamodificacioncalificacion)$/,
+  /** Moodle's dates for opening and closing an assignment, its texts, and the times of visits. None affects lateness. */
+  irrelevant:
+    /^(?:allowsubmissionsfrom|abgabebeginn|autoriserlaremisedesle|permitirentregasdesde|cutoffdate|letzteabgabemoglichkeit|datebutoir|fechalimite|feedbackcomments|feedbackalskommentar|feedbackparcommentaires?|comentariosderetroalimentacion|onlinetext|texteingabeonline|texteenligne|textoenlinea|last(?:course)?(?:access|activity|login)|lastdownloadedfromthiscourse)$/,
+} as const;
+
+export type ColumnKind = keyof typeof headings;
+
+export const IDENTITY_COLUMNS: readonly ColumnKind[] = [
+  'name',
+  'firstName',
+  'lastName',
+  'systemId',
+  'id',
+  'login',
+  'email',
+];
+/** Moodle's identifier, such as `Participant 201`. */
+export const PARTICIPANT = /^(?:Participante?|Teilnehmer\S*?) ?(?<number>\d+)$/i;
+/** Canvas heads an assignment's column with its title and id: `Week 3 (77)`. */
+export const CANVAS_ASSIGNMENT = /^(?<title>.*) \((?<id>\d+)\)$/;
+const DELIMITERS = [',', ';', '\t', '|'];
+const TITLE_ROWS_MAX = 20;
+
+/** Keeps only letters and digits, in lower case and without accents: each system drops different characters. */
+export function nameKey(text: string): string {
+  return text
+    .normalize('NFKD')
+    .replaceAll(/[^\p{L}\p{N}]/gu, '')
+    .toLowerCase();
+}
+
+/** Returns the indexes of all columns of these kinds. */
+export function findColumns(header: readonly string[], ...kinds: readonly ColumnKind[]): readonly number[] {
+  const keys = header.map(nameKey);
+  return kinds.flatMap((kind) => keys.flatMap((key, i) => (headings[kind].test(key) ? [i] : [])));
+}
+
+/** Returns the indexes of the columns whose meaning is unknown. */
+export function findUnknownColumns(header: readonly string[]): readonly number[] {
+  const known = findColumns(header, ...(Object.keys(headings) as ColumnKind[]));
+  return header.flatMap((heading, i) => (known.includes(i) || CANVAS_ASSIGNMENT.test(heading.trim()) ? [] : [i]));
+}
+
+/** The system that exported the table, if its ids are those in the names of the downloaded files. */
+export function exportingSystem({ header, rows }: RosterTable): 'canvas' | 'moodle' | null {
+  const ids = findColumns(header, 'systemId');
+  if (rows.some((row) => ids.some((i) => PARTICIPANT.test(row[i]?.trim() ?? '')))) return 'moodle';
+  const keys = header.map(nameKey);
+  return keys.includes('id') && (keys.includes('sisloginid') || rows.some(isPointsPossible)) ? 'canvas' : null;
+}
+
+/** Whether this is the row in which Canvas gives each assignment's maximum. */
+export function isPointsPossible(row: readonly string[]): boolean {
+  return row.some((cell) => /^\s*points possible\s*$/i.test(cell));
+}
+
+/** Parses CSV in any usual encoding, delimiter and mix of line ends. Throws a UsageError if a row could be misread. */
+export function parseRosterTable(bytes: Uint8Array): RosterTable {
+  const text = decodeText(bytes, 'windows-1252').replaceAll(/\r\n?/g, '\n');
+  if (text.startsWith('PK\x03\x04')) throw new UsageError('It is a spreadsheet file. Save it as CSV.');
+  const { delimiter, at } = findHeader(text);
+  const { data, errors } = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
+  const [error] = errors;
+  if (error) throw new UsageError(`Row ${(error.row ?? 0) + 1} has an unmatched quotation mark. Close or remove it.`);
+  const [header = [], ...rows] = data.slice(at);
+  const table = { header, rows, firstRow: at + 2 };
+  // In a list with one column, the comma of "Lovelace, Ada" often has no quotes around it.
+  if (header.length === 1) return { ...table, rows: rows.map((row) => [row.join(delimiter)]) };
+  for (const [i, row] of rows.entries()) {
+    const rowLabel = `Row ${table.firstRow + i}`;
+    if (row.slice(header.length).some((cell) => cell.trim() !== ''))
+      throw new UsageError(
+        `${rowLabel} has more cells than the header. Add a heading, or put quotes around the cell that contains ${JSON.stringify(delimiter)}.`,
+      );
+    if (row.length === 1 && DELIMITERS.some((other) => other !== delimiter && row[0]?.trim().includes(other)))
+      throw new UsageError(`${rowLabel} has a different separator from the header. Use ${JSON.stringify(delimiter)}.`);
+  }
+  return table;
+}
+
+/** Finds the first row with a known heading, and its delimiter. Skips title lines such as `Name:,Week 3`. */
+function findHeader(text: string): { readonly delimiter: string; readonly at: number } {
+  const [best] = DELIMITERS.flatMap((delimiter) =>
+    Papa.parse<string[]>(text, { delimiter, newline: '\n', preview: TITLE_ROWS_MAX }).data.map((row, at) => ({
+      delimiter,
+      at,
+      row,
+    })),
+  )
+    .filter(({ row }) => findColumns(row, ...IDENTITY_COLUMNS).length > 0 && !isTitle(row))
+    .sort((a, b) => a.at - b.at || b.row.length - a.row.length);
+  if (best) return best;
+  throw new UsageError('It has no column called Name, First name, Last name, ID, Login or Email. Add a header row.');
+}
+
+function isTitle([label = '', value = '']: readonly string[]): boolean {
+  return label.endsWith(':') && /[^:]$/.test(value);
+}

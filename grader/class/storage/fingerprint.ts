@@ -1,0 +1,62 @@
+import { createHash } from 'node:crypto';
+import type { SuiteOptions } from '../../harness/suite/binding.ts';
+import type { Task } from '../../results/model.ts';
+import { findFiles, type FilePatterns } from '../../support/find-files.ts';
+import type { Entrant } from '../uploads/download.ts';
+import { snapshotSharedInputs, snapshotTaskInputs } from '../../workbook/result-inputs.ts';
+import { takeSnapshot } from '../../workbook/snapshot.ts';
+
+/** The grader's sources that affect results. Code that only displays results is left out. */
+const GRADER_FILES: FilePatterns = {
+  required: [
+    'grader/{api,diagnosis,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts',
+    // Stored results include diagrams, which are built from the report's view models.
+    'grader/report/{diagram,views}/**/*.ts',
+  ],
+  ignore: ['**/*.test.ts', '**/testing/**'],
+};
+
+/**
+ * Fingerprints each task's inputs and the grader. Only relative paths and contents are hashed, so all machines with the
+ * same major version of Node.js agree. With `node`, returns the fingerprints of a machine with that major version.
+ */
+export async function fingerprintSuites(
+  root: string,
+  tasks: readonly Task[],
+  node?: number,
+): Promise<ReadonlyMap<string, string>> {
+  const grader = takeSnapshot(root, { files: await findFiles(root, GRADER_FILES) });
+  const shared = snapshotSharedInputs(root, node === undefined ? process.version : `v${node}`);
+  return new Map(tasks.map((task) => [task.id, hashOf([grader.key, shared.key, snapshotTaskInputs(root, task).key])]));
+}
+
+/**
+ * Fingerprints everything that determines a result: the submitted code (`handedIn`), the student's code for earlier
+ * tasks that this one builds on (`own`), the tests and the seeds.
+ */
+export function fingerprintResult(
+  { id, handedIn, own = [] }: Task,
+  suiteFingerprint: string,
+  options: SuiteOptions,
+): string {
+  return hashOf([
+    id,
+    suiteFingerprint,
+    options.firstSeed,
+    options.seeds,
+    handedIn?.source,
+    own.map((task) => [task.id, task.handedIn?.source]),
+  ]);
+}
+
+/**
+ * Fingerprints the names, attempts, due time and assigned tasks of a student or team (entrant), independently of where
+ * the downloaded files are stored.
+ */
+export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
+  return hashOf([tasks, entrant, attempts.map(({ name, timing, hold }) => [name, timing, hold])]);
+}
+
+export function hashOf(value: unknown): string {
+  return createHash('sha256').update(JSON.stringify(value)).digest('hex');
+}

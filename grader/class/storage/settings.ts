@@ -1,0 +1,142 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Outcome, Warning } from '../roster/assign.ts';
+import type { Deadline } from '../deadlines/deadline.ts';
+import type { FileChoice, RefusedEntry } from '../uploads/download.ts';
+import { putFile } from './put-file.ts';
+import type { RosterTable } from '../roster/roster-table.ts';
+import type { Shard } from '../grading/shard.ts';
+
+const FILE = 'class.json';
+const FORMAT = 'the-consensus/class';
+const VERSION = 1;
+
+/**
+ * The contents of class.json: who is in the class and how it is graded. Used to resume a run and to check that shards
+ * match.
+ */
+export interface ClassSettings {
+  readonly firstSeed: number;
+  /** Number of runs per simulated test; null for each test's default. */
+  readonly seeds: number | null;
+  /** Ids of the tasks to grade. */
+  readonly tasks: readonly string[];
+  /** The subset of the class that is graded into this folder; null for the whole class. */
+  readonly shard: Shard | null;
+  /** Ids of all submissions of the class. */
+  readonly submissions: readonly string[];
+  /** Downloaded files and folders that were not accepted as submissions. */
+  readonly refused: readonly RefusedEntry[];
+  readonly deadline?: Deadline | undefined;
+  readonly roster?: Roster | undefined;
+  /** From `--take-best`. */
+  readonly takesBest?: true | undefined;
+  /** From `--choose`. */
+  readonly choices?: readonly FileChoice[] | undefined;
+  /** From `--mark`. */
+  readonly manualMarks?: readonly ManualMark[] | undefined;
+  /** The overrides of the `--settings` folder when it was last copied, from `listOverrides`. */
+  readonly copiedOverrides?: readonly Override[] | undefined;
+  readonly members?: readonly Member[];
+  readonly warnings?: readonly Warning[];
+  /**
+   * For each of `submissions`, a fingerprint of its names, attempts, due time and assigned tasks. A stored result with
+   * a different fingerprint is out of date.
+   */
+  readonly entrantPrints?: readonly string[];
+}
+
+/** The file given as `--people`, and the options that say how to use it. */
+export interface Roster {
+  readonly table: RosterTable;
+  /** Whether a student's submission counts for their whole group. */
+  readonly teams: boolean;
+  /** The Canvas gradebook column to fill in, from `--column`. */
+  readonly column: string | null;
+}
+
+/** A person's id, login, email or name. A submission that belongs to nobody on the roster is named by its id. */
+type MarkOwner = { readonly person: string } | { readonly submission: string };
+
+/** A mark from `--mark`. It replaces the tests' points, the late penalty and any hold. */
+export interface ManualMark {
+  readonly owner: MarkOwner;
+  /** The owner's name in messages. */
+  readonly name: string;
+  readonly mark: number;
+  /** The gradebook's maximum when the mark was set. Null if there was no gradebook, so that the mark is in points. */
+  readonly maximum: number | null;
+  readonly reason: string;
+}
+
+/** Something that the instructor set for one student or submission, with `--only`. */
+export interface Override {
+  readonly kind: 'mark' | 'extension' | 'penalty' | 'chosen file';
+  readonly name: string;
+  readonly value: unknown;
+}
+
+/** A person on the roster, with their submission. */
+export type Member = Outcome & {
+  readonly name: string;
+  readonly group: string;
+  readonly id: string;
+  readonly login: string;
+  readonly email: string;
+  /** Indexes in the roster's rows. */
+  readonly rows: readonly number[];
+};
+
+/** Returns null if the folder has no class.json. Throws if the file is unreadable or invalid. */
+export async function readSettings(out: string): Promise<ClassSettings | null> {
+  const text = await readFile(join(out, FILE), 'utf8').catch((error: unknown) => {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
+    throw error;
+  });
+  if (text === null) return null;
+  const { format, version, ...settings } = parse(text) as ClassSettings & {
+    readonly format?: unknown;
+    readonly version?: unknown;
+  };
+  if (format === FORMAT && version === VERSION && Array.isArray(settings.submissions)) return settings;
+  throw new Error(
+    `${join(out, FILE)} can't be read: it isn't a class settings file, or it is from another version of the workbook. Grade into a new folder.`,
+  );
+}
+
+/** Writes the fields in a fixed order, so that equal settings give equal bytes. */
+export async function writeSettings(out: string, settings: ClassSettings): Promise<void> {
+  const ordered = {
+    format: FORMAT,
+    version: VERSION,
+    firstSeed: settings.firstSeed,
+    seeds: settings.seeds,
+    tasks: settings.tasks,
+    shard: settings.shard,
+    submissions: settings.submissions,
+    refused: settings.refused,
+    deadline: settings.deadline,
+    roster: settings.roster,
+    takesBest: settings.takesBest,
+    choices: settings.choices,
+    manualMarks: settings.manualMarks,
+    copiedOverrides: settings.copiedOverrides?.length ? settings.copiedOverrides : undefined,
+    members: settings.members,
+    warnings: settings.warnings,
+    entrantPrints: settings.entrantPrints,
+  };
+  await putFile(join(out, FILE), `${JSON.stringify(ordered, null, 2)}\n`);
+}
+
+/** The command-line options that select the same seeds. */
+export function formatSeedOptions({ firstSeed, seeds }: Pick<ClassSettings, 'firstSeed' | 'seeds'>): string {
+  return `--seed ${firstSeed}${seeds === null ? '' : ` --seeds ${seeds}`}`;
+}
+
+function parse(text: string): object {
+  try {
+    return (JSON.parse(text) ?? {}) as object;
+  } catch {
+    return {};
+  }
+}

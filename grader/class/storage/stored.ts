@@ -1,0 +1,133 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { TaskResult } from '../../results/model.ts';
+import { jsonWithRelativePaths } from '../../report/json.ts';
+import type { Entrant, SubmissionTiming } from '../uploads/download.ts';
+import type { GraderVersion } from './grader-version.ts';
+import { putFile } from './put-file.ts';
+import type { ClassSettings } from './settings.ts';
+import { selectShard } from '../grading/shard.ts';
+
+const VERSION = 1;
+
+/**
+ * The graded submission of one student or team (`Entrant`), as stored in `results/<id>.json`. The file is replaced
+ * atomically and doesn't depend on when or where the submission was graded.
+ */
+export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> {
+  /** Fingerprint of the names, attempts, due time and assigned tasks at the time of grading. */
+  readonly entrantPrint?: string;
+  /** Absent in the results of earlier releases. */
+  readonly gradedBy?: GraderVersion;
+  /** The course system has marked one of its attempts as late. */
+  readonly isMarkedLate?: boolean;
+  /** The names of the attempts that the graded files come from. */
+  readonly uploads?: readonly string[];
+  /** The name under which the course system accepts feedback in a bulk upload. */
+  readonly feedbackFile?: string;
+  /** Why nothing can be graded, or null. */
+  readonly problem: string | null;
+  /** Files that belong neither to a graded task nor to the workbook. */
+  readonly ignored: readonly string[];
+  /** What the instructor should check. */
+  readonly warnings?: readonly string[];
+  /** Every graded version of the tasks that have several. */
+  readonly compared?: readonly ComparedVersion[];
+  readonly tasks: readonly StoredTask[];
+}
+
+export interface ComparedVersion extends Pick<StoredTask, 'print'> {
+  readonly task: string;
+  readonly path: string;
+  /** Before the late penalty. */
+  readonly points: number;
+}
+
+export interface StoredTask {
+  /** Fingerprint of the task's tests and the grader. */
+  readonly suites: string;
+  /** Fingerprint of the code, the tests and the seeds together. */
+  readonly print: string;
+  /** Hash of the code without comments, layout and imports; absent if the file could not be read. */
+  readonly codeHash?: string | undefined;
+  /** Recognizes a minified reference, whichever names the minifier chose. */
+  readonly shapeHash?: string | undefined;
+  /** Whether the file is still the unimplemented stub. */
+  readonly isStarter?: boolean | undefined;
+  /** The submission time, lateness and penalty, if known. */
+  readonly timing?: SubmissionTiming;
+  readonly result: TaskResult;
+}
+
+/** Returns null if the file is missing or invalid, so that the submission is graded again. */
+export async function readStored(out: string, id: string): Promise<StoredSubmission | null> {
+  try {
+    const { version, ...stored } = JSON.parse(await readFile(fileOf(out, id), 'utf8')) as StoredSubmission & {
+      readonly version?: unknown;
+    };
+    return version === VERSION && stored.id === id && Array.isArray(stored.tasks) ? stored : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Leaves out the submissions that have no result. */
+export async function readAllStored(out: string, ids: readonly string[]): Promise<readonly StoredSubmission[]> {
+  const all: (StoredSubmission | null)[] = [];
+  for (const id of ids) all.push(await readStored(out, id));
+  return all.filter((stored) => stored !== null);
+}
+
+/** Reads this shard's results, skipping any whose attempts, names or deadline have since changed. */
+export async function readCurrent(
+  out: string,
+  { shard, submissions, entrantPrints }: ClassSettings,
+): Promise<readonly StoredSubmission[]> {
+  const current: StoredSubmission[] = [];
+  // Identical files share their tests' results in memory.
+  const testsByFingerprint = new Map<string, TaskResult['tests']>();
+  const share = (task: StoredTask): StoredTask => {
+    const tests = testsByFingerprint.get(task.print) ?? task.result.tests;
+    testsByFingerprint.set(task.print, tests);
+    return { ...task, result: { ...task.result, tests } };
+  };
+  // One at a time: a large class has more files than a process may open.
+  for (const [i, id] of selectShard(shard, [...submissions.entries()])) {
+    const stored = await readStored(out, id);
+    if (stored && (!entrantPrints || stored.entrantPrint === entrantPrints[i]))
+      current.push({ ...stored, tasks: stored.tasks.map(share) });
+  }
+  return current;
+}
+
+/** Returns the ids of the tasks whose code differs between two results of a submission. */
+export function findChangedTasks(before: StoredSubmission, after: StoredSubmission): readonly string[] {
+  return after.tasks
+    .filter(({ result, codeHash, suites, print }) => {
+      const earlier = before.tasks.find((task) => task.result.task === result.task);
+      // Older results have no code hash.
+      return (
+        !earlier ||
+        (earlier.codeHash ? earlier.codeHash !== codeHash : earlier.suites === suites && earlier.print !== print)
+      );
+    })
+    .map(({ result }) => result.task);
+}
+
+/** Whether all of the submission's results come from the suites with these fingerprints. */
+export function isTestedBy(suiteFingerprints: ReadonlyMap<string, string>, { tasks }: StoredSubmission): boolean {
+  return tasks.every((task) => task.suites === suiteFingerprints.get(task.result.task));
+}
+
+/** Stores a result, making its paths relative to the workbook folder `root`. */
+export async function writeStored(root: string, out: string, stored: StoredSubmission): Promise<void> {
+  await putFile(fileOf(out, stored.id), jsonWithRelativePaths(root, { version: VERSION, ...stored }));
+}
+
+export async function removeStored(out: string, id: string): Promise<void> {
+  await putFile(fileOf(out, id), null);
+}
+
+function fileOf(out: string, id: string): string {
+  return join(out, 'results', `${id}.json`);
+}

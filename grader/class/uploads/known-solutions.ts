@@ -1,0 +1,47 @@
+import { basename } from 'node:path';
+import type { Task } from '../../results/model.ts';
+import { archiveKey } from '../../workbook/archive.ts';
+import { designsIn, designText, realBugDesignsIn, REFERENCE } from '../../workbook/designs-in.ts';
+import { minifyModule } from './minify-module.ts';
+import { inspectSource } from '../../workbook/inspect-source.ts';
+import { releasedDesignsIn } from '../../workbook/released-designs.ts';
+import { solutionFolder } from '../../workbook/task-folders.ts';
+import { inspectCode } from './inspect-code.ts';
+import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
+
+/** A solution of this workbook or of any release, or one of this workbook's checkpoints. */
+export interface KnownSolution {
+  readonly name: string;
+  /** Relative to the workbook. */
+  readonly path: string;
+  readonly source: string;
+  readonly codeHash: string;
+}
+
+export async function loadKnownSolutions(root: string, task: Task): Promise<readonly KnownSolution[]> {
+  const { id, manifest } = task;
+  const current = [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)].map(
+    (file) => [archiveKey(root, file), [designText(root, file) ?? '']] as const,
+  );
+  const designs = [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {
+    const name = path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
+    return sources.map((source) => ({ name, path, source }));
+  });
+  const checkpoints = (await checkpointSources(root, task))
+    .map((source, step) => ({ name: `${REFERENCE}, up to step ${step}`, path: `${solutionFolder(id)}/steps`, source }))
+    .slice(1, -1);
+  return [...designs, ...checkpoints].map((known) => ({ codeHash: inspectSource(known.source).codeHash, ...known }));
+}
+
+/**
+ * Maps hashes to solution names: each solution's `codeHash`, which ignores comments and layout, and the minified
+ * reference's `shapeHash`, which also ignores names.
+ */
+export async function solutionNamesByHash(solutions: readonly KnownSolution[]): Promise<ReadonlyMap<string, string>> {
+  const names = new Map(solutions.toReversed().map(({ codeHash, name }) => [codeHash, name]));
+  const once = await minifyModule(solutions.find(({ name }) => name === REFERENCE)?.source ?? '');
+  // A site that is built from a hand-out minifies it again.
+  for (const minified of once === '' ? [] : [once, await minifyModule(once)])
+    names.set(inspectCode(minified)?.shapeHash ?? '', `${REFERENCE}, minified`);
+  return names;
+}

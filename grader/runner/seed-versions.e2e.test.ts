@@ -1,0 +1,113 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { gradeIn } from '../cli/testing/grade-in.ts';
+import type { RunResult } from '../results/model.ts';
+import { copyTask } from '../testing/copy-task.ts';
+import { emptyWorkbook } from '../testing/workbook.ts';
+
+const task = 'task-07-apply-channel';
+const book = emptyWorkbook();
+const { grade } = gradeIn(book);
+copyTask(book, task, /crashes and partitions/);
+const manifest = JSON.parse(readFileSync(join(book.root, 'tasks', task, 'task.json'), 'utf8')) as {
+  tests: { name: string }[];
+};
+book.write(
+  `tasks/${task}/hidden/fuzz.ts`,
+  `import { put, simulate } from '#harness/suite';
+   const scenario = {
+     name: 'pauses',
+     servers: 3,
+     faults: { kinds: ['pause'], episodes: 6, forMs: 3000 },
+     workload: { everyMs: 60, command: (count) => put('key ' + count) },
+   };
+   export const targets = [{ weight: 1, check: () => simulate({ scenario, checkers: ['SMS'], seeds: 1 }) }];`,
+);
+book.write(
+  `tasks/${task}/hidden/cluster.test.ts`,
+  `import { test } from '#harness/suite';
+   import { targets } from '../fuzz.ts';
+   test(${JSON.stringify(manifest.tests[0]?.name)}, targets[0].check);`,
+);
+
+beforeEach(() => rmSync(join(book.root, '.grade'), { recursive: true, force: true }));
+
+/** Writes a solution that restarts a timer on each commit, and throws if an overdue one then fires, or if it doesn't. */
+function writeSolution(throwsIf: 'fired' | 'dropped' | 'committed'): void {
+  const reference = readFileSync(join(import.meta.dirname, '../../solutions', task, 'apply-channel.ts'), 'utf8');
+  book.write(
+    `tasks/${task}/apply-channel.ts`,
+    `${reference.replace('export function onCommitAdvanced', 'function drain')}
+     function observe(event) {
+       if (event === '${throwsIf}') throw new Error('Observed: ' + event);
+     }
+     export function onCommitAdvanced(state, ctx) {
+       observe('committed');
+       const { own } = state;
+       if (own.overdueAt && ctx.now() > own.overdueAt) observe('dropped');
+       if (own.setAt && ctx.now() > own.setAt + 100) own.overdueAt = ctx.now();
+       own.setAt = ctx.now();
+       ctx.setTimer('idle', 100);
+       drain(state, ctx);
+     }
+     export function onTimer({ own }, name, ctx) {
+       if (ctx.now() === own.setAt) observe('fired');
+       own.setAt = own.overdueAt = 0;
+     }`,
+  );
+}
+
+async function failureOf(...args: string[]) {
+  const { out } = await grade(...args, '--json');
+  return (JSON.parse(out) as RunResult).tasks[0]?.tests[0]?.failure;
+}
+
+test('a cancelled timer never fires in a new run, but a stored seed replays it and says so', async () => {
+  writeSolution('fired');
+  expect((await grade('7')).code).toBe(0);
+  expect((await grade('replay', '7')).code).toBe(0);
+  expect((await grade('fuzz', '7', '--seed', '1', '--seeds', '1', '--jobs', '1')).code).toBe(0);
+
+  const { out } = await grade('replay', '7', '--seed', '1');
+  expect(out).toContain('Observed: fired');
+  expect(out).toMatch(/--seed\s+10000000001/);
+  expect((await grade('replay', '7', '--seed', '10000000001')).out).toContain('With seed 10000000001, nothing fails');
+
+  book.write('.grade/fuzz.json', JSON.stringify({ version: 1, tasks: { [task]: [1] } }));
+  const fuzzed = await grade('fuzz', '7', '--seeds', '1', '--jobs', '1');
+  expect(fuzzed.out).toContain('seed 1 fails again');
+  expect(fuzzed.out).toContain('replay task-07 --fuzz --seed 1 ');
+});
+
+test('a failure that only the corrected simulator produces replays from its reported seed', async () => {
+  writeSolution('dropped');
+  const { seed, schedule } = (await failureOf('7')) ?? {};
+  expect(seed).toBe(10_000_000_001);
+  for (const args of [
+    ['replay', '7'],
+    ['replay', '7', '--seed', String(seed)],
+    ['7', '--seed', String(seed), '--seeds', '1'],
+  ])
+    expect(await failureOf(...args)).toMatchObject({ seed, schedule });
+  expect((await grade('replay', '7', '--seed', '1')).code).toBe(0);
+});
+
+test('fuzzing saves and retries a seed with its version', async () => {
+  writeSolution('dropped');
+  expect((await grade('fuzz', '7', '--seed', '1', '--seeds', '1', '--jobs', '1')).out).toContain(
+    '--fuzz --seed 10000000001',
+  );
+  expect((await grade('replay', '7', '--fuzz')).out).toContain('Observed: dropped');
+  expect((await grade('fuzz', '7', '--seeds', '1', '--jobs', '1')).out).toContain('seed 10000000001 fails again');
+});
+
+test('a run that is the same in both versions has a plain seed', async () => {
+  writeSolution('committed');
+  // With this seed, the first commit precedes the first pause.
+  expect(await failureOf('7', '--seed', '2')).toMatchObject({ seed: 2 });
+});
+
+test.each(['4294967296', '9999999999', '14294967296', '10000000001.5'])('rejects the seed %s', async (seed) => {
+  expect((await grade('replay', '7', '--seed', seed)).err).toContain('--seed needs a whole number');
+});
