@@ -27,6 +27,7 @@ for (const path of [
   '.grade/last/a.json',
   '.env',
   '.dockerignore',
+  '.github/workflows/ci.yml',
 ])
   book.write(path, NOTE);
 const file = 'tasks/task-03-commitment/commitment.ts';

@@ -1,0 +1,64 @@
+# Runs the parts of .ci/run side by side. Hand-outs and the package leave this file out.
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  linux:
+    name: ${{ matrix.parts }} on Node.js ${{ matrix.node }}
+    # A course's private copy would pay for these minutes, so there they run only on request.
+    if: ${{ !github.event.repository.private || github.event_name == 'workflow_dispatch' }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { node: 20, parts: first checks }
+          - { node: 22, parts: first checks }
+          - { node: 24, parts: first checks }
+          - { node: current, parts: first checks }
+          - { node: 20, parts: second=1/4 }
+          - { node: 20, parts: second=2/4 }
+          - { node: 20, parts: second=3/4 }
+          - { node: 20, parts: second=4/4 }
+          - { node: 20, parts: proof }
+    container:
+      # The script installs Debian's browsers. Ubuntu has them only as snaps.
+      image: node:${{ matrix.node }}-bookworm
+      # The sandbox's tests create namespaces, and others wait for killed processes to be reaped.
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run ${{ matrix.parts }}
+        env:
+          # Firefox refuses to run as root in another user's home folder.
+          HOME: /root
+  other-systems:
+    name: grading on ${{ matrix.os }}
+    if: ${{ !github.event.repository.private || github.event_name == 'workflow_dispatch' }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: .ci/run grading
+        shell: bash
