@@ -55,7 +55,7 @@ test.each([
   const problem = await openNodeDisk(folder, 'n1', true).catch((error: unknown) => error);
   expect(problem).toBeInstanceOf(DiskProblem);
   expect((problem as Error).message).toMatch(expected);
-  expect((problem as Error).message).toContain('Remove the file');
+  expect((problem as Error).message).toContain('Choose another folder');
   // The file must not be overwritten.
   expect(readFileSync(file, 'utf8')).toBe(corrupted);
 });

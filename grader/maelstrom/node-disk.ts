@@ -60,7 +60,7 @@ async function readDisk(
   });
   if (text === undefined) return undefined;
   const stored = parse(text);
-  const advice = 'Remove the file to start with an empty disk, or choose another folder.';
+  const advice = 'Choose another folder. Removing the file gives an empty disk, which can lose committed values.';
   if (!stored)
     throw new DiskProblem(`The server's disk ${file} is damaged, or was not written by this command. ${advice}`);
   if (stored.node !== node)

@@ -47,9 +47,10 @@ export async function useStore(session: Session, run: StoreRun, signal: AbortSig
   try {
     say(introduction);
     await cluster.start();
-    if (cluster.group.down.length < store.nodes) {
+    const running = settings.nodes.filter((id) => !cluster.group.down.includes(id));
+    if (running.length > 0) {
       const files = store.session > 1 ? 'the files that they left' : 'new files';
-      say([`Started ${formatList(settings.nodes)}, with ${files} in ${folder}.`]);
+      say([`Started ${formatList(running)}, with ${files} in ${folder}.`]);
       if (terminal.canAsk) say(['Try `put x 1`, `kill leader` and `get x`, or `help`.']);
       hasTypos = await runCommands(live, cluster, { read: reader.read, print: say });
     }
@@ -101,16 +102,26 @@ async function runCommands(
 }
 
 function verdictLines(checked: CheckedSession, terminal: Terminal): readonly string[] {
-  const { history, resultCount, skippedKeys } = checked;
+  const { history, resultCount, unknownCount, skippedKeys, involvesEarlierSession } = checked;
   const keys = formatList(skippedKeys.map(formatKey));
-  const skipped =
-    keys === '' ? [] : fitLines([`Not checked, after wrong results in an earlier session: ${keys}.`], terminal);
-  if (history.verdict !== 'linearizable') return [...historyProblemLines(checked, terminal), ...skipped];
+  const remarks = fitLines(
+    [
+      ...(unknownCount > 0 ? [`${plural(unknownCount, 'write')} ended with an unknown outcome.`] : []),
+      ...(keys === '' ? [] : [`An earlier session had wrong results for ${keys}. Checking resumes with a new put.`]),
+      ...(involvesEarlierSession
+        ? [
+            'The clients c1, c2, … are your sessions. If your code has changed since an earlier one, the old code may be the cause.',
+          ]
+        : []),
+    ],
+    terminal,
+  );
+  if (history.verdict !== 'linearizable') return [...historyProblemLines(checked, terminal), ...remarks];
   const verdict =
     resultCount === 0
       ? 'There are no results to check.'
       : `${terminal.paint.good('✓')} Linearizable: a single server could have given the same ${resultCount === 1 ? 'result' : `${resultCount} results`}.`;
-  return [verdict, ...skipped];
+  return [verdict, ...remarks];
 }
 
 /** Piped output is not wrapped, so that a value stays on one line. */

@@ -81,7 +81,7 @@ test('reports a corrupt state file and leaves it unchanged', async () => {
   void node.ask(init);
   expect(await node.ended()).toMatchObject({
     code: 2,
-    err: expect.stringMatching(/n1\.json is damaged.*Remove the file/) as unknown,
+    err: expect.stringMatching(/n1\.json is damaged.*Choose another folder/) as unknown,
   });
   expect(readFileSync(join(dir, 'n1.json'), 'utf8')).toBe('{"version":');
 });

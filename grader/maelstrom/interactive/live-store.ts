@@ -78,10 +78,15 @@ export class LiveStore {
     if (result.outcome.type === 'ok' || this.#cluster.hasEnded()) return [description];
     if (!this.#hasMajority() || performance.now() < deadline) return [description, ...this.#majorityLines()];
     this.stallCount++;
+    const statuses = await this.#readStatuses();
+    const silent = this.#options.isTask ? this.#connected().filter((id) => !statuses.has(id)) : [];
     return [
       description,
       `A majority was up and connected for ${withinMs / 1000} seconds, so this should have succeeded.`,
-      ...(wasMachineBusy() ? ['All processors were busy, which may be the cause.'] : []),
+      ...(silent.length > 0
+        ? [`Even \`status\` gets no reply from ${formatList(silent)}. Look for an endless loop.`]
+        : []),
+      ...(silent.length === 0 && wasMachineBusy() ? ['All processors were busy, which may be the cause.'] : []),
     ];
   }
 

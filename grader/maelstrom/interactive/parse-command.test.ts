@@ -27,6 +27,8 @@ test.each([
   ['cas x at n2', 'cas <key> <old> <new>'],
   ['put x two words', 'Put quotes around'],
   ['put x "two', "isn't closed"],
+  ['put x {"a":1}', 'around the whole value'],
+  ['restart leader', '`restart` alone'],
   ['heal n1', 'Type it as `heal`'],
 ])('explains %j', (line, message) => {
   expect(() => parseCommand(line, servers)).toThrow(message);

@@ -45,6 +45,8 @@ export function parseCommand(line: string, servers: readonly string[]): StoreCom
   if (/^\s*(#|$)/.test(line)) return null;
   const words = splitWords(line);
   if (!words) throw new UsageError(`A quotation mark isn't closed. Write text like this: put x "it's here".`);
+  if (!/^\s*(?:(?:[^\s'"]+|'[^']*'|"[^"]*")(?:\s+|$))*$/.test(line))
+    throw new UsageError(`To store quotation marks, put the other kind around the whole value: put x '{"a":1}'.`);
   const [word = '', ...args] = words;
   const name = parseName(word.toLowerCase());
   switch (name) {
@@ -58,7 +60,9 @@ export function parseCommand(line: string, servers: readonly string[]): StoreCom
       if (args.length === 0 && name !== 'restart') throw wrongArguments(name);
       const targets = (args.length === 0 ? ['all'] : args).flatMap((target) => {
         if (/^all$/i.test(target)) return servers;
-        return /^leader$/i.test(target) && name !== 'restart' ? 'leader' : parseServer(target, servers);
+        if (!/^leader$/i.test(target)) return parseServer(target, servers);
+        if (name !== 'restart') return 'leader';
+        throw new UsageError('A server that is down no longer leads. `restart` alone starts all that are down.');
       });
       return { name, targets };
     }

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
@@ -19,10 +19,15 @@ function folderWith(text = FORMAT_1, name = 'history.jsonl') {
   return folder;
 }
 
-/** Runs a session in which a read of x returns `value`. */
-async function readInSession(folder: string, value: number | undefined) {
+/** Runs a session in which a read of x returns `value`, after a write of `written`, if any. */
+async function readInSession(folder: string, value: number | undefined, written?: number) {
   const { history, session, nodes, close } = openStoreFolder(folder, 'task-10');
   const earlierCount = history.operations().length;
+  if (written !== undefined)
+    history.end(history.invoke(`c${session}`, 'n1', { type: 'write', key: '"x"', value: written }), {
+      type: 'ok',
+      result: { type: 'write_ok' },
+    });
   const result = value === undefined ? { type: 'error', code: 20 } : { type: 'read_ok', value };
   history.end(history.invoke(`c${session}`, 'n1', { type: 'read', key: '"x"' }), { type: 'ok', result });
   close();
@@ -39,8 +44,26 @@ test.each([
 
 test('does not blame a session for the wrong result of an earlier one', async () => {
   const folder = folderWith();
-  await readInSession(folder, undefined);
+  expect(await readInSession(folder, undefined)).toMatchObject({ involvesEarlierSession: true });
   expect(await readInSession(folder, 1)).toMatchObject({ session: 3, resultCount: 0, skippedKeys: ['"x"'] });
+});
+
+test('checks such a key again from its next write on', async () => {
+  const folder = folderWith();
+  await readInSession(folder, undefined);
+  expect(await readInSession(folder, 1, 5)).toMatchObject({
+    history: { verdict: 'violated' },
+    involvesEarlierSession: false,
+  });
+  // The first session's write of 2 may take effect even now.
+  expect(await readInSession(folder, 2, 6)).toMatchObject({ history: { verdict: 'linearizable' }, resultCount: 2 });
+  expect(await readInSession(folder, 6)).toMatchObject({ history: { verdict: 'violated' } });
+});
+
+test('refuses disks whose history was emptied', () => {
+  const folder = folderWith('');
+  mkdirSync(join(folder, 'n1'));
+  expect(() => openStoreFolder(folder, 'task-10')).toThrow('Restore that');
 });
 
 test.each([

@@ -40,7 +40,7 @@ export function openStoreFolder(folder: string, program: string, nodes?: number)
     const earlier = parseHistory(wholeLines, file);
     const sessions = earlier.filter((event): event is HistoryEvent & SessionNote => 'program' in event);
     const [first] = sessions;
-    if (!first && text !== '') throw notAStore(folder);
+    if (!first && (text !== '' || existsSync(join(folder, 'n1')))) throw notAStore(folder);
     const note: SessionNote = { version: VERSION, program, nodes: nodes ?? first?.nodes ?? DEFAULT_SERVER_COUNT };
     for (const session of sessions) requireSameStore(folder, session, note);
     if (wholeLines !== text) truncateSync(file, Buffer.byteLength(wholeLines));
@@ -59,7 +59,9 @@ export function openStoreFolder(folder: string, program: string, nodes?: number)
 }
 
 function notAStore(folder: string): UsageError {
-  return new UsageError(`${folder} has other files, and no store. Choose a new or empty folder with --data.`);
+  return new UsageError(
+    `${folder} has files, but no store's ${HISTORY_FILE}. Restore that, or choose a new or empty folder with --data.`,
+  );
 }
 
 function parseHistory(text: string, file: string): readonly HistoryEvent[] {
