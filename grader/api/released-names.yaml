@@ -26,6 +26,74 @@ commands:
   - handout
   - site
   - dev
+# The options of each command, apart from those that all commands have. completion.e2e.test.ts finds them in the help.
+flags:
+  grade:
+    [
+      help,
+      color,
+      version,
+      json,
+      seeds,
+      seed,
+      fresh,
+      isolated,
+      unsafe,
+      details,
+      reference,
+      cache,
+      submission,
+      format,
+      out,
+      public-feedback,
+      html,
+      markdown,
+    ]
+  grade next: [json]
+  grade hint: [all, fuzz]
+  grade interview: [list, shuffle, json]
+  grade quiz: [count, seed, json, format, out]
+  grade concepts: [json]
+  grade compare: [json]
+  grade fuzz: [time, seed, seeds, jobs]
+  grade play: [failure, fuzz, servers, byzantine, liar, puzzle, list]
+  grade replay: [seed, isolated, unsafe, json, fuzz, test, whole, all, against, schedule, html, reference]
+  grade debug: [seed, fuzz, test, schedule, port]
+  grade report: [format, out, html, markdown, open]
+  grade reset: [yes]
+  grade solution: [design, reveal, json]
+  grade watch: [seeds, seed, isolated, unsafe, poll]
+  grade import: [yes]
+  grade node: [dir, seed]
+  grade cluster: [nodes, time, clients, keys, rate, seed, faults, operations, bin]
+  grade init: [install]
+  grade class:
+    [
+      out,
+      format,
+      tasks,
+      people,
+      teams,
+      column,
+      due,
+      zone,
+      late-penalty,
+      only,
+      take-best,
+      choose,
+      settings,
+      shard,
+      seeds,
+      seed,
+      unsafe,
+    ]
+  grade handout: [tasks, public-only, solutions, walkthroughs, package]
+  grade site: [tasks, public-only, solutions, walkthroughs, from, public-source, serve, port]
+  grade class merge: [out, format]
+  grade dev check: [json, seeds, seed, fresh, unsafe, host, holder, brief, mistake, signals, jobs]
+  grade dev starters: [check]
+  grade dev puzzles: [again]
+  grade dev new: [number, elective, part, title]
 entryPoints:
   '#harness':
     - $countCopy
@@ -530,41 +598,91 @@ harnessFiles:
   checkers/linearizability/fold.ts: [linearizability]
   cluster/circumstances.ts: [clientsOf, serversOf]
   cluster/cluster.ts: [Cluster, defaultCeilings, defaultRunLimits, startCluster]
+  cluster/code-host.ts: [CodeHost, Instance]
+  cluster/condition.ts: [Condition, valueAt]
   cluster/fleet.ts: [fastMachine]
   cluster/held-node.ts: [Birth, HeldNode, OpenNode, isSleep]
   cluster/hosted-node.ts: [HostedNode, NodeInit, OpenNode, isSleep]
   cluster/judge.ts: [Judge]
-  cluster/scenario.ts: [ProtocolView, Scenario, ScriptStep]
+  cluster/scenario.ts: [Convergence, ProtocolView, Scenario, ScriptStep]
   cluster/simulation.ts: [Run, hasFailed, runOf, runScenario]
   cluster/stages.ts: [ServerSnapshot, describeStages]
   cluster/stations.ts: [Standing, stationsOf]
   cluster/step-limits.ts: [countCopy]
   explore/model.ts: [ForgedMessage, Goal, Lie, Possibility, Stale]
   kernel/layered-record.ts: [LayeredRecord, lookUp, withEntry]
+  kernel/mutable.ts: [Mutable]
   kernel/plain.ts: [canonicalText, frozenCopy, isEqual, isRecord, thawedCopy]
   kernel/random.ts: [Random, randomFor, shuffled]
   kernel/short.ts: [short]
+  localize/events/key-events.ts: [selectEventfulSteps]
+  localize/events/value-history.ts: [historyOf]
   network/network.ts: [calmNetwork]
   node/behaviour.ts: [Adversaries, Behaviour, Lies]
   node/eventually.ts: [Eventually, andThen, requireSynchronous]
-  node/kv.ts: [KvOperation, KvOutcome, KvReply, KvRequest, isDenial, isKvRequest, requestIdOf]
-  node/node.ts: [Context, Message, Milliseconds, NodeEvent, NodeId, NodeProgram, RequestId, isClient]
+  node/kv.ts:
+    [KvError, KvOperation, KvOutcome, KvReply, KvRequest, errorCodes, isDenial, isKvRequest, isResultCode, requestIdOf]
+  node/node.ts:
+    [
+      Context,
+      Message,
+      Milliseconds,
+      NodeEvent,
+      NodeId,
+      NodeProgram,
+      NotWrittenYet,
+      RequestId,
+      RpcTimeout,
+      isClient,
+      isMessage,
+    ]
   node/plain.ts: [Plain, copyOf]
+  node/replies-as-messages.ts: [sendRepliesAsMessages, senderOfEvent]
   node/signing.ts: [Signed, SigningContext]
   node/timing.ts: [electionTiming, resetElectionTimer]
   node/with-instead.ts: [withInstead]
   node/with-overrides.ts: [withOverrides]
-  protocol/diagram-adapter.ts: [Cell, DiagramAdapter, EraOf, EraRole, formatIfDefined]
+  protocol/define.ts: [defineFactory, defineFormatter, defineStallExplainer, defineView]
+  protocol/diagram-adapter.ts:
+    [Cell, DiagramAdapter, EraOf, EraRole, LogRow, MessageToken, NodeSummary, formatIfDefined]
+  protocol/entry-spans.ts: [Entry, formatEntryRange, spansOf]
   protocol/kit.ts: [HandPlay, LoadedModule, Parts, ProtocolKit]
   protocol/known.ts: [checkersNamed, kitOf, useProtocols]
   protocol/look.ts: [Cell, EraOf, Look, Standing, seen]
   protocol/lore.ts: [Lore, StepEvent]
   protocol/node-factory.ts: [LoadedModule, ManualPlaySetup, NodeFactory, Parts]
   protocol/observations.ts: [ObservationInput, ObservationSite, TestTrace, TraceReader, WrongRow, readAll]
-  protocol/protocol.ts: [Protocol, ProtocolDefinition, normalizeProtocol]
+  protocol/protocol.ts: [Presentation, Protocol, ProtocolDefinition, normalizeProtocol]
   protocol/readings.ts: [Place, Shown, TestTrace, TraceReader, WrongRow, readAll]
-  protocol/registry.ts: [checkersNamed, nodeFactoryOf, useProtocols]
+  protocol/registry.ts:
+    [
+      checkersNamed,
+      isComparableWithReference,
+      isWholeNodeTask,
+      knownCheckers,
+      nodeFactoryOf,
+      playableTasks,
+      taskOf,
+      useProtocols,
+    ]
+  protocol/stall.ts:
+    [
+      Content,
+      Delivery,
+      FinalNode,
+      LabelledMessage,
+      StalledRun,
+      StuckNode,
+      TimedDelivery,
+      describeReceived,
+      describeSent,
+      labelByType,
+      listSenders,
+      sinceRestart,
+      withoutRepeats,
+    ]
   protocol/trace-formatter.ts: [StepEvent, TraceFormatter]
+  protocol/value-differences.ts: [describeDifferences]
   signing/digest.ts: [digest]
   signing/signed-content.ts: [signedWithin]
   signing/simulated.ts: [simulatedSigner]
@@ -582,20 +700,41 @@ harnessFiles:
   suite/holder.ts: [Holder, Instance]
   suite/instrument.ts: [callInstrument]
   suite/key-events.ts: [selectEventfulSteps]
-  suite/mismatch.ts: [Mismatch, mismatch, splitMessage]
-  suite/outcome.ts: [FailedRow, Failure, NO_PROGRESS, Reach]
-  suite/row.ts: [CallOutcome, Placeholder, Row, Stand, describeRow]
+  suite/mismatch.ts: [Mismatch, mismatch, splitMessage, toJudgeResult, withJudge]
+  suite/outcome.ts: [FailedRow, Failure, Measurement, NO_PROGRESS, Reach]
+  suite/problem.ts: [CheckResult, Mismatch, Problem, messageOf, splitProblem]
+  suite/row.ts: [CallOutcome, Placeholder, Row, RowStep, Stand, StepOutcome, describeRow]
   suite/script.ts: [connect, crash, note, release, restart, say, wait]
   suite/session.ts: [Session, TestFailure]
+  suite/steps.ts: [findWrongStep, inSteps]
   suite/table.ts: [runRow]
+  suite/test-failure.ts: [TestFailure, failWithFault]
   telling/describe.ts: [describeMessage, describeReply, describeRequest]
   telling/narrate-kv.ts: [describeKvReply, describeOperation]
   telling/narrate.ts: [schedule]
   telling/reach.ts: [reachOf]
   trace/checker.ts: [Broken, Checker, Rule, Violation]
-  trace/events.ts: [Departure, EmittedEffect, StateCopy, TraceEvent]
+  trace/define-checker.ts: [CheckerDefinition, defineChecker]
+  trace/events.ts: [Departure, EmittedEffect, StateCopy, TraceEvent, isFaultEvent]
+  trace/subject.ts: [Subject, copiesOf, membersNamed, membersOf, presenceOf]
   trace/trace.ts: [digestOf]
-  transcript/describe.ts: [describeMessage, describeReply, describeRequest]
+  trace/typed-events.ts:
+    [
+      ApplyEffect,
+      BeginEvent,
+      Emission,
+      ProtocolTypes,
+      ReplyEffect,
+      SendEffect,
+      StepEvent,
+      TypedEffect,
+      TypedEvent,
+      WrittenEvent,
+      emissionEvent,
+      emissionOf,
+      sendsIn,
+    ]
+  transcript/describe.ts: [describeDisk, describeMessage, describeReply, describeRequest]
   transcript/narrate-kv.ts: [describeKvReply, describeOperation]
   transcript/narrate.ts: [summarizeRun]
   transcript/reach.ts: [reachOf]

@@ -1,6 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { commandWords } from '../../workbook/command-words.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -82,4 +84,14 @@ test.each([
   const { code, err } = await grade(...args);
   expect(code).toBe(2);
   expect(err).toContain(`Did you mean ${suggestion}?`);
+});
+
+const { flags } = parse(readFileSync(join(import.meta.dirname, '../../api/released-names.yaml'), 'utf8')) as {
+  flags: Record<string, string[]>;
+};
+
+test.each(Object.entries(flags))('%s keeps its released options', async (command, released) => {
+  const { out } = await grade(...command.split(' ').slice(1), '--help');
+  const listed = out.match(/^ {2,6}-[\w-]+(?:, --[\w-]+)*/gm)?.flatMap((names) => names.trim().split(', '));
+  expect(released.filter((name) => !listed?.includes(`--${name}`))).toEqual([]);
 });

@@ -135,6 +135,11 @@ export function storyOfAttack({ trace: { events } }: Run): Story {
   return tellStory(timeline, selection.describe(), undefined);
 }
 
+/** @deprecated Use `storyOfAttack`. Kept for third-party protocols. */
+export function selectEventfulSteps(run: Run): readonly CondensedEvent[] {
+  return storyOfAttack(run).keyEvents ?? [];
+}
+
 /** Tells how a node reached the last event, at which two runs of the same code differ. */
 export function storyOfDivergence(events: readonly TraceEvent[]): Story {
   const timeline = new Timeline(events);
