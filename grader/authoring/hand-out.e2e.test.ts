@@ -191,7 +191,7 @@ test('recommends only commands that the edition can run, and says which tests it
   for (const page of await glob('**/*.md', { cwd: folder, ignore: ['node_modules/**'] }))
     expect(readFileSync(join(folder, page), 'utf8'), page).not.toMatch(unavailable);
   expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('README.md): `npx grade task-02`');
-  expect(readFileSync(join(folder, 'tasks/interview-route.md'), 'utf8')).toContain('npx grade interview 1-2');
+  expect(readFileSync(join(folder, 'tasks/interview-route.md'), 'utf8')).toContain('npx grade interview core 1-2');
   const help = await grade('play', '--help');
   expect(help.out).toContain('grade play task-01');
   expect(help.out).not.toMatch(/task-(?:05|20)/);

@@ -88,7 +88,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await withBody("if (state.role = 'leader') return;\n  for (const peer in ctx.peers) state.nextIndex[peer] = 1;");
     await textsOf(page, '.cm-lintRange-error').toEqual(["state.role = 'leader'", 'ctx.peers']);
     await page.locator('.cm-lintRange-error').last().hover();
-    await textsOf(page, '.cm-diagnostic').toEqual([expect.stringContaining('Write `of` instead of `in`.')]);
+    await textsOf(page, '.cm-diagnostic').toEqual([expect.stringContaining('Write of instead of in.')]);
 
     await withBody('for (const peer of ctx.peers) {\n    state.nextIndex[peer] = 1;\n  state.commitIndex = 0;');
     await textsOf(page, '.cm-lintRange-error').toContain('state.nextIndex[peer] = 1;');

@@ -105,8 +105,8 @@ describe.runIf(hasBrowser())('in a browser', () => {
     const box = await link.boundingBox();
     expect(box && box.y + box.height).toBeLessThan(viewport.height);
     await link.click();
-    expect(await page.getByRole('link', { name: 'quiz on logs' }).getAttribute('href')).toMatch(
-      /^\.\.\/quiz\/\?topic=logs&count=\d+$/,
+    expect(await page.getByRole('link', { name: 'quiz on elections' }).getAttribute('href')).toMatch(
+      /^\.\.\/quiz\/\?topic=elections&count=\d+$/,
     );
     await page.close();
   });

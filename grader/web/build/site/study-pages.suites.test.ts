@@ -126,11 +126,11 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     );
 
     await page.getByLabel('Task').selectOption('');
-    await page.getByLabel('Search').fill('2-3');
+    await page.locator('#app').getByLabel('Search').fill('2-3');
     expect(await page.locator('.question-counts').textContent()).toMatch(/^10 questions/);
-    await page.getByLabel('Search').fill('hartbeat');
+    await page.locator('#app').getByLabel('Search').fill('hartbeat');
     expect(await page.locator('#app .notice').textContent()).toContain('Did you mean “heartbeat');
-    await page.getByLabel('Search').fill('odd size');
+    await page.locator('#app').getByLabel('Search').fill('odd size');
     await page.getByRole('button', { name: 'Browse all' }).click();
     await page.reload();
     expect(await page.locator('.question-group summary').textContent()).toContain('Why do clusters have an odd size?');
