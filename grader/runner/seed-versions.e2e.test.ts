@@ -27,7 +27,7 @@ book.write(
 book.write(
   `tasks/${task}/hidden/cluster.test.ts`,
   `import { test } from '#harness/suite';
-   import { targets } from '../fuzz.ts';
+   import { targets } from './fuzz.ts';
    test(${JSON.stringify(manifest.tests[0]?.name)}, targets[0].check);`,
 );
 

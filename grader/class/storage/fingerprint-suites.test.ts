@@ -31,14 +31,14 @@ beforeEach(() => {
   for (const folder of GRADER_FOLDERS.split(' ')) write(`grader/${folder}/a.ts`, '');
   write('package.json', JSON.stringify({ imports: { '#course/*': './course/*.ts' } }));
   write('course/values.ts', 'export const wanted = 6;');
-  write('course/index.ts', "export * from '../values.ts'; import './index.ts';");
+  write('course/index.ts', "export * from './values.ts'; import './index.ts';");
 });
 
 test.each([
-  "import { wanted } from '../../../../course/values.ts';",
+  "import { wanted } from '../../../course/values.ts';",
   'import {\n  wanted,\n} from "../../../course/values";',
   "import '../../../course/values.js';",
-  "export * from '../../../../course';",
+  "export * from '../../../course';",
   "await import(/* lazily */ '../../../course/values.ts');",
   "import { wanted } from '#course/values';",
   "import '../../../course/values.ts'; import './unit.test.ts/missing.ts'; does not compile (",
@@ -64,7 +64,7 @@ test.each([
   write(SUITE, "import '../../task-second/hidden/helper.ts';");
   write(
     'solutions/task-first/part.ts',
-    "import type { Part } from '../../../tasks/task-first/contract.ts';\nimport '../../course/values.ts';",
+    "import type { Part } from '../../tasks/task-first/contract.ts';\nimport '../../course/values.ts';",
   );
   expect(await regradedAfter(() => write(path, '// Changed.'))).toEqual(expected);
 });

@@ -75,7 +75,7 @@ test.each([
 });
 
 test.each([
-  ['one.test.ts', "import { one } from '../one.ts';\nexport const result = one();"],
+  ['one.test.ts', "import { one } from './one.ts';\nexport const result = one();"],
   ['one.d.ts', 'export declare function one(): number;'],
   ['commented.ts', `// ${CODE}`],
   ['notes.md', `# My notes\n\nFirst I wrote this:\n\n    ${CODE}`],
