@@ -155,7 +155,7 @@ test.each([
   [['replay', '1', '7'], 'Unexpected argument `7`. Did you mean `--seed 7`?'],
   [['class', 'x', '--out', 'y', '--tasks', '3', '4'], 'Unexpected argument `4`. Did you mean `--tasks 3,4`?'],
   [['next', '1', 'more'], 'Unexpected argument `more`. Run `npx grade next --help`'],
-  [['report', '--json'], 'Did you mean `--format json`?'],
+  [['report', '--junit'], 'Did you mean `--format junit`?'],
   [['report', '--everything'], 'Run `npx grade report --help`'],
   [['dev', 'check', '--jobs'], 'Run `npx grade dev check --help`'],
   [['dev', 'chek'], 'Did you mean check?'],

@@ -89,10 +89,9 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
     .version(version)
     .alias('help', 'h')
     .fail((message: string | null, error: Error | undefined) => {
-      throw (
-        error ??
-        new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv))
-      );
+      // yargs reports some mistakes, such as an option without its value, as errors of its own.
+      if (error && error.name !== 'YError') throw error;
+      throw new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv));
     });
   if (argv.some((one) => ['--help', '-h', 'help'].includes(one))) await adaptHelpExamples(session, parser);
   addGrade(parser, session, finish);
