@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { askYesNo } from './ask.ts';
 
@@ -17,7 +18,7 @@ test.each([
   const pending = askYesNo('Really? ', input, output);
   input.write(typed);
   expect(await pending).toBe(answer);
-  expect(String(output.read())).toContain('Really? ');
+  expect(await text(output.end())).toContain('Really? ');
 });
 
 test('treats end of input as no', async () => {

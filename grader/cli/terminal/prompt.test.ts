@@ -1,4 +1,5 @@
 import { PassThrough } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { openPrompt } from './prompt.ts';
 
@@ -13,7 +14,7 @@ test('buffers lines typed ahead for later questions', async () => {
   const last = prompt.ask('Four? ');
   prompt.close();
   expect(await last).toEqual({ kind: 'ended' });
-  expect(String(output.read())).toContain('Four? ');
+  expect(await text(output.end())).toContain('Four? ');
 });
 
 test('accepts a complete answer without Enter and ignores an Enter that follows', async () => {

@@ -45,6 +45,7 @@ export const newerMethods: Readonly<Record<string, ReadonlySet<string>>> = {
   Map: names('getOrInsert getOrInsertComputed'),
   Set: names('difference intersection isDisjointFrom isSubsetOf isSupersetOf symmetricDifference union'),
   Uint8Array: names('setFromBase64 setFromHex toBase64 toHex'),
+  WeakMap: names('getOrInsert getOrInsertComputed'),
 };
 
 /** Methods that its iterators lack, but that arrays or objects from the harness have. */
