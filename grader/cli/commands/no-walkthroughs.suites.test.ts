@@ -70,6 +70,8 @@ test('an updated site has no walkthrough, and mentions none', async () => {
   const lessonPage = `tasks/${TASK}/index.html`;
   expect(await grade('site', out)).toMatchObject({ code: 0, err: '' });
   expect(filesWith(out, SENTENCE)).toEqual([
+    // The search has the introduction's paragraph, which is not folded.
+    expect.stringMatching(/^assets\/\w+\/search\.json$/),
     expect.stringMatching(/^assets\/\w+\/step\.run\.json$/),
     'introduction/index.html',
     'tasks/figures/step.svg',
