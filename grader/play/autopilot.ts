@@ -78,7 +78,7 @@ export class Autopilot {
     return node === undefined || message === undefined ? undefined : { do: 'ask', node, message };
   }
 
-  /** The current proposer's proposal is already on its way, so only the next one would be missed. */
+  /** Crashing the current proposer would cause no round change, because it has already sent its proposal. */
   crashOfNextProposer(): Choice | undefined {
     const node = this.#playSetup.nextProposer?.(this.#run.fleet.states());
     return node === undefined ? undefined : { do: 'crash', node };

@@ -95,7 +95,10 @@ export class ProgressMonitor {
     if (event.kind === 'links') this.#hasCutLinks = event.cut.length > 0;
     if (event.kind !== 'leave' || !this.#isProgress(event)) return;
     if (event.departure.kind === 'apply') this.#lastApplied = event.departure.index;
-    [this.#hasProgressed, this.#precedesFaults, this.#waitedMs, this.#askedLeader] = [true, false, 0, undefined];
+    this.#hasProgressed = true;
+    this.#precedesFaults = false;
+    this.#waitedMs = 0;
+    this.#askedLeader = undefined;
   }
 
   /** Progress is a client's success. Without client nodes, it is a decision or a newly applied entry. */

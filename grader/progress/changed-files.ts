@@ -6,7 +6,9 @@ import type { ByTask } from './task-records.ts';
 
 /** Hashes the learner's files. Call it before grading, so that a save during the run counts as a change. */
 export async function hashSubmissions(tasks: readonly Task[]): Promise<ByTask<string>> {
-  return Object.fromEntries(await Promise.all(tasks.map(async (task) => [task.id, await hashOf(task)] as const)));
+  return Object.fromEntries(
+    await Promise.all(tasks.map(async (task) => [task.id, await hashSubmission(task)] as const)),
+  );
 }
 
 /** Returns the ids of the tasks whose file has changed since it was last graded. */
@@ -22,7 +24,7 @@ export async function findChangedTasks(
 /** Compares hashes, or modification times if no hash is recorded. False for a task that was never graded. */
 export async function hasChanged(root: string, task: Task, progress: Progress): Promise<boolean> {
   const gradedHash = progress[task.id]?.sourceHash;
-  if (gradedHash !== undefined) return gradedHash !== (await hashOf(task));
+  if (gradedHash !== undefined) return gradedHash !== (await hashSubmission(task));
   const graded = await stat(lastRunFile(root, task.id)).catch(() => null);
   return graded !== null && wasSavedAfter(task, graded.mtimeMs);
 }
@@ -38,7 +40,7 @@ export function lastRunFile(root: string, task: string): string {
 }
 
 /** An unreadable file counts as empty. So does a pipe or device, since reading it might never end. */
-export async function hashOf({ submission }: Task): Promise<string> {
+export async function hashSubmission({ submission }: Task): Promise<string> {
   const contents = await stat(submission)
     .then(async (stats) => (stats.isFile() ? readFile(submission) : ''))
     .catch(() => '');

@@ -1,7 +1,7 @@
 import { lstat, readdir, readFile, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { backUp } from './backup.ts';
-import { hashOf, lastRunFile } from './changed-files.ts';
+import { hashSubmission, lastRunFile } from './changed-files.ts';
 import type { CurrentFile } from './merge-progress.ts';
 import { readProgress } from './progress.ts';
 import type { ByTask } from './task-records.ts';
@@ -61,7 +61,7 @@ async function hasContents(file: string, text: string): Promise<boolean> {
 
 export async function fileAfterImport(task: Task, { kind }: ImportOutcome): Promise<CurrentFile> {
   const origins = { 'taken': 'imported', 'kept': 'own', 'problem': 'own', 'nothing-new': undefined } as const;
-  return { sourceHash: await hashOf(task), origin: origins[kind] };
+  return { sourceHash: await hashSubmission(task), origin: origins[kind] };
 }
 
 /** Removes the last results whose grade an import has replaced, so that no hint or report describes other code. */

@@ -1,6 +1,7 @@
 import { mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isProcessAlive } from '../support/is-process-alive.ts';
 
 /** Includes the host name, because machines that share a temporary folder can't see each other's processes. */
 const PREFIX = `grade-${hostname().replaceAll(/[^\w-]/g, '_')}-`;
@@ -15,15 +16,6 @@ export function removeAbandoned(): void {
   const temporary = realpathSync(tmpdir());
   for (const name of readdirSync(temporary)) {
     const pid = name.startsWith(PREFIX) ? Number(/^(\d+)-\w+$/.exec(name.slice(PREFIX.length))?.[1]) : NaN;
-    if (pid > 0 && !isAlive(pid)) rmSync(join(temporary, name), { recursive: true, force: true });
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    // EPERM means that the process exists but belongs to another user.
-    return (error as NodeJS.ErrnoException).code !== 'ESRCH';
+    if (pid > 0 && !isProcessAlive(pid)) rmSync(join(temporary, name), { recursive: true, force: true });
   }
 }

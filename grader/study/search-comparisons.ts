@@ -1,24 +1,20 @@
 import type { Comparison } from './comparison.ts';
-import { correctTypo, isJoiningWord, mentions, wordsOf } from './words.ts';
+import { correctTypo, keywordsOf, mentions, wordsOf } from './words.ts';
 
 /**
  * Finds comparisons by exact name or title, or else by keywords in the name, title or columns. Returns a message for
  * the user if none matches.
  */
 export function searchComparisons(topic: string, comparisons: readonly Comparison[]): readonly Comparison[] | string {
-  const keywords = wordsOf(topic);
+  const phrase = wordsOf(topic).join(' ');
+  const keywords = keywordsOf(topic);
   const exactMatches = comparisons.filter(({ name, title }) =>
-    [name, title].some((text) => wordsOf(text).join(' ') === keywords.join(' ')),
+    [name, title].some((text) => wordsOf(text).join(' ') === phrase),
   );
   const found =
     exactMatches.length > 0
       ? exactMatches
-      : comparisons.filter((comparison) =>
-          mentions(
-            searchableText(comparison),
-            keywords.filter((word) => !isJoiningWord(word)),
-          ),
-        );
+      : comparisons.filter((comparison) => mentions(searchableText(comparison), keywords));
   if (found.length > 0) return found;
   const names = comparisons.flatMap((comparison) => [comparison.name, ...wordsOf(searchableText(comparison))]);
   const suggestion = correctTypo(topic, names);

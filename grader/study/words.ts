@@ -10,6 +10,11 @@ export function isJoiningWord(word: string): boolean {
   return /^(vs?\.?|versus|and|or|with|to|against|between|compared|differences?|&)$/.test(word);
 }
 
+/** The topic's words, without the joining ones. */
+export function keywordsOf(topic: string): readonly string[] {
+  return wordsOf(topic).filter((word) => !isJoiningWord(word));
+}
+
 /** Whether every keyword is a prefix of some word in the text: `lock` matches `locked`, but not `block`. */
 export function mentions(text: string, keywords: readonly string[]): boolean {
   const words = wordsOf(text);

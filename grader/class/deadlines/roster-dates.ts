@@ -1,6 +1,6 @@
 import { tryParseTime } from './dates.ts';
 import type { Deadline } from './deadline.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { RosterCell } from '../marking/holds.ts';
 import type { Person } from '../roster/people.ts';
 import { listDateCandidates, separatorOf, type DateCandidate, type DateOrder } from './short-dates.ts';

@@ -3,7 +3,7 @@ import { maxPointsOf } from '../../results/total-points.ts';
 import { followRenames } from '../deadlines/deadline.ts';
 import type { Download } from '../uploads/download.ts';
 import { findMarkColumn } from '../roster/gradebook-column.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { findManualMark, identifiersOf } from '../marking/manual-marks.ts';
 import { planClass } from './plan-class.ts';
 import type { ClassSettings, Member } from '../storage/settings.ts';

@@ -5,7 +5,7 @@ import { applyDeadline, type Deadline } from '../deadlines/deadline.ts';
 import { mayContainWork, type Attempt, type Download, type Entrant, type RefusedEntry } from '../uploads/download.ts';
 import { extendsName } from '../file-name-key.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { holds, type RosterCell } from '../marking/holds.ts';
 import { indexPeople } from '../roster/people-index.ts';
 import { describePerson, identifiers, readPeople, type Person } from '../roster/people.ts';

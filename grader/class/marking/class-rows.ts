@@ -1,7 +1,7 @@
 import { compareTexts } from '../compare-texts.ts';
 import { decide, type Decision, type GradebookCell, type StudentFacts } from './decision.ts';
 import { mayContainWork } from '../uploads/download.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { holds } from './holds.ts';
 import { findManualMark } from './manual-marks.ts';
 import type { ClassSettings, Member } from '../storage/settings.ts';

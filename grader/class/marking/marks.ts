@@ -1,5 +1,6 @@
 import type { SubmissionTiming } from '../uploads/download.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
+import { sum } from '../../support/sum.ts';
 
 export interface Mark {
   /** After late penalties. */
@@ -28,8 +29,4 @@ export function timingOf({ tasks, tooLate }: StoredSubmission): SubmissionTiming
 /** Gradebooks keep two decimals. */
 export function roundPoints(points: number): number {
   return Math.round(points * 100) / 100;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
 }

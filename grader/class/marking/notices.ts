@@ -2,7 +2,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import type { Warning } from '../roster/assign.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
 import { describeGrader } from '../storage/grader-version.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { Hold } from './holds.ts';
 import { isOwnedBy } from './manual-marks.ts';
 import { markOf, timingOf } from './marks.ts';

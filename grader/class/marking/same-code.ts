@@ -1,5 +1,5 @@
 import type { Task } from '../../results/model.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { loadKnownSolutions, solutionNamesByHash } from '../uploads/known-solutions.ts';
 import type { StoredSubmission, StoredTask } from '../storage/stored.ts';
 

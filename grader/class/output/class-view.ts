@@ -16,7 +16,7 @@ import { uploadedEntry } from '../marking/decision.ts';
 import { appealOptions, describeSettings } from './describe-settings.ts';
 import { latenessNotes } from './feedback.ts';
 import { fillGradebook } from './gradebook.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { titleOf } from '../../results/test-title.ts';

@@ -9,7 +9,7 @@ import { toRunResults, type ClassResults } from '../marking/class-results.ts';
 import { describeRow, type ClassRow } from '../marking/class-rows.ts';
 import { formatLateness } from '../deadlines/deadline.ts';
 import type { MarkedDecision } from '../marking/decision.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { formatManualMark } from '../marking/manual-marks.ts';
 import { roundPoints } from '../marking/marks.ts';
 import { putFile } from '../storage/put-file.ts';

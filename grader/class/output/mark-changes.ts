@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import Papa from 'papaparse';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { sortAndTruncate } from '../list-names.ts';
 
 /** A row of scores.csv by heading, without the ` of 20` in the headings. */

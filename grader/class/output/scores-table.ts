@@ -11,7 +11,7 @@ import { formatLateness } from '../deadlines/deadline.ts';
 import { uploadedEntry } from '../marking/decision.ts';
 import { latenessNotes } from './feedback.ts';
 import { describeGrader } from '../storage/grader-version.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { describeHold } from '../marking/holds.ts';
 import { markOf, timingOf } from '../marking/marks.ts';
 import type { SameCode } from '../marking/same-code.ts';

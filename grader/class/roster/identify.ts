@@ -1,5 +1,5 @@
 import { sortAndTruncate } from '../list-names.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { PeopleIndex } from './people-index.ts';
 import { describePerson, type Person } from './people.ts';
 import { nameKey, PARTICIPANT } from './roster-table.ts';

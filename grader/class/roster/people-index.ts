@@ -1,4 +1,4 @@
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { identifiers, idKey, type Person } from './people.ts';
 import { nameKey } from './roster-table.ts';
 import type { CourseSystem } from './system-names.ts';

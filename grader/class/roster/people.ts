@@ -1,5 +1,5 @@
 import { UsageError } from '../../support/usage-error.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { RosterCell } from '../marking/holds.ts';
 import {
   findColumns,

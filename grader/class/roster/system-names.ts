@@ -1,4 +1,4 @@
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 
 export type CourseSystem = 'moodle' | 'blackboard' | 'nbgrader' | 'brightspace' | 'canvas' | 'gradescope';
 

@@ -1,6 +1,6 @@
 import { shortId } from '../../workbook/task-id.ts';
 import { findMarkColumn } from '../roster/gradebook-column.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { ClassSettings } from './settings.ts';
 
 /** What distinguishes one assignment of a class from another. */

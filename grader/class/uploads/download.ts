@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { compareTexts } from '../compare-texts.ts';
 import { compareTimes } from '../deadlines/dates.ts';
 import { fileNameKey } from '../file-name-key.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { Hold, RosterCell } from '../marking/holds.ts';
 import type { Sender } from '../roster/identify.ts';
 import { feedbackName, parseSystemNames, type RosterMatchScorer, type SystemName } from '../roster/system-names.ts';

@@ -1,6 +1,6 @@
 import type { Attempt, SubmissionTiming } from './download.ts';
 import type { Copy } from './find-copies.ts';
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../support/group-by.ts';
 
 /** A task's code, however many copies of it were handed in. */
 export interface Version {

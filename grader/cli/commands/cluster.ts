@@ -101,7 +101,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
         throw new UsageError(
           `Name a task${await suchAs(session, 'grade cluster task-10')}, or a program, as in \`grade cluster --bin ./my-kv\`.`,
         );
-      requireOneMode(args);
+      validateOptions(args);
       const node = args.task === undefined ? undefined : await compileTaskNode(session, args.task);
       if (node === null) return finish(exitCodes.notLoaded);
       try {
@@ -114,7 +114,7 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
     },
   );
 
-function requireOneMode(args: ClusterArguments): void {
+function validateOptions(args: ClusterArguments): void {
   if (args.nodes !== undefined) requireInteger('--nodes', args.nodes, 1, 25);
   if (args.data !== undefined && !args.interactive)
     throw new UsageError('--data needs --interactive. The automatic test always starts with an empty store.');

@@ -7,7 +7,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { readAllQuestions } from '../../study/questions.ts';
-import { isJoiningWord, mentions, wordsOf } from '../../study/words.ts';
+import { keywordsOf, mentions } from '../../study/words.ts';
 import { inlineText } from '../../support/inline-text.ts';
 
 export const addCompare: AddCommand = (yargs, session, finish) =>
@@ -52,7 +52,7 @@ async function compare(session: Session, topic: string, json: boolean): Promise<
 
 /** Names an interview card that asks about the topic, if there is one. */
 async function suggestCard({ root, loadTasks }: Session, topic: string): Promise<string> {
-  const keywords = wordsOf(topic).filter((word) => !isJoiningWord(word));
+  const keywords = keywordsOf(topic);
   const cards = (await readAllQuestions(root, (await loadTasks()).tasks)).filter(({ question }) =>
     mentions(question, keywords),
   );

@@ -1,9 +1,9 @@
-/** How runtimes report a fatal error. Most print a stack trace or a version after it. The groups are shown. */
+/** How runtimes report a fatal error. Most print a stack trace or a version after it. Capture groups form the message. */
 const FATAL_ERRORS: readonly RegExp[] = [
   /^n\d+ stopped(?: while handling .*?)?: (.*)$(?![^])/gm, // a task's node
   /^(FATAL ERROR: .*)/gm, // V8
-  /^(\w*Error\b.*)(?:\n(?!\w*Error\b).*)*?\n +(at .*?)(?: \{)?$(?=[^]*^Node\.js v\d)/gm,
-  /^(.*)\n\(Use `node --trace-uncaught/gm,
+  /^(\w*Error\b.*)(?:\n(?!\w*Error\b).*)*?\n +(at .*?)(?: \{)?$(?=[^]*^Node\.js v\d)/gm, // Node.js, an Error
+  /^(.*)\n\(Use `node --trace-uncaught/gm, // Node.js, any other thrown value
   /^((?:panic|fatal error): .*)/gm, // Go
   /^thread .* (panicked at .*)(?:\n(?!note: )(.*))?/gm, // Rust
   /^Exception in thread ".*?" (.*)(?:\n\t(at .*))?/gm, // Java

@@ -37,7 +37,7 @@ export interface ClusterResult extends CheckedHistory {
   /** Set if the cluster didn't answer in time although no fault was active. */
   readonly noProgressReason?: string | undefined;
   readonly wasMachineBusy?: boolean;
-  /** The number of keys that had a value after all nodes restarted. Absent if they didn't. */
+  /** The number of keys that had a value after all nodes restarted. Absent if there was no such restart. */
   readonly recoveredKeys?: number;
   /** Whether the history was linearizable only until that restart. */
   readonly isBrokenByRestart?: boolean;

@@ -5,6 +5,7 @@ import {
 } from '../../harness/checkers/linearizability/index.ts';
 import { checkHistory, type CheckedHistory } from '../cluster/history.ts';
 import type { KvOperation } from '../../harness/node/kv.ts';
+import { groupBy } from '../../support/group-by.ts';
 
 export interface CheckedSession extends CheckedHistory {
   /** The number of this session's results that were checked. */
@@ -18,6 +19,8 @@ export interface CheckedSession extends CheckedHistory {
 
 const keyOf = ({ call }: TimedOperation): string => (call as KvOperation).key;
 const hasResult = ({ result }: TimedOperation): boolean => result !== undefined;
+const isConfirmedWrite = (operation: TimedOperation): boolean =>
+  hasResult(operation) && (operation.call as KvOperation).type === 'write';
 const isViolated = (operations: readonly TimedOperation[]): boolean =>
   checkLinearizable(operations, registerSpecification).verdict === 'violated';
 
@@ -27,25 +30,43 @@ export async function checkSession(
   earlierCount: number,
 ): Promise<CheckedSession> {
   const current = operations.slice(earlierCount);
-  const histories = [...new Set(current.map(keyOf))].map((key) => {
-    const all = operations.filter((operation) => keyOf(operation) === key);
-    const start = all.length - current.filter((operation) => keyOf(operation) === key).length;
-    // A confirmed write hides all before it, except for operations that may still take effect.
-    const since = (write: number): readonly TimedOperation[] => all.filter((one, i) => i >= write || !hasResult(one));
-    const writes = all.flatMap((one, i) => (hasResult(one) && (one.call as KvOperation).type === 'write' ? i : []));
-    const own = since(writes.find((i) => i >= start) ?? Infinity);
-    const continued = since(writes.findLast((i) => i < start) ?? 0);
-    const wasViolated = isViolated(continued.slice(0, start - all.length));
-    return { key, checked: wasViolated ? own : continued, own, hasEarlier: start > 0 };
-  });
-  const checked = new Set(histories.flatMap((history) => history.checked));
+  const earlierByKey = groupBy(operations.slice(0, earlierCount), (operation) => [keyOf(operation)]);
+  const currentByKey = groupBy(current, (operation) => [keyOf(operation)]);
+  const checked = new Set(
+    [...currentByKey].flatMap(([key, ofKey]) => operationsToCheck(earlierByKey.get(key) ?? [], ofKey)),
+  );
   const result = await checkHistory([...checked]);
-  const violated = histories.find(({ key }) => result.history.verdict === 'violated' && result.history.key === key);
+  const involvesEarlierSession = (key: string): boolean => {
+    const earlier = earlierByKey.get(key);
+    return earlier !== undefined && !isViolated(sinceFirstWriteOfSession(earlier, currentByKey.get(key) ?? []));
+  };
   return {
     ...result,
     resultCount: current.filter((operation) => checked.has(operation) && hasResult(operation)).length,
     unknownCount: current.filter((operation) => !hasResult(operation)).length,
     skippedKeys: [...new Set(current.filter((operation) => !checked.has(operation)).map(keyOf))],
-    involvesEarlierSession: violated?.hasEarlier === true && !isViolated(violated.own),
+    involvesEarlierSession: result.history.verdict === 'violated' && involvesEarlierSession(result.history.key),
   };
+}
+
+/** Continues one key's history from the earlier sessions' last write, unless their results since then were wrong. */
+function operationsToCheck(
+  earlier: readonly TimedOperation[],
+  current: readonly TimedOperation[],
+): readonly TimedOperation[] {
+  const carriedOver = sinceWrite(earlier, Math.max(0, earlier.findLastIndex(isConfirmedWrite)));
+  return isViolated(carriedOver) ? sinceFirstWriteOfSession(earlier, current) : [...carriedOver, ...current];
+}
+
+function sinceFirstWriteOfSession(
+  earlier: readonly TimedOperation[],
+  current: readonly TimedOperation[],
+): readonly TimedOperation[] {
+  const first = current.findIndex(isConfirmedWrite);
+  return sinceWrite([...earlier, ...current], first < 0 ? Infinity : earlier.length + first);
+}
+
+/** Drops the operations before the write at `index`, except those with an unknown outcome, which may still take effect. */
+function sinceWrite(operations: readonly TimedOperation[], index: number): readonly TimedOperation[] {
+  return operations.filter((operation, i) => i >= index || !hasResult(operation));
 }

@@ -2,6 +2,7 @@ import { errorCodes, type KvOperation, type KvReply } from '../../harness/node/k
 import { formatList } from '../../support/format-list.ts';
 import type { Attempt } from '../cluster/process-cluster.ts';
 import type { RetriedOperation } from '../cluster/retrying-client.ts';
+import { groupBy } from '../../support/group-by.ts';
 
 /** Says how a request ended, and what the servers did with it. */
 export function describeRequest(operation: KvOperation, { outcome, attempts }: RetriedOperation): string {
@@ -37,14 +38,10 @@ function describeAttempts(attempts: readonly Attempt[]): readonly string[] {
   const byServer = new Map<string, Attempt>();
   for (const attempt of attempts)
     if (byServer.get(attempt.node)?.outcome.type !== 'info') byServer.set(attempt.node, attempt);
-  const groups = new Map<string, readonly string[]>();
-  for (const [server, attempt] of byServer) {
-    const text = describeAttempt(attempt);
-    groups.set(text, [...(groups.get(text) ?? []), server]);
-  }
-  return [...groups].map(
-    ([text, servers]) => `${formatList(servers.toSorted())} ${servers.length > 1 ? text.replace(/^is/, 'are') : text}`,
-  );
+  return [...groupBy(byServer.values(), (attempt) => [describeAttempt(attempt)])].map(([text, group]) => {
+    const servers = formatList(group.map(({ node }) => node).sort());
+    return `${servers} ${group.length > 1 ? text.replace(/^is/, 'are') : text}`;
+  });
 }
 
 function describeAttempt({ delivery, outcome, errorCode }: Attempt): string {

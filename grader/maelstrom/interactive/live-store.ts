@@ -13,8 +13,8 @@ import { helpLines, type StoreCommand } from './parse-command.ts';
 /** Without a majority a request should fail, so the client gives up sooner. */
 const MINORITY_RETRY_MS = 2000;
 const POLL_MS = 50;
-/** Asks for the servers' status. The clients of requests are numbered by session. */
-const MONITOR = 'c1000000000';
+/** The client name for status requests. It must differ from the sessions' clients, which are c1, c2 and so on. */
+const STATUS_CLIENT = 'c1000000000';
 
 export interface LiveStoreOptions {
   readonly cluster: ProcessCluster;
@@ -147,7 +147,10 @@ export class LiveStore {
   async #readStatuses(): Promise<ReadonlyMap<string, ServerStatus>> {
     const statuses = new Map<string, ServerStatus>();
     const read = async (node: string): Promise<void> => {
-      const reply = await this.#cluster.call({ client: MONITOR, node, msgId: ++this.#lastMsgId }, { type: 'status' });
+      const reply = await this.#cluster.call(
+        { client: STATUS_CLIENT, node, msgId: ++this.#lastMsgId },
+        { type: 'status' },
+      );
       if (reply !== 'not-sent' && reply?.['status']) statuses.set(node, reply['status'] as ServerStatus);
     };
     if (this.#options.isTask) await Promise.all(this.#cluster.group.ids.map(read));

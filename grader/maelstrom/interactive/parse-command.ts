@@ -45,7 +45,8 @@ export function parseCommand(line: string, servers: readonly string[]): StoreCom
   if (/^\s*(#|$)/.test(line)) return null;
   const words = splitWords(line);
   if (!words) throw new UsageError(`A quotation mark isn't closed. Write text like this: put x "it's here".`);
-  if (!/^\s*(?:(?:[^\s'"]+|'[^']*'|"[^"]*")(?:\s+|$))*$/.test(line))
+  const quotesOnlyWholeWords = /^\s*(?:(?:[^\s'"]+|'[^']*'|"[^"]*")(?:\s+|$))*$/.test(line);
+  if (!quotesOnlyWholeWords)
     throw new UsageError(`To store quotation marks, put the other kind around the whole value: put x '{"a":1}'.`);
   const [word = '', ...args] = words;
   const name = parseName(word.toLowerCase());

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isProcessAlive } from '../../support/is-process-alive.ts';
 import { messageOf } from '../../support/message-of.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -94,7 +95,7 @@ function lock(folder: string): () => void {
   const unlock = (): void => rmSync(file, { force: true });
   if (existsSync(file)) {
     const pid = Number(readFileSync(file, 'utf8'));
-    if (isRunning(pid))
+    if (pid > 0 && isProcessAlive(pid))
       throw new UsageError(
         `Process ${pid} is using the store in ${folder}. Quit it first. If that process is not a grader, delete ${file}.`,
       );
@@ -102,12 +103,4 @@ function lock(folder: string): () => void {
   }
   writeFileSync(file, String(process.pid), { flag: 'wx' });
   return unlock;
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return pid > 0 && process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
 }

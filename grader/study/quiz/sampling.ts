@@ -5,10 +5,6 @@ export function range(count: number): readonly number[] {
   return [...Array(count).keys()];
 }
 
-export function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
-}
-
 export function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }

@@ -1,7 +1,8 @@
 import { shuffled, type Random } from '../../../harness/kernel/random.ts';
 import { formatList } from '../../../support/format-list.ts';
 import type { Answer, QuizQuestion } from '../question.ts';
-import { majorityOf, sum } from '../sampling.ts';
+import { majorityOf } from '../sampling.ts';
+import { sum } from '../../../support/sum.ts';
 
 const SITE_NAMES = ['A', 'B', 'C', 'D'];
 const LOCAL_ROUND_TRIP_MS = 1;
