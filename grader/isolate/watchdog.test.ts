@@ -20,12 +20,15 @@ test.each<[string, (ms: number) => number, boolean, number]>([
   expect(nowMs / 1000).toBe(seconds);
 });
 
-test('the time that the machine sleeps is not idle time', () => {
+test.each([
+  ['the time that the machine sleeps is not idle time', false],
+  ['a stall that a virtual machine charges to the process is not CPU time', true],
+])('%s', (_, isRunning) => {
   let nowMs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
   onTestFinished(() => clock.mockRestore());
   const watchdog = createWatchdog(
-    { cpuTimeMs: () => 0, isRunnable: () => false },
+    { cpuTimeMs: () => (isRunning ? nowMs : 0), isRunnable: () => isRunning },
     { startMsMax: 10_000, heartbeatTimeoutMs: 10_000 },
   );
   watchdog.setArmed(true);

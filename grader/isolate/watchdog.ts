@@ -2,7 +2,10 @@ import type { ProcessUsage } from './process-usage.ts';
 
 /** A process counts as idle if its CPU time is below this fraction of the time limit. Reporting usage takes less. */
 const IDLE_SHARE = 0.05;
-/** A longer gap between polls means that the machine slept or stalled, which is not the process's idle time. */
+/**
+ * The most time that one poll counts. A longer gap means that the machine slept or stalled. That is not the process's
+ * idle time, nor its CPU time, although a virtual machine charges a stall to whichever process was running.
+ */
 const POLL_GAP_MS_MAX = 1000;
 
 /**
@@ -40,9 +43,17 @@ export function createWatchdog(
   let lastActive = { atMs: 0, cpuMs: 0 };
   let lastPollMs = performance.now();
   let awakeMs = 0;
+  let reportedCpuMs = 0;
+  let countedCpuMs = 0;
+  const readCpuMs = (): number => {
+    const previousMs = reportedCpuMs;
+    reportedCpuMs = usage.cpuTimeMs();
+    countedCpuMs += Math.min(reportedCpuMs - previousMs, POLL_GAP_MS_MAX);
+    return countedCpuMs;
+  };
   const exceedsLimit = (): boolean => {
     const msMax = hasStarted ? heartbeatTimeoutMs : startMsMax;
-    const now = { atMs: awakeMs, cpuMs: usage.cpuTimeMs() };
+    const now = { atMs: awakeMs, cpuMs: readCpuMs() };
     if (now.cpuMs - heartbeatCpuMs > msMax) return true;
     if (now.cpuMs - lastActive.cpuMs > msMax * IDLE_SHARE) lastActive = now;
     return now.atMs - lastActive.atMs > msMax && !usage.isRunnable();
@@ -62,7 +73,7 @@ export function createWatchdog(
       awakeMs += Math.min(nowMs - lastPollMs, POLL_GAP_MS_MAX);
       lastPollMs = nowMs;
       if (needsReset) {
-        heartbeatCpuMs = usage.cpuTimeMs();
+        heartbeatCpuMs = readCpuMs();
         lastActive = { atMs: awakeMs, cpuMs: heartbeatCpuMs };
         needsReset = false;
       }

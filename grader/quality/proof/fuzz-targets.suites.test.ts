@@ -27,7 +27,7 @@ test.each(tasks)(
       seeds: caseCountOf(task.id),
       savedSeeds: [],
     });
-    const { verdict, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
-    expect({ verdict, suiteFaults }).toEqual({ verdict: 'pass' });
+    const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
+    expect({ verdict, failure, suiteFaults }).toEqual({ verdict: 'pass' });
   },
 );
