@@ -5,6 +5,7 @@ import { isWalkthrough, withoutFolds } from '../study/folds.ts';
 import { formatList } from '../support/format-list.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { shortId } from '../workbook/task-id.ts';
+import { version } from '../../package.json';
 
 export interface HandoutPoints {
   /** Maximum points from the tests included in the hand-out, the learners' edition of the workbook. */
@@ -32,6 +33,7 @@ export async function createPageAdapter(
   const { default: handlebars } = await import('handlebars');
   const template = await readFile(`${root}/templates/hand-out/edition.md.hbs`, 'utf8');
   const edition = handlebars.compile(template, { noEscape: true, strict: true })({
+    version,
     points,
     allPoints,
     isPart: points < allPoints,

@@ -65,7 +65,7 @@ function hashSources(grader) {
 }
 
 function isSource(name) {
-  return (name.endsWith('.ts') && !name.endsWith('.test.ts')) || name.endsWith('.js');
+  return (name.endsWith('.ts') && !name.endsWith('.test.ts')) || name.endsWith('.js') || name === 'package.json';
 }
 
 async function build(grader, cache, folder) {

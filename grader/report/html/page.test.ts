@@ -9,6 +9,7 @@ import { renderHtmlPage, renderMarkdownPage, renderWorkbook } from './page.ts';
 import { plain } from '../terminal/paint.ts';
 import { runLines } from '../terminal/run-lines.ts';
 import { screenLines } from '../terminal/screen-lines.ts';
+import { version } from '../../../package.json';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 const css = readFileSync(`${workbook}/templates/report/report.css`, 'utf8');
@@ -23,9 +24,10 @@ test('matches the golden HTML, Markdown and terminal reports', async () => {
     html
       .replace(css, '')
       .replace(script, '')
+      .replace(version, 'VERSION')
       .replace(/sha256-[^']*/, ''),
   ).toMatchFileSnapshot('../golden/report.html');
-  await expect(markdown).toMatchFileSnapshot('../golden/report.md');
+  await expect(markdown.replace(version, 'VERSION')).toMatchFileSnapshot('../golden/report.md');
   await expect(`${terminal}\n`).toMatchFileSnapshot('../golden/report.txt');
 });
 

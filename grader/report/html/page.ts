@@ -10,6 +10,7 @@ import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
 import { createProseHelpers } from './prose-html.ts';
 import { TEMPLATE_OPTIONS } from './template-options.ts';
 import { runView } from '../views/view.ts';
+import { version } from '../../../package.json';
 
 export type PageFormat = 'html' | 'markdown';
 
@@ -24,7 +25,7 @@ interface Page {
   /** File names of the template's partials, keyed by partial name. */
   readonly partials: Readonly<Record<string, string>>;
   readonly helpers: Readonly<Record<string, (value: never) => string>>;
-  /** The data passed to the template. */
+  /** The data passed to the template, beside `workbookVersion`. */
   readonly view: object;
 }
 
@@ -144,5 +145,5 @@ export async function renderTemplate({ template, partials, helpers, view }: Page
   for (const [name, path] of Object.entries(partials)) options.partials[name] = await load(path);
   for (const [name, write] of Object.entries(helpers))
     options.helpers[name] = ((value: never) => new handlebars.SafeString(write(value))) as HelperDelegate;
-  return (await load(template))(view, options);
+  return (await load(template))({ workbookVersion: version, ...view }, options);
 }
