@@ -1,4 +1,4 @@
-# Names that courses rely on. released-names.test.ts compares this list with the code.
+# Names that courses rely on. `npm run release` adds to this list, and released-names.test.ts compares it with the code.
 # Never remove or change an entry: keep a deprecated alias instead. A name added here must be supported for ever, so put
 # a helper that only one task needs in that task's hidden/ folder.
 

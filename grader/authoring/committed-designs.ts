@@ -23,3 +23,11 @@ export async function readCommittedDesigns(root: string, commit: string): Promis
   if (designs.size === 0) throw new UsageError(`\`${commit}\` has no solutions. Name the commit of a release.`);
   return designs;
 }
+
+/** Returns a lasting name for a revision such as `HEAD`: its tag, or else a name with its short hash. */
+export async function describeCommit(root: string, commit: string): Promise<string> {
+  const { stdout } = await execFileAsync('git', ['describe', '--tags', '--always', '--end-of-options', commit], {
+    cwd: root,
+  });
+  return stdout.trim();
+}

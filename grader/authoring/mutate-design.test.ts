@@ -4,22 +4,20 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { mutateDesign } from './mutate-design.ts';
-import { RELEASED_DESIGNS_PATH } from '../workbook/released-designs.ts';
+import { storeReleasedDesigns } from '../workbook/released-designs.ts';
 
 const today = 'export function f(a) { const limit = Math.abs(a); return a < limit; }';
 const newer = 'export function f(a) { const most = Math.abs(a); return a < most; }';
 const older = 'export function f(a) { const most = -a; /* Why. */ return a < most; }';
 
-function mutate(
-  find: string,
-  replace: string,
-  stored = gzipSync(JSON.stringify({ 'solutions/f.ts': [newer, older] })),
-) {
+const PATH = 'solutions/task-41-f/f.ts';
+
+async function mutate(find: string, replace: string, files: Record<string, string | Buffer> = {}) {
   const root = scratchFolder();
-  mkdirSync(join(root, 'solutions'));
-  writeFileSync(join(root, 'solutions/f.ts'), today);
-  writeFileSync(join(root, RELEASED_DESIGNS_PATH), stored);
-  return mutateDesign(root, join(root, 'solutions/f.ts'), { about: 'a bug', edits: [{ find, replace }] });
+  mkdirSync(join(root, PATH, '..'), { recursive: true });
+  for (const [i, text] of [older, newer].entries()) await storeReleasedDesigns(root, `v${i}`, new Map([[PATH, text]]));
+  for (const [path, text] of Object.entries({ [PATH]: today, ...files })) writeFileSync(join(root, path), text);
+  return mutateDesign(root, join(root, PATH), { about: 'a bug', edits: [{ find, replace }] });
 }
 
 test.each([
@@ -37,8 +35,15 @@ test('reports a snippet that no version contains', async () => {
   expect(await mutate('a > b', 'a')).toHaveProperty('problem', expect.stringContaining('occurs 0 times: a > b'));
 });
 
-test('reports a damaged file of released solutions', async () => {
-  await expect(mutate('a <', 'a >', Buffer.from('text'))).rejects.toThrow('solutions/released.json.gz is damaged');
+test.each(['solutions/released/task-41-f.yaml', 'solutions/released.json.gz'])('reports a damaged %s', async (path) => {
+  await expect(mutate('a <', 'a >', { [path]: 'text' })).rejects.toThrow(`${path} is damaged`);
+});
+
+test('uses the texts that a course stored with version 0.1.0, in their order', async () => {
+  const ours = older.replace('-a', '-a - 1');
+  const files = { 'solutions/released.json.gz': gzipSync(JSON.stringify({ [PATH]: [ours, older] })) };
+  expect(await mutate('= -a', '= a', files)).toHaveProperty('original', ours);
+  expect(await mutate('a < most', 'a > most', files)).toHaveProperty('original', newer);
 });
 
 test('a mutant written for the released task 6 still applies', async () => {

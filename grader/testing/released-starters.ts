@@ -1,15 +1,14 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
+import { readReleasedTexts } from '../workbook/released-texts.ts';
 
-export const RELEASED_STARTERS_PATH = 'grader/testing/released-starters.json.gz';
+export const RELEASED_STARTERS_PATH = 'grader/testing/released-starters.yaml';
 
 /** Returns the distinct released starters of each shipped task, oldest first, by task id. */
 export function readReleasedStarters(
   root: string = join(import.meta.dirname, '../..'),
 ): Readonly<Record<string, readonly string[]>> {
-  const json = gunzipSync(readFileSync(join(root, RELEASED_STARTERS_PATH))).toString();
-  return JSON.parse(json) as Record<string, readonly string[]>;
+  const starters = Object.entries(readReleasedTexts(root, RELEASED_STARTERS_PATH));
+  return Object.fromEntries(starters.map(([id, versions]) => [id, versions.map(({ text }) => text).reverse()]));
 }
 
 /** Returns the starter of a task's first release. */

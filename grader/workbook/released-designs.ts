@@ -1,49 +1,63 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
-import { replaceFile } from '../support/replace-file.ts';
+import { gunzipSync } from 'node:zlib';
 import { archiveKey } from './archive.ts';
+import { taskIdOf } from './task-folders.ts';
 
-/** The text of every released solution: a JSON object from a file's path to its distinct versions, newest first. */
-export const RELEASED_DESIGNS_PATH = 'solutions/released.json.gz';
+/** Has one file per task, with the text of every released solution. */
+export const RELEASED_DESIGNS_FOLDER = 'solutions/released';
+/** Version 0.1.0 stored all tasks' texts here, as JSON. A course that added its own solutions still has the file. */
+const COMPRESSED_DESIGNS_PATH = 'solutions/released.json.gz';
 
-type ReleasedDesigns = Readonly<Record<string, readonly string[]>>;
+/** The distinct texts of each solution, newest first, by its path in the workbook. */
+type ReleasedDesigns = ReadonlyMap<string, readonly string[]>;
 
 const cache = new Map<string, Promise<ReleasedDesigns>>();
 
+export function releasedDesignsPath(task: string): string {
+  return `${RELEASED_DESIGNS_FOLDER}/${task}.yaml`;
+}
+
 /** Returns the released versions of a solution file, newest first. A course's own solution has none. */
 export async function releasedVersionsOf(root: string, file: string): Promise<readonly string[]> {
-  return (await loadReleasedDesigns(root))[archiveKey(root, file)] ?? [];
+  const path = archiveKey(root, file);
+  return (await releasedDesignsOf(root, taskIdOf(path) ?? '')).get(path) ?? [];
 }
 
-/** Returns the path and the versions of each released solution in a folder, which is relative to the workbook. */
-export async function releasedDesignsIn(root: string, folder: string): Promise<readonly [string, readonly string[]][]> {
-  return Object.entries(await loadReleasedDesigns(root)).filter(([path]) => path.startsWith(`${folder}/`));
-}
-
-function loadReleasedDesigns(root: string): Promise<ReleasedDesigns> {
-  const designs = cache.get(root) ?? readReleasedDesigns(root);
-  cache.set(root, designs);
+export function releasedDesignsOf(root: string, task: string): Promise<ReleasedDesigns> {
+  const key = join(root, task);
+  const designs = cache.get(key) ?? readReleasedDesigns(root, task);
+  cache.set(key, designs);
   return designs;
 }
 
 /** Adds a release's solutions, given by path, as the newest versions. Returns how many were not stored yet. */
-export async function storeReleasedDesigns(root: string, designs: ReadonlyMap<string, string>): Promise<number> {
-  const stored = { ...(await readReleasedDesigns(root)) };
-  const added = [...designs].filter(([path, text]) => !stored[path]?.includes(text));
-  if (added.length === 0) return 0;
-  for (const [path, text] of added) stored[path] = [text, ...(stored[path] ?? [])];
-  const sorted = JSON.stringify(stored, Object.keys(stored).sort());
-  await replaceFile(join(root, RELEASED_DESIGNS_PATH), gzipSync(sorted, { level: 9 }));
-  cache.delete(root);
-  return added.length;
+export async function storeReleasedDesigns(
+  root: string,
+  release: string,
+  designs: ReadonlyMap<string, string>,
+): Promise<number> {
+  const { addReleasedTexts } = await import('./released-texts.ts');
+  let added = 0;
+  for (const task of new Set([...designs.keys()].flatMap((path) => taskIdOf(path) ?? []))) {
+    const texts = [...designs].filter(([path]) => taskIdOf(path) === task);
+    added += await addReleasedTexts(root, releasedDesignsPath(task), release, texts);
+  }
+  cache.clear();
+  return added;
 }
 
-async function readReleasedDesigns(root: string): Promise<ReleasedDesigns> {
-  try {
-    return JSON.parse(gunzipSync(await readFile(join(root, RELEASED_DESIGNS_PATH))).toString()) as ReleasedDesigns;
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return {};
-    throw new Error(`${RELEASED_DESIGNS_PATH} is damaged. Restore it from this version of the workbook.`, { cause });
+async function readReleasedDesigns(root: string, task: string): Promise<ReleasedDesigns> {
+  // Loaded lazily, because most commands need no YAML parser.
+  const { readReleasedTexts, readStored } = await import('./released-texts.ts');
+  const compressed = readStored(
+    root,
+    COMPRESSED_DESIGNS_PATH,
+    (bytes) => JSON.parse(gunzipSync(bytes).toString()) as Record<string, readonly string[]>,
+  );
+  const designs = new Map(Object.entries(compressed).filter(([path]) => taskIdOf(path) === task));
+  for (const [path, versions] of Object.entries(readReleasedTexts(root, releasedDesignsPath(task)))) {
+    const older = designs.get(path) ?? [];
+    designs.set(path, [...versions.map(({ text }) => text).filter((text) => !older.includes(text)), ...older]);
   }
+  return designs;
 }

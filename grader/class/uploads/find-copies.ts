@@ -64,6 +64,8 @@ export interface Findings {
 type Candidate = ListedFile & { readonly task: Task; readonly facts: CodeFacts | undefined };
 
 const SCRIPT = /\.[cm]?[jt]sx?(?:\.\w+)?$/i;
+/** A clone stores the solutions and starters of earlier releases as text. */
+const RELEASED_TEXTS = /\/(?:solutions\/released\/[^/]+|grader\/testing\/released-starters)\.yaml$/;
 /** These two limits bound the time spent on parsing one upload. */
 const PARSED_FILES_MAX = 1000;
 const PARSER_FAILURES_MAX = 2;
@@ -101,7 +103,8 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
 
 /** Whether a file may be the task's, by its name and text alone. Only such files are parsed. */
 function isCandidate(file: ListedFile, task: Task, scope: SearchScope): boolean {
-  const { source, name } = file;
+  const { source, name, path } = file;
+  if (RELEASED_TEXTS.test(path)) return false;
   if (typeof source !== 'string') return name.toLowerCase().includes(basename(task.manifest.file, '.ts'));
   const names = exportsOf(task);
   const mayExportAll = names.length > 0 && source.includes('export') && names.every((one) => source.includes(one));

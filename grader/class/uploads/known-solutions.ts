@@ -4,7 +4,7 @@ import { archiveKey } from '../../workbook/archive.ts';
 import { designsIn, designText, realBugDesignsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import { minifyModule } from './minify-module.ts';
 import { inspectSource } from '../../workbook/inspect-source.ts';
-import { releasedDesignsIn } from '../../workbook/released-designs.ts';
+import { releasedDesignsOf } from '../../workbook/released-designs.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { inspectCode } from './inspect-code.ts';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
@@ -23,7 +23,7 @@ export async function loadKnownSolutions(root: string, task: Task): Promise<read
   const current = [...(designsIn(root, id)?.values() ?? []), ...realBugDesignsIn(root, id)].map(
     (file) => [archiveKey(root, file), [designText(root, file) ?? '']] as const,
   );
-  const designs = [...current, ...(await releasedDesignsIn(root, solutionFolder(id)))].flatMap(([path, sources]) => {
+  const designs = [...current, ...(await releasedDesignsOf(root, id))].flatMap(([path, sources]) => {
     const name = path === `${solutionFolder(id)}/${manifest.file}` ? REFERENCE : basename(path, '.ts');
     return sources.map((source) => ({ name, path, source }));
   });

@@ -111,7 +111,7 @@ test('a file name that two tasks share counts only in the task’s folder', asyn
 
 test('a clone of this workbook has only starters, and raises no doubt', async () => {
   const { tasks: all } = await discover(root);
-  const tracked = ['tasks', 'solutions'].flatMap((top) =>
+  const tracked = ['tasks', 'solutions', 'grader/testing'].flatMap((top) =>
     readdirSync(join(root, top), { recursive: true, withFileTypes: true }).filter((one) => one.isFile()),
   );
   const files = tracked.map(({ parentPath, name }) => join(parentPath, name));

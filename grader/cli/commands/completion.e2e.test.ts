@@ -8,6 +8,7 @@ import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { COMPLETE_FLAG } from './completion.ts';
 import { gradeIn } from '../testing/grade-in.ts';
+import { flagsInHelp } from '../../quality/release/current-names.ts';
 
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
@@ -92,6 +93,5 @@ const { flags } = parse(readFileSync(join(import.meta.dirname, '../../api/releas
 
 test.each(Object.entries(flags))('%s keeps its released options', async (command, released) => {
   const { out } = await grade(...command.split(' ').slice(1), '--help');
-  const listed = out.match(/^ {2,6}-[\w-]+(?:, --[\w-]+)*/gm)?.flatMap((names) => names.trim().split(', '));
-  expect(released.filter((name) => !listed?.includes(`--${name}`))).toEqual([]);
+  expect(released.filter((name) => !flagsInHelp(out).includes(name))).toEqual([]);
 });

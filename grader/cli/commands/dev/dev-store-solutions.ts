@@ -1,5 +1,5 @@
-import { readCommittedDesigns } from '../../../authoring/committed-designs.ts';
-import { RELEASED_DESIGNS_PATH, storeReleasedDesigns } from '../../../workbook/released-designs.ts';
+import { describeCommit, readCommittedDesigns } from '../../../authoring/committed-designs.ts';
+import { RELEASED_DESIGNS_FOLDER, storeReleasedDesigns } from '../../../workbook/released-designs.ts';
 import { exitCodes } from '../../../results/exit-code.ts';
 import { plural } from '../../../support/plural.ts';
 import type { AddCommand } from '../../session.ts';
@@ -15,10 +15,10 @@ export const addDevStoreSolutions: AddCommand = (yargs, { root, terminal }, fini
         .example([['$0 dev store-solutions HEAD', 'Store the solutions of the last commit']]),
     async ({ commit }) => {
       const designs = await readCommittedDesigns(root, commit);
-      const added = await storeReleasedDesigns(root, designs);
+      const added = await storeReleasedDesigns(root, await describeCommit(root, commit), designs);
       terminal.print([
         `${commit} has ${plural(designs.size, 'solution')}: ${added} added, ${designs.size - added} already stored.`,
-        ...(added > 0 ? [`Commit ${RELEASED_DESIGNS_PATH}.`] : []),
+        ...(added > 0 ? [`Commit ${RELEASED_DESIGNS_FOLDER}.`] : []),
       ]);
       finish(exitCodes.passed);
     },

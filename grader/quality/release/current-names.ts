@@ -1,0 +1,80 @@
+import { readFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import glob from 'fast-glob';
+import { ts } from 'ts-morph';
+import type { Task } from '../../results/model.ts';
+import { designsIn } from '../../workbook/designs-in.ts';
+import { namedImports } from '../named-imports.ts';
+
+// Each function reads one section of `grader/api/released-names.yaml` from today's code.
+
+export type NameLists = Readonly<Record<string, readonly string[]>>;
+
+export interface TaskNames {
+  readonly file: string;
+  readonly designs: readonly string[];
+  readonly tests: readonly string[];
+}
+
+export function taskNames(root: string, { id, manifest }: Task): TaskNames {
+  return {
+    file: manifest.file,
+    designs: [...(designsIn(root, id)?.keys() ?? [])],
+    tests: manifest.tests.map(({ name }) => name),
+  };
+}
+
+/** Returns the file behind each alias such as `#harness`. */
+export function entryPointFiles(root: string): Readonly<Record<string, string>> {
+  const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+    imports: Record<string, string>;
+  };
+  return Object.fromEntries(Object.entries(imports).filter(([name]) => !name.includes('*')));
+}
+
+/** Returns the values and types that each file exports, under the same keys. A missing file exports nothing. */
+export function exportedNames(root: string, files: Readonly<Record<string, string>>): NameLists {
+  const paths = Object.values(files).map((file) => join(root, file));
+  const program = ts.createProgram(paths, { noLib: true, types: [], module: ts.ModuleKind.NodeNext });
+  const checker = program.getTypeChecker();
+  const exportsOf = (file: string): readonly string[] => {
+    const source = program.getSourceFile(join(root, file));
+    const symbol = source && checker.getSymbolAtLocation(source);
+    return symbol ? checker.getExportsOfModule(symbol).map(({ name }) => name) : [];
+  };
+  return Object.fromEntries(Object.entries(files).map(([key, file]) => [key, exportsOf(file)]));
+}
+
+/** Returns what the shipped protocols import from each harness file. Other protocols begin as copies of them. */
+export function harnessImports(root: string): NameLists {
+  const imports: Record<string, string[]> = {};
+  const ignore = ['**/*.test.ts', '**/testing/**'];
+  for (const file of glob.sync('grader/protocols/*/**/*.ts', { cwd: root, ignore }).sort()) {
+    for (const { specifier, names } of namedImports(readFileSync(join(root, file), 'utf8'))) {
+      const module = relative('grader/harness', join(dirname(file), specifier)).replaceAll('\\', '/');
+      if (!module.startsWith('..')) (imports[module] ??= []).push(...names);
+    }
+  }
+  return imports;
+}
+
+/** Returns the options in a command's help, without their dashes. */
+export function flagsInHelp(help: string): readonly string[] {
+  const declarations = help.match(/^ {2,6}-[\w-]+(?:, --[\w-]+)*/gm) ?? [];
+  return declarations.flatMap((names) => names.match(/(?<=--)[\w-]+/g) ?? []);
+}
+
+/** Returns the options of `grade` and of every command and subcommand. Only `grade` lists the common ones. */
+export function commandFlags(words: readonly string[], helpOf: (args: readonly string[]) => string): NameLists {
+  const flags: Record<string, readonly string[]> = { grade: flagsInHelp(helpOf([])) };
+  // The loop also visits the subcommands that it adds.
+  const commands = new Set(words);
+  for (const command of commands) {
+    const help = helpOf(command.split(' '));
+    const own = flagsInHelp(help).filter((flag) => !['help', 'color', 'version'].includes(flag));
+    if (own.length > 0) flags[`grade ${command}`] = own;
+    const section = /^Commands:\n(?:.+\n)+/m.exec(help)?.[0] ?? '';
+    for (const subcommand of section.match(/(?<=^ {2}grade )\w+ \w[\w-]*/gm) ?? []) commands.add(subcommand);
+  }
+  return flags;
+}
