@@ -21,6 +21,7 @@ function graderTests(
       exclude: [...exclude],
       // Test files share a worker, so the harness, TypeScript and Playwright are loaded once per core.
       isolate: false,
+      globalSetup: ['grader/testing/run-folder.ts'],
       setupFiles: ['grader/testing/setup.ts'],
       unstubEnvs: true,
       execArgv: [...SIMULATION_FLAGS],

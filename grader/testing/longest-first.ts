@@ -4,6 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 const LONG_TESTS: readonly string[] = [
   'grader/quality/proof/fuzz-targets.suites.test.ts',
   'grader/runner/scorecard.suites.test.ts',
+  'grader/web/build/site/same-results.suites.test.ts',
 ];
 
 /** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */

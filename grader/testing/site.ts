@@ -1,6 +1,9 @@
+import { cpSync, existsSync, mkdtempSync } from 'node:fs';
+import { rename } from 'node:fs/promises';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BrowserContext, BrowserContextOptions } from 'playwright-core';
-import { onTestFinished } from 'vitest';
+import { inject, onTestFinished } from 'vitest';
 import { serveSite, type SiteServer } from '../web/build/site/serve-site.ts';
 import { writeSite } from '../web/build/site/write-site.ts';
 import { discover } from '../workbook/discover.ts';
@@ -16,11 +19,23 @@ export interface TestSiteOptions {
   readonly hasSolutions?: boolean;
 }
 
-/** Builds a site and returns its folder, which is removed when the test file finishes. Call it once, in `beforeAll`. */
+/** Enough for most tests, which then share one build. */
+export const FIRST_TASKS: readonly string[] = ['task-01-log-replication', 'task-02-log-matching', 'task-03-commitment'];
+
+/** Returns a folder with a site, which is removed when the test file finishes. Equal options get copies of one build. */
 export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSiteOptions = {}): Promise<string> {
+  const built = join(inject('runFolder'), ['site', hasSolutions, ...(ids ?? ['all'])].join('-'));
+  if (!existsSync(built)) {
+    const draft = mkdtempSync(`${built}.`);
+    const tasks = (await discover(repository)).tasks.filter(({ id }) => ids?.includes(id) ?? true);
+    await writeSite({ root: repository, workbook: repository, tasks, hasSolutions, allowsReveal: hasSolutions }, draft);
+    // If two workers have built the same site, the first one's stays.
+    await rename(draft, built).catch((error: unknown) => {
+      if (!existsSync(built)) throw error;
+    });
+  }
   const folder = scratchFolder('site-');
-  const tasks = (await discover(repository)).tasks.filter(({ id }) => ids?.includes(id) ?? true);
-  await writeSite({ root: repository, workbook: repository, tasks, hasSolutions, allowsReveal: hasSolutions }, folder);
+  cpSync(built, folder, { recursive: true });
   return folder;
 }
 

@@ -5,7 +5,7 @@ import { gradeIn } from '../../../cli/testing/grade-in.ts';
 import { hasBrowser } from '../../../testing/browser.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { sandbox } from '../../../testing/grade-code.ts';
-import { buildTestSite, openSitePage } from '../../../testing/site.ts';
+import { buildTestSite, FIRST_TASKS, openSitePage } from '../../../testing/site.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import { serveSite } from './serve-site.ts';
 import { grade } from './testing/workbench.ts';
@@ -14,7 +14,7 @@ const TASK = 'task-01-log-replication';
 const reference = readFileSync(new URL(`../../../../solutions/${TASK}/log-replication.ts`, import.meta.url), 'utf8');
 
 test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a course grades the download', async () => {
-  const server = await serveSite(await buildTestSite({ tasks: [TASK] }), 0, '/course/');
+  const server = await serveSite(await buildTestSite({ tasks: FIRST_TASKS }), 0, '/course/');
   const { page, problems } = await openSitePage(server, '', { serviceWorkers: 'allow' });
   const score = page.locator('.score h2').last();
   await page.getByRole('link', { name: /Start/ }).first().click();

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { hasBrowser } from '../../../testing/browser.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
-import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../../../testing/site.ts';
+import { buildTestSite, FIRST_TASKS, newProfile, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import { serveSite } from './serve-site.ts';
 
 const TASK = 'task-03-commitment';
@@ -23,7 +23,7 @@ describe.runIf(hasBrowser())('the service worker', () => {
   let second: string;
 
   beforeAll(async () => {
-    first = await buildTestSite({ tasks: [TASK] });
+    first = await buildTestSite({ tasks: FIRST_TASKS });
     second = await buildTestSite({ tasks: [TASK], hasSolutions: false });
   });
 

@@ -9,7 +9,7 @@ import { formatTaskRecords } from '../../../progress/task-records.ts';
 import { sandboxForTests } from '../../../isolate/testing/sandbox-for-tests.ts';
 import { accessibilityProblems, hasBrowser, killBrowser, openProfileOnDisk } from '../../../testing/browser.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
-import { buildTestSite, newProfile, openSitePage, serveTestSite } from '../../../testing/site.ts';
+import { buildTestSite, FIRST_TASKS, newProfile, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
 import type { Book } from '../../site/book.ts';
@@ -79,7 +79,7 @@ function profileWith(values: Record<string, string>): Promise<BrowserContext> {
 
 describe.runIf(hasBrowser())('work in the browser', () => {
   beforeAll(async () => {
-    siteFolder = await buildTestSite({ tasks: [TASK, OTHER] });
+    siteFolder = await buildTestSite({ tasks: FIRST_TASKS });
     for (const name of ['one', 'two']) symlinkSync(siteFolder, join(hostFolder, name), 'junction');
     host = await serveTestSite(hostFolder, '/');
   });

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { createQuiz } from '../../../study/quiz/quiz.ts';
 import { accessibilityProblems, hasBrowser } from '../../../testing/browser.ts';
 import { addLearner, type SiteLearner } from '../../../testing/site-learner.ts';
-import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/site.ts';
+import { buildTestSite, FIRST_TASKS, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
 
 const task = 'task-03-commitment';
@@ -19,7 +19,7 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
   let site: SiteServer;
   let learner: SiteLearner;
   beforeAll(async () => {
-    folder = await buildTestSite({ tasks: ['task-01-log-replication', 'task-02-log-matching', task] });
+    folder = await buildTestSite({ tasks: FIRST_TASKS });
     site = await serveTestSite(folder);
     learner = await addLearner(folder, site);
   });
