@@ -9,6 +9,7 @@ import { loadMutant } from './load-mutant.ts';
 import { readPlannedPuzzles, loadPuzzles } from './puzzles.ts';
 import { offeredSteps } from './manual-schedule.ts';
 import '../protocols/index.ts';
+import { isSelected } from '../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks } = await discover(root);
@@ -29,7 +30,7 @@ test('every planned puzzle has a solution and a unique name', async () => {
   expect(new Set(puzzles.map(({ name }) => name)).size).toBe(puzzles.length);
 });
 
-test.each(puzzles)(
+test.each(puzzles.filter(({ task }) => isSelected(task)))(
   '$name: the stored solution violates the rule at its last step, and the reference survives it',
   async ({ task, code, breaks, opening, schedule }) => {
     const part = partOf.get(task) ?? '';

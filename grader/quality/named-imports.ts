@@ -4,6 +4,8 @@ export interface NamedImport {
   readonly specifier: string;
   /** The names in the imported module. Empty for `*` and for a default import. */
   readonly names: readonly string[];
+  /** The names under which the file exports them again. */
+  readonly exportedAs: readonly string[];
 }
 
 /** Returns a source file's static imports and re-exports. */
@@ -17,6 +19,7 @@ export function namedImports(text: string): readonly NamedImport[] {
     return {
       specifier: moduleSpecifier.text,
       names: elements.map(({ propertyName, name }) => (propertyName ?? name).text),
+      exportedAs: ts.isExportDeclaration(statement) ? elements.map(({ name }) => name.text) : [],
     };
   });
 }

@@ -5,6 +5,7 @@ import { checkpointSources } from '../../authoring/checkpoints/checkpoint-source
 import { gradeCode, root } from '../../testing/grade-code.ts';
 import { taskNumber } from '../../workbook/task-id.ts';
 import { releasedTasks } from './released-tasks.ts';
+import { isSelected } from '../../testing/task-selection.ts';
 
 const route = readFileSync(join(root, 'tasks/interview-route.md'), 'utf8');
 
@@ -17,16 +18,20 @@ const additions: Readonly<Record<string, readonly [RegExp, string]>> = {
   ],
 };
 
-test.for(route.match(/\*\*Write, .*(?:\n  .*)*/g) ?? [])('the score of writing day %$ is as stated', async (item) => {
-  const [, number = '', step, score] = /\[task (\d+), steps? (?:\d to )?(\d)[^]*Score: (\d+) of 20/.exec(item) ?? [];
-  const task = releasedTasks.find(({ id }) => taskNumber(id) === Number(number));
-  if (!task) throw new Error(`No task and score in: ${item}`);
-  // Other tests grade the references.
-  if (Number(step) === task.manifest.steps?.length) return expect(score).toBe('20');
-  const checkpoint = (await checkpointSources(root, task))[Number(step)] ?? '';
-  const addition = additions[number];
-  const { result } = await gradeCode(task.id, addition ? checkpoint.replace(...addition) : checkpoint, {
-    wanted: () => true,
-  });
-  expect(result.points).toBe(Number(score));
-});
+test.for(route.match(/\*\*Write, .*(?:\n  .*)*/g) ?? [])(
+  'the score of writing day %$ is as stated',
+  async (item, { skip }) => {
+    const [, number = '', step, score] = /\[task (\d+), steps? (?:\d to )?(\d)[^]*Score: (\d+) of 20/.exec(item) ?? [];
+    const task = releasedTasks.find(({ id }) => taskNumber(id) === Number(number));
+    if (!task) throw new Error(`No task and score in: ${item}`);
+    skip(!isSelected(task));
+    // Other tests grade the references.
+    if (Number(step) === task.manifest.steps?.length) return expect(score).toBe('20');
+    const checkpoint = (await checkpointSources(root, task))[Number(step)] ?? '';
+    const addition = additions[number];
+    const { result } = await gradeCode(task.id, addition ? checkpoint.replace(...addition) : checkpoint, {
+      wanted: () => true,
+    });
+    expect(result.points).toBe(Number(score));
+  },
+);

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findFiles, type FilePatterns } from '../../support/find-files.ts';
-import { SOLUTION_FOLDERS, solutionFolder, taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
+import { discover } from '../../workbook/discover.ts';
+import { checkFiles, gradingFiles } from '../task-inputs.ts';
 
 /** Returns the cached result for these inputs, or measures and stores it. */
 export type MeasurementCache = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T>;
@@ -32,44 +33,33 @@ function cacheFile(root: string, name: string, inputs: string): string {
   return join(root, 'node_modules/.cache/the-consensus-proof', `${name}-${hash}.json`);
 }
 
-const GRADING_SOURCES = 'grader/{api,harness,isolate,protocols,results,runner,support,workbook}/**/*.ts';
+const GRADING_SOURCES = [
+  'grader/{api,harness,isolate,results,runner,support,workbook}/**/*.ts',
+  'grader/protocols/*.ts',
+  'package-lock.json',
+];
+const CHECK_SOURCES =
+  'grader/{authoring,cli/commands/dev,diagnosis,report/diagram,report/terminal,report/views}/**/*.ts';
 
-/**
- * Returns the sources that a task's verdicts depend on, apart from the submission: the grader, the test suites and the
- * reference solutions.
- */
+/** Returns the sources that a task's verdicts depend on, apart from the submission. */
 export function gradingInputs(root: string, task: string): Promise<string> {
-  return readInputs(root, {
-    required: [
-      GRADING_SOURCES,
-      'package-lock.json',
-      `${solutionFolder(task)}/*.ts`,
-      `${taskFolder(task)}/{task.json,contract.ts,hidden/**}`,
-    ],
-    optional: [`${SOLUTION_FOLDERS}/*.ts`],
-    ignore: [`${SOLUTION_FOLDERS}/*mutants.ts`],
-  });
+  return readTaskInputs(root, task, GRADING_SOURCES, gradingFiles);
 }
 
-/** Returns the inputs of a task's verdicts and of the diagnoses of its mutants. */
-export async function diagnosisInputs(root: string, task: string): Promise<string> {
-  const diagnosis = await readInputs(root, {
-    required: [
-      'grader/{authoring,cli/commands/dev,diagnosis,report/diagram,report/terminal,report/views}/**/*.ts',
-      `{solutions,tasks}/${taskSubpath(task)}/**/*.ts`,
-    ],
-    optional: ['tasks/shared-mistakes/**/*.ts'],
-  });
-  return (await gradingInputs(root, task)) + diagnosis;
+/** Returns the sources that `grade dev check` and the diagnoses of a task depend on. */
+export function checkInputs(root: string, task: string): Promise<string> {
+  return readTaskInputs(root, task, [...GRADING_SOURCES, CHECK_SOURCES], checkFiles);
 }
 
-/**
- * Returns the inputs of `dev check` for a task. They include the alternative correct solutions of all tasks, since some
- * tasks are checked in combination with others.
- */
-export async function checkInputs(root: string, task: string): Promise<string> {
-  const alternativeSolutions = await readInputs(root, { required: ['solutions/**/accepted/*.ts'] });
-  return process.version + (await diagnosisInputs(root, task)) + alternativeSolutions;
+async function readTaskInputs(
+  root: string,
+  id: string,
+  sources: readonly string[],
+  filesOf: typeof checkFiles,
+): Promise<string> {
+  const task = (await discover(root)).tasks.find((one) => one.id === id);
+  if (!task) throw new Error(`${id} can't be loaded. Run: npx grade dev check ${id}`);
+  return `${await readInputs(root, { required: sources })}\n${concatenate(root, filesOf(root, task))}`;
 }
 
 /** Concatenates the paths and contents of the matching files, leaving out the grader's own tests. */
@@ -78,5 +68,9 @@ export async function readInputs(root: string, { ignore = [], ...patterns }: Fil
     ...patterns,
     ignore: [...ignore, 'grader/**/*.test.ts', '**/testing/**', '**/node_modules/**'],
   });
+  return concatenate(root, files);
+}
+
+function concatenate(root: string, files: readonly string[]): string {
   return files.map((file) => `${file}\n${readFileSync(join(root, file), 'utf8')}`).join('\n');
 }

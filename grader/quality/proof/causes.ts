@@ -1,5 +1,5 @@
 import { counterexampleOf } from '../../results/counterexample.ts';
-import { diagnosisInputs } from './cache.ts';
+import { checkInputs } from './cache.ts';
 import { gradeVariants } from './grade-variants.ts';
 import {
   drawSample,
@@ -33,7 +33,7 @@ export async function measureCauses({
     isSample ? CAUSE_SAMPLE : MUTATIONS_MAX,
     `causes ${task.id}`,
   );
-  const inputs = [await diagnosisInputs(root, task.id), ...sample.map(({ code }) => code)].join('\n');
+  const inputs = [await checkInputs(root, task.id), ...sample.map(({ code }) => code)].join('\n');
   return cached(`${task.id}-faulty-functions`, inputs, async () => {
     const results = await gradeVariants(
       root,

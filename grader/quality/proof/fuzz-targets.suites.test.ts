@@ -6,6 +6,9 @@ import { realBundle } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
+import { isSelected } from '../../testing/task-selection.ts';
+import { skipIfUnchanged } from '../../testing/skip-unchanged.ts';
+import { gradingInputs } from './cache.ts';
 
 /** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */
 const caseCountOf = (id: string) => (id === 'whole-raft' ? 150 : 300);
@@ -14,20 +17,25 @@ const TIMEOUT_MS = 10 * 60 * 1000;
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { tasks } = await discover(root);
 
-test.each(tasks)(
+test.for(tasks.filter(isSelected))(
   'the reference of $id passes its fuzz targets, and no case is discarded',
   { timeout: TIMEOUT_MS },
-  async (task) => {
-    const { result } = await searchForFailure({
-      root,
-      toolkit: toolkitIn(realBundle()),
-      task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
-      workers: 1,
-      firstSeed: 10_000,
-      seeds: caseCountOf(task.id),
-      savedSeeds: [],
-    });
-    const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
-    expect({ verdict, failure, suiteFaults }).toEqual({ verdict: 'pass' });
-  },
+  (task, context) =>
+    skipIfUnchanged(
+      context,
+      () => gradingInputs(root, task.id),
+      async () => {
+        const { result } = await searchForFailure({
+          root,
+          toolkit: toolkitIn(realBundle()),
+          task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
+          workers: 1,
+          firstSeed: 10_000,
+          seeds: caseCountOf(task.id),
+          savedSeeds: [],
+        });
+        const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
+        expect({ verdict, failure, suiteFaults }).toEqual({ verdict: 'pass' });
+      },
+    ),
 );

@@ -1,4 +1,4 @@
-import { diagnosisInputs } from './cache.ts';
+import { checkInputs } from './cache.ts';
 import { sampleMistakes, referenceMutants, buildPrograms, type FaultyProgram } from './faulty-programs.ts';
 import { gradeAndDiagnose } from './grade-variants.ts';
 import { drawSample, tallyAccuracy, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
@@ -29,7 +29,7 @@ async function diagnosePrograms(
   programs: readonly FaultyProgram[],
 ): Promise<Tally<AccuracyCount>> {
   if (programs.length === 0) return tallyAccuracy([]);
-  return cached(`${task.id}-mistakes`, JSON.stringify([programs, await diagnosisInputs(root, task.id)]), async () => {
+  return cached(`${task.id}-mistakes`, JSON.stringify([programs, await checkInputs(root, task.id)]), async () => {
     const variants = programs.map(({ design, code }) => ({ name: design, task: task.id, code }));
     const tasks = await gradeAndDiagnose(root, variants);
     return tallyAccuracy(

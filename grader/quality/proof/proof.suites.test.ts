@@ -6,7 +6,9 @@ import { beforeAll, expect, test } from 'vitest';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
-import { checkInputs, isCached, openMeasurementCache } from './cache.ts';
+import { checkInputs } from './cache.ts';
+import { isSelected } from '../../testing/task-selection.ts';
+import { skipIfUnchanged } from '../../testing/skip-unchanged.ts';
 
 const TIMEOUT_MS = 60 * 60 * 1000;
 /** Two tasks are checked at once, and every further process has to warm up its own JIT. */
@@ -16,7 +18,6 @@ const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { tasks, broken } = await discover(root);
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-const record = openMeasurementCache(root);
 
 beforeAll(async () => {
   cpSync(join(root, 'tasks'), join(book.root, 'tasks'), { recursive: true });
@@ -26,17 +27,20 @@ beforeAll(async () => {
 
 // whole-raft takes longest, so it starts first.
 const ids = [...tasks, ...broken]
+  .filter(isSelected)
   .map(({ id }) => id)
   .sort((a, b) => Number(b === 'whole-raft') - Number(a === 'whole-raft'));
 
 test.concurrent.for(ids)(
   '%s: correct designs pass, every mutant is killed, and one per mistake is diagnosed',
   { timeout: TIMEOUT_MS },
-  async (task, { skip }) => {
-    const inputs = await checkInputs(root, task);
-    skip(process.env['CI'] === undefined && isCached(root, task, inputs), 'unchanged since it last passed');
-    const { code, out, err } = await grade('dev', 'check', task, '--brief', '--jobs', String(JOBS));
-    expect(code, out || err).toBe(0);
-    await record(task, inputs, () => Promise.resolve(true));
-  },
+  (task, context) =>
+    skipIfUnchanged(
+      context,
+      () => checkInputs(root, task),
+      async () => {
+        const { code, out, err } = await grade('dev', 'check', task, '--brief', '--jobs', String(JOBS));
+        expect(code, out || err).toBe(0);
+      },
+    ),
 );

@@ -85,8 +85,8 @@ Read \`git diff ${NAMES_PATH}\`: every name added there must keep working. Then 
   git add --all && git commit -m "Release ${version}" && .ci/run && git tag v${version}`);
 }
 
-await release(process.argv.slice(2).join(' ')).catch((error: Error) => {
+await release(process.argv.slice(2).join(' ')).catch((error: unknown) => {
   const advice = error instanceof UsageError ? 'Nothing was changed.' : '`git status` shows what was changed so far.';
-  console.error(`${error.message}\n${advice}`);
+  console.error(`${(error as Error).message}\n${advice}`);
   process.exitCode = 2;
 });

@@ -10,6 +10,7 @@ import { discover } from '../../../workbook/discover.ts';
 import { referenceIn } from '../../../workbook/reference-in.ts';
 import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
 import { gradeInTerminal, type GradeTasks } from './testing/grade-in-terminal.ts';
+import { isSelected } from '../../../testing/task-selection.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const { tasks } = await discover(root);
@@ -82,7 +83,11 @@ beforeAll(async () => {
   site = await buildTestSite();
   inTerminal = await gradeInTerminal(root);
   // One command takes half the time of one per task. A capstone would pick up the other references as earlier parts.
-  const ids = tasks.filter(({ own }) => !own).map(({ id }) => id);
+  const ids = tasks
+    .filter(isSelected)
+    .filter(({ own }) => !own)
+    .map(({ id }) => id);
+  if (ids.length === 0) return;
   for (const result of await inTerminal(ids, Object.fromEntries(ids.map((id) => [id, reference(id)])), SEEDS))
     terminalResults.set(keyOf(result.task, { [result.task]: reference(result.task) }, SEEDS), result);
 }, 900_000);
@@ -94,49 +99,57 @@ describe.runIf(hasBrowser())('Chromium gives the result of the command line', ()
     inChromium = await gradeInBrowser(root, site, (url) => page.goto(url, { waitUntil: 'commit' }));
   });
 
-  test.each(tasks.map(({ id }) => id))('for the reference of %s', (id) => expectReferenceToPass(inChromium, id));
+  test.each(tasks.filter(isSelected).map(({ id }) => id))('for the reference of %s', (id) =>
+    expectReferenceToPass(inChromium, id),
+  );
 
-  test.each(Object.entries(BUGS))('for %s', async (_, [statement, pattern]) => {
+  test.runIf(isSelected(COMMITMENT)).each(Object.entries(BUGS))('for %s', async (_, [statement, pattern]) => {
     expect(JSON.stringify(await expectSameResult(inChromium, COMMITMENT, commitmentWith(statement)))).toMatch(pattern);
   });
 
-  test('for a capstone with a faulty, an unfinished and a correct earlier part', async () => {
-    const { standIns } = await expectSameResult(
-      inChromium,
-      CAPSTONE,
-      {
-        [CAPSTONE]: reference(CAPSTONE),
-        ...commitmentWith('throw new Error("no");'),
-        'task-01-log-replication': reference('task-01-log-replication'),
-        'task-02-log-matching': `${readFileSync(tasks[1]?.submission ?? '', 'utf8')}\n// Started.\n`,
-      },
-      SEEDS,
-    );
-    expect(standIns?.find(({ task }) => task === COMMITMENT)?.fails).toBeDefined();
-    expect(standIns).toContainEqual({ task: 'task-02-log-matching' });
-  });
+  test.runIf(isSelected(CAPSTONE))(
+    'for a capstone with a faulty, an unfinished and a correct earlier part',
+    async () => {
+      const { standIns } = await expectSameResult(
+        inChromium,
+        CAPSTONE,
+        {
+          [CAPSTONE]: reference(CAPSTONE),
+          ...commitmentWith('throw new Error("no");'),
+          'task-01-log-replication': reference('task-01-log-replication'),
+          'task-02-log-matching': `${readFileSync(tasks[1]?.submission ?? '', 'utf8')}\n// Started.\n`,
+        },
+        SEEDS,
+      );
+      expect(standIns?.find(({ task }) => task === COMMITMENT)?.fails).toBeDefined();
+      expect(standIns).toContainEqual({ task: 'task-02-log-matching' });
+    },
+  );
 });
 
-describe.runIf(hasFirefox())('Firefox gives the result of the command line', () => {
+const firefoxTasks = [
+  COMMITMENT,
+  'task-07-apply-channel',
+  'task-12-paxos-accept',
+  'task-15-raft-vs-multi-paxos',
+  'task-17-pbft',
+].filter(isSelected);
+
+describe.runIf(hasFirefox() && firefoxTasks.length > 0)('Firefox gives the result of the command line', () => {
   let inFirefox: Grade;
   beforeAll(async () => {
     inFirefox = await gradeInBrowser(root, site, openInFirefox);
   });
 
-  test.each([
-    COMMITMENT,
-    'task-07-apply-channel',
-    'task-12-paxos-accept',
-    'task-15-raft-vs-multi-paxos',
-    'task-17-pbft',
-  ])('for the reference of %s', (id) => expectReferenceToPass(inFirefox, id));
+  test.each(firefoxTasks)('for the reference of %s', (id) => expectReferenceToPass(inFirefox, id));
 
-  test.each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)('for %s', (name) =>
-    expectSameBugApartFromColumns(inFirefox, name),
+  test.runIf(isSelected(COMMITMENT)).each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)(
+    'for %s',
+    (name) => expectSameBugApartFromColumns(inFirefox, name),
   );
 });
 
-describe.runIf(hasWebKit())('WebKit gives the result of the command line', () => {
+describe.runIf(hasWebKit() && isSelected(COMMITMENT))('WebKit gives the result of the command line', () => {
   let inWebKit: Grade;
   beforeAll(async () => {
     inWebKit = await gradeInBrowser(root, site, openInWebKit);

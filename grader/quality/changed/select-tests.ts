@@ -1,0 +1,85 @@
+import type { Task } from '../../results/model.ts';
+import { discover } from '../../workbook/discover.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { checkFiles } from '../task-inputs.ts';
+import { readTestFiles, type TestFile } from './test-graph.ts';
+
+export interface TestSelection {
+  readonly tests: readonly string[];
+  /** If present, the tests that go through all tasks need only these. */
+  readonly tasks?: readonly string[];
+  /** A changed file whose users are unknown, so that all tests were selected. */
+  readonly unknownFile?: string;
+}
+
+const SLOW_TEST = /\.(?:e2e|suites)\.test\.ts$/;
+const TASK_SELECTION = 'grader/testing/task-selection.ts';
+/** Settings that every test runs under. */
+const SETTINGS =
+  /^(?!README\.md)[^/]+$|(?:package|tsconfig)\.json$|^grader\/(?:testing\/cleanup|support\/v8-flags)\.ts$/;
+/** What learners read. Suites, mistakes and solutions are checked by grading instead. */
+const PUBLISHED_FILE = /^tasks\/(?!.*(?:hidden|mistakes)\/)/;
+/** Reading material of no single task. The group is the word by which tests refer to it. */
+const SHARED_PAGE = /^tasks\/(figure|compar|production|glossary|interview-route|ctx\.md|README\.md)/;
+/** The slow tests that publish or display every lesson. */
+const PUBLISHING_TEST = /\/(?:hand-out|init|page-in-browser|pages|wording)\.(?:e2e|suites)\.test\.ts$/;
+/** Code that finds the repository, and so may read any file in it. */
+const READS_REPOSITORY = /import\.meta\.(?:url|dirname)|releasedTasks/;
+const READS_ALL_SOURCES = /fast-glob|findFiles|buildSync/;
+const READS_ALL_TASKS = /(?:discover|referencesIn|loadMistakes)\((?:root|repository)\)/;
+
+export function isSlowTest(path: string): boolean {
+  return SLOW_TEST.test(path);
+}
+
+/** Returns a function that selects the tests that changed files can affect. Paths are relative to the workbook. */
+export async function createTestSelector(root: string): Promise<(changed: readonly string[]) => TestSelection> {
+  const all = readTestFiles(root);
+  const { tasks } = await discover(root);
+  const unitTests = all.filter(({ path }) => !isSlowTest(path));
+  const taskSweeps = all.filter(({ dependencies }) => dependencies.has(TASK_SELECTION));
+  let filesByTask: ReadonlyMap<Task, readonly string[]> | undefined;
+
+  const tasksUsing = (file: string): readonly Task[] => {
+    if (!/^(?:tasks|solutions)\//.test(file)) return [];
+    filesByTask ??= new Map(tasks.map((task) => [task, checkFiles(root, task)]));
+    return tasks.filter((task) => filesByTask?.get(task)?.includes(file));
+  };
+  const namesNoTask = (test: TestFile): boolean => !tasks.some((task) => namesTask(test, task));
+
+  /** Returns no tests if the file's users are unknown. */
+  const testsOf = (file: string): readonly TestFile[] => {
+    if (SETTINGS.test(file)) return [];
+    const dependents = all.filter(({ dependencies }) => dependencies.has(file));
+    if (/^(?:grader|templates|README)/.test(file))
+      return dependents.length === 0 || file.endsWith('.test.ts')
+        ? dependents
+        : [...dependents, ...unitTests.filter(({ code }) => READS_ALL_SOURCES.test(code))];
+    const users = tasksUsing(file);
+    const [, page] = SHARED_PAGE.exec(file) ?? [];
+    if (users.length === 0 && page === undefined) return [];
+    return [
+      ...dependents,
+      ...(page === undefined ? taskSweeps : all.filter(({ code }) => code.includes(page))),
+      ...unitTests.filter(({ code }) => READS_REPOSITORY.test(code)),
+      ...all.filter((test) => users.some((task) => namesTask(test, task))),
+      ...all.filter((test) => users.length > 0 && READS_ALL_TASKS.test(test.code) && namesNoTask(test)),
+      ...all.filter(({ path }) => PUBLISHED_FILE.test(file) && PUBLISHING_TEST.test(path)),
+    ];
+  };
+
+  return (changed) => {
+    const unknownFile = changed.find((file) => testsOf(file).length === 0);
+    if (unknownFile !== undefined) return { tests: all.map(({ path }) => path), unknownFile };
+    const tests = [...new Set(changed.flatMap(testsOf))].map(({ path }) => path).sort();
+    const ids = [...new Set(changed.flatMap(tasksUsing))].map(({ id }) => id);
+    const needsAllTasks = changed.some(
+      (file) => SHARED_PAGE.test(file) || taskSweeps.some(({ dependencies }) => dependencies.has(file)),
+    );
+    return needsAllTasks || ids.length === 0 ? { tests } : { tests, tasks: ids };
+  };
+}
+
+function namesTask({ code }: TestFile, { id, manifest }: Task): boolean {
+  return code.includes(shortId(id)) || code.includes(`'${manifest.part}'`);
+}

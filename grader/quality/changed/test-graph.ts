@@ -1,0 +1,96 @@
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import glob from 'fast-glob';
+import { archiveKey } from '../../workbook/archive.ts';
+import { isCommand } from '../../workbook/command-words.ts';
+import { createImportFinder } from '../../workbook/find-imports.ts';
+
+/** One of the grader's test files. Paths are relative to the workbook. */
+export interface TestFile {
+  readonly path: string;
+  /** Its own code, and that of the test helpers that it imports. */
+  readonly code: string;
+  /** What it imports, bundles or reads, directly or not. Tasks and solutions count only if they are imported. */
+  readonly dependencies: ReadonlySet<string>;
+}
+
+/** Files that are bundled or read by path, so that no import leads to them. */
+const READ_BY_PATH: readonly (readonly [reader: RegExp, files: RegExp])[] = [
+  [/^grader\/web\/build\/site\/bundle-for-site\.ts/, /^(?:grader\/web\/(?!build)|templates\/site\/)/],
+  [/^grader\/web\/build\/play\//, /^grader\/web\/(?!build|site)/],
+  [/^grader\/report\/html\/pictures\.ts/, /^grader\/web\/(?:viewer|cluster)\//],
+  [/^grader\/report\/html\/page\.ts/, /^templates\/(?:report\/|[^/]+\.(?:hbs|css)$)/],
+  [/^grader\/authoring\/scaffold\.ts/, /^templates\/new-task\//],
+  [/^grader\/authoring\/hand-out\.ts/, /^templates\/hand-out\//],
+  [/^grader\/(?:authoring\/hand-out\.e2e|quality\/manuals)\.test/, /^(?:README\.md|grader\/docs\/)/],
+  [/^grader\/class\/testing\/run-recipe\.ts/, /^templates\/class-on-/],
+];
+
+const BUNDLER = 'grader/bin/bundle.js';
+const COMMAND_LIST = 'grader/cli/command-line.ts';
+const API_FILES = ['grader/api/harness.ts', 'grader/api/suite.ts', 'grader/diagnosis/mistake.ts'];
+const STARTS_GRADER = /bundle\.js|grade\.js|'np[mx]'/;
+const COMMENT_LINE = /^\s*(?:\/\/|\/?\*).*/gm;
+
+const isTestCode = (path: string): boolean => /^grader\/.*(?:\.test\.ts$|\btesting\/)/.test(path);
+const isCode = (path: string): boolean => /\.(?:tsx?|js|css)$/.test(path);
+
+/** Vitest's own graph ends where a test starts the compiled grader or a browser. This one continues there. */
+export function readTestFiles(root: string): readonly TestFile[] {
+  const files = glob.sync(['{grader,templates}/**', 'README.md'], { cwd: root, ignore: ['**/node_modules'] }).sort();
+  const read = memoize((path) =>
+    isCode(path) ? readFileSync(join(root, path), 'utf8').replaceAll(COMMENT_LINE, '') : '',
+  );
+  const findImports = createImportFinder(root);
+  const dataFiles = files.filter((path) => !isCode(path));
+  const compiledGrader = [
+    ...files.filter((path) => /^grader\/bin\/.*\.js$/.test(path)),
+    ...[...read(BUNDLER).matchAll(/join\(grader, '(.+?)'\)/g)].map(([, entry]) => `grader/${entry}`),
+  ];
+  const edgesOf = memoize((path) => [
+    ...findImports(join(root, path), read(path)).map((file) => archiveKey(root, file)),
+    ...(/from '#(?:harness|mistake)/.test(read(path)) ? API_FILES : []),
+    ...READ_BY_PATH.flatMap(([reader, pattern]) =>
+      reader.test(path) ? files.filter((file) => pattern.test(file) && !isTestCode(file)) : [],
+    ),
+    ...(isTestCode(path) && STARTS_GRADER.test(read(path)) ? compiledGrader : []),
+    // Messages name the manuals without reading them.
+    ...dataFiles.filter((file) => (isTestCode(path) || !file.endsWith('.md')) && read(path).includes(basename(file))),
+  ]);
+  return files
+    .filter((path) => /^grader\/.*\.test\.ts$/.test(path))
+    .map((path) => {
+      const testCode = [...reachableFrom(path, (file) => edgesOf(file).filter(isTestCode))];
+      const code = testCode.map(read).join('\n');
+      // A test may also take its commands from a manual or a recipe.
+      const documents = testCode.flatMap(edgesOf).filter((file) => /\/.*\.(?:md|ya?ml)$/.test(file));
+      const commands = [code, ...documents.map((file) => readFileSync(join(root, file), 'utf8'))].join('\n');
+      const dependencies = reachableFrom(path, (file) =>
+        file === COMMAND_LIST ? edgesOf(file).filter((module) => mayRun(commands, module)) : edgesOf(file),
+      );
+      return { path, code, dependencies };
+    });
+}
+
+/** The command line imports every command, but a test runs only those that it names. */
+function mayRun(testCode: string, module: string): boolean {
+  const word = basename(module, '.ts');
+  if (!module.startsWith('grader/cli/commands/') || !isCommand(word) || testCode.includes('commandWords')) return true;
+  return new RegExp(`(?:['"\`]|grade(?:\\.js)? )${word}\\b`).test(testCode);
+}
+
+function reachableFrom(start: string, edgesOf: (path: string) => readonly string[]): ReadonlySet<string> {
+  // The loop also visits the files that it adds.
+  const reached = new Set([start]);
+  for (const path of reached) for (const next of edgesOf(path)) reached.add(next);
+  return reached;
+}
+
+function memoize<T>(compute: (path: string) => T): (path: string) => T {
+  const results = new Map<string, T>();
+  return (path) => {
+    const result = results.get(path) ?? compute(path);
+    results.set(path, result);
+    return result;
+  };
+}
