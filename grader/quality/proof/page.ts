@@ -10,36 +10,45 @@ import type { Tallies } from './tallies.ts';
 
 export const QUALITY_PAGE = 'grader/docs/PROOF.md';
 
+/** The version of each measured commit. The page names any other commit by its hash. */
+const VERSIONS: Readonly<Record<string, string>> = { '2855871e': '0.1.0', '40ec1669': '0.1.0' };
+
 type Row = readonly (string | number)[];
 
 /** Renders PROOF.md, the report on the grader's quality. */
 export function renderQualityPage(tallies: Tallies): string {
   const blocks = [
     '# Quality measurements',
-    'No figure here comes from real learners. Percentages are rounded down.',
-    `Apart from [new code](#new-code) and [the search](#the-search-alone), the figures come from seeded samples (seed ${SAMPLE_SEED}) of the tasks and electives, measured at ${describeProvenance(tallies)}. They are **regression coverage**: tests and diagnosis rules were tuned on such cases, so the figures overstate accuracy on code that the grader has not seen.`,
+    'No figure here comes from real learners.',
+    `Mutation testing, diagnosis and false failures use samples (seed ${SAMPLE_SEED}) of the tasks and electives. They are **regression coverage**: the grader was tuned on such cases, so they overstate its accuracy on new code. Their percentages are rounded down.`,
+    `Those samples and the commands’ times were measured at ${describeProvenance(tallies)}. Unless stated otherwise, the other figures come from various builds of version 0.1.0.`,
     ...newCodeSection(),
     ...searchSection(),
     ...mutationSection(tallies),
     ...diagnosisSection(tallies),
     ...falseFailureSection(tallies),
+    ...marginSection(),
     ...speedSection(tallies),
+    ...siteSection(),
+    ...quizSection(),
+    ...platformSection(),
     ...commandSection(),
   ];
   return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
 }
 
 function describeProvenance(tallies: Tallies): string {
-  const distinct = (key: 'commit' | 'hardware'): string =>
-    new Intl.ListFormat('en-GB').format(new Set(Object.values(tallies).map((tally) => tally[key])));
-  return `${distinct('commit')} on ${distinct('hardware')}`;
+  const distinct = (texts: readonly string[]): string => new Intl.ListFormat('en-GB').format(new Set(texts));
+  const measured = Object.values(tallies);
+  const versions = measured.map(({ commit }) => (VERSIONS[commit] ? `version ${VERSIONS[commit]}` : commit));
+  return `${distinct(versions)} on ${distinct(measured.map(({ hardware }) => hardware))}`;
 }
 
 /** `npm run proof` can't repeat this measurement: it needs files that nothing has been tuned to. */
 function newCodeSection(): readonly string[] {
   return [
     '## New code',
-    'The files in this section are model-written and **model-labelled**. Only the finished ones are in this repository. Code is unseen only once, so each figure is from a file’s first grading, although some misses are fixed by now.',
+    'The files in this section are model-written and **model-labelled**. Only the finished ones are in this repository. Code is unseen only once, so each figure is from a file’s first grading. Some misses have been fixed since, so the figures can’t be reproduced.',
     '### Unfinished files',
     'Models that saw the lessons without their walkthroughs wrote each task and elective up to some step, with one bug in that step. In the first sample, the step was drawn at random, and the bug was the writer’s choice. In the second, a catalogued mistake was drawn, and the writer saw only its title. The tests ran up to the following step.',
     table(
@@ -59,7 +68,7 @@ function newCodeSection(): readonly string[] {
         ['`whole-raft`', 15, 12, 13],
       ],
     ),
-    'Each figure is from the sample’s first grading. The second sample uses the same designs, after the tests had been extended for the first one’s misses. The search had been tuned to the kind of at least one found bug.',
+    'The second sample uses the same designs, after the tests had been extended for the first one’s misses. The search had been tuned to the kind of at least one found bug.',
     'Two of the 60 still pass. In `whole-raft`, a snapshot gets the term of the entry after it, which matters only if it ends exactly where a term does. In task 20, a proposal is sent before it is saved; `ctx.getValue` returns the same value after a restart, and solutions may rely on that. Two mutants also survive with extreme constants: committing an earlier term’s entries with batches of 1,000 in `whole-raft`, and accepting a rejected last chunk with chunks of 600 characters in task 9.',
   ];
 }
@@ -130,12 +139,31 @@ function falseFailureSection({ idle, busy, fuzz }: Tallies): readonly string[] {
   ];
 }
 
+function marginSection(): readonly string[] {
+  return [
+    '## Margins of the work limits',
+    'A margin is a [work limit](ARCHITECTURE.md#work-limits) divided by the peak of correct code, in the task where that ratio is smallest. It was measured on 103 designs of the twenty tasks, with the default seeds.',
+    table(
+      ['Counted', 'Margin'],
+      [
+        ['Loop iterations and async calls in one step', 275],
+        ['The same, with `hasLargeInput`', 19],
+        ['Effects in one step', 54],
+        ['Messages in one run', 21],
+        ['Pending messages and timers', 13],
+        ['Events in one run', 65],
+        ['Events at one instant', 120],
+      ],
+    ),
+  ];
+}
+
 function speedSection({ speed }: Tallies): readonly string[] {
   return [
     '## Speed',
     'Wall time (best of three), ratio to the first row, and peak memory of all processes in a solved workbook. Only the last row uses cached results; its memory is that of the round that fills the cache.',
     ['```', ...(speed?.lines ?? ['Not measured.']), '```'].join('\n'),
-    'A failure is explained before its grading ends. `npm run proof -- speed failures` timed that once each for a seeded mistake in twelve tasks (the odd ones, task 20 and `whole-raft`), in the checkpoint of its step. That was a separate run on two cores, in which an empty `vitest run` took about 1.4 s. Late steps are the slowest, because the earlier steps’ tests run first.',
+    '`npm run proof -- speed failures` timed one seeded mistake once in each of twelve tasks (the odd ones, task 20 and `whole-raft`), in the checkpoint of its step. That was a separate run on two cores, in which an empty `vitest run` took about 1.4 s. Late steps are the slowest, because the earlier steps’ tests run first.',
     table(
       ['Time', 'Relative to', 'Median', 'Slowest'],
       [
@@ -159,6 +187,71 @@ function speedSection({ speed }: Tallies): readonly string[] {
     ),
     'Code that may have module-level state gets one step at a time. In that mode, these tasks took 2.4 to 3.5 times the CPU time, and 3.4 to 4.7 times the wall time.',
     'Beside other work on that machine, `grade class` took 232 CPU seconds for 30 submissions of task 19, and 1,745 for 300. Both peaked at 1.5 GB. The files were the task’s designs and, for a third, its mutants, each made distinct by an added line.',
+  ];
+}
+
+function siteSection(): readonly string[] {
+  return [
+    '## The site',
+    '`npm run proof -- speed site` measures sizes and grading times in Chromium, on two cores. The sizes are from one build shortly before version 1.0.0.',
+    table(
+      ['Download', 'With gzip'],
+      [
+        ['The first lesson, without scripts', '24 KB'],
+        ['The home page’s scripts, styles and data (a test allows 200 KB)', '167 KB'],
+        ['Everything up to the first diagnosis, mostly two compilers', '6.1 MB'],
+        ['The whole site (29 MB uncompressed)', '8.1 MB'],
+      ],
+    ),
+    'On a page that had graded before, passing tasks 1, 3, 7, 10, 14 and 17 took 0.85 to 1.23 times as long as in a terminal (best of three). Explaining one mistake in each, timed once, took a median of 1.2 times an empty `vitest run` (1.6 s), and 6.9 times for task 10. On a new page, which must start the compiler, task 1 took 8.4 s. Firefox took 1.01 times that, and WebKitGTK 1.38 times (best of three, taking turns).',
+    '`npm run proof -- speed cluster` ran five servers with random faults for ten minutes, on the same machine without a GPU. Of its frames, 98.4 % came within 20 ms. A frame’s work took 8.3 ms in the last minute, 1.03 times that in the first. Selecting a server in the past, which replays the run, then took 3.4 s. The JavaScript heap was 9 MB after one minute, 37 MB after ten, and 329 MB at the limit of 20,000 steps.',
+  ];
+}
+
+function quizSection(): readonly string[] {
+  return [
+    '## The quiz',
+    '`npm run proof -- speed quiz` generates 200 quizzes of five questions per topic, and counts how often a guess or a [wrong rule](QUIZ.md#wrong-rules) is right. Times are per question, without start-up or choosing a seed, on 2 × AMD EPYC with Node.js 20 at a load average of 12.',
+    table(
+      ['Topic', 'Best constant guess', 'Best rule or guess', 'Distinct questions', 'Median', 'Slowest'],
+      [
+        ['`elections`', '10 %', '45 %', '1,000', '8 ms', '159 ms'],
+        ['`commitment`', '30 %', '36 %', '870', '3 ms', '141 ms'],
+        ['`logs`', '20 %', '20 %', '1,000', '16 ms', '279 ms'],
+        ['`reads`', '21 %', '35 %', '992', '12 ms', '1,239 ms'],
+        ['`paxos`', '25 %', '42 %', '989', '4 ms', '161 ms'],
+        ['`quorums`', '8 %', '18 %', '347', '0.1 ms', '37 ms'],
+        ['`certificates`', '16 %', '35 %', '1,000', '4 ms', '157 ms'],
+        ['`locks`', '14 %', '44 %', '1,000', '14 ms', '396 ms'],
+        ['`changes`', '35 %', '35 %', '36', 'under 0.1 ms', '21 ms'],
+      ],
+    ),
+  ];
+}
+
+function platformSection(): readonly string[] {
+  return [
+    '## Platforms',
+    table(
+      ['System', 'Node.js', 'What was run'],
+      [
+        ['Debian 12, x86-64', '20', 'all of the grader’s tests'],
+        [
+          'Debian 12, x86-64',
+          'conda-forge’s 22, 24 and 26',
+          'task 3 with `--unsafe`; on 22 and 26 also in the sandbox; on 26 also `npm test`',
+        ],
+        [
+          'Rootless Podman 4.3 with runc, on Debian 12',
+          '20',
+          'images from a clone and from the package; a class of three on task 3; an appeal as another user id',
+        ],
+        ['Wine 8', '22 for Windows', 'task 3, `--unsafe`, `class`, `cluster`, time and memory limits, open files'],
+      ],
+      '---',
+    ),
+    'Podman’s base image was made from Debian’s packages instead of `node:24-slim`, and the builds had `--network host`. The clone’s image gave the same result files as a run without a container, except for `times.csv`.',
+    'The browsers were Chromium 156, Firefox ESR 153 and WebKitGTK 2.50. [Other platforms](PLATFORMS.md#what-has-been-run) are untested.',
   ];
 }
 
