@@ -98,7 +98,7 @@ test('has no dead links and mentions no command that the edition lacks', async (
   expect(read('tasks/ctx.md')).toContain('`ctx.id`');
   expect(read('tasks/interview-route.md')).toContain('](production/README.md)');
   expect(read('tasks/production/interview.md')).toContain('what-is-a-witness');
-  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
+  for (const page of ['README.md', 'grader/docs/GUIDE.md', 'grader/docs/COMMANDS.md', 'grader/docs/UPDATING.md'])
     expect(read(page)).not.toMatch(/<!--|grade (dev|handout|class|site)|--reveal|npm cit/);
 });
 

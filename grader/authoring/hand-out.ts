@@ -66,6 +66,14 @@ const LEARNER_FILES: FilePatterns = {
   ignore: [...MAINTAINER_FILES, ...SITE_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
 };
 
+const LEARNER_MANUALS = [
+  'README.md',
+  'grader/docs/GUIDE.md',
+  'grader/docs/COMMANDS.md',
+  'grader/docs/PLATFORMS.md',
+  'grader/docs/UPDATING.md',
+];
+
 export interface HandoutOptions {
   /** Include only the public test suites. */
   readonly publicOnly: boolean;
@@ -174,7 +182,7 @@ async function collectPlainFiles(
     tasks: tasks.map(({ id }) => shortId(id)),
     hasAllTasks,
   });
-  for (const page of ['README.md', 'grader/docs/COMMANDS.md', 'grader/docs/PLATFORMS.md', 'grader/docs/UPDATING.md'])
+  for (const page of LEARNER_MANUALS)
     await edit(page, (text) => adaptPage(hasAllTasks ? text : withTaskList(text, tasks)));
   for (const [i, { id, manifest }] of publishedTasks.entries()) {
     files.set(`${taskFolder(id)}/task.json`, `${JSON.stringify(manifest, null, 2)}\n`);
