@@ -24,7 +24,7 @@ const ENTER_TIME =
 
 const SET_MARK = 'set the mark with --only <student> --mark <number> --reason <text>.';
 
-/** Every reason to hold a mark. CLASSES.md lists them. */
+/** Every reason to hold a mark. */
 export const holds = {
   unclearAuthor: (submissions: readonly string[]): Hold => ({
     why: `It is unclear who handed in ${list(submissions)}.`,

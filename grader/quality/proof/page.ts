@@ -10,9 +10,6 @@ import type { Tallies } from './tallies.ts';
 
 export const QUALITY_PAGE = 'grader/docs/PROOF.md';
 
-/** The version of each measured commit. The page names any other commit by its hash. */
-const VERSIONS: Readonly<Record<string, string>> = { '2855871e': '0.1.0', '40ec1669': '0.1.0' };
-
 type Row = readonly (string | number)[];
 
 /** Renders PROOF.md, the report on the grader's quality. */
@@ -40,7 +37,7 @@ export function renderQualityPage(tallies: Tallies): string {
 function describeProvenance(tallies: Tallies): string {
   const distinct = (texts: readonly string[]): string => new Intl.ListFormat('en-GB').format(new Set(texts));
   const measured = Object.values(tallies);
-  const versions = measured.map(({ commit }) => (VERSIONS[commit] ? `version ${VERSIONS[commit]}` : commit));
+  const versions = measured.map(({ version }) => `version ${version}`);
   return `${distinct(versions)} on ${distinct(measured.map(({ hardware }) => hardware))}`;
 }
 
@@ -186,7 +183,7 @@ function speedSection({ speed }: Tallies): readonly string[] {
       ],
     ),
     'Code that may have module-level state gets one step at a time. In that mode, these tasks took 2.4 to 3.5 times the CPU time, and 3.4 to 4.7 times the wall time.',
-    'Beside other work on that machine, `grade class` took 232 CPU seconds for 30 submissions of task 19, and 1,745 for 300. Both peaked at 1.5 GB. The files were the task’s designs and, for a third, its mutants, each made distinct by an added line.',
+    'Beside other work on that machine, `grade class` took 232 CPU seconds for 30 submissions of task 19, and 1,745 for 300. Both peaked at 1.5 GB. The files were the task’s designs and, for a third, its mutants, each made distinct by an added line. For 300 students on such a machine, plan half a CPU hour for task 19, an hour and a half for task 3, and four hours for task 10; only the first was run in full. Faulty files can take longer, and each core needs about 750 MB.',
   ];
 }
 

@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { availableParallelism, cpus } from 'node:os';
+import { version } from '../../../package.json';
 
 /** The version and machine that a figure comes from. */
 export interface Provenance {
+  readonly version: string;
   /** Ends in `-dirty` if there were uncommitted changes; `unknown` outside a git checkout. */
   readonly commit: string;
   readonly hardware: string;
@@ -14,8 +16,8 @@ export function readProvenance(root: string): Provenance {
     execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
   try {
     const changes = git('status', '--porcelain', '--', '.', ':!grader/quality/proof/*.json', ':!grader/docs');
-    return { commit: git('rev-parse', '--short=8', 'HEAD') + (changes === '' ? '' : '-dirty'), hardware };
+    return { version, commit: git('rev-parse', '--short=8', 'HEAD') + (changes === '' ? '' : '-dirty'), hardware };
   } catch {
-    return { commit: 'unknown', hardware };
+    return { version, commit: 'unknown', hardware };
   }
 }

@@ -6,7 +6,7 @@ import { drawSample, tallyAccuracy } from './measurement.ts';
 import { QUALITY_PAGE, renderQualityPage } from './page.ts';
 import { readTallies, recordTallies, sumTallies } from './tallies.ts';
 
-const provenance = { commit: 'aaa', hardware: '2 cores' };
+const provenance = { version: '1.1.0', commit: 'aaa', hardware: '2 cores' };
 
 test('a sample is the same every time, and differs by purpose', () => {
   const items = Array.from({ length: 100 }, (_, i) => i);
@@ -30,17 +30,19 @@ test('adds up right, wrong and missing answers across tasks', () => {
   });
 });
 
-test('the page shows the latest figures, their findings and every commit that they come from', () => {
+test('the page shows the latest figures, their findings and every version that they come from', () => {
   const root = scratchFolder();
   mkdirSync(join(root, 'grader/quality/proof'), { recursive: true });
   writeFileSync(join(root, 'grader/quality/proof/tallies.json'), '{}');
   const idle = { counts: { designs: 3, runs: 1200, failures: 1 }, findings: ['sorted fails'], ...provenance };
   const stryker = { counts: { killed: 1, exempt: 0, unexplained: 0 }, findings: [], ...provenance };
   recordTallies(root, { idle, stryker });
-  recordTallies(root, { stryker: { ...stryker, counts: { killed: 199, exempt: 1, unexplained: 0 }, commit: 'bbb' } });
+  recordTallies(root, {
+    stryker: { ...stryker, counts: { killed: 199, exempt: 1, unexplained: 0 }, version: '1.2.0' },
+  });
 
   const page = renderQualityPage(readTallies(root));
-  expect(page).toContain('at aaa and bbb on 2 cores.');
+  expect(page).toContain('at version 1.1.0 and version 1.2.0 on 2 cores.');
   expect(page).toContain('| Stryker | 200 | 199 (99 %) | 1 | 0 |\n| Semantic | not measured |');
   expect(page).toContain('| One grading per processor | 3 | 1,200 | 1 |');
   expect(page).toContain('\n- sorted fails\n');
