@@ -105,7 +105,7 @@ function mutationSection({ stryker, semantic }: Tallies): readonly string[] {
 function diagnosisSection({ mistakes, pairs, causes }: Tallies): readonly string[] {
   return [
     '## Diagnosis',
-    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. A catalogued mutant is put into the [checkpoint](AUTHORING-REFERENCE.md#checkpoints) of its own step, and a combination into that of the later step. The signals were tuned to these mutants. Generated mutants are finished files.`,
+    `Each task contributes ${MISTAKE_SAMPLE.single} catalogued mutants, ${MISTAKE_SAMPLE.pairs} combination of two of them, and ${CAUSE_SAMPLE} generated mutants, which count if they fail a test. A catalogued mutant is put into the [checkpoint](AUTHORING-REFERENCE.md#checkpoints) of its own step, and a combination into that of the later step. Generated mutants are finished files.`,
     countsTable(
       ['First answer', 'Programs', 'Correct', 'Wrong', 'None'],
       {
