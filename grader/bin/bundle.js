@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
-const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 'ses']);
+const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 'ses', 'valibot']);
 /** CommonJS packages to load with `require`. An `import` would first scan them for export names, which is slow. */
 const LOADED_BY_REQUIRE = new Set(['esbuild', 'ts-morph']);
 const REQUIRE_SHIM =

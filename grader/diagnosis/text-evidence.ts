@@ -1,5 +1,6 @@
 import type { WrongRow } from '../harness/protocol/observations.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
+import { tryParseJson } from '../support/try-parse-json.ts';
 
 /*
  * The only diagnosis code that parses display text. It supports instructors' mistake definitions that match on titles
@@ -40,8 +41,8 @@ export function parseRowText({
     about,
     kind,
     inputs: parseVoteTitle(name),
-    value: parseJson(actual),
-    should: parseJson(expected),
+    value: tryParseJson(actual),
+    should: tryParseJson(expected),
   };
 }
 
@@ -54,13 +55,4 @@ function parseVoteTitle(title: string): WrongRow['inputs'] {
   if (!ends) return {};
   const [index = 0, term = 0, voterIndex = 0, voterTerm = 0] = ends.slice(1).map(Number);
   return { byTerm: term - voterTerm, byLength: index - voterIndex };
-}
-
-function parseJson(text: string | undefined): unknown {
-  if (text === undefined) return undefined;
-  try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return undefined;
-  }
 }

@@ -1,3 +1,6 @@
+import * as v from 'valibot';
+import { integerFrom, typeGuard } from '../support/schema.ts';
+
 /** Each mistake has three hints: a question, the rule and the fix. */
 export const HINT_LEVELS = 3;
 
@@ -14,7 +17,4 @@ export function nextLevel(record: HintRecord | undefined, mistake: string): numb
   return record?.mistake === mistake ? Math.min(record.step + 1, HINT_LEVELS + 1) : 1;
 }
 
-export function isHintRecord(value: unknown): value is HintRecord {
-  const { mistake, step } = (value ?? {}) as { mistake?: unknown; step?: unknown };
-  return typeof mistake === 'string' && Number.isInteger(step) && (step as number) >= 1;
-}
+export const isHintRecord = typeGuard<HintRecord>(v.object({ mistake: v.string(), step: integerFrom(1) }));

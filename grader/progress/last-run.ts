@@ -1,14 +1,60 @@
 import { readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { lastRunFile } from './changed-files.ts';
 import { hasFuzzTest } from '../results/fuzz-test.ts';
 import { isConclusive } from '../results/is-conclusive.ts';
 import { toSaveFailure, type SaveFailure } from './task-store.ts';
 import type { Results, Task, TaskResult } from '../results/model.ts';
-import { isPlayableRun } from './played-run.ts';
+import { playableRun } from './played-run.ts';
 import { writeFileWithParents } from '../support/replace-file.ts';
 
 const VERSION = 1;
+
+const [text, number] = [v.string(), v.number()];
+
+const failure = v.object({
+  summary: text,
+  rule: v.optional(v.object({ id: text, name: text, source: text })),
+  seed: v.optional(number),
+  playable: v.optional(playableRun),
+});
+
+const testResult = v.object({
+  name: text,
+  suite: text,
+  source: text,
+  points: number,
+  verdict: text,
+  failure: v.optional(failure),
+});
+
+const measurement = v.object({
+  label: text,
+  value: v.nullable(number),
+  reference: v.nullable(number),
+  systems: v.optional(v.array(text)),
+  relation: v.optional(text),
+});
+
+const diagnosis = v.object({ mistake: text, title: text, signs: v.array(v.object({ kind: text, says: text })) });
+
+/** The fields that reports use. They are validated because the file may have been edited. */
+const savedResult = v.object({
+  version: v.literal(VERSION),
+  result: v.object({
+    task: text,
+    title: text,
+    file: text,
+    points: number,
+    maxPoints: number,
+    problem: v.optional(v.object({ kind: text, message: text })),
+    tests: v.array(testResult),
+    cause: v.optional(v.object({ function: text })),
+    scorecard: v.optional(v.array(measurement)),
+    diagnoses: v.optional(v.array(diagnosis)),
+  }),
+});
 
 /** The saved result of the learner's last grading of a task, used by commands such as `grade hint`. */
 export interface LastRun {
@@ -43,10 +89,10 @@ function fuzzFailureFile(root: string, task: string): string {
 
 async function read(file: string, task: string): Promise<LastRun | null> {
   try {
-    const [text, { mtimeMs }] = await Promise.all([readFile(file, 'utf8'), stat(file)]);
-    const value = JSON.parse(text) as { version?: unknown; result?: unknown } | null;
-    if (value?.version !== VERSION || !isTaskResult(value.result) || value.result.task !== task) return null;
-    return { result: value.result, savedAtMs: mtimeMs };
+    const [json, { mtimeMs }] = await Promise.all([readFile(file, 'utf8'), stat(file)]);
+    const saved = JSON.parse(json) as { readonly result: TaskResult };
+    if (!v.is(savedResult, saved) || saved.result.task !== task) return null;
+    return { result: saved.result, savedAtMs: mtimeMs };
   } catch {
     return null;
   }
@@ -70,65 +116,4 @@ async function save(file: string, { cached: _, ...result }: TaskResult): Promise
   } catch (error) {
     return toSaveFailure('The result was not saved for `grade hint`', file, error);
   }
-}
-
-/** Validates the fields that reports use, because the file may have been edited. */
-function isTaskResult(value: unknown): value is TaskResult {
-  return (
-    hasFields(value, { task: 'string', title: 'string', file: 'string', points: 'number', maxPoints: 'number' }) &&
-    isAbsentOr(value['problem'], (problem) => hasFields(problem, { kind: 'string', message: 'string' })) &&
-    isListOf(value['tests'], isTestResult) &&
-    isAbsentOr(value['cause'], (cause) => hasFields(cause, { function: 'string' })) &&
-    isAbsentOr(value['scorecard'], (scorecard) => isListOf(scorecard, isMeasurement)) &&
-    isAbsentOr(value['diagnoses'], (diagnoses) => isListOf(diagnoses, isDiagnosis))
-  );
-}
-
-function isTestResult(value: unknown): boolean {
-  return (
-    hasFields(value, { name: 'string', suite: 'string', source: 'string', points: 'number', verdict: 'string' }) &&
-    isAbsentOr(value['failure'], isFailure)
-  );
-}
-
-function isMeasurement(value: unknown): boolean {
-  return (
-    hasFields(value, { label: 'string' }) &&
-    [value['value'], value['reference']].every((figure) => figure === null || typeof figure === 'number') &&
-    isAbsentOr(value['systems'], (systems) => isListOf(systems, (name) => typeof name === 'string')) &&
-    isAbsentOr(value['relation'], (relation) => typeof relation === 'string')
-  );
-}
-
-function isFailure(value: unknown): boolean {
-  return (
-    hasFields(value, { summary: 'string' }) &&
-    isAbsentOr(value['rule'], (rule) => hasFields(rule, { id: 'string', name: 'string', source: 'string' })) &&
-    isAbsentOr(value['seed'], (seed) => typeof seed === 'number') &&
-    isAbsentOr(value['playable'], isPlayableRun)
-  );
-}
-
-/** `signs` lists the evidence for the mistake, each item with its description in `says`. */
-function isDiagnosis(value: unknown): boolean {
-  return (
-    hasFields(value, { mistake: 'string', title: 'string' }) &&
-    isListOf(value['signs'], (signal) => hasFields(signal, { kind: 'string', says: 'string' }))
-  );
-}
-
-function hasFields(
-  value: unknown,
-  fields: Readonly<Record<string, 'string' | 'number'>>,
-): value is Record<string, unknown> {
-  if (typeof value !== 'object' || value === null) return false;
-  return Object.entries(fields).every(([name, type]) => typeof (value as Record<string, unknown>)[name] === type);
-}
-
-function isListOf(value: unknown, isItem: (one: unknown) => boolean): boolean {
-  return Array.isArray(value) && value.every(isItem);
-}
-
-function isAbsentOr(value: unknown, isValid: (value: unknown) => boolean): boolean {
-  return value === undefined || isValid(value);
 }

@@ -1,9 +1,11 @@
+import * as v from 'valibot';
 import type { Choice, Schedule } from '../harness/cluster/schedule.ts';
 import { isEqual, isRecord } from '../harness/kernel/plain.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
-import type { PlayableRun } from '../harness/suite/outcome.ts';
 import { shortId } from '../workbook/task-id.ts';
+import { tryParseJson } from '../support/try-parse-json.ts';
+import { recordOf } from '../support/schema.ts';
 
 /**
  * A cluster run whose events the learner scheduled by hand in `grade play`, as saved in a file or in the page's URL.
@@ -21,29 +23,45 @@ export interface PlayedRun {
 /** The most servers, and the most clients, that a playable cluster may have. */
 export const NODES_MAX = 9;
 
-/** A trailing `?` marks an optional field. */
-type FieldType = 'node' | 'node?' | 'number' | 'number?' | 'text' | 'request';
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const anyRecord = recordOf(v.unknown());
 
-/** A message is identified by the step that sent it (`cause`), its receiver, and its ordinal (`nth`). */
-const messageFields: Readonly<Record<string, FieldType>> = { cause: 'number', to: 'node', nth: 'number' };
+const setupFields = v.strictObject({
+  seed: v.optional(count),
+  servers: v.optional(v.pipe(count, v.minValue(1), v.maxValue(NODES_MAX))),
+  clients: v.optional(v.pipe(count, v.maxValue(NODES_MAX))),
+  start: v.optional(recordOf(anyRecord)),
+  adversaries: v.optional(recordOf(anyRecord)),
+  clockRates: v.optional(recordOf(v.pipe(v.number(), v.gtValue(0)))),
+  checkers: v.optional(v.array(v.string())),
+  atOnce: v.optional(v.object({ timers: v.array(v.string()) })),
+} satisfies Record<keyof RunSetup, v.GenericSchema>);
+const runSetup = v.custom<RunSetup>((value) => isRecord(value) && v.is(setupFields, value));
 
-/** The fields of each kind of scheduling choice that a saved run may contain. See `Choice` for their meanings. */
-const choiceFields: Readonly<Partial<Record<Choice['do'], Readonly<Record<string, FieldType>>>>> = {
-  'start': { node: 'node' },
-  'deliver': messageFields,
-  'lose': messageFields,
-  'give-up': messageFields,
-  'fire': { node: 'node', timer: 'text' },
-  'written': { node: 'node' },
-  'ask': { node: 'node', message: 'request' },
-  'crash': { node: 'node', afterEffects: 'number?' },
-  'disarm': { node: 'node' },
-  'restart': { node: 'node' },
-  'cut': { node: 'node', from: 'node?' },
-  'heal': { node: 'node', from: 'node?' },
-  'inject': { from: 'node', to: 'node', message: 'request' },
-  'note': { text: 'text' },
-};
+/** A failing run in a stored result. */
+export const playableRun: v.GenericSchema = v.object({
+  stage: runSetup,
+  schedule: v.array(v.object({ choice: anyRecord })),
+});
+
+const savedRun = v.looseObject({ task: v.string(), stage: v.optional(runSetup), schedule: v.array(v.unknown()) });
+
+/** The steps that a saved run of these nodes may contain. See `Choice` for their meanings. */
+function stepSchema(nodes: readonly NodeId[]): v.GenericSchema {
+  const node = v.picklist(nodes);
+  const kinds = (...names: Choice['do'][]): v.GenericSchema => v.picklist(names);
+  const choice = v.variant('do', [
+    v.strictObject({ do: kinds('start', 'written', 'disarm', 'restart'), node }),
+    v.strictObject({ do: kinds('deliver', 'lose', 'give-up'), cause: count, to: node, nth: count }),
+    v.strictObject({ do: kinds('fire'), node, timer: v.string() }),
+    v.strictObject({ do: kinds('ask'), node, message: anyRecord }),
+    v.strictObject({ do: kinds('crash'), node, afterEffects: v.optional(count) }),
+    v.strictObject({ do: kinds('cut', 'heal'), node, from: v.optional(node) }),
+    v.strictObject({ do: kinds('inject'), from: node, to: node, message: anyRecord }),
+    v.strictObject({ do: kinds('note'), text: v.string() }),
+  ]);
+  return v.object({ id: count, at: count, choice });
+}
 
 /** The task and cluster that a saved run must match to be replayed. */
 export interface ReplayTarget {
@@ -58,46 +76,7 @@ export function readRunSetup(text: string): Pick<PlayedRun, 'puzzle' | 'stage'> 
   const saved = tryParseJson(text);
   if (!isRecord(saved)) return {};
   const { puzzle, stage } = saved;
-  return { ...(typeof puzzle === 'string' && { puzzle }), ...(isStage(stage) && { stage }) };
-}
-
-/** A validator for each cluster setting. */
-const stageValidators: Readonly<Record<keyof RunSetup, (value: unknown) => boolean>> = {
-  seed: isCount,
-  servers: (value) => isCount(value) && value > 0 && value <= NODES_MAX,
-  clients: (value) => isCount(value) && value <= NODES_MAX,
-  start: isRecordOfRecords,
-  adversaries: isRecordOfRecords,
-  clockRates: (value) => isRecord(value) && Object.values(value).every((rate) => typeof rate === 'number' && rate > 0),
-  checkers: isStringList,
-  atOnce: (value) => isRecord(value) && isStringList(value['timers']),
-};
-
-function isStage(value: unknown): value is RunSetup {
-  return (
-    isRecord(value) &&
-    Object.entries(value).every(
-      ([name, part]) => Object.hasOwn(stageValidators, name) && stageValidators[name as keyof RunSetup](part),
-    )
-  );
-}
-
-/** Checks the shape of a failing run read from a stored result. */
-export function isPlayableRun(value: unknown): value is PlayableRun {
-  return (
-    isRecord(value) &&
-    isStage(value['stage']) &&
-    Array.isArray(value['schedule']) &&
-    value['schedule'].every((step) => isRecord(step) && isRecord(step['choice']))
-  );
-}
-
-function isRecordOfRecords(value: unknown): boolean {
-  return isRecord(value) && Object.values(value).every(isRecord);
-}
-
-function isStringList(value: unknown): boolean {
-  return Array.isArray(value) && value.every((name) => typeof name === 'string');
+  return { ...(typeof puzzle === 'string' && { puzzle }), ...(v.is(runSetup, stage) && { stage }) };
 }
 
 /**
@@ -110,58 +89,18 @@ export function readPlayedRun(
   advice = `Save it again from the page that \`npx grade play ${shortId(task)}\` opens.`,
 ): Schedule | string {
   const saved = tryParseJson(text);
-  if (
-    !isRecord(saved) ||
-    typeof saved['task'] !== 'string' ||
-    !Array.isArray(saved['schedule']) ||
-    (saved['stage'] !== undefined && !isStage(saved['stage']))
-  )
-    return `${sourceName} is not a saved run, or is damaged. ${advice}`;
-  if (saved['task'] !== task)
-    return `${sourceName} is a run of ${shortId(saved['task'])}, not ${shortId(task)}. Replay it with its own task.`;
+  if (!v.is(savedRun, saved)) return `${sourceName} is not a saved run, or is damaged. ${advice}`;
+  if (saved.task !== task)
+    return `${sourceName} is a run of ${shortId(saved.task)}, not ${shortId(task)}. Replay it with its own task.`;
   if (saved['puzzle'] !== puzzle?.name)
     return `${sourceName} was played ${saved['puzzle'] === undefined ? 'with your own code' : 'in another puzzle'}, and can't be played here.`;
-  if (!isEqual(saved['stage'] ?? null, stage ?? null))
+  if (!isEqual(saved.stage ?? null, stage ?? null))
     return `${sourceName} was played with a different set of servers, and can't be played here.`;
-  const steps = saved['schedule'] as readonly unknown[];
-  const invalidIndex = steps.findIndex((step, i) => !isStep(step, steps[i - 1], nodes));
-  return invalidIndex < 0
-    ? (steps as Schedule)
-    : `Step ${invalidIndex + 1} in ${sourceName} is not a valid step. ${advice}`;
-}
-
-function tryParseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Validates a step's fields. Ids must increase, and time must not decrease. */
-function isStep(step: unknown, before: unknown, nodes: readonly string[]): boolean {
-  if (!isRecord(step) || !isRecord(step['choice'])) return false;
-  const { id, at, choice } = step;
-  const [idBefore, atBefore] = isRecord(before) ? [before['id'], before['at']] : [0, 0];
-  if (!isCount(id) || !isCount(at) || id <= (idBefore as number) || at < (atBefore as number)) return false;
-  const { do: action, ...values } = choice;
-  const fields =
-    typeof action === 'string' && Object.hasOwn(choiceFields, action)
-      ? choiceFields[action as Choice['do']]
-      : undefined;
-  if (!fields || !Object.keys(values).every((name) => Object.hasOwn(fields, name))) return false;
-  const isNode = (value: unknown): boolean => nodes.some((node) => node === value);
-  const validators: Readonly<Record<FieldType, (value: unknown) => boolean>> = {
-    'node': isNode,
-    'node?': (value) => value === undefined || isNode(value),
-    'number': isCount,
-    'number?': (value) => value === undefined || isCount(value),
-    'text': (value) => typeof value === 'string',
-    'request': isRecord,
-  };
-  return Object.entries(fields).every(([name, field]) => validators[field](values[name]));
-}
-
-function isCount(value: unknown): value is number {
-  return Number.isSafeInteger(value) && (value as number) >= 0;
+  const steps = saved.schedule as Schedule;
+  const validStep = stepSchema(nodes);
+  const invalidIndex = steps.findIndex((step, i) => {
+    const before = steps[i - 1] ?? { id: 0, at: 0 };
+    return !v.is(validStep, step) || step.id <= before.id || step.at < before.at;
+  });
+  return invalidIndex < 0 ? steps : `Step ${invalidIndex + 1} in ${sourceName} is not a valid step. ${advice}`;
 }

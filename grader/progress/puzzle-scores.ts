@@ -1,5 +1,7 @@
+import * as v from 'valibot';
 import type { Puzzle } from '../workbook/puzzle.ts';
 import { getOwn, type ByTask } from './task-records.ts';
+import { recordOf, typeGuard } from '../support/schema.ts';
 
 /** The fewest steps in which the learner solved each of a task's `grade play` puzzles, by puzzle name. */
 export type PuzzleScores = Readonly<Record<string, number>>;
@@ -13,11 +15,4 @@ export function withSolved(
   return { ...solved, [task]: { ...solved[task], [name]: Math.min(steps, getOwn(solved[task], name) ?? steps) } };
 }
 
-export function isPuzzleScores(value: unknown): value is PuzzleScores {
-  return (
-    typeof value === 'object' &&
-    value !== null &&
-    !Array.isArray(value) &&
-    Object.values(value).every((steps) => Number.isSafeInteger(steps))
-  );
-}
+export const isPuzzleScores = typeGuard<PuzzleScores>(recordOf(v.pipe(v.number(), v.safeInteger())));

@@ -52,6 +52,7 @@ export function withCurrentTask(progress: Progress, taskId: string): Progress {
   };
 }
 
+/** Has no schema, so that `npx grade` starts without loading Valibot. */
 export function isTaskProgress(value: unknown): value is TaskProgress {
   const { best, last } = (value ?? {}) as { best?: unknown; last?: unknown };
   return typeof best === 'number' && typeof last === 'number';

@@ -1,8 +1,9 @@
-import { isRecord } from '../harness/kernel/plain.ts';
+import * as v from 'valibot';
 import type { TaskResult } from '../results/model.ts';
 import { getOwn, type ByTask } from './task-records.ts';
 import { isSolved } from '../results/is-conclusive.ts';
 import { hasPlannedMistake } from '../results/planned-failure.ts';
+import { recordOf, typeGuard } from '../support/schema.ts';
 
 /** How many right and how many wrong quiz answers are kept for each card. */
 const ANSWERS_KEPT = 3;
@@ -146,25 +147,20 @@ export function isPuzzleSuggested(
   );
 }
 
-export function isLessonPractice(value: unknown): value is LessonPractice {
-  if (!isRecord(value)) return false;
-  const { answers, mistakes, forgotten } = value;
-  return (
-    Array.isArray(answers) &&
-    answers.every(isQuizAnswer) &&
-    [mistakes, forgotten].every((times) => isRecord(times) && Object.values(times).every(isTime))
-  );
-}
-
-function isQuizAnswer(value: unknown): boolean {
-  if (!isRecord(value)) return false;
-  const { card, puzzle = '', change = '', isCorrect, at } = value;
-  return (
-    [card, puzzle, change].every((name) => typeof name === 'string') && typeof isCorrect === 'boolean' && isTime(at)
-  );
-}
-
 /** Accepts only the form of `toISOString`, so that times can be compared as text. */
-function isTime(value: unknown): boolean {
-  return typeof value === 'string' && new Date(value).toJSON() === value;
-}
+const isoTime = v.pipe(
+  v.string(),
+  v.check((text) => new Date(text).toJSON() === text),
+);
+
+const quizAnswer = v.object({
+  card: v.string(),
+  puzzle: v.exactOptional(v.string()),
+  change: v.exactOptional(v.string()),
+  isCorrect: v.boolean(),
+  at: isoTime,
+});
+
+export const isLessonPractice = typeGuard<LessonPractice>(
+  v.object({ answers: v.array(quizAnswer), mistakes: recordOf(isoTime), forgotten: recordOf(isoTime) }),
+);

@@ -1,3 +1,6 @@
+import * as v from 'valibot';
+import { integerFrom, recordOf, typeGuard } from '../support/schema.ts';
+
 /** The ratings that learners give their own answers, on keys 1 to 4. */
 export const grades = ['again', 'hard', 'good', 'easy'] as const;
 export type Grade = (typeof grades)[number];
@@ -35,28 +38,22 @@ export function reviewsByGrade(
   return Object.fromEntries(grades.map((grade) => [grade, schedule(review, grade, now)])) as Record<Grade, Review>;
 }
 
+const date = v.pipe(
+  v.string(),
+  v.check((text) => /^\d{4}-\d\d-\d\dT/.test(text) && !Number.isNaN(Date.parse(text))),
+);
+
 /** Validates every field and its range, because the stored file may have been edited by hand. */
-export function isReview(value: unknown): value is Review {
-  if (typeof value !== 'object' || value === null) return false;
-  const { asked, due, phase, step, stability, difficulty, times, lapses } = value as Record<string, unknown>;
-  return (
-    isDate(asked) &&
-    isDate(due) &&
-    (phase === 'learning' || phase === 'review' || phase === 'relearning') &&
-    [step, times, lapses].every((count) => Number.isInteger(count) && (count as number) >= 0) &&
-    isBetween(stability, 0.001, 36_500) &&
-    isBetween(difficulty, 1, 10)
-  );
-}
+const storedReview = v.object({
+  asked: date,
+  due: date,
+  phase: v.picklist(['learning', 'review', 'relearning']),
+  step: integerFrom(0),
+  stability: v.pipe(v.number(), v.minValue(0.001), v.maxValue(36_500)),
+  difficulty: v.pipe(v.number(), v.minValue(1), v.maxValue(10)),
+  times: integerFrom(0),
+  lapses: integerFrom(0),
+});
 
-export function isReviewsOfTask(value: unknown): value is ReviewsOfTask {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isReview);
-}
-
-function isDate(value: unknown): boolean {
-  return typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value) && !Number.isNaN(Date.parse(value));
-}
-
-function isBetween(value: unknown, min: number, max: number): boolean {
-  return typeof value === 'number' && value >= min && value <= max;
-}
+export const isReview = typeGuard<Review>(storedReview);
+export const isReviewsOfTask = typeGuard<ReviewsOfTask>(recordOf(storedReview));

@@ -1,15 +1,23 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import type { Outcome, Warning } from '../roster/assign.ts';
 import type { Deadline } from '../deadlines/deadline.ts';
 import type { FileChoice, RefusedEntry } from '../uploads/download.ts';
 import { putFile } from './put-file.ts';
 import type { RosterTable } from '../roster/roster-table.ts';
 import type { Shard } from '../grading/shard.ts';
+import { tryParseJson } from '../../support/try-parse-json.ts';
 
 const FILE = 'class.json';
 const FORMAT = 'the-consensus/class';
 const VERSION = 1;
+
+const settingsFile = v.object({
+  format: v.literal(FORMAT),
+  version: v.literal(VERSION),
+  submissions: v.array(v.unknown()),
+});
 
 /**
  * The contents of class.json: who is in the class and how it is graded. Used to resume a run and to check that shards
@@ -94,11 +102,11 @@ export async function readSettings(out: string): Promise<ClassSettings | null> {
     throw error;
   });
   if (text === null) return null;
-  const { format, version, ...settings } = parse(text) as ClassSettings & {
-    readonly format?: unknown;
-    readonly version?: unknown;
-  };
-  if (format === FORMAT && version === VERSION && Array.isArray(settings.submissions)) return settings;
+  const stored = tryParseJson(text);
+  if (v.is(settingsFile, stored)) {
+    const { format: _format, version: _version, ...settings } = stored as typeof stored & ClassSettings;
+    return settings;
+  }
   throw new Error(
     `${join(out, FILE)} can't be read: it isn't a class settings file, or it is from another version of the workbook. Grade into a new folder.`,
   );
@@ -131,12 +139,4 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
 /** The command-line options that select the same seeds. */
 export function formatSeedOptions({ firstSeed, seeds }: Pick<ClassSettings, 'firstSeed' | 'seeds'>): string {
   return `--seed ${firstSeed}${seeds === null ? '' : ` --seeds ${seeds}`}`;
-}
-
-function parse(text: string): object {
-  try {
-    return (JSON.parse(text) ?? {}) as object;
-  } catch {
-    return {};
-  }
 }
