@@ -9,6 +9,7 @@ import { OFFERED_WORDS } from '../../study/quiz/quiz-topics.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { taskNumber } from '../../workbook/task-id.ts';
 import type { AddCommand, Session } from '../session.ts';
+import { shellQuote } from '../../support/shell-quote.ts';
 
 /** The hidden flag that the shell scripts pass on each Tab press, followed by the words typed so far. */
 export const COMPLETE_FLAG = '--complete-line';
@@ -110,11 +111,6 @@ function shellOf({ SHELL = 'bash' }: NodeJS.ProcessEnv): string {
 
 function isShell(shell: string): shell is Shell {
   return shells.some((one) => one === shell);
-}
-
-/** Quotes a path for bash, zsh and fish. */
-function shellQuote(path: string): string {
-  return `'${path.replaceAll("'", `'\\''`)}'`;
 }
 
 /** The scripts call the grader directly, because npx takes a second to start. */

@@ -11,6 +11,7 @@ import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { suchAs } from '../actions/edition-examples.ts';
+import { shellQuote } from '../../support/shell-quote.ts';
 
 export const addReset: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -118,8 +119,4 @@ async function reset(session: Session, { task, starter, status }: Candidate): Pr
   printWrapped(`${file} was reset to the starter. Your file is saved as ${backup}. To restore it:`);
   terminal.print([`  cp ${shellQuote(backup)} ${shellQuote(file)}`]);
   return true;
-}
-
-function shellQuote(path: string): string {
-  return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }
