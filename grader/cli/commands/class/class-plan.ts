@@ -1,0 +1,161 @@
+import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { assignedPoints } from '../../../class/marking/class-results.ts';
+import { followRenames } from '../../../class/deadlines/deadline.ts';
+import { readDownload, type Download, type Entrant } from '../../../class/uploads/download.ts';
+import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignment.ts';
+import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
+import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
+import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
+import { selectShard } from '../../../class/grading/shard.ts';
+import { suggestNames } from '../../../class/grading/suggest-names.ts';
+import type { Task } from '../../../results/model.ts';
+import { escapeText } from '../../../support/escape.ts';
+import { isElective, shortId } from '../../../workbook/task-id.ts';
+import { UsageError } from '../../../support/usage-error.ts';
+import { resolveTasks } from '../../actions/resolve-tasks.ts';
+import { readAttemptedTasks, requireSameAssignment, requireSameDownload } from './class-assignment.ts';
+import { resolveChoices } from './class-choices.ts';
+import { resolveManualMarks } from './class-marks.ts';
+import type { ClassArguments } from './class-options.ts';
+import { resolveOutputFolder, requireSettings } from './class-output.ts';
+import { listOverrides, requireOverridesKept } from './class-overrides.ts';
+import {
+  resolveDeadline,
+  resolveIndividualDeadline,
+  resolveRoster,
+  resolveSeeds,
+  resolveShard,
+} from './class-settings.ts';
+import type { Session } from '../../session.ts';
+import { confineToSelected, findSubmissions } from './class-only.ts';
+
+interface Plan {
+  readonly out: string;
+  readonly settings: ClassSettings;
+  /** The submissions to grade, after applying `--shard` and `--only`. */
+  readonly entrants: readonly Entrant[];
+  /** The run repeats one submission's grading in another folder. */
+  readonly isAppeal: boolean;
+}
+
+/** Combines the options with the stored settings. Throws a UsageError for bad input, before anything is written. */
+export async function makePlan(session: Session, args: ClassArguments, tasks: readonly Task[]): Promise<Plan> {
+  const folder = await requireFolder(session, args.folder);
+  const out = await resolveOutputFolder(session, args.out, [folder]);
+  const earlier = await readSettings(out);
+  const copied = args.settings === undefined ? null : await requireSettings(session, args.settings);
+  const stored = copied ?? earlier;
+  const seeds = resolveSeeds(args, stored);
+  if (earlier && formatSeedOptions(earlier) !== formatSeedOptions(seeds))
+    throw new UsageError(
+      `${args.out} belongs to another assignment or class than ${args.settings}. Nothing was changed. Choose a new folder with --out.`,
+    );
+  const shard = resolveShard(args, earlier);
+  const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
+  const chosen = (await resolveTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
+  const dropsElective = earlier?.tasks.some((id) => isElective(id) && !chosen.includes(id));
+  if (earlier && args.tasks === undefined && (earlier.tasks.length < chosen.length || dropsElective))
+    session.terminal.note(
+      `Without --tasks, all tasks are graded${dropsElective ? ', but no electives' : ''}. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
+    );
+  const roster = await resolveRoster(session.cwd, args, stored?.roster);
+  const download = await requireSubmissions(folder, args.folder, tasks, roster);
+
+  const only =
+    args.only === undefined
+      ? null
+      : findSubmissions(download, planClass(download, { tasks: chosen, roster }), args.only);
+  const selectedIds = selectShard(shard, download.entrants)
+    .map(({ id }) => id)
+    .filter((id) => only?.includes(id) ?? true);
+  // A student without a submission can still get a mark.
+  if (only && selectedIds.length === 0 && args.mark === undefined)
+    throw new UsageError(
+      escapeText(
+        `${args.folder} has no submission \`${args.only}\`.${only.length > 0 ? ' It is in another shard.' : suggestNames(args.only ?? '', planClass(download, { tasks: chosen, roster }))}`,
+      ),
+    );
+  const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
+  const deadline =
+    only && storedDeadline
+      ? resolveIndividualDeadline(args, storedDeadline, only)
+      : resolveDeadline(args, storedDeadline);
+
+  const selected = new Set(selectedIds);
+  const rules = { tasks: chosen, deadline, roster, takesBest: (args.takeBest ?? stored?.takesBest) || undefined };
+  const choices =
+    args.choose === undefined
+      ? stored?.choices
+      : await resolveChoices(args.choose, stored?.choices ?? [], {
+          root: session.root,
+          tasks,
+          assigned: chosen,
+          entrants: planClass(download, rules).entrants.filter(({ id }) => only?.includes(id)),
+        });
+  const { entrants, ...plan } = planClass(download, { ...rules, choices });
+  const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
+  const marks = resolveManualMarks(args, stored?.manualMarks ?? [], {
+    ...plan,
+    roster,
+    selected: selectedIds,
+    total: assignedPoints(rules, tasks),
+    isAppeal: isCopy,
+  });
+  const copiedOverrides = isCopy && copied ? listOverrides(copied) : earlier?.copiedOverrides;
+  const settings = {
+    ...seeds,
+    ...rules,
+    shard,
+    choices,
+    copiedOverrides,
+    ...(marks.length > 0 && { manualMarks: marks }),
+    ...plan,
+  };
+  const requireSameAs = (results: string): Promise<void> =>
+    requireSameAssignment(session, results, settings, () => readAttemptedTasks(session, entrants, chosen));
+  // An appeal's folder is replaced from `--settings`, so it has no class of its own to protect.
+  const isAppeal = isCopy && only !== null;
+  if (!isAppeal) await requireSameAs(args.out);
+  if (!isAppeal && earlier) await requireSameDownload(session, args, earlier, download.entrants);
+  if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
+  if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings);
+  const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
+  const rescaled = isConfined && (await findRescaledTask(out, earlier, tasks));
+  if (rescaled)
+    throw new UsageError(
+      `With --only, nothing may change for others, but the points of ${shortId(rescaled.id)} have changed since they were graded. Grade the whole class first, or use the earlier version of the workbook.`,
+    );
+  return {
+    out,
+    isAppeal,
+    settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
+    entrants: entrants.filter(({ id }) => selected.has(id)),
+  };
+}
+
+async function requireFolder({ cwd }: Session, argument: string): Promise<string> {
+  const folder = resolve(cwd, argument);
+  if (/\.zip$/i.test(argument) && (await stat(folder).catch(() => null))?.isFile())
+    throw new UsageError(`${argument} is a zip file. Extract it and pass the folder.`);
+  if ((await stat(folder).catch(() => null))?.isDirectory()) return folder;
+  throw new UsageError(`There is no folder ${argument}. Pass the folder that contains the submissions.`);
+}
+
+async function requireSubmissions(
+  folder: string,
+  argument: string,
+  tasks: readonly Task[],
+  roster: Roster | undefined,
+): Promise<Download> {
+  const download = await readDownload(
+    folder,
+    tasks.map(({ manifest }) => manifest.file),
+    createRosterMatchScorer(roster),
+  );
+  if (download.entrants.length > 0) return download;
+  const [refused] = download.refused;
+  throw new UsageError(
+    `${argument} has no submissions. Each must be a folder or zip that contains \`tasks\`.${refused ? ` ${refused.name} ${refused.why}.` : ''}`,
+  );
+}

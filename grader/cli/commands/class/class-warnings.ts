@@ -1,0 +1,43 @@
+import { resolve } from 'node:path';
+import type { Entrant } from '../../../class/uploads/download.ts';
+import { currentGrader, describeGrader } from '../../../class/storage/grader-version.ts';
+import { findChangedTasks, isTestedBy, readStored } from '../../../class/storage/stored.ts';
+import { escapeText } from '../../../support/escape.ts';
+import { plural } from '../../../support/plural.ts';
+import { wrap } from '../../../report/terminal/wrap.ts';
+import { shortId } from '../../../workbook/task-id.ts';
+import type { Session } from '../../session.ts';
+import { shownPath } from '../../terminal/shown-path.ts';
+
+/** Warns before stored marks are replaced because the tests have changed, and not the students' code. */
+export async function reportOutdatedResults(
+  { cwd, terminal }: Session,
+  folder: string,
+  submissions: readonly string[],
+  suiteFingerprints: ReadonlyMap<string, string>,
+): Promise<void> {
+  const graders: string[] = [];
+  for (const id of submissions) {
+    const stored = await readStored(folder, id);
+    if (stored && !isTestedBy(suiteFingerprints, stored)) graders.push(describeGrader(stored.gradedBy));
+  }
+  if (graders.length === 0) return;
+  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. They came from ${[...new Set(graders)].join(' and ')}. This run grades again with ${describeGrader(currentGrader)}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
+  terminal.note(wrap(escapeText(warning), terminal.width).join('\n'));
+}
+
+/** Warns if a regraded submission's code differs from the original grading, since its mark may then differ too. */
+export async function reportChangedCode(
+  { cwd, terminal }: Session,
+  original: string,
+  out: string,
+  entrants: readonly Entrant[],
+): Promise<void> {
+  for (const { id } of entrants) {
+    const [before, after] = await Promise.all([readStored(resolve(cwd, original), id), readStored(out, id)]);
+    for (const task of before && after ? findChangedTasks(before, after) : [])
+      terminal.print([
+        escapeText(`Check ${id}: the code of ${shortId(task)} differs from the code graded in ${original}.`),
+      ]);
+  }
+}
