@@ -1,19 +1,49 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { hashOf } from './fingerprint.ts';
 import { putFile } from './put-file.ts';
-import type { ClassSettings } from './settings.ts';
+import { readSettings, type ClassSettings } from './settings.ts';
 import { readCurrent, type StoredSubmission } from './stored.ts';
-
-/*
- * A shard's merge bases are the states of the merged folder that it has copied or produced. Anything else in that
- * folder is a later correction. The shard stores them, since the merged folder must not depend on its history.
- */
+import { tryParseJson } from '../../support/try-parse-json.ts';
 
 const FILE = 'merge-bases.json';
 
+/**
+ * What a folder has seen of the class that it was copied from or merged into. Whatever differs from this was decided
+ * later, and must not be undone. The copy stores it, since a merged folder must not depend on its history.
+ */
+export interface MergeBase {
+  /** The overrides of the `--settings` folder when it was last copied. */
+  readonly overrides: readonly Override[];
+  /** For a shard: the states of the merged folder that it has copied or produced. */
+  readonly states: readonly ClassState[];
+}
+
+export const NO_MERGE_BASE: MergeBase = { overrides: [], states: [] };
+
+const baseFile = v.object({ overrides: v.array(v.unknown()), states: v.array(v.unknown()) });
+
+/** Something that the instructor set for one student or submission, with `--only`. */
+export interface Override {
+  readonly kind: 'mark' | 'extension' | 'penalty' | 'chosen file';
+  readonly name: string;
+  readonly value: unknown;
+}
+
 /** A fingerprint of each setting and submission, by its name in messages. */
 export type ClassState = Readonly<Record<string, string>>;
+
+export function listOverrides({ manualMarks = [], deadline, choices }: ClassSettings): readonly Override[] {
+  const list = (kind: Override['kind'], values: readonly { readonly submission: string }[] = []): readonly Override[] =>
+    values.map((value) => ({ kind, name: value.submission, value }));
+  return [
+    ...manualMarks.map((value): Override => ({ kind: 'mark', name: value.name, value })),
+    ...list('extension', deadline?.extensions),
+    ...list('penalty', deadline?.penalties),
+    ...list('chosen file', choices),
+  ];
+}
 
 export function stateOf(
   { tasks, deadline, roster, takesBest }: ClassSettings,
@@ -41,12 +71,28 @@ export function findDifferences(a: ClassState, b: ClassState): readonly string[]
   return Object.keys({ ...a, ...b }).filter((name) => a[name] !== b[name]);
 }
 
-export async function readMergeBases(out: string): Promise<readonly ClassState[]> {
-  return readFile(join(out, FILE), 'utf8')
-    .then((text) => JSON.parse(text) as readonly ClassState[])
-    .catch(() => []);
+/** Returns the base of `out` after a run with the settings of `source`. Call this before class.json is replaced. */
+export async function nextMergeBase(
+  out: string,
+  source: string,
+  { isCopy, isShard }: { readonly isCopy: boolean; readonly isShard: boolean },
+): Promise<MergeBase> {
+  const [base, stored] = await Promise.all([readMergeBase(out), readSettings(source)]);
+  const overrides = isCopy && stored ? listOverrides(stored) : base.overrides;
+  if (!isShard) return { overrides, states: base.states };
+  // Without --settings, a shard's options are meant to replace those of the merged folder.
+  return { overrides, states: stored && !stored.shard ? [...base.states, await readState(source, stored)] : [] };
 }
 
-export async function writeMergeBases(out: string, bases: readonly ClassState[]): Promise<void> {
-  await putFile(join(out, FILE), bases.length > 0 ? `${JSON.stringify(bases)}\n` : null);
+export async function readMergeBase(out: string): Promise<MergeBase> {
+  const stored = tryParseJson(await readFile(join(out, FILE), 'utf8').catch(() => ''));
+  if (v.is(baseFile, stored)) return stored as MergeBase;
+  // In the earlier format, the file lists only the states, and class.json has the overrides.
+  const settings: (ClassSettings & { readonly copiedOverrides?: readonly Override[] }) | null = await readSettings(out);
+  return { overrides: settings?.copiedOverrides ?? [], states: Array.isArray(stored) ? (stored as ClassState[]) : [] };
+}
+
+export async function writeMergeBase(out: string, { overrides, states }: MergeBase): Promise<void> {
+  const isEmpty = overrides.length === 0 && states.length === 0;
+  await putFile(join(out, FILE), isEmpty ? null : `${JSON.stringify({ overrides, states })}\n`);
 }

@@ -53,9 +53,7 @@ export async function mergeShards(
         `${shardFolder.name} was graded by another version of the workbook (${formatIds(outdated.map(({ id }) => id))}), or on another major version of Node.js than the other results. Grade all parts with the same versions of both, and merge them with that workbook.`,
       );
   }
-  return problems.length > 0
-    ? { problems }
-    : { settings: { ...first.settings, shard: null, copiedOverrides: undefined }, submissions };
+  return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };
 }
 
 /** Reports the first differing setting that makes the marks of two shards incomparable. */

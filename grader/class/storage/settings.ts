@@ -43,8 +43,6 @@ export interface ClassSettings {
   readonly choices?: readonly FileChoice[] | undefined;
   /** From `--mark`. */
   readonly manualMarks?: readonly ManualMark[] | undefined;
-  /** The overrides of the `--settings` folder when it was last copied, from `listOverrides`. */
-  readonly copiedOverrides?: readonly Override[] | undefined;
   readonly members?: readonly Member[];
   readonly warnings?: readonly Warning[];
   /**
@@ -75,13 +73,6 @@ export interface ManualMark {
   /** The gradebook's maximum when the mark was set. Null if there was no gradebook, so that the mark is in points. */
   readonly maximum: number | null;
   readonly reason: string;
-}
-
-/** Something that the instructor set for one student or submission, with `--only`. */
-export interface Override {
-  readonly kind: 'mark' | 'extension' | 'penalty' | 'chosen file';
-  readonly name: string;
-  readonly value: unknown;
 }
 
 /** A person on the roster, with their submission. */
@@ -128,7 +119,6 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
     takesBest: settings.takesBest,
     choices: settings.choices,
     manualMarks: settings.manualMarks,
-    copiedOverrides: settings.copiedOverrides?.length ? settings.copiedOverrides : undefined,
     members: settings.members,
     warnings: settings.warnings,
     entrantPrints: settings.entrantPrints,

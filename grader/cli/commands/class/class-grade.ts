@@ -10,7 +10,7 @@ import { fingerprintSuites } from '../../../class/storage/fingerprint.ts';
 import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grading/grade-class.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
-import { readMergeBases, readState, writeMergeBases } from '../../../class/storage/merge-base.ts';
+import { nextMergeBase, writeMergeBase } from '../../../class/storage/merge-base.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
 import { readSettings, formatSeedOptions, writeSettings } from '../../../class/storage/settings.ts';
 import { mergeTimes } from '../../../class/grading/stopwatch.ts';
@@ -35,7 +35,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   const { root, cwd, terminal, toolkit } = session;
   const formats = parseFormats(args.format);
   const { tasks } = await session.loadTasks();
-  const { out, settings, entrants, isAppeal } = await makePlan(session, args, tasks);
+  const { out, settings, entrants, isCopy, isAppeal } = await makePlan(session, args, tasks);
   const host = await resolveIsolation(session, { isolated: true, unsafe: args.unsafe }).catch((error: unknown) => {
     if (error instanceof UsageError) return error;
     throw error;
@@ -84,14 +84,10 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   }
   if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
   const stored = await readSettings(source);
+  const base = await nextMergeBase(out, source, { isCopy, isShard: settings.shard !== null });
   await removeDrafts(out);
   await writeSettings(out, settings);
-  // Without --settings, a shard's options are meant to replace those of the merged folder.
-  if (settings.shard)
-    await writeMergeBases(
-      out,
-      stored && !stored.shard ? [...(await readMergeBases(out)), await readState(source, stored)] : [],
-    );
+  await writeMergeBase(out, base);
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
   );

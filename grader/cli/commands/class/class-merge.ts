@@ -2,7 +2,14 @@ import { resolve } from 'node:path';
 import { createFingerprintsFor } from '../../../class/storage/earlier-results.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
-import { findDifferences, readState, stateOf, writeMergeBases } from '../../../class/storage/merge-base.ts';
+import {
+  findDifferences,
+  NO_MERGE_BASE,
+  readMergeBase,
+  readState,
+  stateOf,
+  writeMergeBase,
+} from '../../../class/storage/merge-base.ts';
 import { mergeShards, type ShardFolder } from '../../../class/storage/merge.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
 import { formatSeedOptions, readSettings, writeSettings } from '../../../class/storage/settings.ts';
@@ -19,7 +26,7 @@ import {
   requireSettings,
   reportClassResults,
 } from './class-output.ts';
-import { requireCorrectionsMerged, requireOverridesMerged } from './class-overrides.ts';
+import { requireDecisionsMerged } from './class-overrides.ts';
 import type { Session } from '../../session.ts';
 
 /** `grade class merge`: combines the results folders of separately graded shards into one. */
@@ -63,20 +70,21 @@ export async function mergeClassResults(
       );
     const current = await readState(out, earlier);
     const replaced = findDifferences(current, state);
-    for (const shard of shards) {
-      requireOverridesMerged(outArgument, earlier, shard.settings);
-      await requireCorrectionsMerged(outArgument, current, replaced, shard.out);
-    }
+    const target = { folder: outArgument, settings: earlier, state: current, replaced };
+    for (const shard of shards) requireDecisionsMerged(target, shard.settings, await readMergeBase(shard.out));
     const names = sortAndTruncate(replaced.filter((name) => name in current)).join(', ');
     if (names) printNotices(session, [`Check: The parts replace ${names} in ${outArgument}.`]);
     printNotices(session, describeLostExtensions(earlier.roster, merged.settings));
   }
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
+  await writeMergeBase(out, NO_MERGE_BASE);
   for (const submission of merged.submissions) await writeStored(root, out, submission);
   // A read-only shard can still be merged.
   await Promise.allSettled(
-    shards.filter(({ settings }) => settings.shard).map((one) => writeMergeBases(one.out, [state])),
+    shards
+      .filter(({ settings }) => settings.shard)
+      .map(async (shard) => writeMergeBase(shard.out, { ...(await readMergeBase(shard.out)), states: [state] })),
   );
   // The shards have no times for the results that they reused.
   await mergeTimes([out, ...shards.map((shard) => shard.out)], out);

@@ -1,47 +1,43 @@
 import { isDeepStrictEqual } from 'node:util';
 import { sortAndTruncate } from '../../../class/list-names.ts';
-import { readMergeBases, type ClassState } from '../../../class/storage/merge-base.ts';
-import type { ClassSettings, Override } from '../../../class/storage/settings.ts';
+import { listOverrides, type ClassState, type MergeBase, type Override } from '../../../class/storage/merge-base.ts';
+import type { ClassSettings } from '../../../class/storage/settings.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 
 /* Protects what the instructor set or corrected from the commands that replace a folder's settings. */
 
-export function listOverrides({ manualMarks = [], deadline, choices }: ClassSettings): readonly Override[] {
-  const list = (kind: Override['kind'], values: readonly { readonly submission: string }[] = []): readonly Override[] =>
-    values.map((value) => ({ kind, name: value.submission, value }));
-  return [
-    ...manualMarks.map((value): Override => ({ kind: 'mark', name: value.name, value })),
-    ...list('extension', deadline?.extensions),
-    ...list('penalty', deadline?.penalties),
-    ...list('chosen file', choices),
-  ];
-}
-
 /** Throws a UsageError if `--settings` would drop an override that was set in the folder, and not copied to it. */
-export function requireOverridesKept(folder: string, earlier: ClassSettings, next: ClassSettings): void {
-  const lost = without(listOverrides(earlier), [...(earlier.copiedOverrides ?? []), ...listOverrides(next)]);
+export function requireOverridesKept(
+  folder: string,
+  earlier: ClassSettings,
+  next: ClassSettings,
+  base: MergeBase,
+): void {
+  const lost = without(listOverrides(earlier), [...base.overrides, ...listOverrides(next)]);
   refuseToUndo('--settings', folder, lost.map(describeOverride), 'Leave out --settings');
 }
 
-/** Throws a UsageError if the folder has an override that the shard has not seen, or has withdrawn one that it copied. */
-export function requireOverridesMerged(folder: string, earlier: ClassSettings, shard: ClassSettings): void {
-  const [current, copied] = [listOverrides(earlier), shard.copiedOverrides ?? []];
-  const lost = without(current, [...copied, ...listOverrides(shard)]);
-  const revived = without(listOverrides(shard), current).filter((one) => includes(copied, one));
-  refuseToMerge(folder, [...lost, ...revived].map(describeOverride));
+interface MergeTarget {
+  readonly folder: string;
+  readonly settings: ClassSettings;
+  readonly state: ClassState;
+  /** The names in `state` that the merge would change. */
+  readonly replaced: readonly string[];
 }
 
-/** Throws a UsageError if any of the `replaced` settings and submissions has changed since the shard saw the folder. */
-export async function requireCorrectionsMerged(
-  folder: string,
-  current: ClassState,
-  replaced: readonly string[],
-  shardFolder: string,
-): Promise<void> {
-  const bases = await readMergeBases(shardFolder);
-  const unseen = replaced.filter((name) => bases.every((base) => base[name] !== current[name]));
-  if (bases.length > 0) refuseToMerge(folder, unseen);
+/** Throws a UsageError if merging would undo anything that was set, withdrawn or corrected since the shard's base. */
+export function requireDecisionsMerged(
+  { folder, settings, state, replaced }: MergeTarget,
+  shard: ClassSettings,
+  base: MergeBase,
+): void {
+  const [current, next] = [listOverrides(settings), listOverrides(shard)];
+  const lost = without(current, [...base.overrides, ...next]);
+  const revived = without(next, current).filter((one) => includes(base.overrides, one));
+  refuseToMerge(folder, [...lost, ...revived].map(describeOverride));
+  const corrected = replaced.filter((name) => base.states.every((seen) => seen[name] !== state[name]));
+  if (base.states.length > 0) refuseToMerge(folder, corrected);
 }
 
 function describeOverride({ kind, name }: Override): string {

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { assignedPoints } from '../../../class/marking/class-results.ts';
 import { followRenames } from '../../../class/deadlines/deadline.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/uploads/download.ts';
+import { readMergeBase } from '../../../class/storage/merge-base.ts';
 import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignment.ts';
 import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
 import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
@@ -19,7 +20,7 @@ import { resolveChoices } from './class-choices.ts';
 import { resolveManualMarks } from './class-marks.ts';
 import type { ClassArguments } from './class-options.ts';
 import { resolveOutputFolder, requireSettings } from './class-output.ts';
-import { listOverrides, requireOverridesKept } from './class-overrides.ts';
+import { requireOverridesKept } from './class-overrides.ts';
 import {
   resolveDeadline,
   resolveIndividualDeadline,
@@ -35,6 +36,8 @@ interface Plan {
   readonly settings: ClassSettings;
   /** The submissions to grade, after applying `--shard` and `--only`. */
   readonly entrants: readonly Entrant[];
+  /** The settings come from another folder. */
+  readonly isCopy: boolean;
   /** The run repeats one submission's grading in another folder. */
   readonly isAppeal: boolean;
 }
@@ -102,13 +105,11 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
     total: assignedPoints(rules, tasks),
     isAppeal: isCopy,
   });
-  const copiedOverrides = isCopy && copied ? listOverrides(copied) : earlier?.copiedOverrides;
   const settings = {
     ...seeds,
     ...rules,
     shard,
     choices,
-    copiedOverrides,
     ...(marks.length > 0 && { manualMarks: marks }),
     ...plan,
   };
@@ -119,7 +120,7 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
   if (!isAppeal) await requireSameAs(args.out);
   if (!isAppeal && earlier) await requireSameDownload(session, args, earlier, download.entrants);
   if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
-  if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings);
+  if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
   const rescaled = isConfined && (await findRescaledTask(out, earlier, tasks));
   if (rescaled)
@@ -128,6 +129,7 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
     );
   return {
     out,
+    isCopy,
     isAppeal,
     settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
     entrants: entrants.filter(({ id }) => selected.has(id)),

@@ -108,6 +108,23 @@ test.each([
   expect(await pointsAfter(out, ['merge', part])).toBe(points);
 });
 
+test('a part with `copiedOverrides` in class.json revives no mark, also after it is graded again', async () => {
+  hideSandbox();
+  const [out, part] = [copyOf(graded), scratchFolder()];
+  await pointsAfter(out, [submissions, ...MARK]);
+  await pointsAfter(part, [submissions, '--settings', out, '--shard', '1/1']);
+  const file = join(part, 'class.json');
+  const settings = JSON.parse(readFileSync(file, 'utf8')) as { manualMarks: object[] };
+  const copiedOverrides = [{ kind: 'mark', name: 'W3_ada', value: settings.manualMarks[0] }];
+  writeFileSync(file, JSON.stringify({ ...settings, copiedOverrides }));
+  rmSync(join(part, 'merge-bases.json'));
+  await pointsAfter(out, [submissions, '--only', 'W3_ada', '--mark', 'none']);
+  await expectRefusal(out, ['merge', part], 'the mark of W3_ada');
+  await pointsAfter(part, [submissions, '--tasks', '21', '--shard', '1/1']);
+  expect(readFileSync(file, 'utf8')).not.toContain('copiedOverrides');
+  await expectRefusal(out, ['merge', part], 'the mark of W3_ada');
+});
+
 test('parts with new options replace the settings once, and say so', async () => {
   hideSandbox();
   const [out, part] = [copyOf(graded), scratchFolder()];
