@@ -5,7 +5,7 @@ export interface Place {
 
 /**
  * A queryable region of the graded file. Variables are resolved to the values they refer to, so queries don't depend on
- * the learner's names.
+ * the learner's names. The grader itself needs only `changedGlobals`; the rest serves the deprecated `CodeSignal`.
  *
  * Queries take access paths:
  * - `log.length`: a property

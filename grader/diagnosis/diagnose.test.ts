@@ -25,6 +25,7 @@ function makeMistake(id: string, task: string | null): LoadedMistake {
         kind: 'code',
         weight: 1,
         says: 'a sort',
+        // oxlint-disable-next-line typescript/no-deprecated
         find: (code) => code.calls('sort')[0],
         examples: { wrong: [], right: [] },
       },

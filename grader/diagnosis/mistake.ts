@@ -1,7 +1,6 @@
 import type { Code, Place } from './code.ts';
 import type { Evidence } from './evidence.ts';
 
-export type { Call, Code, Expression, Place, Write } from './code.ts';
 export type { WrongRow } from '../harness/protocol/observations.ts';
 export type { Evidence, RowFilter } from './evidence.ts';
 
@@ -31,7 +30,7 @@ export interface Mistake extends DeprecatedFields {
    */
   readonly affects?: readonly string[];
   /** Weighted predicates for or against this mistake. Required, unless given under the deprecated name `signs`. */
-  readonly signals?: readonly (EvidenceSignal | CodeSignal)[];
+  readonly signals?: readonly Signal[];
 }
 
 /** A signal for or against a mistake, found in test results or traces. */
@@ -42,17 +41,6 @@ export interface EvidenceSignal {
   readonly says: string;
   /** Whether the signal is present. */
   readonly seen: (evidence: Evidence) => boolean;
-}
-
-/** A signal found in the source code. It can support a diagnosis, but is never enough by itself. */
-export interface CodeSignal {
-  readonly kind: 'code';
-  readonly weight: Weight;
-  readonly says: string;
-  /** Returns the location of the pattern, if it occurs. */
-  readonly find: (code: Code) => Place | undefined;
-  /** Small source files that test `find`: it must match every `wrong` one and no `right` one. */
-  readonly examples: { readonly wrong: readonly string[]; readonly right: readonly string[] };
 }
 
 /**
@@ -70,16 +58,52 @@ export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;
 
 // Deprecated names, which instructors' files may use.
 
+export type {
+  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
+  Call,
+  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
+  Code,
+  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
+  Expression,
+  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
+  Place,
+  /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
+  Write,
+} from './code.ts';
+
+/**
+ * A signal found in the source code. It can support a diagnosis, but is never enough by itself.
+ *
+ * @deprecated Use `EvidenceSignal`: tag a table row that the mistake fails, and look for it with `rows({ tag })`.
+ */
+export interface CodeSignal {
+  readonly kind: 'code';
+  readonly weight: Weight;
+  readonly says: string;
+  /**
+   * Returns the location of the pattern, if it occurs.
+   *
+   * @deprecated Use an `EvidenceSignal` with `seen`.
+   */
+  readonly find: (code: Code) => Place | undefined;
+  /** Small source files that test `find`: it must match every `wrong` one and no `right` one. */
+  readonly examples: { readonly wrong: readonly string[]; readonly right: readonly string[] };
+}
+
+// oxlint-disable-next-line typescript/no-deprecated
+type Signal = EvidenceSignal | CodeSignal;
+
 interface DeprecatedFields {
   /** @deprecated Use `affects`. */
   readonly spoils?: readonly string[];
   /** @deprecated Use `signals`. */
-  readonly signs?: readonly (EvidenceSignal | CodeSignal)[];
+  readonly signs?: readonly Signal[];
 }
 
 /** @deprecated Use `EvidenceSignal`. */
 export type EvidenceSign = EvidenceSignal;
-/** @deprecated Use `CodeSignal`. */
+/** @deprecated Use `EvidenceSignal`. */
+// oxlint-disable-next-line typescript/no-deprecated
 export type CodeSign = CodeSignal;
 
 /** Renames the deprecated fields of a loaded, not yet validated mistake. */

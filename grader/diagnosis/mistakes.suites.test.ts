@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { writeFileWithParents } from '../support/replace-file.ts';
+import { scratchFolder } from '../testing/scratch.ts';
 import { designsIn } from '../workbook/designs-in.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { loadMistakes } from './load-mistakes.ts';
@@ -10,6 +13,7 @@ import { readCode } from './syntax/read-code.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** Checks a signal against its examples, and against the correct designs of a task, or of all tasks for null. */
+// oxlint-disable-next-line typescript/no-deprecated
 function problemsOf({ find, examples, weight }: CodeSignal, task: string | null) {
   const matches = (source: string) => find(readCode(source)) !== undefined;
   const tasks = task === null ? [...referencesIn(root).keys()] : [task];
@@ -22,19 +26,28 @@ function problemsOf({ find, examples, weight }: CodeSignal, task: string | null)
   ];
 }
 
-test('every code signal fits its examples and matches no correct design', async () => {
-  const tooBroad: CodeSignal = {
-    kind: 'code',
-    weight: 1,
-    says: 'a comparison',
-    find: (code) => code.comparisons[0],
-    examples: { wrong: ['f()'], right: ['a < b'] },
-  };
-  expect(problemsOf(tooBroad, 'task-03-commitment')).toEqual(
-    expect.arrayContaining(['misses f()', 'matches a < b', 'matches the design reference']),
-  );
-  const problems = (await loadMistakes(root)).flatMap(({ id, task, signals = [] }) =>
+const COURSE_MISTAKE = `
+const signal = { kind: 'code', weight: 1, says: 'a pattern' };
+export const mistake = {
+  id: 'L3-BROAD', title: 't', symptom: 's', why: 'w', fix: 'f', hints: ['q', 'r', 'f'], source: 'Our course',
+  signals: [
+    { kind: 'test', weight: 3, says: 'a failure', seen: () => true },
+    { ...signal, find: (code) => code.calls('guess')[0], examples: { wrong: ['guess()'], right: ['count()'] } },
+    { ...signal, find: (code) => code.comparisons[0], examples: { wrong: ['f()'], right: ['a < b'] } },
+  ],
+};`;
+
+// Only courses have code signals, so the test adds a sound and a faulty one to the workbook's.
+test('every code signal, except a faulty one, fits its examples and matches no correct design', async () => {
+  const course = scratchFolder();
+  await writeFileWithParents(join(course, 'tasks/task-03-commitment/mistakes/l3-broad.ts'), COURSE_MISTAKE);
+  const mistakes = [...(await loadMistakes(root)), ...(await loadMistakes(course))];
+  const problems = mistakes.flatMap(({ id, task, signals = [] }) =>
     signals.flatMap((signal) => (signal.kind === 'code' ? problemsOf(signal, task).map((one) => `${id} ${one}`) : [])),
   );
-  expect(problems).toEqual([]);
+  expect(problems).toContain('L3-BROAD matches the design reference');
+  expect(problems.filter((one) => !one.startsWith('L3-BROAD matches the design'))).toEqual([
+    'L3-BROAD misses f()',
+    'L3-BROAD matches a < b',
+  ]);
 });

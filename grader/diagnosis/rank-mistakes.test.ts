@@ -15,6 +15,7 @@ const codeSignal = (weight: Weight, line: number): Signals[number] => ({
   kind: 'code',
   weight,
   says: 'in the code',
+  // oxlint-disable-next-line typescript/no-deprecated
   find: () => ({ line }),
   examples: { wrong: [], right: [] },
 });
@@ -55,6 +56,7 @@ test('skips code signals without the syntax tree', () => {
     'A',
     {
       ...codeSignal(2, 1),
+      // oxlint-disable-next-line typescript/no-deprecated
       find: () => {
         throw new Error('looked');
       },

@@ -46,6 +46,7 @@ function matchSignals(
   return signals.flatMap((signal): WeightedSignal[] => {
     const { kind, weight, says } = signal;
     if (signal.kind !== 'code') return signal.seen(evidence) ? [{ kind, weight, says }] : [];
+    // oxlint-disable-next-line typescript/no-deprecated
     const location = code && signal.find(code);
     return location ? [{ kind, weight, says, line: location.line }] : [];
   });
