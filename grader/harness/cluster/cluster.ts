@@ -1,5 +1,6 @@
 import { fastDisk } from '../disk/disk.ts';
 import type { FaultAction } from '../fault-injection/fault-schedule.ts';
+import { defined } from '../kernel/invariant.ts';
 import { EventQueue } from '../kernel/queue.ts';
 import { randomFor } from '../kernel/random.ts';
 import { calmNetwork, Network, type NetworkOptions } from '../network/network.ts';
@@ -105,7 +106,7 @@ export class Cluster implements FleetEnvironment {
       }
       if (this.#queue.nextTime > this.#now) this.#handledBeforeThisInstant = fleet.handled;
       this.#now = this.#queue.nextTime;
-      this.#handle(this.#queue.pop() as Scheduled);
+      this.#handle(defined(this.#queue.pop(), 'an event that is due'));
       if (fleet.isOpen()) return true;
       this.#checkLimits();
       if (shouldStop()) return false;

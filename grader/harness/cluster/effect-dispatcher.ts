@@ -1,3 +1,4 @@
+import { defined } from '../kernel/invariant.ts';
 import type { Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
 import { restoreStepOf, trackOriginStep } from './calls.ts';
@@ -97,7 +98,7 @@ export class EffectDispatcher {
     while (!host.isWriting && host.outbox.length > 0 && !this.#hooks.hasStopped()) {
       if (host.effectsUntilCrash <= 0) return this.#hooks.crash(host);
       host.effectsUntilCrash--;
-      this.#emit(host, host.outbox.shift() as Outgoing);
+      this.#emit(host, defined(host.outbox.shift(), 'a queued effect'));
     }
   }
 

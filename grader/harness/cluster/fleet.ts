@@ -1,4 +1,5 @@
 import type { DiskOptions } from '../disk/disk.ts';
+import { defined, invariant, InvariantError } from '../kernel/invariant.ts';
 import { LatencyModel } from '../kernel/latency-model.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 import { frozenCopy } from '../kernel/plain.ts';
@@ -118,7 +119,7 @@ export class Fleet {
     this.servers = servers;
     const ids = allNodeIds(options);
     const hosts = hosted.map((node, i) => {
-      const id = ids[i] as NodeId;
+      const id = defined(ids[i], 'an id for each node');
       const workLatency = new LatencyModel(machine.workMsMin, machine.workMsMax, randomFor(seed, `machine ${id}`));
       return new NodeHost(
         id,
@@ -171,7 +172,7 @@ export class Fleet {
 
   /** Calls `next` with the value: immediately, or from `settle` if the value is a promise. */
   #continueWith<T>(value: T | Promise<T>, next: (value: T) => void): void {
-    if (this.#pendingStep) throw new Error('A step started before the previous one finished.');
+    invariant(this.#pendingStep === null, 'each step to finish before the next one starts');
     if (value instanceof Promise) this.#pendingStep = value.then((awaited) => () => next(awaited));
     else next(value);
   }
@@ -340,6 +341,7 @@ export class Fleet {
   }
 
   #completeWrite({ node: host, contents, isInstant }: Extract<PendingEvent, { kind: 'written' }>): void {
+    invariant(host.isWriting, 'only a write in progress to complete');
     if (!isInstant) this.#beginStep({ do: 'written', node: host.id });
     host.disk.finish(contents);
     host.isWriting = false;
@@ -370,6 +372,7 @@ export class Fleet {
   }
 
   #step(host: NodeHost, { event, caller, settle }: Delivery): void {
+    invariant(host.isUp && !host.isPaused, 'only a running node to take a step');
     this.handled++;
     const request = caller && ++this.#lastRequestId;
     if (caller && request !== undefined) host.callers.set(request, caller);
@@ -430,6 +433,7 @@ export class Fleet {
     try {
       if (this.#options.onEvent(event)) this.#stopped = true;
     } catch (thrown) {
+      if (thrown instanceof InvariantError) throw thrown;
       // Trace consumers rely on the contract's types, which node code may have violated.
       this.error ??= {
         node: 'node' in event ? event.node : '',

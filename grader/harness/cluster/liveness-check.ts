@@ -1,5 +1,6 @@
+import { defined } from '../kernel/invariant.ts';
 import type { Milliseconds, NodeId } from '../node/node.ts';
-import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { StateCopy } from '../trace/events.ts';
 import type { Cluster } from './cluster.ts';
 import type { Judge } from './judge.ts';
 import type { ProtocolView } from './scenario.ts';
@@ -112,7 +113,7 @@ export class LivenessCheck {
     const { judge, protocol, clients } = this.#options;
     const { events } = judge.trace;
     while (this.#nextEventIndex < events.length) {
-      const event = events[this.#nextEventIndex++] as TraceEvent;
+      const event = defined(events[this.#nextEventIndex++], 'an unread event');
       // A `leave` event records that a node emitted an effect (`departure`).
       if (event.kind !== 'leave') continue;
       const { node, departure } = event;

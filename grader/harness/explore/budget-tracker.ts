@@ -1,5 +1,6 @@
+import type { CostId, InputId } from './ids.ts';
 import { Interner } from './interner.ts';
-import { PairTable } from './pair-table.ts';
+import { ABSENT, PairTable } from './pair-table.ts';
 
 /** A named limit on how often an event, such as a crash, may occur on one path of the model checker's search. */
 export interface Budget {
@@ -9,9 +10,11 @@ export interface Budget {
 
 /** An input that can occur at a node now, and the budgets that it is charged to. */
 export interface EnabledInput {
-  readonly inputId: number;
+  readonly inputId: InputId;
   readonly budgets: readonly Budget[];
 }
+
+export const NO_COST: CostId = 0;
 
 /** Tracks how much of each budget is used. The usage of all budgets together is interned as one id. */
 export class BudgetTracker {
@@ -22,18 +25,18 @@ export class BudgetTracker {
   /** The usage id with nothing spent. */
   readonly start = this.#internUsage(new Map());
 
-  /** Interns a list of budgets to charge as a cost id. The empty list is 0. */
-  cost(budgets: readonly Budget[]): number {
-    if (budgets.length === 0) return 0;
+  /** Interns a list of budgets to charge as a cost id. */
+  cost(budgets: readonly Budget[]): CostId {
+    if (budgets.length === 0) return NO_COST;
     const names = budgets.map(({ name }) => name);
     return 1 + this.#costs.idOf(JSON.stringify(names), () => budgets);
   }
 
   /** Returns the usage id after charging a cost, or -1 if a budget would be exceeded. */
-  spend(usage: number, cost: number): number {
-    if (cost === 0) return usage;
+  spend(usage: number, cost: CostId): number {
+    if (cost === NO_COST) return usage;
     let next = this.#next.get(usage, cost);
-    if (next < 0) {
+    if (next === ABSENT) {
       next = this.#spend(this.#usages.item(usage), this.#costs.item(cost - 1)) + 1;
       this.#next.add(usage, cost, next);
     }

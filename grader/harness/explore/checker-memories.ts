@@ -1,9 +1,11 @@
+import { defined, InvariantError } from '../kernel/invariant.ts';
 import { canonicalText } from '../kernel/plain.ts';
 import { Broken, ignoresEventKind, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
+import type { TransitionId } from './ids.ts';
 import { Interner } from './interner.ts';
 import type { Transition } from './local-state.ts';
-import { PairTable } from './pair-table.ts';
+import { ABSENT, PairTable } from './pair-table.ts';
 
 /** A rule that was violated by one node's transition during model checking. */
 export interface BrokenRule {
@@ -36,9 +38,9 @@ export class CheckerMemories {
   }
 
   /** Returns the memory id after a transition. On a violation or code failure, returns a negative id for `broken`. */
-  after(memory: number, transitionId: number): number {
+  after(memory: number, transitionId: TransitionId): number {
     let next = this.#next.get(memory, transitionId);
-    if (next < 0) {
+    if (next === ABSENT) {
       next = this.#fold(memory, transitionId);
       this.#next.add(memory, transitionId, next);
     }
@@ -50,16 +52,18 @@ export class CheckerMemories {
     return this.#failures[-1 - failureId];
   }
 
-  #fold(memory: number, transitionId: number): number {
-    const { events, fault, isLivelocked } = this.#transitions[transitionId] as Transition;
+  #fold(memory: number, transitionId: TransitionId): number {
+    const { events, fault, isLivelocked } = defined(this.#transitions[transitionId], 'a transition for each id');
     const results = this.#tuples
       .item(memory)
-      .map((memoryId, i) => (this.#checkers[i] as MemoizedChecker).after(memoryId, transitionId, events));
+      .map((memoryId, i) =>
+        defined(this.#checkers[i], 'a checker for each memory').after(memoryId, transitionId, events),
+      );
     const broken = results.filter((result) => typeof result !== 'number');
     // The earliest violation wins. Ties go to the checker listed first.
     const [first] = broken.sort((a, b) => a.at - b.at);
     if (first || fault || isLivelocked) return 2 * (this.#failures.push(first?.broken) - 1) + 1;
-    return 2 * this.#tupleOf(results as number[]);
+    return 2 * this.#tupleOf(results.filter((result) => typeof result === 'number'));
   }
 
   #tupleOf(tuple: readonly number[]): number {
@@ -92,14 +96,14 @@ class MemoizedChecker {
     return this.#idOf(this.#checker.start);
   }
 
-  after(memory: number, transitionId: number, events: readonly TraceEvent[]): number | BrokenAt {
+  after(memory: number, transitionId: TransitionId, events: readonly TraceEvent[]): number | BrokenAt {
     let next = this.#next.get(memory, transitionId);
-    if (next < 0) {
+    if (next === ABSENT) {
       const result = this.#fold(memory, events);
       next = typeof result === 'number' ? 2 * result : 2 * (this.#failures.push(result) - 1) + 1;
       this.#next.add(memory, transitionId, next);
     }
-    return (next & 1) === 0 ? next >> 1 : (this.#failures[next >> 1] as BrokenAt);
+    return (next & 1) === 0 ? next >> 1 : defined(this.#failures[next >> 1], 'a cached failure');
   }
 
   #fold(id: number, events: readonly TraceEvent[]): number | BrokenAt {
@@ -123,7 +127,8 @@ class MemoizedChecker {
   #step(memory: unknown, event: TraceEvent): { readonly memory: unknown } | undefined {
     try {
       return { memory: this.#checker.step(memory, event) };
-    } catch {
+    } catch (thrown) {
+      if (thrown instanceof InvariantError) throw thrown;
       return undefined;
     }
   }

@@ -1,10 +1,14 @@
 import { conditionHolds } from '../cluster/condition.ts';
 import type { OpenNode } from '../cluster/hosted-node.ts';
 import type { Schedule } from '../cluster/schedule.ts';
+import { defined } from '../kernel/invariant.ts';
 import type { Checker } from '../trace/checker.ts';
-import { Cells, type Edge } from './cells.ts';
+import { Cells, type CellId, type Edge } from './cells.ts';
+import { EnabledInputs } from './enabled-inputs.ts';
+import type { LocalStateId, MessageId, RunRequest, TransitionId } from './ids.ts';
+import { MessageQueues, type QueueId } from './message-queues.ts';
 import { StateEquivalence } from './state-equivalence.ts';
-import { BudgetTracker } from './budget-tracker.ts';
+import { BudgetTracker, NO_COST } from './budget-tracker.ts';
 import type { Transition } from './local-state.ts';
 import { LocalStateGraph } from './local-state-graph.ts';
 import { CheckerMemories, type BrokenRule } from './checker-memories.ts';
@@ -54,7 +58,7 @@ export interface Exploration {
   /** The nodes' local states and transitions. */
   readonly graph: LocalStateGraph;
   /** The id of each node's local state before it starts. */
-  readonly unstarted: readonly number[];
+  readonly unstarted: readonly LocalStateId[];
 }
 
 /**
@@ -82,15 +86,13 @@ function canMergeStates({ network }: Model, checkers: readonly Checker[]): boole
 }
 
 async function computeEquivalence(model: Model, graph: LocalStateGraph): Promise<StateEquivalence | null> {
-  const cells = new Cells(model, graph, new BudgetTracker(), null);
   const { runs } = graph;
   const start = await setUp(model, graph);
   const equivalence = await StateEquivalence.compute({
     graph,
     start: start.localStateIds,
     inFlight: start.inFlight,
-    spontaneousIn: (localStateId) => cells.spontaneousIn(localStateId),
-    crashesIn: (localStateId) => cells.crashesIn(localStateId),
+    enabled: new EnabledInputs(model, graph),
     labelOf: (localStateId) =>
       (model.goals ?? []).map((goal) => (satisfiesGoal(goal, localStateId, graph) ? 'x' : '-')).join(''),
   });
@@ -99,7 +101,7 @@ async function computeEquivalence(model: Model, graph: LocalStateGraph): Promise
   return equivalence;
 }
 
-function satisfiesGoal({ node, when }: Goal, localStateId: number, { nodes, states }: LocalStateGraph): boolean {
+function satisfiesGoal({ node, when }: Goal, localStateId: LocalStateId, { nodes, states }: LocalStateGraph): boolean {
   const { nodeIndex, isUp, state } = states.item(localStateId);
   return isUp && nodes[nodeIndex] === node && when.every((one) => conditionHolds(one, state));
 }
@@ -138,6 +140,7 @@ class Explorer {
   readonly #graph: LocalStateGraph;
   readonly #budgets = new BudgetTracker();
   readonly #cells: Cells;
+  readonly #queues = new MessageQueues();
   readonly #memories: CheckerMemories;
   readonly #nodeCount: number;
   readonly #isOrdered: boolean;
@@ -149,17 +152,17 @@ class Explorer {
   readonly #next: Int32Array;
   /** Whether each transition was taken from some global state. */
   readonly #taken: boolean[] = [];
-  #setupTransitionIds: readonly number[] = [];
-  #unstarted: readonly number[] = [];
+  #setupTransitionIds: readonly TransitionId[] = [];
+  #unstarted: readonly LocalStateId[] = [];
   /** The nodes' states after the setup. */
-  #startStateIds: readonly number[] = [];
+  #startStateIds: readonly LocalStateId[] = [];
   #counterexample: Counterexample | undefined;
 
   constructor(options: ExploreOptions, graph: LocalStateGraph, equivalence: StateEquivalence | null) {
     const { checkers, model } = options;
     this.#options = options;
     this.#graph = graph;
-    this.#cells = new Cells(model, graph, this.#budgets, equivalence);
+    this.#cells = new Cells(graph, new EnabledInputs(model, graph), this.#budgets, equivalence);
     this.#memories = new CheckerMemories(checkers, this.#graph.transitions);
     this.#nodeCount = this.#graph.nodes.length;
     this.#isOrdered = model.network === 'immediate';
@@ -220,8 +223,8 @@ class Explorer {
     const nodes = this.#nodeCount;
     const row = this.#next;
     for (const [nodeIndex, localStateId] of start.localStateIds.entries())
-      row[nodeIndex] = this.#cells.cellOf(localStateId, this.#cells.noInbox);
-    row[nodes + QUEUE] = this.#cells.noQueue;
+      row[nodeIndex] = this.#cells.withEmptyInbox(localStateId);
+    row[nodes + QUEUE] = this.#queues.empty;
     row[nodes + BUDGET_USAGE] = this.#budgets.start;
     this.#addMessages(start.inFlight);
     let memory = this.#memories.begin(start.begin);
@@ -239,19 +242,19 @@ class Explorer {
   /** Runs node code for all uncached transitions out of these rows. Returns false if a limit is reached. */
   async #computeTransitions(from: number, to: number): Promise<boolean> {
     const { runsMax = RUNS_MAX } = this.#options.model;
-    const wanted = new Map<string, readonly [number, number]>();
+    const wanted = new Map<string, RunRequest>();
     const cells = this.#cells;
     const row = this.#row;
     for (let index = from; index < to; index++) {
       this.#rows.read(index, row);
-      const queue = row[this.#nodeCount + QUEUE] as number;
-      if (queue !== cells.noQueue) {
-        const messageId = cells.head(queue);
-        for (const pair of cells.missingDelivery(row[cells.recipientOf(messageId)] as number, messageId))
+      const queue = row[this.#nodeCount + QUEUE] as QueueId;
+      if (queue !== this.#queues.empty) {
+        const messageId = this.#queues.oldest(queue);
+        for (const pair of cells.requestDeliveryRuns(row[this.#graph.recipientOf(messageId)] as CellId, messageId))
           wanted.set(pair.join(), pair);
       } else {
         for (let nodeIndex = 0; nodeIndex < this.#nodeCount; nodeIndex++) {
-          for (const pair of cells.missingRuns(row[nodeIndex] as number)) wanted.set(pair.join(), pair);
+          for (const pair of cells.requestRuns(row[nodeIndex] as CellId)) wanted.set(pair.join(), pair);
         }
       }
     }
@@ -270,35 +273,34 @@ class Explorer {
     for (let index = from; index < to && !this.#isFull(); index++) {
       if (index % STATES_PER_REPORT === 0) this.#options.onProgress?.(this.#rows.size);
       this.#rows.read(index, row);
-      const queue = row[this.#nodeCount + QUEUE] as number;
-      if (queue !== cells.noQueue) this.#deliverOldest(index, queue);
+      const queue = row[this.#nodeCount + QUEUE] as QueueId;
+      if (queue !== this.#queues.empty) this.#deliverOldest(index, queue);
       else
         for (let nodeIndex = 0; nodeIndex < this.#nodeCount; nodeIndex++)
-          this.#followEdges(index, nodeIndex, cells.edges(row[nodeIndex] as number), queue);
+          this.#followEdges(index, nodeIndex, cells.edges(row[nodeIndex] as CellId), queue);
       if (this.#hasFailed()) return;
     }
   }
 
   /** Explores both delivering and dropping the oldest message. */
-  #deliverOldest(index: number, queue: number): void {
-    const cells = this.#cells;
-    const messageId = cells.head(queue);
-    const nodeIndex = cells.recipientOf(messageId);
-    const rest = cells.rest(queue);
-    this.#followEdges(index, nodeIndex, cells.delivery(this.#row[nodeIndex] as number, messageId), rest);
+  #deliverOldest(index: number, queue: QueueId): void {
+    const messageId = this.#queues.oldest(queue);
+    const nodeIndex = this.#graph.recipientOf(messageId);
+    const rest = this.#queues.withoutOldest(queue);
+    this.#followEdges(index, nodeIndex, this.#cells.deliveryEdges(this.#row[nodeIndex] as CellId, messageId), rest);
     this.#next.set(this.#row);
     this.#next[this.#nodeCount + QUEUE] = rest;
     if (!this.#hasFailed()) this.#add(index, -1);
   }
 
-  #followEdges(index: number, nodeIndex: number, edges: readonly Edge[], queue: number): void {
+  #followEdges(index: number, nodeIndex: number, edges: readonly Edge[], queue: QueueId): void {
     const row = this.#row;
     const next = this.#next;
     const nodes = this.#nodeCount;
     const memory = row[nodes + MEMORY] as number;
     const usage = row[nodes + BUDGET_USAGE] as number;
     for (const { transitionId, toCell, messageIds, cost, isIdle } of edges) {
-      const nextUsage = cost === 0 ? usage : this.#budgets.spend(usage, cost);
+      const nextUsage = cost === NO_COST ? usage : this.#budgets.spend(usage, cost);
       if (nextUsage < 0) continue;
       const nextMemory = this.#memories.after(memory, transitionId);
       this.#taken[transitionId] = true;
@@ -316,20 +318,20 @@ class Explorer {
   }
 
   /** Adds sent messages to the successor state's queue or inboxes. */
-  #addMessages(messageIds: readonly number[]): void {
+  #addMessages(messageIds: readonly MessageId[]): void {
     const next = this.#next;
     const queue = this.#nodeCount + QUEUE;
     for (const messageId of messageIds) {
       if (this.#isOrdered) {
-        next[queue] = this.#cells.enqueue(next[queue] as number, messageId);
+        next[queue] = this.#queues.append(next[queue] as QueueId, messageId);
       } else {
-        const to = this.#cells.recipientOf(messageId);
-        next[to] = this.#cells.withMessage(next[to] as number, messageId);
+        const to = this.#graph.recipientOf(messageId);
+        next[to] = this.#cells.withMessage(next[to] as CellId, messageId);
       }
     }
   }
 
-  #add(parent: number, transitionId: number): void {
+  #add(parent: number, transitionId: TransitionId): void {
     const index = this.#rows.size;
     if (!this.#rows.add(this.#next)) return;
     if (index >= this.#parents.length) {
@@ -340,16 +342,16 @@ class Explorer {
     this.#transitionIds[index] = transitionId;
   }
 
-  #report(from: number, last: number, memory: number): void {
+  #report(from: number, last: TransitionId, memory: number): void {
     const broken = this.#memories.broken(memory);
     const path = [last];
-    for (let index = from; index > 0; index = this.#parents[index] as number) {
-      const transitionId = this.#transitionIds[index] as number;
+    for (let index = from; index > 0; index = defined(this.#parents[index], 'a parent for each row')) {
+      const transitionId = defined(this.#transitionIds[index], 'a transition for each row');
       if (transitionId >= 0) path.push(transitionId);
     }
     this.#counterexample = {
       schedule: scheduleOf([...this.#setupTransitionIds, ...path.reverse()], this.#graph),
-      transition: this.#graph.transitions[last] as Transition,
+      transition: this.#graph.transition(last),
       ...(broken && { broken }),
     };
   }

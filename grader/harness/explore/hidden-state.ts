@@ -3,6 +3,7 @@ import { canonicalText, isEqual } from '../kernel/plain.ts';
 import { randomFor, type Random } from '../kernel/random.ts';
 import type { NodeId } from '../node/node.ts';
 import type { StateCopy } from '../trace/events.ts';
+import type { InputId, LocalStateId } from './ids.ts';
 import type { Transition } from './local-state.ts';
 import { SEED, type LocalStateGraph } from './local-state-graph.ts';
 
@@ -31,7 +32,7 @@ export interface WalkOptions {
  */
 export async function findHiddenState(
   graph: LocalStateGraph,
-  unstarted: readonly number[],
+  unstarted: readonly LocalStateId[],
   options: WalkOptions,
 ): Promise<HiddenStateEvidence | undefined> {
   const { walks, concurrency = 1 } = options;
@@ -59,7 +60,7 @@ class Walk {
     this.#random = random;
   }
 
-  async run(unstarted: number): Promise<HiddenStateEvidence | undefined> {
+  async run(unstarted: LocalStateId): Promise<HiddenStateEvidence | undefined> {
     const graph = this.#graph;
     let localStateId = unstarted;
     let node: HostedNode | undefined;
@@ -69,8 +70,7 @@ class Walk {
     while (this.#explored.length < this.#options.stepsMax) {
       const inputId = this.#pick(localStateId);
       if (inputId === undefined) break;
-      const [transitionId] = graph.transitionIdsOf(localStateId, inputId) as readonly [number];
-      const transition = graph.transitions[transitionId] as Transition;
+      const transition = graph.transition(graph.completeStepOf(localStateId, inputId));
       this.#explored.push(transition);
       if (graph.inputs.item(inputId).kind === 'crash') {
         node?.close();
@@ -107,7 +107,7 @@ class Walk {
    * Picks a random input event that was explored in this state. `start` is only allowed first, even if it
    * changes nothing.
    */
-  #pick(localStateId: number): number | undefined {
+  #pick(localStateId: LocalStateId): InputId | undefined {
     const isFirst = this.#explored.length === 0;
     const tried = this.#graph
       .exploredAt(localStateId)
@@ -116,15 +116,15 @@ class Walk {
   }
 
   #difference(actual: Transition): HiddenStateEvidence {
-    const { nodes, states } = this.#graph;
-    return { node: nodes[states.item(actual.from).nodeIndex] as NodeId, explored: this.#explored, actual };
+    const { nodeIndex } = this.#graph.states.item(actual.from);
+    return { node: this.#graph.nodeAt(nodeIndex), explored: this.#explored, actual };
   }
 
   /**
    * Whether key order or the seed explains the difference. Exploration ignores key order, but correct code may depend
    * on it.
    */
-  async #dependsOnKeyOrderOrSeed(state: StateCopy, localStateId: number, inputId: number): Promise<boolean> {
+  async #dependsOnKeyOrderOrSeed(state: StateCopy, localStateId: LocalStateId, inputId: InputId): Promise<boolean> {
     const explored = this.#graph.states.item(localStateId).state;
     const isReordered =
       isEqual(state, explored) &&
@@ -133,13 +133,17 @@ class Walk {
   }
 
   /** Whether `ctx.random()` explains the difference: the outcome is stable for one seed and varies across seeds. */
-  async #dependsOnSeed(localStateId: number, inputId: number): Promise<boolean> {
+  async #dependsOnSeed(localStateId: LocalStateId, inputId: InputId): Promise<boolean> {
     const withSameSeed = await this.#outcomes(localStateId, inputId, () => SEED);
     const withVariedSeeds = await this.#outcomes(localStateId, inputId, (i) => SEED + i);
     return withSameSeed.size === 1 && withVariedSeeds.size > 1;
   }
 
-  async #outcomes(localStateId: number, inputId: number, seedOf: (i: number) => number): Promise<ReadonlySet<string>> {
+  async #outcomes(
+    localStateId: LocalStateId,
+    inputId: InputId,
+    seedOf: (i: number) => number,
+  ): Promise<ReadonlySet<string>> {
     const texts = new Set<string>();
     for (let i = 0; i < SEED_SAMPLES; i++) {
       const run = await this.#graph.runOnNewNode(localStateId, inputId, this.#options.open, seedOf(i));

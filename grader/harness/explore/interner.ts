@@ -1,19 +1,23 @@
-/** Assigns consecutive ids, starting at 0, to values identified by a string key. */
-export class Interner<T> {
-  readonly items: T[] = [];
-  readonly #ids = new Map<string, number>();
+import { invariant } from '../kernel/invariant.ts';
 
-  idOf(key: string, create: () => T): number {
+/** Assigns consecutive ids, starting at 0, to values identified by a string key. */
+export class Interner<T, ItemId extends number = number> {
+  readonly items: T[] = [];
+  readonly #ids = new Map<string, ItemId>();
+
+  idOf(key: string, create: () => T): ItemId {
     let id = this.#ids.get(key);
     if (id === undefined) {
-      id = this.items.length;
+      id = this.items.length as ItemId;
       this.#ids.set(key, id);
       this.items.push(create());
     }
     return id;
   }
 
-  item(id: number): T {
+  item(id: ItemId): T {
+    // An item may itself be undefined.
+    invariant(id >= 0 && id < this.items.length, 'an item for each interned id');
     return this.items[id] as T;
   }
 }

@@ -1,10 +1,12 @@
 import { conditionHolds } from '../cluster/condition.ts';
 import { isSleep, type NodeInit, type HostedNode, type OpenNode, type StepInput } from '../cluster/hosted-node.ts';
 import { clientsOf, serversOf } from '../cluster/circumstances.ts';
+import { defined } from '../kernel/invariant.ts';
 import { canonicalText, frozenCopy, isEqual } from '../kernel/plain.ts';
 import type { Adversaries } from '../node/behaviour.ts';
 import { isClient, type Milliseconds, type NodeEvent, type NodeId, type RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { InputId, LocalStateId, MessageId, RunRequest, TransitionId } from './ids.ts';
 import { Interner } from './interner.ts';
 import type { NodeInput, LocalState, Transition, Envelope, Request, Suspension } from './local-state.ts';
 import type { Model, Stale } from './model.ts';
@@ -33,9 +35,9 @@ export class LocalStateGraph {
   readonly nodes: readonly NodeId[];
   readonly servers: readonly NodeId[];
   readonly adversaries: Adversaries;
-  readonly states = new Interner<LocalState>();
-  readonly envelopes = new Interner<Envelope>();
-  readonly inputs = new Interner<NodeInput>();
+  readonly states = new Interner<LocalState, LocalStateId>();
+  readonly envelopes = new Interner<Envelope, MessageId>();
+  readonly inputs = new Interner<NodeInput, InputId>();
   readonly transitions: Transition[] = [];
   /** The number of times node code has been run. */
   runs = 0;
@@ -50,12 +52,13 @@ export class LocalStateGraph {
   readonly #mayCrash: (node: NodeId) => boolean;
   readonly #isPassive: (node: NodeId) => boolean;
   readonly #stale: readonly Stale[];
-  readonly #transitionLists: (readonly number[])[] = [];
-  readonly #transitionListIndex = new PairTable();
-  readonly #arrivals: number[] = [];
+  readonly #transitionLists: (readonly TransitionId[])[] = [];
+  readonly #transitionListIndex = new PairTable<LocalStateId, InputId>();
+  readonly #arrivals: InputId[] = [];
+  readonly #recipients: number[] = [];
   /** Cache for `requestOf`. */
-  readonly #requests: number[] = [];
-  readonly #exploredAt: number[][] = [];
+  readonly #requests: MessageId[] = [];
+  readonly #exploredAt: InputId[][] = [];
   #storedSize = 0;
 
   constructor(model: Model, open: OpenNode, concurrency: number) {
@@ -79,8 +82,21 @@ export class LocalStateGraph {
     return this.#storedSize >= STORED_SIZE_MAX;
   }
 
+  nodeAt(nodeIndex: number): NodeId {
+    return defined(this.nodes[nodeIndex], 'a node for each index');
+  }
+
+  /** The node index of a message's recipient. */
+  recipientOf(messageId: MessageId): number {
+    return (this.#recipients[messageId] ??= this.nodes.indexOf(this.envelopes.item(messageId).to));
+  }
+
+  transition(transitionId: TransitionId): Transition {
+    return defined(this.transitions[transitionId], 'a transition for each id');
+  }
+
   /** Returns a node's local state before its start event. */
-  async createUnstarted(nodeIndex: number, contents: StateCopy): Promise<number> {
+  async createUnstarted(nodeIndex: number, contents: StateCopy): Promise<LocalStateId> {
     const node = await this.#open({ ...this.#commonInit(nodeIndex), life: 0, seed: SEED, contents });
     node.close();
     return this.#idOf({
@@ -96,17 +112,17 @@ export class LocalStateGraph {
   }
 
   /** Returns the same local state with its clock advanced. */
-  advanceClock(localStateId: number, ms: Milliseconds): number {
+  advanceClock(localStateId: LocalStateId, ms: Milliseconds): LocalStateId {
     const before = this.states.item(localStateId);
     return ms === 0 ? localStateId : this.#idOf({ ...before, now: before.now + ms });
   }
 
-  inputIdOf(input: Exclude<NodeInput, { kind: 'arrive' }>): number {
+  inputIdOf(input: Exclude<NodeInput, { kind: 'arrive' }>): InputId {
     const text = input.kind === 'fire' ? `fire ${input.timer}` : input.kind;
     return this.inputs.idOf(text, () => input);
   }
 
-  arrivalOf(messageId: number): number {
+  arrivalOf(messageId: MessageId): InputId {
     return (this.#arrivals[messageId] ??= this.inputs.idOf(`arrive ${messageId}`, () => ({
       kind: 'arrive',
       messageId,
@@ -114,7 +130,7 @@ export class LocalStateGraph {
   }
 
   /** The request that a reply answers; undefined for anything else. */
-  requestOf(messageId: number): number | undefined {
+  requestOf(messageId: MessageId): MessageId | undefined {
     const details = this.envelopes.item(messageId);
     if (details.kind !== 'reply') return undefined;
     const known = this.#requests[messageId];
@@ -125,7 +141,7 @@ export class LocalStateGraph {
     return request;
   }
 
-  arrival(envelope: Envelope): number {
+  arrival(envelope: Envelope): InputId {
     return this.arrivalOf(this.#messageIdOf(envelope));
   }
 
@@ -133,12 +149,12 @@ export class LocalStateGraph {
    * Returns the input id for the arrival of an injected message. No node sent it, so its sender's incarnation is -1
    * and any reply is discarded.
    */
-  injection({ from, to, message }: Pick<Request, 'from' | 'to' | 'message'>): number {
+  injection({ from, to, message }: Pick<Request, 'from' | 'to' | 'message'>): InputId {
     return this.arrival({ kind: 'request', from, to, message, incarnation: -1, rpc: undefined });
   }
 
   /** Whether the message can be delivered to a node in this state. */
-  canReceive(localStateId: number, messageId: number): boolean {
+  canReceive(localStateId: LocalStateId, messageId: MessageId): boolean {
     const { isUp, incarnation, waiting } = this.states.item(localStateId);
     if (!isUp) return false;
     const envelope = this.envelopes.item(messageId);
@@ -154,17 +170,22 @@ export class LocalStateGraph {
    * The transitions for an input: the complete step first, then one per mid-step crash point. Undefined until the input
    * has been run.
    */
-  transitionIdsOf(localStateId: number, inputId: number): readonly number[] | undefined {
+  transitionIdsOf(localStateId: LocalStateId, inputId: InputId): readonly TransitionId[] | undefined {
     return this.#transitionLists[this.#transitionListIndex.get(localStateId, inputId)];
   }
 
+  /** The transition without a mid-step crash, for an input that has been run. */
+  completeStepOf(localStateId: LocalStateId, inputId: InputId): TransitionId {
+    return defined(this.transitionIdsOf(localStateId, inputId)?.[0], 'a run for the input');
+  }
+
   /** The inputs that have been run in this state. */
-  exploredAt(localStateId: number): readonly number[] {
+  exploredAt(localStateId: LocalStateId): readonly InputId[] {
     return this.#exploredAt[localStateId] ?? [];
   }
 
   /** Runs node code for each pair, in concurrent batches, and caches the transitions. */
-  async run(pairs: readonly (readonly [localStateId: number, inputId: number])[]): Promise<void> {
+  async run(pairs: readonly RunRequest[]): Promise<void> {
     for (let from = 0; from < pairs.length; from += this.#concurrency) {
       const batch = pairs.slice(from, from + this.#concurrency);
       const runs = await Promise.all(
@@ -178,7 +199,7 @@ export class LocalStateGraph {
     }
   }
 
-  #storeTransitions(localStateId: number, inputId: number, run: NodeRun | undefined): void {
+  #storeTransitions(localStateId: LocalStateId, inputId: InputId, run: NodeRun | undefined): void {
     const transitions = run
       ? this.#buildTransitions(localStateId, inputId, run)
       : [this.#buildCrashTransition(localStateId, inputId)];
@@ -190,7 +211,7 @@ export class LocalStateGraph {
   }
 
   /** Runs an input on a new node restored to this state. */
-  async runOnNewNode(localStateId: number, inputId: number, open: OpenNode, seed: number): Promise<NodeRun> {
+  async runOnNewNode(localStateId: LocalStateId, inputId: InputId, open: OpenNode, seed: number): Promise<NodeRun> {
     this.runs++;
     const node = await this.open(localStateId, inputId, open, seed);
     // Restore a suspended node by replaying its inputs from its initial state (`born`).
@@ -202,7 +223,7 @@ export class LocalStateGraph {
   }
 
   /** Opens a node in the state in which it was last idle. */
-  open(localStateId: number, inputId: number, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
+  open(localStateId: LocalStateId, inputId: InputId, open: OpenNode, seed: number): HostedNode | Promise<HostedNode> {
     const { nodeIndex, incarnation } = this.states.item(localStateId);
     return open({
       life: incarnation,
@@ -214,13 +235,13 @@ export class LocalStateGraph {
 
   /** The `NodeInit` fields shared by all incarnations of a node. */
   #commonInit(nodeIndex: number): Pick<NodeInit, 'node' | 'servers' | 'clients' | 'adversary'> {
-    const node = this.nodes[nodeIndex] as NodeId;
+    const node = this.nodeAt(nodeIndex);
     const clients = this.nodes.slice(this.servers.length);
     const adversary = this.adversaries[node];
     return { node, servers: this.servers, ...(clients.length > 0 && { clients }), ...(adversary && { adversary }) };
   }
 
-  #contentsOf(localStateId: number, inputId: number): StateCopy {
+  #contentsOf(localStateId: LocalStateId, inputId: InputId): StateCopy {
     const { disk, state, waiting } = this.states.item(localStateId);
     return this.inputs.item(inputId).kind === 'restart' ? disk : (waiting?.idleState ?? state);
   }
@@ -233,13 +254,13 @@ export class LocalStateGraph {
   async runOn(
     node: HostedNode,
     state: StateCopy,
-    localStateId: number,
-    inputId: number,
+    localStateId: LocalStateId,
+    inputId: InputId,
     idsBefore = 0,
   ): Promise<NodeRun> {
     const { nodeIndex, now, disk, timers, waiting } = this.states.item(localStateId);
     const details = this.inputs.item(inputId);
-    const id = this.nodes[nodeIndex] as NodeId;
+    const id = this.nodeAt(nodeIndex);
     const run = new NodeRun(node, {
       id,
       now,
@@ -279,26 +300,22 @@ export class LocalStateGraph {
     return { from: envelope.kind === 'request' ? envelope.from : undefined, request: envelope.message };
   }
 
-  #isCrash(inputId: number): boolean {
+  #isCrash(inputId: InputId): boolean {
     return this.inputs.item(inputId).kind === 'crash';
   }
 
-  #buildCrashTransition(localStateId: number, inputId: number): Transition {
+  #buildCrashTransition(localStateId: LocalStateId, inputId: InputId): Transition {
     const before = this.states.item(localStateId);
     const events: TraceEvent[] = [
-      { kind: 'crash', at: 0, node: this.nodes[before.nodeIndex] as NodeId, unsent: 0, disk: before.disk },
+      { kind: 'crash', at: 0, node: this.nodeAt(before.nodeIndex), unsent: 0, disk: before.disk },
     ];
     return { from: localStateId, inputId, to: this.#idOf(crashedState(before, before.disk)), messageIds: [], events };
   }
 
-  #buildTransitions(localStateId: number, inputId: number, run: NodeRun): Transition[] {
+  #buildTransitions(localStateId: LocalStateId, inputId: InputId, run: NodeRun): Transition[] {
     const completeTransition = this.buildTransition(localStateId, inputId, run);
     const before = this.states.item(localStateId);
-    if (
-      completeTransition.fault ||
-      completeTransition.isLivelocked ||
-      !this.#mayCrash(this.nodes[before.nodeIndex] as NodeId)
-    )
+    if (completeTransition.fault || completeTransition.isLivelocked || !this.#mayCrash(this.nodeAt(before.nodeIndex)))
       return [completeTransition];
     return [
       completeTransition,
@@ -310,7 +327,7 @@ export class LocalStateGraph {
    * Builds the transition for a complete run. Comparing the new state with `likelyTarget` is cheaper than serializing
    * it.
    */
-  buildTransition(localStateId: number, inputId: number, run: NodeRun, likelyTarget?: number): Transition {
+  buildTransition(localStateId: LocalStateId, inputId: InputId, run: NodeRun, likelyTarget?: LocalStateId): Transition {
     const { events, fault } = run;
     const common = { from: localStateId, inputId, events };
     if (fault) return { ...common, to: localStateId, messageIds: [], fault };
@@ -325,7 +342,7 @@ export class LocalStateGraph {
     };
   }
 
-  #stateAfter(localStateId: number, inputId: number, run: NodeRun): LocalState {
+  #stateAfter(localStateId: LocalStateId, inputId: InputId, run: NodeRun): LocalState {
     const { nodeIndex, incarnation, now, waiting: before } = this.states.item(localStateId);
     const timers = [...run.timers].filter(this.mayFire);
     const after: LocalState = {
@@ -355,7 +372,7 @@ export class LocalStateGraph {
     completeTransition: Transition,
     run: NodeRun,
   ): Transition {
-    const node = this.nodes[before.nodeIndex] as NodeId;
+    const node = this.nodeAt(before.nodeIndex);
     const crash: TraceEvent = { kind: 'crash', at: 0, node, unsent: crashPoint.unsent, disk: crashPoint.disk };
     const sent = run.sent.slice(0, crashPoint.sent).flatMap((one) => this.#internSent(before, one));
     return {
@@ -368,8 +385,8 @@ export class LocalStateGraph {
   }
 
   /** Interns a sent message. Returns an empty list if its recipient would ignore it. */
-  #internSent({ nodeIndex, incarnation }: LocalState, sent: Sent): number[] {
-    const from = this.nodes[nodeIndex] as NodeId;
+  #internSent({ nodeIndex, incarnation }: LocalState, sent: Sent): MessageId[] {
+    const from = this.nodeAt(nodeIndex);
     if (sent.kind === 'request' && this.#isPassive(sent.to)) return [];
     if (sent.kind === 'request')
       return [
@@ -390,12 +407,12 @@ export class LocalStateGraph {
     ];
   }
 
-  #messageIdOf(envelope: Envelope): number {
+  #messageIdOf(envelope: Envelope): MessageId {
     // Messages from the model definition may not be frozen yet.
     return this.envelopes.idOf(canonicalText(envelope), () => frozenCopy(envelope));
   }
 
-  #idOf(localState: LocalState): number {
+  #idOf(localState: LocalState): LocalStateId {
     const { waiting, state } = localState;
     // Suspended nodes with equal state but different inputs may behave differently, so the inputs are part of the key.
     const text = canonicalText({

@@ -2,6 +2,7 @@ import type { Fault } from '../cluster/code-error.ts';
 import type { StepInput } from '../cluster/hosted-node.ts';
 import type { Message, Milliseconds, NodeId, RequestId } from '../node/node.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { InputId, LocalStateId, MessageId } from './ids.ts';
 import type { Rpc } from './node-run.ts';
 
 /** Everything that determines one node's future behaviour during model checking. */
@@ -29,7 +30,7 @@ export interface Suspension {
   /** The node's state when it was last idle. */
   readonly idleState: StateCopy;
   readonly inputs: readonly StepInput[];
-  readonly inputIds: readonly number[];
+  readonly inputIds: readonly InputId[];
   readonly rpcs: readonly Rpc[];
 }
 
@@ -53,19 +54,17 @@ export type Envelope =
 
 /** An input to one node: a message arrival, a timer expiry, a start, a crash or a restart. */
 export type NodeInput =
-  | { readonly kind: 'arrive'; readonly messageId: number }
+  | { readonly kind: 'arrive'; readonly messageId: MessageId }
   | { readonly kind: 'fire'; readonly timer: string }
   | { readonly kind: 'start' | 'crash' | 'restart' };
 
-/**
- * A local transition: the result of one input in one local state. States, inputs and messages are interned ids.
- */
+/** A local transition: the result of one input in one local state. */
 export interface Transition {
-  readonly from: number;
-  readonly inputId: number;
-  readonly to: number;
+  readonly from: LocalStateId;
+  readonly inputId: InputId;
+  readonly to: LocalStateId;
   /** The messages sent, in order. */
-  readonly messageIds: readonly number[];
+  readonly messageIds: readonly MessageId[];
   readonly events: readonly TraceEvent[];
   /** Set if the node crashed after emitting this many effects. */
   readonly afterEffects?: number;

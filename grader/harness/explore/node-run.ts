@@ -7,6 +7,7 @@ import {
   type StepInput,
   type StepOutput,
 } from '../cluster/hosted-node.ts';
+import { defined } from '../kernel/invariant.ts';
 import type { Message, Milliseconds, NodeEvent, NodeId, RequestId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import { changedFields } from '../trace/trace.ts';
@@ -193,7 +194,7 @@ export class NodeRun {
         events: this.events.length,
         sent: this.sent.length,
       });
-      this.#emit(this.#outbox.shift() as Effect);
+      this.#emit(defined(this.#outbox.shift(), 'a queued effect'));
     }
   }
 

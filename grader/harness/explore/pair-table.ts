@@ -1,8 +1,10 @@
+export const ABSENT = -1;
+
 /**
  * A hash map from pairs of non-negative integers to non-negative integers. Uses open addressing in one typed array, so
  * it can hold tens of millions of entries without allocating objects.
  */
-export class PairTable {
+export class PairTable<A extends number = number, B extends number = number, Value extends number = number> {
   /** Three integers per slot: the pair, and its value + 1 (0 marks an empty slot). */
   #slots: Int32Array;
   #mask: number;
@@ -13,21 +15,20 @@ export class PairTable {
     this.#mask = slots - 1;
   }
 
-  /** Returns -1 if the pair is absent. */
-  get(a: number, b: number): number {
+  get(a: A, b: B): Value | typeof ABSENT {
     const slots = this.#slots;
     let slot = hashPair(a, b) & this.#mask;
     for (;;) {
       const at = 3 * slot;
       const value = slots[at + 2] as number;
-      if (value === 0) return -1;
-      if (slots[at] === a && slots[at + 1] === b) return value - 1;
+      if (value === 0) return ABSENT;
+      if (slots[at] === a && slots[at + 1] === b) return (value - 1) as Value;
       slot = (slot + 1) & this.#mask;
     }
   }
 
   /** Inserts a pair, which must not be present yet. */
-  add(a: number, b: number, value: number): void {
+  add(a: A, b: B, value: Value): void {
     // Keep the table at most half full, so that probe sequences stay short.
     if (2 * ++this.#size > this.#mask) this.#grow();
     this.#put(a, b, value + 1);

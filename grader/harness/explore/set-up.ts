@@ -1,20 +1,20 @@
 import { conditionHolds, type Condition } from '../cluster/condition.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import type { Transition } from './local-state.ts';
+import type { InputId, LocalStateId, MessageId, TransitionId } from './ids.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 import type { Model, SetupStep } from './model.ts';
 
-/** The state from which model checking begins. All numbers are ids in the `LocalStateGraph`. */
+/** The state from which model checking begins. */
 export interface ExplorationStart {
   /** Each node's local state after the setup. */
-  readonly localStateIds: readonly number[];
+  readonly localStateIds: readonly LocalStateId[];
   /** The nodes' local states before their start events. */
-  readonly unstarted: readonly number[];
+  readonly unstarted: readonly LocalStateId[];
   /** Messages that were sent and not delivered, oldest first. */
-  readonly inFlight: readonly number[];
+  readonly inFlight: readonly MessageId[];
   /** The transitions taken during the setup. `begin` is the trace's first event. */
-  readonly transitionIds: readonly number[];
+  readonly transitionIds: readonly TransitionId[];
   readonly begin: TraceEvent;
 }
 
@@ -34,20 +34,20 @@ export async function setUp(model: Model, graph: LocalStateGraph): Promise<Explo
 }
 
 class Setup implements ExplorationStart {
-  readonly localStateIds: number[];
-  readonly unstarted: readonly number[];
-  readonly transitionIds: number[] = [];
+  readonly localStateIds: LocalStateId[];
+  readonly unstarted: readonly LocalStateId[];
+  readonly transitionIds: TransitionId[] = [];
   readonly begin: TraceEvent;
-  inFlight: number[] = [];
+  inFlight: MessageId[] = [];
   readonly #graph: LocalStateGraph;
   #hasFailed = false;
 
-  constructor(graph: LocalStateGraph, unstarted: readonly number[]) {
+  constructor(graph: LocalStateGraph, unstarted: readonly LocalStateId[]) {
     this.#graph = graph;
     this.unstarted = unstarted;
     this.localStateIds = [...unstarted];
     const states = unstarted.map(
-      (localStateId, nodeIndex) => [graph.nodes[nodeIndex] as NodeId, graph.states.item(localStateId)] as const,
+      (localStateId, nodeIndex) => [graph.nodeAt(nodeIndex), graph.states.item(localStateId)] as const,
     );
     this.begin = {
       kind: 'begin',
@@ -86,33 +86,36 @@ class Setup implements ExplorationStart {
   async #deliver(among: readonly NodeId[], until: Condition | undefined): Promise<void> {
     const graph = this.#graph;
     for (let count = 0; count < MAX_DELIVERIES && !this.#hasFailed; count++) {
-      if (
-        until &&
-        conditionHolds(until, graph.states.item(this.localStateIds[this.#nodeIndexOf(until.node)] as number).state)
-      )
+      if (until && conditionHolds(until, graph.states.item(this.#stateIdAt(this.#nodeIndexOf(until.node))).state))
         return;
       const messageId = this.inFlight.shift();
       if (messageId === undefined) return;
       const details = graph.envelopes.item(messageId);
       const isLost = details.kind !== 'client' && !(among.includes(details.from) && among.includes(details.to));
       const nodeIndex = this.#nodeIndexOf(details.to);
-      if (!isLost && graph.canReceive(this.localStateIds[nodeIndex] as number, messageId))
+      if (!isLost && graph.canReceive(this.#stateIdAt(nodeIndex), messageId))
         await this.apply(nodeIndex, graph.arrivalOf(messageId));
     }
     this.inFlight = [];
   }
 
   /** Delivers an input event to a node and records the resulting transition. */
-  async apply(nodeIndex: number, inputId: number): Promise<void> {
+  async apply(nodeIndex: number, inputId: InputId): Promise<void> {
     if (this.#hasFailed) return;
-    const localStateId = this.localStateIds[nodeIndex] as number;
+    const localStateId = this.#stateIdAt(nodeIndex);
     if (!this.#graph.transitionIdsOf(localStateId, inputId)) await this.#graph.run([[localStateId, inputId]]);
-    const [transitionId] = this.#graph.transitionIdsOf(localStateId, inputId) as readonly [number];
-    const transition = this.#graph.transitions[transitionId] as Transition;
+    const transitionId = this.#graph.completeStepOf(localStateId, inputId);
+    const transition = this.#graph.transition(transitionId);
     this.transitionIds.push(transitionId);
     this.localStateIds[nodeIndex] = transition.to;
     this.inFlight.push(...transition.messageIds);
     this.#hasFailed = transition.fault !== undefined || transition.isLivelocked === true;
+  }
+
+  #stateIdAt(nodeIndex: number): LocalStateId {
+    const localStateId = this.localStateIds[nodeIndex];
+    if (localStateId !== undefined) return localStateId;
+    throw new RangeError(`The model's setup names an unknown node. Use one of ${this.#graph.nodes.join(', ')}.`);
   }
 
   #nodeIndexOf(node: NodeId): number {

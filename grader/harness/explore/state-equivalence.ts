@@ -1,8 +1,10 @@
+import { defined } from '../kernel/invariant.ts';
 import { canonicalText } from '../kernel/plain.ts';
 import type { TraceEvent } from '../trace/events.ts';
+import type { EnabledInputs } from './enabled-inputs.ts';
+import type { InputId, LocalStateId, MessageId, RunRequest } from './ids.ts';
 import { Interner } from './interner.ts';
-import { BudgetTracker, type Budget, type EnabledInput } from './budget-tracker.ts';
-import type { Transition } from './local-state.ts';
+import { BudgetTracker, type Budget } from './budget-tracker.ts';
 import type { LocalStateGraph } from './local-state-graph.ts';
 
 /** The analysis is abandoned after this many runs of node code. */
@@ -14,24 +16,21 @@ const MAX_REPLAYED_INPUTS = 12;
 
 /** A node's state, and how much of the model's event budgets this node alone used to reach it, as interned ids. */
 interface Entry {
-  readonly localStateId: number;
+  readonly localStateId: LocalStateId;
   readonly usage: number;
   /** The ids of the input events already explored from this entry. */
-  readonly tried: Set<number>;
+  readonly tried: Set<InputId>;
 }
 
 /** The information about a model needed to analyse each node separately. */
 export interface EquivalenceOptions {
   readonly graph: LocalStateGraph;
   /** The nodes' local states after the setup. */
-  readonly start: readonly number[];
-  readonly inFlight: readonly number[];
-  /** The inputs enabled in a local state, other than arrivals of sent messages. */
-  readonly spontaneousIn: (localStateId: number) => readonly EnabledInput[];
-  /** The budgets charged for a mid-step crash: one list per model entry that allows it. */
-  readonly crashesIn: (localStateId: number) => readonly (readonly Budget[])[];
+  readonly start: readonly LocalStateId[];
+  readonly inFlight: readonly MessageId[];
+  readonly enabled: EnabledInputs;
   /** Encodes the goals that a state satisfies. States with different labels are never merged. */
-  readonly labelOf: (localStateId: number) => string;
+  readonly labelOf: (localStateId: LocalStateId) => string;
 }
 
 /**
@@ -48,15 +47,15 @@ export interface EquivalenceOptions {
  */
 export class StateEquivalence {
   /** The class id of each local state. */
-  readonly #classes: ReadonlyMap<number, number>;
-  readonly #representatives: readonly number[];
+  readonly #classes: ReadonlyMap<LocalStateId, number>;
+  readonly #representatives: readonly LocalStateId[];
   /** For each class, the messages that can still have an effect. */
-  readonly #live: readonly ReadonlySet<number>[];
+  readonly #live: readonly ReadonlySet<MessageId>[];
 
   private constructor(
-    classes: ReadonlyMap<number, number>,
-    representatives: readonly number[],
-    live: readonly ReadonlySet<number>[],
+    classes: ReadonlyMap<LocalStateId, number>,
+    representatives: readonly LocalStateId[],
+    live: readonly ReadonlySet<MessageId>[],
   ) {
     this.#classes = classes;
     this.#representatives = representatives;
@@ -72,30 +71,34 @@ export class StateEquivalence {
     const classes = refinePartition(reached, transitions, (localStateId) =>
       canonicalText([
         nodeAndStatus(options.graph, localStateId),
-        options.spontaneousIn(localStateId),
-        options.crashesIn(localStateId),
+        options.enabled.spontaneousIn(localStateId),
+        options.enabled.crashesIn(localStateId),
         options.labelOf(localStateId),
       ]),
     );
-    const representatives: number[] = [];
-    for (const localStateId of reached) representatives[classes.get(localStateId) as number] ??= localStateId;
+    const representatives: LocalStateId[] = [];
+    for (const localStateId of reached) representatives[classOf(classes, localStateId)] ??= localStateId;
     return new StateEquivalence(classes, representatives, findLiveMessages(representatives, transitions, classes));
   }
 
   /** Returns the representative of this state's class. */
-  representativeOf(localStateId: number): number {
+  representativeOf(localStateId: LocalStateId): LocalStateId {
     const found = this.#classes.get(localStateId);
-    return found === undefined ? localStateId : (this.#representatives[found] as number);
+    return found === undefined ? localStateId : defined(this.#representatives[found], 'a state in each class');
   }
 
   /** Whether the message can have an effect in this state or a later one. */
-  isLive(localStateId: number, messageId: number): boolean {
+  isLive(localStateId: LocalStateId, messageId: MessageId): boolean {
     const found = this.#classes.get(localStateId);
-    return found === undefined || (this.#live[found] as ReadonlySet<number>).has(messageId);
+    return found === undefined || defined(this.#live[found], 'live messages for each class').has(messageId);
   }
 }
 
-function nodeAndStatus({ states }: LocalStateGraph, localStateId: number): readonly [number, boolean] {
+function classOf(classes: ReadonlyMap<LocalStateId, number>, localStateId: LocalStateId): number {
+  return defined(classes.get(localStateId), 'a class for each reached state');
+}
+
+function nodeAndStatus({ states }: LocalStateGraph, localStateId: LocalStateId): readonly [number, boolean] {
   const { nodeIndex, isUp } = states.item(localStateId);
   return [nodeIndex, isUp];
 }
@@ -103,11 +106,11 @@ function nodeAndStatus({ states }: LocalStateGraph, localStateId: number): reado
 /** A transition from a local state. Self-loops without observable effects are omitted. */
 interface LabelledTransition {
   /** The id of the arriving message, or -1 for other inputs. */
-  readonly messageId: number;
-  readonly inputId: number;
+  readonly messageId: MessageId;
+  readonly inputId: InputId;
   /** The interned id of its observable effects, or 0 for none. */
   readonly effect: number;
-  readonly to: number;
+  readonly to: LocalStateId;
 }
 
 /** Finds all states and messages that are reachable when each node is explored alone. */
@@ -116,15 +119,15 @@ class Closure {
   readonly #budgets = new BudgetTracker();
   readonly #entries: Entry[] = [];
   readonly #seen = new Set<string>();
-  readonly #reached = new Set<number>();
+  readonly #reached = new Set<LocalStateId>();
   /** The inputs explored in each local state. */
-  readonly #tried = new Map<number, Set<number>>();
+  readonly #tried = new Map<LocalStateId, Set<InputId>>();
   /** The messages addressed to each node, by node index. */
-  readonly #messageIds: number[][] = [];
-  readonly #known = new Set<number>();
+  readonly #messageIds: MessageId[][] = [];
+  readonly #known = new Set<MessageId>();
   /** For each local state, the requests that may have been sent before it. Only replies to these can arrive. */
-  readonly #sent = new Map<number, Set<number>>();
-  readonly #successors = new Map<number, Set<number>>();
+  readonly #sent = new Map<LocalStateId, Set<MessageId>>();
+  readonly #successors = new Map<LocalStateId, Set<LocalStateId>>();
   readonly #effects = new Interner<null>();
   #isUnbounded = false;
 
@@ -154,17 +157,17 @@ class Closure {
     return true;
   }
 
-  reached(): readonly number[] {
+  reached(): readonly LocalStateId[] {
     return [...this.#reached];
   }
 
-  transitionsFrom(localStateId: number): readonly LabelledTransition[] {
+  transitionsFrom(localStateId: LocalStateId): readonly LabelledTransition[] {
     const { graph } = this.#options;
     const transitions: LabelledTransition[] = [];
     for (const inputId of this.#tried.get(localStateId) ?? []) {
       const details = graph.inputs.item(inputId);
       for (const transitionId of graph.transitionIdsOf(localStateId, inputId) ?? []) {
-        const { to, messageIds, events, fault, isLivelocked } = graph.transitions[transitionId] as Transition;
+        const { to, messageIds, events, fault, isLivelocked } = graph.transition(transitionId);
         // Skip crashes that no budget allows.
         if (!this.#reached.has(to)) continue;
         const observable = events.filter(isObservable);
@@ -179,11 +182,11 @@ class Closure {
     return transitions.sort((a, b) => a.inputId - b.inputId);
   }
 
-  #nodeIndexOf(localStateId: number): number {
+  #nodeIndexOf(localStateId: LocalStateId): number {
     return this.#options.graph.states.item(localStateId).nodeIndex;
   }
 
-  #enter(localStateId: number, usage: number): void {
+  #enter(localStateId: LocalStateId, usage: number): void {
     const key = `${localStateId} ${usage}`;
     if (this.#seen.has(key)) return;
     this.#seen.add(key);
@@ -193,38 +196,38 @@ class Closure {
     this.#entries.push({ localStateId, usage, tried: new Set() });
   }
 
-  #send(messageId: number): void {
+  #send(messageId: MessageId): void {
     if (this.#known.has(messageId)) return;
     this.#known.add(messageId);
     const { graph } = this.#options;
-    (this.#messageIds[graph.nodes.indexOf(graph.envelopes.item(messageId).to)] ??= []).push(messageId);
+    (this.#messageIds[graph.recipientOf(messageId)] ??= []).push(messageId);
   }
 
   /** The enabled inputs not yet explored from this entry, each with the resulting budget usage. */
-  #untried({ localStateId, usage, tried }: Entry): readonly (readonly [inputId: number, usage: number])[] {
-    const { graph, spontaneousIn } = this.#options;
+  #untried({ localStateId, usage, tried }: Entry): readonly (readonly [inputId: InputId, usage: number])[] {
+    const { graph, enabled } = this.#options;
     const found: (readonly [number, number])[] = [];
     for (const messageId of this.#messageIds[this.#nodeIndexOf(localStateId)] ?? []) {
       const inputId = graph.arrivalOf(messageId);
       if (!tried.has(inputId) && this.#canReceive(localStateId, messageId)) found.push([inputId, usage]);
     }
-    for (const enabled of spontaneousIn(localStateId)) {
-      const next = tried.has(enabled.inputId) ? -1 : this.#charge(usage, enabled.budgets);
-      if (next >= 0) found.push([enabled.inputId, next]);
+    for (const { inputId, budgets } of enabled.spontaneousIn(localStateId)) {
+      const next = tried.has(inputId) ? -1 : this.#charge(usage, budgets);
+      if (next >= 0) found.push([inputId, next]);
     }
     return found;
   }
 
-  #canReceive(localStateId: number, messageId: number): boolean {
+  #canReceive(localStateId: LocalStateId, messageId: MessageId): boolean {
     const { graph } = this.#options;
     if (!graph.canReceive(localStateId, messageId)) return false;
     const request = graph.requestOf(messageId);
     return request === undefined || (this.#sent.get(localStateId)?.has(request) ?? false);
   }
 
-  #missing(): (readonly [localStateId: number, inputId: number])[] {
+  #missing(): RunRequest[] {
     const { graph } = this.#options;
-    const wanted = new Map<string, readonly [number, number]>();
+    const wanted = new Map<string, RunRequest>();
     for (const entry of this.#entries) {
       for (const [inputId] of this.#untried(entry)) {
         if (!graph.transitionIdsOf(entry.localStateId, inputId))
@@ -254,11 +257,11 @@ class Closure {
     return this.#budgets.spend(usage, this.#budgets.cost(budgets));
   }
 
-  #take(localStateId: number, inputId: number, usage: number): void {
-    const { graph, crashesIn } = this.#options;
+  #take(localStateId: LocalStateId, inputId: InputId, usage: number): void {
+    const { graph, enabled } = this.#options;
     for (const transitionId of graph.transitionIdsOf(localStateId, inputId) ?? []) {
-      const { to, messageIds, afterEffects } = graph.transitions[transitionId] as Transition;
-      const crashes = afterEffects === undefined ? [[]] : crashesIn(localStateId);
+      const { to, messageIds, afterEffects } = graph.transition(transitionId);
+      const crashes = afterEffects === undefined ? [[]] : enabled.crashesIn(localStateId);
       for (const budgets of crashes) {
         const next = this.#charge(usage, budgets);
         if (next >= 0) this.#enter(to, next);
@@ -269,7 +272,7 @@ class Closure {
   }
 
   /** For a message in flight after the setup, marks it (or the request that it answers) as sent. */
-  #markSentInSetup(messageId: number): void {
+  #markSentInSetup(messageId: MessageId): void {
     const { graph, start } = this.#options;
     const details = graph.envelopes.item(messageId);
     if (details.kind === 'client') return;
@@ -281,7 +284,7 @@ class Closure {
   }
 
   /** Propagates the messages sent before and during a step to all later states. */
-  #propagateSent(from: number, to: number, messageIds: readonly number[]): void {
+  #propagateSent(from: LocalStateId, to: LocalStateId, messageIds: readonly MessageId[]): void {
     this.#successors.set(from, (this.#successors.get(from) ?? new Set()).add(to));
     const worklist = [[to, [...(this.#sent.get(from) ?? []), ...messageIds]] as const];
     for (let item = worklist.pop(); item; item = worklist.pop()) {
@@ -303,17 +306,17 @@ function isObservable(event: TraceEvent): boolean {
 
 /** Splits the local states until all members of a class have the same effects and successor classes. */
 function refinePartition(
-  localStateIds: readonly number[],
-  transitions: ReadonlyMap<number, readonly LabelledTransition[]>,
-  labelOf: (localStateId: number) => string,
-): ReadonlyMap<number, number> {
+  localStateIds: readonly LocalStateId[],
+  transitions: ReadonlyMap<LocalStateId, readonly LabelledTransition[]>,
+  labelOf: (localStateId: LocalStateId) => string,
+): ReadonlyMap<LocalStateId, number> {
   let classes = partitionBy(localStateIds, labelOf);
   for (let count = 0; ;) {
     const before = classes;
-    const signature = (localStateId: number): string => {
-      const classId = before.get(localStateId) as number;
+    const signature = (localStateId: LocalStateId): string => {
+      const classId = classOf(before, localStateId);
       const steps = (transitions.get(localStateId) ?? []).flatMap(({ inputId, effect, to }) => {
-        const next = before.get(to) as number;
+        const next = classOf(before, to);
         return effect === 0 && next === classId ? [] : [`${inputId}:${effect}:${next}`];
       });
       return `${classId}|${steps.join()}`;
@@ -326,31 +329,32 @@ function refinePartition(
 }
 
 function partitionBy(
-  localStateIds: readonly number[],
-  keyOf: (localStateId: number) => string,
-): ReadonlyMap<number, number> {
+  localStateIds: readonly LocalStateId[],
+  keyOf: (localStateId: LocalStateId) => string,
+): ReadonlyMap<LocalStateId, number> {
   const numbers = new Interner<null>();
   return new Map(localStateIds.map((localStateId) => [localStateId, numbers.idOf(keyOf(localStateId), () => null)]));
 }
 
 /** For each class, finds the messages that have an effect in it or in any class reachable from it. */
 function findLiveMessages(
-  representatives: readonly number[],
-  transitions: ReadonlyMap<number, readonly LabelledTransition[]>,
-  classes: ReadonlyMap<number, number>,
-): readonly ReadonlySet<number>[] {
+  representatives: readonly LocalStateId[],
+  transitions: ReadonlyMap<LocalStateId, readonly LabelledTransition[]>,
+  classes: ReadonlyMap<LocalStateId, number>,
+): readonly ReadonlySet<MessageId>[] {
   const steps = representatives.map((localStateId, classId) =>
     (transitions.get(localStateId) ?? [])
-      .map(({ to, ...transition }) => ({ ...transition, next: classes.get(to) as number }))
+      .map(({ to, ...transition }) => ({ ...transition, next: classOf(classes, to) }))
       .filter(({ effect, next }) => effect !== 0 || next !== classId),
   );
   const live = steps.map((list) => new Set(list.flatMap(({ messageId }) => (messageId >= 0 ? [messageId] : []))));
+  const liveIn = (classId: number): Set<MessageId> => defined(live[classId], 'live messages for each class');
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (const [classId, list] of steps.entries()) {
-      const liveHere = live[classId] as Set<number>;
+      const liveHere = liveIn(classId);
       const before = liveHere.size;
-      for (const { next } of list) for (const messageId of live[next] as Set<number>) liveHere.add(messageId);
+      for (const { next } of list) for (const messageId of liveIn(next)) liveHere.add(messageId);
       if (liveHere.size > before) hasGrown = true;
     }
   }

@@ -77,37 +77,39 @@ export interface Rule {
   readonly about?: readonly string[];
 }
 
+interface RunningChecker {
+  readonly checker: Checker;
+  memory: unknown;
+}
+
 /** Feeds each event to several checkers and returns the first violation. */
 export class CheckerSet {
-  readonly #checkers: readonly Checker[];
-  readonly #memories: unknown[];
-  /** Caches the indexes of the checkers that subscribe to each event kind. */
-  readonly #indexesByKind = new Map<TraceEvent['kind'], readonly number[]>();
+  readonly #checkers: readonly RunningChecker[];
+  readonly #subscribersByKind = new Map<TraceEvent['kind'], readonly RunningChecker[]>();
 
   constructor(checkers: readonly Checker[]) {
-    this.#checkers = checkers;
-    this.#memories = this.#checkers.map((checker) => checker.start);
+    this.#checkers = checkers.map((checker) => ({ checker, memory: checker.start }));
   }
 
-  #indexesFor(kind: TraceEvent['kind']): readonly number[] {
-    const cached = this.#indexesByKind.get(kind);
+  #subscribersOf(kind: TraceEvent['kind']): readonly RunningChecker[] {
+    const cached = this.#subscribersByKind.get(kind);
     if (cached) return cached;
-    const indexes = this.#checkers.flatMap((checker, index) => (ignoresEventKind(checker, kind) ? [] : [index]));
-    this.#indexesByKind.set(kind, indexes);
-    return indexes;
+    const subscribers = this.#checkers.filter(({ checker }) => !ignoresEventKind(checker, kind));
+    this.#subscribersByKind.set(kind, subscribers);
+    return subscribers;
   }
 
   step(
     event: TraceEvent,
   ): { readonly rule: Rule; readonly violation: Violation; readonly checker: Checker } | undefined {
-    for (const index of this.#indexesFor(event.kind)) {
-      const checker = this.#checkers[index] as Checker;
-      const memory = checker.step(this.#memories[index], event);
+    for (const subscriber of this.#subscribersOf(event.kind)) {
+      const { checker } = subscriber;
+      const memory = checker.step(subscriber.memory, event);
       if (memory instanceof Broken) {
         const { id, name, source } = checker;
         return { rule: { id, name, source }, violation: memory, checker };
       }
-      this.#memories[index] = memory;
+      subscriber.memory = memory;
     }
     return undefined;
   }

@@ -1,3 +1,5 @@
+import { defined } from '../kernel/invariant.ts';
+
 /** Decides whether a shortened list still reproduces a failure. */
 export interface ShrinkOracle<Item, Result> {
   /** Runs a candidate. May be called concurrently. */
@@ -50,7 +52,7 @@ export async function tryRemovingEach<Item, Result>(
     const present = new Set(remaining);
     const batch: { readonly part: number; readonly candidate: readonly Item[] }[] = [];
     for (let part = next; part < parts.length && batch.length < width; part++) {
-      const removed = new Set((parts[part] as readonly Item[]).filter((item) => present.has(item)));
+      const removed = new Set(defined(parts[part], 'a part to remove').filter((item) => present.has(item)));
       if (removed.size > 0) batch.push({ part, candidate: remaining.filter((item) => !removed.has(item)) });
     }
     const results = await Promise.all(batch.map(({ candidate }) => attempt(candidate)));

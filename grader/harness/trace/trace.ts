@@ -1,3 +1,4 @@
+import { defined } from '../kernel/invariant.ts';
 import { createHash } from 'node:crypto';
 import { canonicalText, isEqual } from '../kernel/plain.ts';
 import type { StateCopy, TraceEvent } from './events.ts';
@@ -20,13 +21,14 @@ export class Trace {
   hash(): string {
     const hash = (this.#hash ??= createHash('sha256'));
     let text = '';
-    for (let i = this.#hashedEventCount; i < this.events.length; i++) {
-      text += `${canonicalText(contentOf(this.events[i] as TraceEvent))}\n`;
+    for (const event of this.events.slice(this.#hashedEventCount)) {
+      text += `${canonicalText(contentOf(event))}\n`;
       // Batch the updates: each costs as much as serializing a few events.
-      if (text.length < HASH_CHUNK_LENGTH && i < this.events.length - 1) continue;
+      if (text.length < HASH_CHUNK_LENGTH) continue;
       hash.update(text);
       text = '';
     }
+    hash.update(text);
     this.#hashedEventCount = this.events.length;
     return hash.copy().digest('hex');
   }
@@ -35,7 +37,9 @@ export class Trace {
   isLike({ events }: Trace): boolean {
     return (
       this.events.length === events.length &&
-      this.events.every((event, i) => isEqual(contentOf(event), contentOf(events[i] as TraceEvent)))
+      this.events.every((event, i) =>
+        isEqual(contentOf(event), contentOf(defined(events[i], 'traces of equal length'))),
+      )
     );
   }
 }

@@ -1,3 +1,4 @@
+import { defined } from '../../kernel/invariant.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import type { SearchTarget } from './search-target.ts';
@@ -26,7 +27,7 @@ export class MilestoneReader {
   take(): readonly Milestone[] {
     const milestones: Milestone[] = [];
     while (this.#position < this.#events.length) {
-      const event = this.#events[this.#position++] as TraceEvent;
+      const event = defined(this.#events[this.#position++], 'an unread event');
       if ('node' in event) for (const kind of this.#kindsOf(event)) milestones.push({ kind, node: event.node });
     }
     return milestones;

@@ -1,3 +1,4 @@
+import { defined } from '../../kernel/invariant.ts';
 import { shuffled, type Random } from '../../kernel/random.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
@@ -192,7 +193,7 @@ export class Phase {
       if (delayed.length === 0) continue;
       // Taking the newest message lets one conversation run far ahead of the others.
       const position = random.chance(0.5) ? delayed.length - 1 : random.between(0, delayed.length - 1);
-      const envelope = delayed[position] as Envelope;
+      const envelope = defined(delayed[position], 'a delayed message');
       if (!random.chance(rates.oldMessages / 2)) delayed.splice(position, 1);
       this.#milestones.take();
       yield { do: 'deliver', envelope };

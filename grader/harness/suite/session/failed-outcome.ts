@@ -1,5 +1,6 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
 import type { Caveat } from '../../cluster/hosted-node.ts';
+import { InvariantError } from '../../kernel/invariant.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import type { Failure, TestVerdict } from '../outcome.ts';
 import { RowCheckError } from '../test-failure.ts';
@@ -35,9 +36,10 @@ export function withPendingCall({ verdict, failure }: FailedOutcome, host: Monit
   };
 }
 
-/** Describes an error that the suite itself has thrown. */
+/** Describes an error that the suite or the harness has thrown. */
 export function toGraderError(thrown: unknown): FailedOutcome {
   const [error, place] = thrown instanceof RowCheckError ? [thrown.cause, ` in the row “${thrown.row}”`] : [thrown, ''];
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  return { verdict: 'grader-error', failure: { summary: `The hidden suite itself failed${place}: ${text}` } };
+  const culprit = error instanceof InvariantError ? 'grader' : 'hidden suite';
+  return { verdict: 'grader-error', failure: { summary: `The ${culprit} itself failed${place}: ${text}` } };
 }
