@@ -1,15 +1,15 @@
-import { COVERED, DONE, dominates, resultSetOf, type Configuration } from './configuration.ts';
+import { dominates, isCovered, isDone, resultSetOf, type Configuration } from './configuration.ts';
 import type { ResultSets } from './result-sets.ts';
 
 /**
  * Counts the options that a configuration leaves open, so that it weighs more than any different one that it dominates.
  * See `Configuration` for the fields and flags.
  */
-function weightOf({ statuses, spare }: Configuration, sets: ResultSets): number {
+function weightOf({ statuses, counts }: Configuration, sets: ResultSets): number {
   let weight = 0;
-  for (const count of spare) weight += count;
+  for (const count of counts) weight += count;
   for (const status of statuses)
-    weight += Number((status & DONE) === 0) + Number((status & COVERED) !== 0) + sets.items(resultSetOf(status)).length;
+    weight += Number(!isDone(status)) + Number(isCovered(status)) + sets.items(resultSetOf(status)).length;
   return weight;
 }
 
@@ -42,12 +42,12 @@ export class Antichain {
     const weight = weightOf(added, this.#sets);
     for (const [otherWeight, list] of byWeight) {
       if (otherWeight >= weight || !list.some((configuration) => dominates(added, configuration, this.#sets))) continue;
-      byWeight.set(
-        otherWeight,
-        list.filter(
-          (configuration) => !dominates(added, configuration, this.#sets) || !this.#all.delete(configuration),
-        ),
-      );
+      const kept: Configuration[] = [];
+      for (const member of list) {
+        if (dominates(added, member, this.#sets)) this.#all.delete(member);
+        else kept.push(member);
+      }
+      byWeight.set(otherWeight, kept);
     }
     const list = byWeight.get(weight);
     if (list) list.push(added);

@@ -1,5 +1,6 @@
+import { defined } from '../../kernel/invariant.ts';
 import type { Plain } from '../../node/plain.ts';
-import { TransitionTable, type CallKind } from './transition-table.ts';
+import { IMPOSSIBLE, TransitionTable, type CallKind } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
 import { ResultSets } from './result-sets.ts';
 import type { Operation, Specification } from './specification.ts';
@@ -155,7 +156,9 @@ function dropIrrelevant(history: readonly Operation[], transitions: TransitionTa
     if (last === undefined) {
       last = Math.max(
         -Infinity,
-        ...[...lastWitnesses].filter(([witness]) => transitions.next(witness, state) >= 0).map(([, at]) => at),
+        ...[...lastWitnesses]
+          .filter(([witness]) => transitions.next(witness, state) !== IMPOSSIBLE)
+          .map(([, at]) => at),
       );
       lastUses.set(state, last);
     }
@@ -177,7 +180,7 @@ function findFirstViolation(
   const suspects = returns.slice(Math.max(0, returns.indexOf(found)));
   const isWrong = (operation: Operation): boolean =>
     isRefuted(historyUntil(timeline, operation), transitions, configurationsMax);
-  return suspects.find(isWrong) ?? (suspects.at(-1) as Operation);
+  return suspects.find(isWrong) ?? defined(suspects.at(-1), 'a return in a violated history');
 }
 
 /** Returns the history up to the return of `last`. Operations still pending then are treated as never returning. */
@@ -224,7 +227,7 @@ function advanceFrontier(
     const { call, returnedAt } = operation;
     if (isReturn) {
       if (operation === stopBefore) break;
-      frontier.complete(slots.get(operation) as number);
+      frontier.complete(defined(slots.get(operation), 'an invocation before each return'));
     } else if (returnedAt === undefined) frontier.invokeIndefinite(transitions.kindOfOperation(operation));
     else if (operation === stopBefore) slots.set(operation, frontier.invoke({ kind: transitions.kindOf(call) }));
     else slots.set(operation, frontier.invoke({ kind: transitions.kindOfOperation(operation), returnsAt: returnedAt }));
@@ -241,7 +244,9 @@ function possibleResults(
   configurationsMax: number,
 ): readonly Plain[] {
   const { frontier, slots } = advanceFrontier(buildTimeline(history), transitions, configurationsMax, failing);
-  return possibleResultsAt(frontier, slots.get(failing) as number, transitions);
+  const slot = slots.get(failing);
+  // A truncated search can run out of configurations before the invocation.
+  return slot === undefined ? [] : possibleResultsAt(frontier, slot, transitions);
 }
 
 /**

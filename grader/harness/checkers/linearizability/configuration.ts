@@ -1,85 +1,121 @@
-import type { ResultSets } from './result-sets.ts';
+import { defined } from '../../kernel/invariant.ts';
+import { NO_RESULTS, type ResultSets } from './result-sets.ts';
 
 /**
- * A compact set of possible linearizations of the history so far: the state that they lead to, and a status for each
- * pending operation.
- *
- * A status packs three things into one number:
- * - `DONE`: the operation has been linearized, and its result set holds its one result.
- * - A result set: the results it would have at earlier points where it affects nothing after it. It may still be
+ * What is known about a pending operation, packed into one number:
+ * - Whether it is *done*: it has been linearized, and its result set holds its one result.
+ * - A *result set*: the results it would have at earlier points where it affects nothing after it. It may still be
  *   linearized later instead, so k such operations represent 2^k linearizations.
- * - `COVERED`: it was pending when the last blind operation (such as a write) was linearized. A blind operation hides
- *   any state change just before it, so covered blind operations may have taken effect there, and other covered
- *   operations may have observed them.
- *
- * `spare` holds two numbers per kind of indefinite operation: how many have not taken effect yet, and how many of those
- * are covered.
+ * - Whether it is *covered*: it was pending when the last blind operation (such as a write) was linearized, so it may
+ *   have taken effect just before that one, which would have hidden its change.
  */
+export type Status = number;
+
+/** Two numbers per kind of indefinite operation: how many have not taken effect, and how many of those are covered. */
+export type IndefiniteCounts = readonly number[];
+
+/** A compact set of linearizations of the history so far. `Frontier` has an example. */
 export interface Configuration {
+  /** The id of the state that they all lead to. */
   readonly state: number;
-  readonly statuses: readonly number[];
-  readonly spare: readonly number[];
+  /** In the order of `Frontier.slots`. */
+  readonly statuses: readonly Status[];
+  /** In the order of `Frontier.indefiniteKinds`. */
+  readonly counts: IndefiniteCounts;
 }
 
-export const DONE = 1;
-export const COVERED = 2;
+const DONE = 1;
+const COVERED = 2;
 const SET_SHIFT = 2;
 
-export function resultSetOf(status: number): number {
+/** Not done, not covered and without results. A free slot has this status too. */
+export const BLANK: Status = 0;
+
+export function isDone(status: Status): boolean {
+  return (status & DONE) !== 0;
+}
+
+export function isCovered(status: Status): boolean {
+  return (status & COVERED) !== 0;
+}
+
+export function resultSetOf(status: Status): number {
   return status >> SET_SHIFT;
 }
 
-export function withResultSet(status: number, set: number): number {
+export function hasResult(status: Status): boolean {
+  return resultSetOf(status) !== NO_RESULTS;
+}
+
+export function doneWith(set: number): Status {
+  return (set << SET_SHIFT) | DONE;
+}
+
+export function coveredWith(set: number): Status {
+  return (set << SET_SHIFT) | COVERED;
+}
+
+export function withResultSet(status: Status, set: number): Status {
   return (set << SET_SHIFT) | (status & (DONE | COVERED));
 }
 
-/** Returns the status of a linearized operation, given the id of its result set. */
-export function doneWith(set: number): number {
-  return (set << SET_SHIFT) | DONE;
+export function statusAt(statuses: readonly Status[], slot: number): Status {
+  return defined(statuses[slot], 'a status for each slot');
+}
+
+export function withStatus({ state, statuses, counts }: Configuration, slot: number, status: Status): Configuration {
+  const copy = statuses.slice();
+  copy[slot] = status;
+  return { state, statuses: copy, counts };
+}
+
+export function unusedCount(counts: IndefiniteCounts, kindIndex: number): number {
+  return defined(counts[2 * kindIndex], 'counts for each indefinite kind');
+}
+
+export function coveredCount(counts: IndefiniteCounts, kindIndex: number): number {
+  return defined(counts[2 * kindIndex + 1], 'counts for each indefinite kind');
+}
+
+/** Adds or uses up one indefinite operation. */
+export function changeCount(
+  counts: IndefiniteCounts,
+  kindIndex: number,
+  change: 1 | -1,
+  isCoveredOne: boolean,
+): IndefiniteCounts {
+  const copy = counts.slice();
+  copy[2 * kindIndex] = unusedCount(counts, kindIndex) + change;
+  if (isCoveredOne) copy[2 * kindIndex + 1] = coveredCount(counts, kindIndex) + change;
+  return copy;
+}
+
+export function withAllCovered(counts: IndefiniteCounts): IndefiniteCounts {
+  return counts.map((_, i) => unusedCount(counts, i >> 1));
+}
+
+export function withNewKind(counts: IndefiniteCounts): IndefiniteCounts {
+  return [...counts, 0, 0];
+}
+
+export function withoutKind(counts: IndefiniteCounts, kindIndex: number): IndefiniteCounts {
+  return counts.toSpliced(2 * kindIndex, 2);
 }
 
 /**
  * Whether every continuation of `b` is also possible from `a`: `a` can still linearize every operation that `b` can,
- * and every operation that is done in `b` can count as done in `a`.
+ * and every operation that is done in `b` can count as done in `a`. This is the search's innermost loop.
  */
 export function dominates(a: Configuration, b: Configuration, sets: ResultSets): boolean {
   if (a.state !== b.state) return false;
-  // Compare `spare` first, because it differs most often.
-  for (let i = 0; i < a.spare.length; i++) if ((a.spare[i] as number) < (b.spare[i] as number)) return false;
-  for (let i = 0; i < a.statuses.length; i++) {
-    const statusA = a.statuses[i] as number;
-    const statusB = b.statuses[i] as number;
-    if (statusA === statusB) continue;
-    if ((statusA & DONE & ~statusB) !== 0 || (statusB & COVERED & ~statusA) !== 0) return false;
+  // Compare the counts first, because they differ most often.
+  for (let i = 0; i < a.counts.length; i++) if ((a.counts[i] as number) < (b.counts[i] as number)) return false;
+  for (let slot = 0; slot < a.statuses.length; slot++) {
+    if (a.statuses[slot] === b.statuses[slot]) continue;
+    const statusA = statusAt(a.statuses, slot);
+    const statusB = statusAt(b.statuses, slot);
+    if ((isDone(statusA) && !isDone(statusB)) || (isCovered(statusB) && !isCovered(statusA))) return false;
     if (!sets.isSuperset(resultSetOf(statusA), resultSetOf(statusB))) return false;
   }
   return true;
-}
-
-export function withStatus(statuses: readonly number[], slot: number, status: number): number[] {
-  const copy = statuses.slice();
-  copy[slot] = status;
-  return copy;
-}
-
-export function clearSlot(configuration: Configuration, slot: number): Configuration {
-  return { ...configuration, statuses: withStatus(configuration.statuses, slot, 0) };
-}
-
-export function incrementAt(spare: readonly number[], index: number, amount: number): number[] {
-  const copy = spare.slice();
-  copy[index] = (copy[index] as number) + amount;
-  return copy;
-}
-
-/**
- * Uses up one indefinite operation (one that never returns) of the kind at `index`: a covered one if `isCovered`,
- * otherwise an uncovered one where available.
- */
-export function consumeSpare(spare: readonly number[], index: number, isCovered: boolean): number[] {
-  const copy = spare.slice();
-  const [count, covered] = [copy[2 * index] as number, copy[2 * index + 1] as number];
-  copy[2 * index] = count - 1;
-  if (isCovered || covered === count) copy[2 * index + 1] = covered - 1;
-  return copy;
 }

@@ -3,7 +3,20 @@ import { type NodeId, isClient } from '../../node/node.ts';
 import type { Plain } from '../../node/plain.ts';
 import { Broken, type Checker } from '../../trace/checker.ts';
 import { possibleResultsAt } from './check.ts';
-import { COVERED, DONE, doneWith, resultSetOf, withResultSet, type Configuration } from './configuration.ts';
+import {
+  BLANK,
+  coveredCount,
+  coveredWith,
+  doneWith,
+  isCovered,
+  isDone,
+  resultSetOf,
+  statusAt,
+  unusedCount,
+  withResultSet,
+  type IndefiniteCounts,
+  type Status,
+} from './configuration.ts';
 import { TransitionTable } from './transition-table.ts';
 import { Frontier } from './frontier.ts';
 import { toCompletion, toHistoryEvent, type HistoryEvent } from './history.ts';
@@ -33,14 +46,10 @@ interface StoredConfiguration {
   readonly state: Plain;
   /** One per pending operation, sorted by client. */
   readonly statuses: readonly StoredStatus[];
-  /**
-   * Two numbers per indefinite call: how many have not taken effect, and how many of those are covered (could have
-   * taken effect just before the last write).
-   */
-  readonly spare: readonly number[];
+  readonly spare: IndefiniteCounts;
 }
 
-/** The unpacked form of a status; see `Configuration`. */
+/** The unpacked form of a `Status`. */
 type StoredStatus = readonly [isDone: boolean, isCovered: boolean, ...results: Plain[]];
 
 export interface LinearizabilityMemory {
@@ -208,11 +217,11 @@ class FrontierCodec {
     const frontier = new Frontier(this.transitions, this.#sets, this.#max);
     frontier.isTruncated = isCut;
     frontier.slots.push(...clients.map((client) => ({ kind: this.transitions.kindOf(open[client]) })));
-    frontier.spare.push(...indefinite.map((call) => this.transitions.kindOf(call)));
+    frontier.indefiniteKinds.push(...indefinite.map((call) => this.transitions.kindOf(call)));
     frontier.configurations = configurations.map(({ state, statuses, spare }) => ({
       state: this.transitions.stateId(state),
       statuses: statuses.map((status) => this.#deserializeStatus(status)),
-      spare,
+      counts: spare,
     }));
     return frontier;
   }
@@ -225,14 +234,14 @@ class FrontierCodec {
     clientsBySlot: readonly NodeId[],
   ): KeyMemory {
     const slots = clients.map((client) => clientsBySlot.indexOf(client));
-    const calls = frontier.spare
+    const calls = frontier.indefiniteKinds
       .map((kind, place) => ({ call: kind.call, place, text: canonicalText(kind.call) }))
       .sort(byText);
-    const configurations = frontier.configurations.map((one: Configuration) => {
+    const configurations = frontier.configurations.map((one) => {
       const stored: StoredConfiguration = {
         state: this.transitions.states[one.state],
-        statuses: slots.map((slot) => this.#serializeStatus(one.statuses[slot] as number)),
-        spare: calls.flatMap(({ place }) => [one.spare[2 * place] as number, one.spare[2 * place + 1] as number]),
+        statuses: slots.map((slot) => this.#serializeStatus(statusAt(one.statuses, slot))),
+        spare: calls.flatMap(({ place }) => [unusedCount(one.counts, place), coveredCount(one.counts, place)]),
       };
       return { kept: stored, text: canonicalText(stored) };
     });
@@ -244,16 +253,17 @@ class FrontierCodec {
     };
   }
 
-  #serializeStatus(status: number): StoredStatus {
+  #serializeStatus(status: Status): StoredStatus {
     const results = this.#sets
       .items(resultSetOf(status))
       .map((id) => ({ result: this.transitions.result(id), text: canonicalText(this.transitions.result(id)) }));
-    return [(status & DONE) !== 0, (status & COVERED) !== 0, ...results.sort(byText).map(({ result }) => result)];
+    return [isDone(status), isCovered(status), ...results.sort(byText).map(({ result }) => result)];
   }
 
-  #deserializeStatus([isDone, isCovered, ...results]: StoredStatus): number {
+  #deserializeStatus([wasDone, wasCovered, ...results]: StoredStatus): Status {
     const set = this.#sets.of(results.map((result) => this.transitions.resultId(result)));
-    return isDone ? doneWith(set) : withResultSet(isCovered ? COVERED : 0, set);
+    if (wasDone) return doneWith(set);
+    return wasCovered ? coveredWith(set) : withResultSet(BLANK, set);
   }
 }
 

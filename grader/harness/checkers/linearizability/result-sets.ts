@@ -1,16 +1,21 @@
+import { defined } from '../../kernel/invariant.ts';
+
+/** The id of the empty set. */
+export const NO_RESULTS = 0;
+
 /**
  * Interns sets of operation results for the linearizability search, so that equal sets have equal ids. Results are
- * given by their ids too. The empty set is 0.
+ * given by their ids too.
  */
 export class ResultSets {
   readonly #sets: (readonly number[])[] = [[]];
-  readonly #ids = new Map<string, number>([['', 0]]);
+  readonly #ids = new Map<string, number>([['', NO_RESULTS]]);
   /** Cache for `plus`, indexed by set id and then by result id. */
-  readonly #plusCache: number[][] = [[]];
+  readonly #plusCache: number[][] = [];
 
   /** Returns the id of the set with `result` added. */
   plus(set: number, result: number): number {
-    const cache = this.#plusCache[set] as number[];
+    const cache = (this.#plusCache[set] ??= []);
     return (cache[result] ??= this.of([...this.items(set), result]));
   }
 
@@ -20,7 +25,7 @@ export class ResultSets {
   }
 
   items(set: number): readonly number[] {
-    return this.#sets[set] as readonly number[];
+    return defined(this.#sets[set], 'a result set for each id');
   }
 
   /** Returns the id of the set of these results. */
@@ -31,7 +36,6 @@ export class ResultSets {
     if (id === undefined) {
       id = this.#sets.push(sorted) - 1;
       this.#ids.set(text, id);
-      this.#plusCache.push([]);
     }
     return id;
   }

@@ -1,3 +1,4 @@
+import { defined } from '../../kernel/invariant.ts';
 import { canonicalText, isEqual } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
 import type { Operation, Specification } from './specification.ts';
@@ -11,7 +12,7 @@ export interface CallKind {
   readonly isRead: boolean;
   /** Whether the call ignores the current state, as a write does. */
   readonly isBlind: boolean;
-  /** The next state id for each state id, or -1 if the recorded result is impossible in that state. */
+  /** The next state id for each state id, or `IMPOSSIBLE`. */
   readonly next: number[];
   /** The result id for each state id. Always `ACCEPTED` if the kind has a recorded result. */
   readonly results: number[];
@@ -21,6 +22,8 @@ export interface CallKind {
 export const ACCEPTED = 0;
 /** The id of the initial state. */
 export const INITIAL = 0;
+/** Stands for the next state of a call that can't have its recorded result. */
+export const IMPOSSIBLE = -1;
 
 /**
  * Memoizes a specification: states and results get integer ids, and each kind of call is applied at most once per
@@ -96,23 +99,23 @@ export class TransitionTable {
     return kind;
   }
 
-  /** Returns the next state id, or -1 if the recorded result is impossible in this state. */
+  /** Returns the next state id, or `IMPOSSIBLE`. */
   next(kind: CallKind, state: number): number {
     const cached = kind.next[state];
     if (cached !== undefined) return cached;
     const { state: after, result } = this.#specification.apply(this.states[state], kind.call);
     const isPossible = this.accepts(kind, result);
     kind.results[state] = kind.recorded ? ACCEPTED : this.resultId(result);
-    return (kind.next[state] = isPossible ? this.stateId(after) : -1);
+    return (kind.next[state] = isPossible ? this.stateId(after) : IMPOSSIBLE);
   }
 
   /** Returns the call's result id. The call must be possible in this state. */
   resultIn(kind: CallKind, state: number): number {
     this.next(kind, state);
-    return kind.results[state] as number;
+    return defined(kind.results[state], 'a result for each applied call');
   }
 
-  /** Returns the state that a blind call always leads to, or -1 if its recorded result is impossible. */
+  /** Returns the state that a blind call always leads to, or `IMPOSSIBLE`. */
   blindState(kind: CallKind): number {
     return this.next(kind, INITIAL);
   }
