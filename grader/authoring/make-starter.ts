@@ -6,16 +6,25 @@ import {
   parseContract,
   type ContractFunction,
   type ContractMember,
-  type ContractText,
+  type ContractObject,
   type ContractType,
 } from './parse-contract.ts';
 import { starterFromReference } from './starter-from-reference.ts';
+import { docComment, importLines, lineComment, signatureLines } from './starter-layout.ts';
 
-/** The width that the site's editor shows. */
-const LINE_WIDTH = 80;
 /** Must be true in a terminal and on the site. */
 const INSTRUCTIONS =
   "Follow the lesson's steps, and grade after each one. contract.ts lists the types that you can import, and says which functions may be async.";
+
+/**
+ * Ends a stub's body, and makes that line differ from the one that `starterFromReference` writes. If a learner has
+ * replaced that line and then pulls this starter, Git reports a conflict. Without the difference, it could silently
+ * put the new signature, with other parameter names, above the learner's code.
+ */
+const STUB_COMMENT = '// Replace this line.';
+
+/** A member's name as `task.json` has it: `onReply` for an export, or `log.termAt` for a method of an exported object. */
+type MemberPath = string;
 
 export interface StarterSource {
   readonly id: string;
@@ -32,65 +41,73 @@ export interface StarterSource {
  */
 export function makeStarter({ id, manifest, contract: source, reference }: StarterSource): string {
   const contract = parseContract(source);
-  const documented = documentedNames(contract?.members ?? []);
-  if (!contract || !manifest.exports.every((name) => documented.includes(name)))
+  const documented = documentedPaths(contract?.members ?? []);
+  if (!contract || !manifest.exports.every((path) => documented.includes(path)))
     return starterFromReference(reference, { id, title: manifest.title });
 
-  const stepOrder = (manifest.steps ?? []).flatMap(({ functions }) => functions);
-  const stubs = stubsFor(contract.members, '', stepOrder, manifest.exports);
-  const types = typesNamedIn(stubs.flatMap(signatureParts), contract.types);
-  const optional = contract.members.filter(({ name }) => !stubs.some((stub) => stub.name === name));
+  const required = requiredInStepOrder(contract.members, manifest);
+  const optional = contract.members.filter(({ name }) => !required.some((member) => member.name === name));
   const optionalNames = formatList(optional.map(({ name }) => `\`${name}\``));
+  const types = typesNamedIn(required.flatMap(signatureParts), contract.types);
+  const label = isElective(id) ? 'Elective' : `Task ${taskNumber(id)}`;
   const sections = [
-    header(id, manifest.title, contract),
-    imports(id, types),
-    ...types.flatMap((type) => ('declaration' in type ? [[type.declaration]] : [])),
+    lineComment([`${label}: ${manifest.title}`, INSTRUCTIONS, contract.notes].join('\n\n').trim()),
+    importsOf(id, types),
+    ...declarationsOf(types).map((declaration) => [declaration]),
     ...contract.learnerTypes.map(({ name, comment }) => [
       ...docComment(comment, ''),
       `interface ${name} {`,
       '  // Add your fields.',
       '}',
     ]),
-    ...stubs.map((stub) => stubLines(stub, '', '')),
-    ...(optional.length > 0 ? [wrapText(`You may also export ${optionalNames}: see contract.ts.`, '// ')] : []),
+    ...required.map((member) => stubOf(member)),
+    ...(optional.length > 0 ? [lineComment(`You may also export ${optionalNames}: see contract.ts.`)] : []),
   ];
   return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-/** Returns names as `exports` in `task.json` has them, such as `log.termAt`. An object's comment covers its methods. */
-function documentedNames(members: readonly ContractMember[], isCovered = false): readonly string[] {
+/** `parent` is the enclosing object. An export has none. */
+function pathOf(name: string, parent?: MemberPath): MemberPath {
+  return parent ? `${parent}.${name}` : name;
+}
+
+/** An object's comment also documents its methods. */
+function documentedPaths(members: readonly ContractMember[], isParentDocumented = false): readonly MemberPath[] {
   return members.flatMap((member) => {
-    const isDocumented = isCovered || member.comment !== '';
-    const methods = 'methods' in member ? documentedNames(member.methods, isDocumented) : [];
-    return [...(isDocumented ? [member.name] : []), ...methods.map((name) => `${member.name}.${name}`)];
+    const isDocumented = isParentDocumented || member.comment !== '';
+    const methods = 'methods' in member ? documentedPaths(member.methods, isDocumented) : [];
+    return [...(isDocumented ? [member.name] : []), ...methods.map((name) => pathOf(name, member.name))];
   });
 }
 
 /** Returns the members that the learner must write, by their first step. Those without a step come last. */
-function stubsFor(
+function requiredInStepOrder(
   members: readonly ContractMember[],
-  owner: string,
-  stepOrder: readonly string[],
-  required: readonly string[],
+  manifest: StarterSource['manifest'],
+  parent?: MemberPath,
 ): readonly ContractMember[] {
-  const indexIn = (paths: readonly string[], { name }: ContractMember): number =>
-    paths.findIndex((path) => `${path}.`.startsWith(`${owner}${name}.`));
-  const rank = (member: ContractMember): number => indexIn([...stepOrder, owner + member.name], member);
+  const stepPaths = (manifest.steps ?? []).flatMap(({ functions }) => functions);
+  const isWithin = (path: MemberPath, { name }: ContractMember): boolean =>
+    path === pathOf(name, parent) || path.startsWith(`${pathOf(name, parent)}.`);
+  const rankOf = (member: ContractMember): number => {
+    const first = stepPaths.findIndex((path) => isWithin(path, member));
+    return first < 0 ? stepPaths.length : first;
+  };
   return members
-    .filter((member) => !member.isOptional || indexIn(required, member) >= 0)
-    .sort((a, b) => rank(a) - rank(b))
+    .filter((member) => !member.isOptional || manifest.exports.some((path) => isWithin(path, member)))
+    .sort((a, b) => rankOf(a) - rankOf(b))
     .map((member) =>
       'methods' in member
-        ? { ...member, methods: stubsFor(member.methods, `${owner}${member.name}.`, stepOrder, required) }
+        ? { ...member, methods: requiredInStepOrder(member.methods, manifest, pathOf(member.name, parent)) }
         : member,
     );
 }
 
 /**
- * Chooses one form of a function that the contract allows in several. The first alternative decides: a promise makes
- * the stub async, `void` stands alone, and anything else is joined by the other synchronous alternatives.
+ * A contract may allow a function to be synchronous or async. The first alternative decides what the stub is:
+ * `Promise<A> | A` gives `Promise<A>`, `void | A` gives `void`, and `A | null | Promise<A>` gives `A | null`.
  */
-function resultOf({ results }: ContractFunction): string {
+function returnTypeOf({ results }: ContractFunction): string {
   const [first = 'void'] = results;
   return first === 'void' || isPromise(first) ? first : results.filter((one) => !isPromise(one)).join(' | ');
 }
@@ -101,94 +118,55 @@ function isPromise(type: string): boolean {
 
 function signatureParts(member: ContractMember): readonly string[] {
   if ('methods' in member) return member.methods.flatMap(signatureParts);
-  return [...member.typeParameters, ...member.parameters, resultOf(member)];
+  return [...member.typeParameters, ...member.parameters, returnTypeOf(member)];
 }
 
-/** Includes the types that a copied declaration names. */
+/** Returns the types that the code names, directly or through the declarations that are copied for it. */
 function typesNamedIn(code: readonly string[], types: readonly ContractType[]): readonly ContractType[] {
-  const words = new Set(code.join(' ').match(/[\w$]+/g));
-  const named = types.filter(({ name }) => words.has(name));
-  const copied = named.flatMap((type) => ('declaration' in type ? type.declaration : []));
-  return copied.every((one) => code.includes(one)) ? named : typesNamedIn([...code, ...copied], types);
+  const identifiers = new Set(code.join(' ').match(/[\w$]+/g));
+  const named = types.filter(({ name }) => identifiers.has(name));
+  const unsearched = declarationsOf(named).filter((declaration) => !code.includes(declaration));
+  return unsearched.length === 0 ? named : typesNamedIn([...code, ...unsearched], types);
 }
 
-function header(id: string, title: string, { notes }: ContractText): readonly string[] {
-  const label = isElective(id) ? 'Elective' : `Task ${taskNumber(id)}`;
-  return wrapText([`${label}: ${title}`, INSTRUCTIONS, notes].join('\n\n').trim(), '// ');
+/** The starter gets a copy of each type that it can't import by name. */
+function declarationsOf(types: readonly ContractType[]): readonly string[] {
+  return types.flatMap((type) => ('declaration' in type ? type.declaration : []));
 }
 
-function imports(id: string, types: readonly ContractType[]): readonly string[] {
+function importsOf(id: string, types: readonly ContractType[]): readonly string[] {
   const byModule = new Map<string, readonly string[]>([['#harness', []]]);
   for (const type of types) {
     if (!('specifier' in type)) continue;
     const from = type.from ?? `#tasks/${taskSubpath(id)}`;
     byModule.set(from, [...(byModule.get(from) ?? []), type.specifier]);
   }
-  return [...byModule].flatMap(([from, specifiers]) => {
-    const [start, names] =
-      from === '#harness'
-        ? ['import {', ['notWritten', ...specifiers.map((name) => `type ${name}`)]]
-        : ['import type {', specifiers];
-    const end = `} from '${from}';`;
-    const line = `${start} ${names.join(', ')} ${end}`;
-    return line.length <= LINE_WIDTH ? line : [start, ...names.map((name) => `  ${name},`), end];
-  });
+  return [...byModule].flatMap(([from, names]) =>
+    from === '#harness'
+      ? importLines('import', ['notWritten', ...names.map((name) => `type ${name}`)], from)
+      : importLines('import type', names, from),
+  );
 }
 
-/** `owner` is empty for an export, and otherwise the path of the enclosing object, such as `log.`. */
-function stubLines(member: ContractMember, owner: string, indent: string): readonly string[] {
-  const { name, comment } = member;
-  if ('methods' in member) {
-    const methods = member.methods.flatMap((one) => ['', ...stubLines(one, `${owner}${name}.`, `${indent}  `)]);
-    const [start, end] = owner ? [`${indent}${name}: {`, `${indent}},`] : [`export const ${name} = {`, '};'];
-    return [...docComment(comment, indent), start, ...methods.slice(1), end];
-  }
-  const result = resultOf(member);
-  const async = isPromise(result) ? 'async ' : '';
+function stubOf(member: ContractMember, indent = '', parent?: MemberPath): readonly string[] {
+  const code = 'methods' in member ? objectStub(member, indent, parent) : functionStub(member, indent, parent);
+  return [...docComment(member.comment, indent), ...code];
+}
+
+function objectStub({ name, methods }: ContractObject, indent: string, parent?: MemberPath): readonly string[] {
+  const stubs = methods.map((method) => stubOf(method, `${indent}  `, pathOf(name, parent)));
+  const body = stubs.flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
+  return parent ? [`${indent}${name}: {`, ...body, `${indent}},`] : [`export const ${name} = {`, ...body, '};'];
+}
+
+function functionStub(member: ContractFunction, indent: string, parent?: MemberPath): readonly string[] {
+  const returnType = returnTypeOf(member);
+  const async = isPromise(returnType) ? 'async ' : '';
+  const keywords = parent ? async : `export ${async}function `;
   const typeParameters = member.typeParameters.length > 0 ? `<${member.typeParameters.join(', ')}>` : '';
-  const start = `${indent}${owner ? async : `export ${async}function `}${name}${typeParameters}(`;
   return [
-    ...docComment(comment, indent),
-    ...signatureLines(start, member.parameters, `): ${result} {`, indent),
-    // No starter from a reference has this comment. So Git can't merge a new signature into a body begun from one.
-    `${indent}  return notWritten('${owner}${name}'); // Replace this line.`,
-    `${indent}}${owner ? ',' : ''}`,
+    ...signatureLines(`${keywords}${member.name}${typeParameters}(`, member.parameters, `): ${returnType} {`, indent),
+    `${indent}  return notWritten('${pathOf(member.name, parent)}'); ${STUB_COMMENT}`,
+    parent ? `${indent}},` : '}',
   ];
-}
-
-function signatureLines(start: string, parameters: readonly string[], end: string, indent: string): readonly string[] {
-  const line = start + parameters.join(', ') + end;
-  if (line.length <= LINE_WIDTH) return [line];
-  return [start, ...parameters.flatMap((one) => wrapCode(`${one},`, `${indent}  `)), ...wrapCode(end, indent)];
-}
-
-/** Breaks only where a line break can't change the meaning: after `,` or `;` and before `|`, outside of quotes. */
-function wrapCode(code: string, indent: string): readonly string[] {
-  return fill(code.split(/(?:(?<=[,;]) | (?=\|))(?=[^']*(?:'[^']*'[^']*)*$)/), indent, `${indent}  `);
-}
-
-function docComment(text: string, indent: string): readonly string[] {
-  if (text === '') return [];
-  const line = `${indent}/** ${text} */`;
-  if (line.length <= LINE_WIDTH && !text.includes('\n')) return [line];
-  return [`${indent}/**`, ...wrapText(text, `${indent} * `), `${indent} */`];
-}
-
-/** Keeps paragraphs, list items, tags and table rows apart, and short `code spans` in one piece. */
-function wrapText(text: string, prefix: string): readonly string[] {
-  return text.split(/\n(?=\n|[-*] |\d+\. |[@|])|(?<=\n)\n/).flatMap((block) => {
-    const words = block.replaceAll(/\s+/g, ' ').match(/(?:`[^`]{1,50}`|\S)+/g) ?? [];
-    const hanging = ' '.repeat(/^(?:[-*]|\d+\.) /.exec(block)?.[0].length ?? 0);
-    return words.length > 0 ? fill(words, prefix, prefix + hanging) : prefix.trimEnd();
-  });
-}
-
-function fill(pieces: readonly string[], firstPrefix: string, prefix: string): readonly string[] {
-  const lines: string[] = [];
-  for (const piece of pieces) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + 1 + piece.length <= LINE_WIDTH) lines.splice(-1, 1, `${last} ${piece}`);
-    else lines.push((last === undefined ? firstPrefix : prefix) + piece);
-  }
-  return lines;
 }
