@@ -27,6 +27,20 @@ export type Behaviour =
   /** Runs no program. A scenario or the model checker sends, on its behalf, any message that it could have signed. */
   | { readonly do: 'puppet' };
 
+/** Seeds pick from this list by position, so changing it changes their runs. */
+export const behaviourKinds = [
+  'silent',
+  'selective',
+  'delay',
+  'equivocate',
+  'forge-ack',
+  'double-vote',
+  'impersonate',
+  'bit-flip',
+  'replay',
+  'puppet',
+] as const satisfies readonly Behaviour['do'][];
+
 /** The behaviour of each Byzantine node. Nodes that are not listed are correct. */
 export type Adversaries = Readonly<Record<NodeId, Behaviour>>;
 

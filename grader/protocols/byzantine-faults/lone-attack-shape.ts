@@ -1,4 +1,5 @@
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { behaviourKinds } from '../../harness/node/behaviour.ts';
 import type { Goal, LoneAttack, LoneAttackStep } from './attack.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 
@@ -9,19 +10,6 @@ const WAIT_MS_MAX = 5000;
 
 const servers: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const proposers: readonly NodeId[] = ['C1', 'C2'];
-
-const behaviours = new Set([
-  'silent',
-  'selective',
-  'delay',
-  'equivocate',
-  'forge-ack',
-  'double-vote',
-  'impersonate',
-  'bit-flip',
-  'replay',
-  'puppet',
-]);
 
 /** The reason for rejecting an attack: it is malformed (`no-attack`) or exceeds the fault model (`too-strong`). */
 export interface AttackRejection {
@@ -66,7 +54,7 @@ function malformed(message: string): AttackRejection {
 }
 
 function isBehaviour(behaviour: unknown): boolean {
-  if (!isRecord(behaviour) || !behaviours.has(behaviour['do'] as string)) return false;
+  if (!isRecord(behaviour) || !behaviourKinds.some((kind) => kind === behaviour['do'])) return false;
   const { do: kind, to, byMs } = behaviour;
   if (kind === 'selective' || kind === 'equivocate') return Array.isArray(to) && to.every(isNode);
   return kind !== 'delay' || isValidDuration(byMs);

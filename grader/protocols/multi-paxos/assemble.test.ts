@@ -1,3 +1,4 @@
+import { multiPaxosCheckerNames } from './rules.ts';
 import { describe, expect, test } from 'vitest';
 import { multiPaxosParts } from '../../testing/harness/reference-parts.ts';
 import { openWith } from '../../testing/harness/small-cluster.ts';
@@ -12,18 +13,7 @@ import type { ReplicaPart } from './parts.ts';
 import type { ReplicaState } from './state.ts';
 import '../index.ts';
 
-const checkers = checkersNamed([
-  'BALLOT-UNIQUE',
-  'SLOT-DUR',
-  'SLOT-PROMISE-MONO',
-  'SLOT-ONE-VALUE',
-  'SLOT-P2C',
-  'SLOT-AGREE',
-  'SLOT-ORDER',
-  'RESULT',
-  'REPLICAS',
-  'ANSWER',
-]);
+const checkers = checkersNamed(multiPaxosCheckerNames);
 
 /** Simulates three reference replicas. `replica` overrides individual handlers. */
 function run(scenario: Partial<Scenario>, replica: Partial<ReplicaPart> = {}, seed = 1): Promise<Run> {

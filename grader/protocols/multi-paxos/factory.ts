@@ -1,3 +1,4 @@
+import { multiPaxosCheckerNames } from './rules.ts';
 import { multiPaxosView } from './view.ts';
 import { assembleMultiPaxos, multiPaxosContext } from './assemble.ts';
 import type { MultiPaxosParts } from './parts.ts';
@@ -31,17 +32,6 @@ export const multiPaxosFactory: NodeFactory = defineFactory<MultiPaxosParts>({
     servers: 3,
     findObstacle: findLostQuorum,
     requests: (requestCount) => [put(`x${requestCount + 1}`)],
-    checkers: [
-      'BALLOT-UNIQUE',
-      'SLOT-DUR',
-      'SLOT-PROMISE-MONO',
-      'SLOT-ONE-VALUE',
-      'SLOT-P2C',
-      'SLOT-AGREE',
-      'SLOT-ORDER',
-      'RESULT',
-      'REPLICAS',
-      'ANSWER',
-    ],
+    checkers: multiPaxosCheckerNames,
   }),
 });

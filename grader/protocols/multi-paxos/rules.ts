@@ -57,3 +57,17 @@ export const multiPaxosRules = {
     source: 'Paxos Made Simple §2.2, §2.3',
   },
 } as const satisfies Record<string, Rule>;
+
+/** The checkers that every run of a whole cluster must satisfy. */
+export const multiPaxosCheckerNames: readonly string[] = [
+  'BALLOT-UNIQUE',
+  'SLOT-DUR',
+  'SLOT-PROMISE-MONO',
+  'SLOT-ONE-VALUE',
+  'SLOT-P2C',
+  'SLOT-AGREE',
+  'SLOT-ORDER',
+  'RESULT',
+  'REPLICAS',
+  'ANSWER',
+];

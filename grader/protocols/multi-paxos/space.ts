@@ -4,6 +4,7 @@ import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { raftSpace } from '../raft/space.ts';
 import type { Command } from '../raft/state.ts';
+import { multiPaxosCheckerNames } from './rules.ts';
 import { read, roundOf, swap, write } from './script.ts';
 import type { ReplicaState } from './state.ts';
 import { parseBallot } from '../paxos/ballots.ts';
@@ -28,18 +29,7 @@ export const multiPaxosSpace: ConfigurationSpace = {
     lastApplied,
   }),
   base: {
-    checkers: [
-      'BALLOT-UNIQUE',
-      'SLOT-DUR',
-      'SLOT-PROMISE-MONO',
-      'SLOT-ONE-VALUE',
-      'SLOT-P2C',
-      'SLOT-AGREE',
-      'SLOT-ORDER',
-      'RESULT',
-      'REPLICAS',
-      'ANSWER',
-    ],
+    checkers: multiPaxosCheckerNames,
     settleWithinMs: 30_000,
     mustAnswer: true,
   },

@@ -1,22 +1,9 @@
 import { clientsOf, serversOf } from '../../harness/cluster/circumstances.ts';
 import { shuffled, type Random } from '../../harness/kernel/random.ts';
-import type { Adversaries, Behaviour } from '../../harness/node/behaviour.ts';
+import { behaviourKinds, type Adversaries, type Behaviour } from '../../harness/node/behaviour.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { drawSubset } from '../../harness/suite/fuzz/generators.ts';
 import type { Settings } from '../../harness/suite/fuzz/space.ts';
-
-const behaviourKinds = [
-  'silent',
-  'selective',
-  'delay',
-  'equivocate',
-  'forge-ack',
-  'double-vote',
-  'impersonate',
-  'bit-flip',
-  'replay',
-  'puppet',
-] as const satisfies readonly Behaviour['do'][];
 
 /** Draws the behaviour of a faulty server that can send to `recipients`. */
 export function drawBehaviour(

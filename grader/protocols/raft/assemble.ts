@@ -40,7 +40,7 @@ export function assembleRaftCluster(parts: RaftParts): NodeProgram<object> {
 }
 
 /** Builds a Raft server that dispatches events to the parts' handlers. */
-export function assembleRaftServer(supplied: RaftParts): NodeProgram<RaftState> {
+function assembleRaftServer(supplied: RaftParts): NodeProgram<RaftState> {
   const { parts, fresh, contextOf } = resolveRaftParts(supplied);
   return {
     fresh,
