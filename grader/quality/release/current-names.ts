@@ -60,7 +60,8 @@ export function harnessImports(root: string): NameLists {
 
 /** Returns the options in a command's help, without their dashes. */
 export function flagsInHelp(help: string): readonly string[] {
-  const declarations = help.match(/^ {2,6}-[\w-]+(?:, --[\w-]+)*/gm) ?? [];
+  const [options = ''] = help.split(/^Examples:/m);
+  const declarations = options.match(/^ {2,6}-[\w-]+(?:, --[\w-]+)*/gm) ?? [];
   return declarations.flatMap((names) => names.match(/(?<=--)[\w-]+/g) ?? []);
 }
 

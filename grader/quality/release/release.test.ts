@@ -51,11 +51,11 @@ test('adds new names, and keeps the comments and the names that the code has los
   expect(addNames(after, current)).toBe(after);
 });
 
-test('finds the options of commands and subcommands, but not those that a description mentions', () => {
+test('finds the options of commands and subcommands, but not those that a description or an example mentions', () => {
   const help: Record<string, string> = {
     '': 'Options:\n  -h, --help  Show help\n',
     'dev':
-      'Commands:\n  grade dev check [tasks..]  Check\n\nOptions:\n  -h, --help\n\nExamples:\n  grade dev example\n',
+      'Commands:\n  grade dev check [tasks..]  Check\n\nOptions:\n  -h, --help\n\nExamples:\n  grade dev example\n  --wrapped\n',
     'dev check': 'Options:\n      --host, --holder  Like\n                --other\n',
   };
   expect(commandFlags(['dev'], (args) => help[args.join(' ')] ?? '  --wrong')).toEqual({
