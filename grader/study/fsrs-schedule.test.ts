@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { createFsrsScheduler } from './fsrs-schedule.ts';
-import { grades, isReview, type Grade, type Review } from './review.ts';
+import { grades, isReviewsOfTask, type Grade, type Review } from './review.ts';
+
+const isReview = (value: unknown): value is Review => isReviewsOfTask({ question: value });
 
 const schedule = createFsrsScheduler();
 const start = new Date('2026-01-01T00:00:00.000Z');

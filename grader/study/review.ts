@@ -55,5 +55,4 @@ const storedReview = v.object({
   lapses: integerFrom(0),
 });
 
-export const isReview = typeGuard<Review>(storedReview);
 export const isReviewsOfTask = typeGuard<ReviewsOfTask>(recordOf(storedReview));
