@@ -61,11 +61,11 @@ flags:
   grade debug: [seed, fuzz, test, schedule, port]
   grade report: [format, out, html, markdown, open]
   grade reset: [yes]
-  grade solution: [design, reveal, json]
+  grade solution: [design, reveal, json, step]
   grade watch: [seeds, seed, isolated, unsafe, poll]
   grade import: [yes]
   grade node: [dir, seed]
-  grade cluster: [nodes, time, clients, keys, rate, seed, faults, operations, bin]
+  grade cluster: [nodes, time, clients, keys, rate, seed, faults, operations, bin, interactive, data]
   grade init: [install]
   grade class:
     [
@@ -86,6 +86,9 @@ flags:
       seeds,
       seed,
       unsafe,
+      grace,
+      mark,
+      reason,
     ]
   grade handout: [tasks, public-only, solutions, walkthroughs, package]
   grade site: [tasks, public-only, solutions, walkthroughs, from, public-source, serve, port]
@@ -595,7 +598,7 @@ harnessFiles:
   checkers/byzantine/no-equivocation.ts: [SlotStatement, Word, noEquivocation]
   checkers/byzantine/one-value-learned.ts: [oneValueLearned]
   checkers/byzantine/unforged.ts: [unforged]
-  checkers/linearizability/fold.ts: [linearizability]
+  checkers/linearizability/fold.ts: [linearizability, LinearizabilityMemory]
   cluster/circumstances.ts: [clientsOf, serversOf]
   cluster/cluster.ts: [Cluster, defaultCeilings, defaultRunLimits, startCluster]
   cluster/code-host.ts: [CodeHost, Instance]
@@ -615,10 +618,10 @@ harnessFiles:
   kernel/plain.ts: [canonicalText, frozenCopy, isEqual, isRecord, thawedCopy]
   kernel/random.ts: [Random, randomFor, shuffled]
   kernel/short.ts: [short]
-  localize/events/key-events.ts: [selectEventfulSteps]
+  localize/events/key-events.ts: [selectEventfulSteps, storyOfAttack]
   localize/events/value-history.ts: [historyOf]
   network/network.ts: [calmNetwork]
-  node/behaviour.ts: [Adversaries, Behaviour, Lies]
+  node/behaviour.ts: [Adversaries, Behaviour, Lies, behaviourKinds]
   node/eventually.ts: [Eventually, andThen, requireSynchronous]
   node/kv.ts:
     [KvError, KvOperation, KvOutcome, KvReply, KvRequest, errorCodes, isDenial, isKvRequest, isResultCode, requestIdOf]
@@ -734,10 +737,15 @@ harnessFiles:
       emissionOf,
       sendsIn,
     ]
-  transcript/describe.ts: [describeDisk, describeMessage, describeReply, describeRequest]
+  transcript/describe.ts: [describeDisk, describeMessage, describeReply, describeRequest, describeClientReply]
   transcript/narrate-kv.ts: [describeKvReply, describeOperation]
   transcript/narrate.ts: [summarizeRun]
   transcript/reach.ts: [reachOf]
+  protocol/obstacle.ts: [findLostQuorum, LiveNodes, Obstacle]
+  protocol/value-text.ts: [inlineValue, fittedText, keyText, valueText]
+  cluster/step-observer.ts: [stepObserver]
+  protocol/stage.ts: [RunSetup]
+  protocol/diff-values.ts: [absent, diffValues, orUndefined, Difference, Member]
 tasks:
   task-01-log-replication:
     file: log-replication.ts
@@ -959,7 +967,7 @@ tasks:
       - keeps to it with a third ballot, in every order of messages
   task-13-paxos-safety:
     file: paxos-safety.ts
-    designs: [reference, depth-first, layers, safe-votes]
+    designs: [reference, depth-first, layers, safe-votes, cast-votes]
     tests:
       - sees where a promise or a ballot’s one value is broken
       - sees proposals that no majority makes safe
