@@ -7,7 +7,7 @@ import { abandonOtherSources } from './compiler-client.ts';
 import { loadWorkerBackend } from './worker-backend.ts';
 
 /** The defaults of `grade <task>`. */
-const DEFAULT_OPTIONS: SuiteOptions = { seeds: null, firstSeed: 1, explainsOneStep: true };
+const options: SuiteOptions = { seeds: null, firstSeed: 1, explainsOneStep: true };
 
 export interface GradingRequest {
   /** Must include the earlier tasks that a capstone uses. */
@@ -26,7 +26,7 @@ export interface TaskGrader {
   readonly preload: (sources: Sources) => Promise<void>;
 }
 
-export function openGrader(book: Book, taskId: string, options = DEFAULT_OPTIONS): TaskGrader {
+export function openGrader(book: Book, taskId: string): TaskGrader {
   const task = taskOf(book, taskId);
   let latest: GradingRequest = { sources: {} };
   let runner: Runner | undefined;

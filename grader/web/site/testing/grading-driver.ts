@@ -1,11 +1,14 @@
 import { withDiagrams } from '../../../report/diagram/with-diagrams.ts';
-import type { TaskResult } from '../../../results/model.ts';
+import type { RunResult, TaskResult } from '../../../results/model.ts';
+import { createRunner } from '../../../runner/runner.ts';
 import { loadBook } from '../assets.ts';
-import type { Sources } from '../book.ts';
-import { openGrader } from '../grading/task-grader.ts';
+import { taskOf, WORKBOOK_ROOT, type Sources } from '../book.ts';
+import { abandonOtherSources } from '../grading/compiler-client.ts';
+import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
+import { loadWorkerBackend } from '../grading/worker-backend.ts';
 import { diagnoseRun } from '../language/client.ts';
 
-/** Grades the test server's next submission, posts the result and reloads. It needs no browser automation. */
+/** Grades the test server's submissions and posts the results, without browser automation. They share the compilers. */
 
 interface Submission {
   readonly task: string;
@@ -13,15 +16,34 @@ interface Submission {
   readonly seeds?: number;
 }
 
+const book = await loadBook();
+const graders: Record<string, TaskGrader> = {};
+
+/** Unlike a page's grader, this starts no workers for a next run. */
+async function gradeOnce(id: string, sources: Sources, seeds: number): Promise<RunResult> {
+  const task = taskOf(book, id);
+  const options = { seeds, firstSeed: 1, explainsOneStep: true as const };
+  abandonOtherSources(sources);
+  const backend = await loadWorkerBackend({ book, task, options, currentSources: () => sources });
+  const runner = createRunner({ root: WORKBOOK_ROOT, tasks: [task], options }, backend);
+  try {
+    return await runner.grade({});
+  } finally {
+    await runner.close();
+  }
+}
+
 async function grade({ task, sources, seeds }: Submission): Promise<TaskResult> {
-  const options = seeds === undefined ? undefined : { seeds, firstSeed: 1, explainsOneStep: true as const };
-  const run = await openGrader(await loadBook(), task, options).grade({ sources });
+  const run = await (seeds === undefined
+    ? (graders[task] ??= openGrader(book, task)).grade({ sources })
+    : gradeOnce(task, sources, seeds));
   const [result] = (await diagnoseRun(run, sources[task] ?? '')).tasks;
   if (!result || run.graderError !== undefined) throw new Error(run.graderError);
   return withDiagrams(result);
 }
 
-const submission = (await (await fetch('/submission')).json()) as Submission;
-const result = await grade(submission).catch((error: unknown) => ({ error: String(error) }));
-await fetch('/result', { method: 'POST', body: JSON.stringify(result) });
-location.reload();
+for (;;) {
+  const submission = (await (await fetch('/submission')).json()) as Submission;
+  const result = await grade(submission).catch((error: unknown) => ({ error: String(error) }));
+  await fetch('/result', { method: 'POST', body: JSON.stringify(result) });
+}
