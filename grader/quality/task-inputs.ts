@@ -20,12 +20,12 @@ import { namedImports } from './named-imports.ts';
 const PROTOCOL_LIST = 'grader/protocols/all.ts';
 
 /** Returns what decides a submission's verdicts: the suites, the references of the node's parts, and their protocols. */
-export function gradingFiles(root: string, task: Task): readonly string[] {
+export function filesUsedByGrading(root: string, task: Task): readonly string[] {
   return withDependencies(root, task, []);
 }
 
 /** Adds what `grade dev check` reads: the task's two folders, and the designs of a capstone's earlier parts. */
-export function checkFiles(root: string, task: Task): readonly string[] {
+export function filesUsedByDevCheck(root: string, task: Task): readonly string[] {
   const { id, own: earlierTasks = [] } = task;
   const patterns = [`${taskFolder(id)}/**`, `${solutionFolder(id)}/**`, 'tasks/shared-mistakes/**'];
   return withDependencies(root, task, [

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { groupBy } from '../support/group-by.ts';
 import { archiveKey } from './archive.ts';
 import { taskIdOf } from './task-folders.ts';
 
@@ -38,18 +39,16 @@ export async function storeReleasedDesigns(
 ): Promise<number> {
   const { addReleasedTexts } = await import('./released-texts.ts');
   let added = 0;
-  for (const task of new Set([...designs.keys()].flatMap((path) => taskIdOf(path) ?? []))) {
-    const texts = [...designs].filter(([path]) => taskIdOf(path) === task);
+  for (const [task, texts] of groupBy(designs, ([path]) => [taskIdOf(path) ?? '']))
     added += await addReleasedTexts(root, releasedDesignsPath(task), release, texts);
-  }
   cache.clear();
   return added;
 }
 
 async function readReleasedDesigns(root: string, task: string): Promise<ReleasedDesigns> {
   // Loaded lazily, because most commands need no YAML parser.
-  const { readReleasedTexts, readStored } = await import('./released-texts.ts');
-  const compressed = readStored(
+  const { readReleasedTexts, decodeReleasedFile } = await import('./released-texts.ts');
+  const compressed = decodeReleasedFile(
     root,
     COMPRESSED_DESIGNS_PATH,
     (bytes) => JSON.parse(gunzipSync(bytes).toString()) as Record<string, readonly string[]>,

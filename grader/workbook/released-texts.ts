@@ -15,7 +15,7 @@ export type ReleasedTexts = Readonly<Record<string, readonly ReleasedText[]>>;
 
 /** Returns no texts if the file is missing. Throws if it is damaged. */
 export function readReleasedTexts(root: string, path: string): ReleasedTexts {
-  return readStored(root, path, (bytes) => {
+  return decodeReleasedFile(root, path, (bytes) => {
     const texts = parse(bytes.toString()) as ReleasedTexts;
     if (Object.values(texts).every((versions) => versions.every(({ text }) => typeof text === 'string'))) return texts;
     throw new TypeError('An entry has no text.');
@@ -23,7 +23,7 @@ export function readReleasedTexts(root: string, path: string): ReleasedTexts {
 }
 
 /** Decodes a file of released texts, with the same errors for every format. */
-export function readStored<T>(
+export function decodeReleasedFile<T>(
   root: string,
   path: string,
   decode: (bytes: Buffer) => Readonly<Record<string, T>>,

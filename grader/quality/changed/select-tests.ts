@@ -1,7 +1,7 @@
 import type { Task } from '../../results/model.ts';
 import { discover } from '../../workbook/discover.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { checkFiles } from '../task-inputs.ts';
+import { filesUsedByDevCheck } from '../task-inputs.ts';
 import { readTestFiles, type TestFile } from './test-graph.ts';
 
 export interface TestSelection {
@@ -19,7 +19,7 @@ const SETTINGS =
   /^(?!README\.md)[^/]+$|(?:package|tsconfig)\.json$|^grader\/(?:testing\/cleanup|support\/v8-flags)\.ts$/;
 /** What learners read. Suites, mistakes and solutions are checked by grading instead. */
 const PUBLISHED_FILE = /^tasks\/(?!.*(?:hidden|mistakes)\/)/;
-/** Reading material of no single task. The group is the word by which tests refer to it. */
+/** Pages and figures outside the tasks' folders. A test that contains the captured text is assumed to use them. */
 const SHARED_PAGE = /^tasks\/(figure|compar|production|glossary|interview-route|ctx\.md|README\.md)/;
 /** The slow tests that publish or display every lesson. */
 const PUBLISHING_TEST = /\/(?:hand-out|init|page-in-browser|pages|wording)\.(?:e2e|suites)\.test\.ts$/;
@@ -42,7 +42,7 @@ export async function createTestSelector(root: string): Promise<(changed: readon
 
   const tasksUsing = (file: string): readonly Task[] => {
     if (!/^(?:tasks|solutions)\//.test(file)) return [];
-    filesByTask ??= new Map(tasks.map((task) => [task, checkFiles(root, task)]));
+    filesByTask ??= new Map(tasks.map((task) => [task, filesUsedByDevCheck(root, task)]));
     return tasks.filter((task) => filesByTask?.get(task)?.includes(file));
   };
   const namesNoTask = (test: TestFile): boolean => !tasks.some((task) => namesTask(test, task));
@@ -69,9 +69,10 @@ export async function createTestSelector(root: string): Promise<(changed: readon
   };
 
   return (changed) => {
-    const unknownFile = changed.find((file) => testsOf(file).length === 0);
+    const affected = changed.map((file) => ({ file, tests: testsOf(file) }));
+    const unknownFile = affected.find(({ tests }) => tests.length === 0)?.file;
     if (unknownFile !== undefined) return { tests: all.map(({ path }) => path), unknownFile };
-    const tests = [...new Set(changed.flatMap(testsOf))].map(({ path }) => path).sort();
+    const tests = [...new Set(affected.flatMap((one) => one.tests))].map(({ path }) => path).sort();
     const ids = [...new Set(changed.flatMap(tasksUsing))].map(({ id }) => id);
     const needsAllTasks = changed.some(
       (file) => SHARED_PAGE.test(file) || taskSweeps.some(({ dependencies }) => dependencies.has(file)),

@@ -35,7 +35,7 @@ const COMMENT_LINE = /^\s*(?:\/\/|\/?\*).*/gm;
 const isTestCode = (path: string): boolean => /^grader\/.*(?:\.test\.ts$|\btesting\/)/.test(path);
 const isCode = (path: string): boolean => /\.(?:tsx?|js|css)$/.test(path);
 
-/** Vitest's own graph ends where a test starts the compiled grader or a browser. This one continues there. */
+/** Returns every test file with its dependencies, including the code that it runs in the compiled grader or a browser. */
 export function readTestFiles(root: string): readonly TestFile[] {
   const files = glob.sync(['{grader,templates}/**', 'README.md'], { cwd: root, ignore: ['**/node_modules'] }).sort();
   const read = memoize((path) =>

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { dirname, join } from 'node:path';
 import { findFiles, type FilePatterns } from '../../support/find-files.ts';
 import { discover } from '../../workbook/discover.ts';
-import { checkFiles, gradingFiles } from '../task-inputs.ts';
+import { filesUsedByDevCheck, filesUsedByGrading } from '../task-inputs.ts';
 
 /** Returns the cached result for these inputs, or measures and stores it. */
 export type MeasurementCache = <T>(name: string, inputs: string, measure: () => Promise<T>) => Promise<T>;
@@ -43,19 +43,19 @@ const CHECK_SOURCES =
 
 /** Returns the sources that a task's verdicts depend on, apart from the submission. */
 export function gradingInputs(root: string, task: string): Promise<string> {
-  return readTaskInputs(root, task, GRADING_SOURCES, gradingFiles);
+  return readTaskInputs(root, task, GRADING_SOURCES, filesUsedByGrading);
 }
 
 /** Returns the sources that `grade dev check` and the diagnoses of a task depend on. */
 export function checkInputs(root: string, task: string): Promise<string> {
-  return readTaskInputs(root, task, [...GRADING_SOURCES, CHECK_SOURCES], checkFiles);
+  return readTaskInputs(root, task, [...GRADING_SOURCES, CHECK_SOURCES], filesUsedByDevCheck);
 }
 
 async function readTaskInputs(
   root: string,
   id: string,
   sources: readonly string[],
-  filesOf: typeof checkFiles,
+  filesOf: typeof filesUsedByDevCheck,
 ): Promise<string> {
   const task = (await discover(root)).tasks.find((one) => one.id === id);
   if (!task) throw new Error(`${id} can't be loaded. Run: npx grade dev check ${id}`);

@@ -6,7 +6,7 @@ import type { Task } from '../../results/model.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { namedImports } from '../named-imports.ts';
 
-// Each function reads one section of `grader/api/released-names.yaml` from today's code.
+// These functions collect from the code the kinds of names that `grader/api/released-names.yaml` lists.
 
 export type NameLists = Readonly<Record<string, readonly string[]>>;
 

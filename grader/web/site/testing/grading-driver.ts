@@ -8,7 +8,7 @@ import { openGrader, type TaskGrader } from '../grading/task-grader.ts';
 import { loadWorkerBackend } from '../grading/worker-backend.ts';
 import { diagnoseRun } from '../language/client.ts';
 
-/** Grades the test server's submissions and posts the results, without browser automation. They share the compilers. */
+/** Grades the test server's submissions and posts the results, without browser automation. The compilers load only once. */
 
 interface Submission {
   readonly task: string;
