@@ -23,8 +23,6 @@ const PUBLISHED_FILE = /^tasks\/(?!.*(?:hidden|mistakes)\/)/;
 const SHARED_PAGE = /^tasks\/(figure|compar|production|glossary|interview-route|ctx\.md|README\.md)/;
 /** The slow tests that publish or display every lesson. */
 const PUBLISHING_TEST = /\/(?:hand-out|init|page-in-browser|pages|wording)\.(?:e2e|suites)\.test\.ts$/;
-/** Code that finds the repository, and so may read any file in it. */
-const READS_REPOSITORY = /import\.meta\.(?:url|dirname)|releasedTasks/;
 const READS_ALL_SOURCES = /fast-glob|findFiles|buildSync/;
 const READS_ALL_TASKS = /(?:discover|referencesIn|loadMistakes)\((?:root|repository)\)/;
 
@@ -36,8 +34,7 @@ export function isSlowTest(path: string): boolean {
 export async function createTestSelector(root: string): Promise<(changed: readonly string[]) => TestSelection> {
   const all = readTestFiles(root);
   const { tasks } = await discover(root);
-  const unitTests = all.filter(({ path }) => !isSlowTest(path));
-  const taskSweeps = all.filter(({ dependencies }) => dependencies.has(TASK_SELECTION));
+  const taskSweeps = all.filter(isTaskSweep);
   let filesByTask: ReadonlyMap<Task, readonly string[]> | undefined;
 
   const tasksUsing = (file: string): readonly Task[] => {
@@ -45,27 +42,20 @@ export async function createTestSelector(root: string): Promise<(changed: readon
     filesByTask ??= new Map(tasks.map((task) => [task, filesUsedByDevCheck(root, task)]));
     return tasks.filter((task) => filesByTask?.get(task)?.includes(file));
   };
-  const namesNoTask = (test: TestFile): boolean => !tasks.some((task) => namesTask(test, task));
 
   /** Returns no tests if the file's users are unknown. */
   const testsOf = (file: string): readonly TestFile[] => {
     if (SETTINGS.test(file)) return [];
-    const dependents = all.filter(({ dependencies }) => dependencies.has(file));
-    if (/^(?:grader|templates|README)/.test(file))
-      return dependents.length === 0 || file.endsWith('.test.ts')
-        ? dependents
-        : [...dependents, ...unitTests.filter(({ code }) => READS_ALL_SOURCES.test(code))];
+    if (/^(?:grader|templates|README)/.test(file)) return testsOfSource(all, file);
     const users = tasksUsing(file);
     const [, page] = SHARED_PAGE.exec(file) ?? [];
     if (users.length === 0 && page === undefined) return [];
-    return [
-      ...dependents,
-      ...(page === undefined ? taskSweeps : all.filter(({ code }) => code.includes(page))),
-      ...unitTests.filter(({ code }) => READS_REPOSITORY.test(code)),
-      ...all.filter((test) => users.some((task) => namesTask(test, task))),
-      ...all.filter((test) => users.length > 0 && READS_ALL_TASKS.test(test.code) && namesNoTask(test)),
-      ...all.filter(({ path }) => PUBLISHED_FILE.test(file) && PUBLISHING_TEST.test(path)),
-    ];
+    return all.filter(
+      (test) =>
+        mayRead(test, file) ||
+        (page !== undefined && test.code.includes(page)) ||
+        users.some((task) => usesTask(test, task, tasks)),
+    );
   };
 
   return (changed) => {
@@ -79,6 +69,27 @@ export async function createTestSelector(root: string): Promise<(changed: readon
     );
     return needsAllTasks || ids.length === 0 ? { tests } : { tests, tasks: ids };
   };
+}
+
+function testsOfSource(all: readonly TestFile[], file: string): readonly TestFile[] {
+  const dependents = all.filter(({ dependencies }) => dependencies.has(file));
+  if (dependents.length === 0 || file.endsWith('.test.ts')) return dependents;
+  return [...dependents, ...all.filter(({ path, code }) => !isSlowTest(path) && READS_ALL_SOURCES.test(code))];
+}
+
+/** Whether a test may read a file of `tasks` or `solutions` without naming its task. */
+function mayRead({ path, dependencies, mayReadTasks }: TestFile, file: string): boolean {
+  if (dependencies.has(file)) return true;
+  return isSlowTest(path) ? PUBLISHED_FILE.test(file) && PUBLISHING_TEST.test(path) : mayReadTasks;
+}
+
+function usesTask(test: TestFile, task: Task, allTasks: readonly Task[]): boolean {
+  if (isTaskSweep(test) || namesTask(test, task)) return true;
+  return READS_ALL_TASKS.test(test.code) && !allTasks.some((other) => namesTask(test, other));
+}
+
+function isTaskSweep({ dependencies }: TestFile): boolean {
+  return dependencies.has(TASK_SELECTION);
 }
 
 function namesTask({ code }: TestFile, { id, manifest }: Task): boolean {

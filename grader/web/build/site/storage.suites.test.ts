@@ -216,11 +216,11 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     await write(page, '// on the removed task');
 
     const [version = ''] = readdirSync(join(folder, 'assets'));
-    renameSync(join(folder, 'assets', version), join(folder, 'assets/next'));
+    renameSync(join(folder, 'assets', version), join(folder, 'assets/newer'));
     const change = (path: string, edit: (text: string) => string): void =>
       writeFileSync(join(folder, path), edit(readFileSync(join(folder, path), 'utf8')));
-    for (const path of [PAGE, 'work/']) change(`${path}index.html`, (text) => text.replaceAll(version, 'next'));
-    change('assets/next/book.json', (text) => {
+    for (const path of [PAGE, 'work/']) change(`${path}index.html`, (text) => text.replaceAll(version, 'newer'));
+    change('assets/newer/book.json', (text) => {
       const book = JSON.parse(text) as Book;
       const tasks = book.tasks.filter(({ id }) => id === TASK).map((task) => ({ ...task, starter: '// new starter' }));
       return JSON.stringify({ ...book, tasks });
