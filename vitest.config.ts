@@ -3,6 +3,7 @@ import { SIMULATION_FLAGS } from './grader/support/v8-flags.ts';
 import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
 import { MAIN_PATH_TESTS } from './grader/testing/main-path-tests.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
+import { isOneTaskSelected } from './grader/testing/task-selection.ts';
 
 const SLOW_TESTS = ['grader/**/*.e2e.test.ts', 'grader/**/*.suites.test.ts'];
 const PROOF = 'grader/quality/proof/proof.suites.test.ts';
@@ -33,8 +34,8 @@ function graderTests(
 const firstTier = [graderTests('unit', ['grader/**/*.test.ts'], SLOW_TESTS), graderTests('e2e', MAIN_PATH_TESTS)];
 const secondTier = [
   graderTests('suites', SLOW_TESTS, [...MAIN_PATH_TESTS, PROOF]),
-  // The proof keeps every core busy, so it runs last. Beside it, the tests of pages would time out.
-  mergeConfig(graderTests('proof', [PROOF]), { test: { sequence: { groupOrder: 1 } } }),
+  // The proof of several tasks keeps every core busy, so it runs last. Beside it, the tests of pages would time out.
+  mergeConfig(graderTests('proof', [PROOF]), { test: { sequence: { groupOrder: isOneTaskSelected ? 0 : 1 } } }),
 ];
 /** Slow checks of the quiz's code changes, which run on request. */
 const evidence = [graderTests('evidence', ['grader/**/*.evidence.ts'])];

@@ -56,7 +56,7 @@ export function nextCommitIndex(view: CommitView): number {
 }
 ${helpers}`;
 
-test('errors whose code did not run appear only in the details', async () => {
+test.runIf(isSelected(COMMITMENT))('errors whose code did not run appear only in the details', async () => {
   const { screen, details } = await reportsOn(
     COMMITMENT,
     commitment(`if (held.length > 1000) {
@@ -70,7 +70,7 @@ test('errors whose code did not run appear only in the details', async () => {
   }
 });
 
-test('a function that ends without a result in the failure is its cause', async () => {
+test.runIf(isSelected(COMMITMENT))('a function that ends without a result in the failure is its cause', async () => {
   const { result, screen } = await reportsOn(
     COMMITMENT,
     commitment(
@@ -84,7 +84,7 @@ test('a function that ends without a result in the failure is its cause', async 
   expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [10] });
 });
 
-test('a whole node’s reply that reaches nobody is named, with its line', async () => {
+test.runIf(isSelected('whole-raft'))('a whole node’s reply that reaches nobody is named, with its line', async () => {
   const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
   const source = reference.replace('ctx.reply(reply, caller);', 'ctx.reply(reply); // lost');
   const line = source.split('\n').findIndex((text) => text.endsWith('// lost')) + 1;

@@ -10,6 +10,7 @@ import { discover } from '../workbook/discover.ts';
 import { collectProblems, sharedBrowser, type OpenedPage } from './browser.ts';
 import { onFileFinished } from './cleanup.ts';
 import { scratchFolder } from './scratch.ts';
+import { digestOf } from '../harness/trace/trace.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -24,7 +25,7 @@ export const FIRST_TASKS: readonly string[] = ['task-01-log-replication', 'task-
 
 /** Returns a folder with a site, which is removed when the test file finishes. Equal options get copies of one build. */
 export async function buildTestSite({ tasks: ids, hasSolutions = true }: TestSiteOptions = {}): Promise<string> {
-  const built = join(inject('runFolder'), ['site', hasSolutions, ...(ids ?? ['all'])].join('-'));
+  const built = join(inject('runFolder'), `site-${digestOf(JSON.stringify([hasSolutions, ids]))}`);
   if (!existsSync(built)) {
     const draft = mkdtempSync(`${built}.`);
     const tasks = (await discover(repository)).tasks.filter(({ id }) => ids?.includes(id) ?? true);

@@ -10,3 +10,5 @@ const selection = process.env['TEST_TASKS']?.split(',');
 export function isSelected(task: string | Pick<Task, 'id'>): boolean {
   return selection?.includes(typeof task === 'string' ? task : task.id) ?? true;
 }
+
+export const isOneTaskSelected: boolean = selection?.length === 1;

@@ -12,6 +12,7 @@ import type { Attempt } from './download.ts';
 import { createSearchScope, readSubmission, type Submission } from './read-submission.ts';
 import { codeFor } from '../testing/fake-class.ts';
 import { zipOf, type ZipEntry } from '../testing/zip.ts';
+import { isSelected } from '../../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const ONE = 'tasks/task-01-one/one.ts';
@@ -115,12 +116,18 @@ test('a clone of this workbook has only starters, and raises no doubt', async ()
     readdirSync(join(root, top), { recursive: true, withFileTypes: true }).filter((one) => one.isFile()),
   );
   const files = tracked.map(({ parentPath, name }) => join(parentPath, name));
-  const found = await readFiles(Object.fromEntries(files.map((file) => [relative(root, file), readFileSync(file)])), [
-    ...all,
-  ]);
+  const clone = Object.fromEntries(files.map((file) => [relative(root, file), readFileSync(file)]));
+  const assigned = [
+    ...new Set(all.filter(isSelected).flatMap((task) => [task.id, ...(task.own ?? []).map(({ id }) => id)])),
+  ];
+  const found = await readFiles(
+    clone,
+    all.filter(({ id }) => assigned.includes(id)),
+    [...all],
+  );
   expect([found.holds, found.warnings]).toEqual([[], []]);
   expect(found.copies.map(({ task, isInOwnPlace }) => [task.id, isInOwnPlace]).sort()).toEqual(
-    all.map(({ id }) => [id, true]).sort(),
+    assigned.map((id) => [id, true]).sort(),
   );
 });
 

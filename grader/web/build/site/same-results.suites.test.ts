@@ -80,7 +80,8 @@ async function expectSameBugApartFromColumns(inBrowser: Grade, name: keyof typeo
 }
 
 beforeAll(async () => {
-  site = await buildTestSite();
+  const needed = new Set(tasks.filter(isSelected).flatMap((task) => [task, ...(task.own ?? [])].map(({ id }) => id)));
+  site = await buildTestSite(tasks.every(isSelected) ? {} : { tasks: [...needed] });
   inTerminal = await gradeInTerminal(root);
   // One command takes half the time of one per task. A capstone would pick up the other references as earlier parts.
   const ids = tasks
