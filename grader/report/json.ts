@@ -2,6 +2,7 @@ import type { Results } from '../results/model.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
 import { pathIn } from '../support/path-in.ts';
 import { totalPoints } from '../results/total-points.ts';
+import { version as workbookVersion } from '../../package.json';
 
 export const JSON_FORMAT = 'the-consensus/run';
 export const JSON_VERSION = 1;
@@ -11,8 +12,8 @@ export const JSON_VERSION = 1;
  * meaning.
  */
 export function jsonReport(result: Results, root: string): string {
-  const head = { format: JSON_FORMAT, version: JSON_VERSION, exitCode: exitCodeOf(result), ...totalPoints(result) };
-  return jsonWithRelativePaths(root, { ...head, ...result });
+  const head = { format: JSON_FORMAT, version: JSON_VERSION, workbookVersion, exitCode: exitCodeOf(result) };
+  return jsonWithRelativePaths(root, { ...head, ...totalPoints(result), ...result });
 }
 
 /**

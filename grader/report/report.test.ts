@@ -4,6 +4,7 @@ import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
 import { escapeText } from '../support/escape.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
 import { jsonReport } from './json.ts';
+import { version } from '../../package.json';
 import { mapLines } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
 import { runLines } from './terminal/run-lines.ts';
@@ -166,12 +167,13 @@ test('attributes a grader error to the grader', () => {
   expect(lines.at(-1)).toBe('Internal grader error, not a problem in your code. The suite is wrong.');
 });
 
-test('includes the format, totals and exit code in JSON', () => {
+test('includes the format, versions, totals and exit code in JSON', () => {
   const document = JSON.parse(jsonReport(runResult({}, testResult('a', 'pass')), '/workbook')) as Record<
     string,
     unknown
   >;
   expect(document).toMatchObject({ format: 'the-consensus/run', version: 1, exitCode: 0, points: 2, maxPoints: 2 });
+  expect(document['workbookVersion']).toBe(version);
 });
 
 test('the map shows what is done and what comes next', () => {
