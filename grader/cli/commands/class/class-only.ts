@@ -7,14 +7,41 @@ import {
   findOthersDisplaced,
   withEarlierFingerprints,
 } from '../../../class/grading/partial-regrade.ts';
-import type { ClassPlan } from '../../../class/grading/plan-class.ts';
+import { planClass, type ClassPlan } from '../../../class/grading/plan-class.ts';
+import { selectShard } from '../../../class/grading/shard.ts';
+import { suggestNames } from '../../../class/grading/suggest-names.ts';
 import type { ClassSettings } from '../../../class/storage/settings.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { plural } from '../../../support/plural.ts';
 import { UsageError } from '../../../support/usage-error.ts';
+import type { ClassArguments } from './class-options.ts';
+
+interface Selection {
+  /** The submissions that `--only` names, in any shard. Null without that option. */
+  readonly only: readonly string[] | null;
+  /** The submissions to grade. */
+  readonly selectedIds: readonly string[];
+}
+
+/** Applies `--shard` and `--only`. Throws a UsageError if `--only` leaves nothing to do. */
+export function selectSubmissions(
+  args: ClassArguments,
+  download: Download,
+  { tasks, roster, shard }: Pick<ClassSettings, 'tasks' | 'roster' | 'shard'>,
+): Selection {
+  const inShard = selectShard(shard, download.entrants).map(({ id }) => id);
+  if (args.only === undefined) return { only: null, selectedIds: inShard };
+  const plan = planClass(download, { tasks, roster });
+  const only = findSubmissions(download, plan, args.only);
+  const selectedIds = inShard.filter((id) => only.includes(id));
+  // A student without a submission can still get a mark.
+  if (selectedIds.length > 0 || args.mark !== undefined) return { only, selectedIds };
+  const advice = only.length > 0 ? ' It is in another shard.' : suggestNames(args.only, plan);
+  throw new UsageError(escapeText(`${args.folder} has no submission \`${args.only}\`.${advice}`));
+}
 
 /** Returns the ids of the submissions that `--only` names: by their own id, or else by a file or an author. */
-export function findSubmissions(
+function findSubmissions(
   download: Download,
   { entrants, members = [] }: ClassPlan,
   argument: string,

@@ -8,10 +8,7 @@ import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignme
 import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
 import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
 import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
-import { selectShard } from '../../../class/grading/shard.ts';
-import { suggestNames } from '../../../class/grading/suggest-names.ts';
 import type { Task } from '../../../results/model.ts';
-import { escapeText } from '../../../support/escape.ts';
 import { isElective, shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
@@ -29,7 +26,7 @@ import {
   resolveShard,
 } from './class-settings.ts';
 import type { Session } from '../../session.ts';
-import { confineToSelected, findSubmissions } from './class-only.ts';
+import { confineToSelected, selectSubmissions } from './class-only.ts';
 
 interface Plan {
   readonly out: string;
@@ -57,28 +54,11 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
   const shard = resolveShard(args, earlier);
   const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
   const chosen = (await resolveTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
-  const dropsElective = earlier?.tasks.some((id) => isElective(id) && !chosen.includes(id));
-  if (earlier && args.tasks === undefined && (earlier.tasks.length < chosen.length || dropsElective))
-    session.terminal.note(
-      `Without --tasks, all tasks are graded${dropsElective ? ', but no electives' : ''}. The last run had --tasks ${earlier.tasks.map(shortId).join(',')}.`,
-    );
+  if (earlier && args.tasks === undefined) noteChangedTasks(session, earlier.tasks, chosen);
   const roster = await resolveRoster(session.cwd, args, stored?.roster);
   const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
-  const only =
-    args.only === undefined
-      ? null
-      : findSubmissions(download, planClass(download, { tasks: chosen, roster }), args.only);
-  const selectedIds = selectShard(shard, download.entrants)
-    .map(({ id }) => id)
-    .filter((id) => only?.includes(id) ?? true);
-  // A student without a submission can still get a mark.
-  if (only && selectedIds.length === 0 && args.mark === undefined)
-    throw new UsageError(
-      escapeText(
-        `${args.folder} has no submission \`${args.only}\`.${only.length > 0 ? ' It is in another shard.' : suggestNames(args.only ?? '', planClass(download, { tasks: chosen, roster }))}`,
-      ),
-    );
+  const { only, selectedIds } = selectSubmissions(args, download, { tasks: chosen, roster, shard });
   const storedDeadline = stored?.deadline && followRenames(stored.deadline, download.entrants);
   const deadline =
     only && storedDeadline
@@ -122,11 +102,7 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
   if (args.settings !== undefined && copied && hasAssignmentOnlySettings(copied)) await requireSameAs(args.settings);
   if (isCopy && earlier) requireOverridesKept(args.out, earlier, settings, await readMergeBase(out));
   const isConfined = only && earlier && !isCopy && (await hasOtherResults(out, only, earlier));
-  const rescaled = isConfined && (await findRescaledTask(out, earlier, tasks));
-  if (rescaled)
-    throw new UsageError(
-      `With --only, nothing may change for others, but the points of ${shortId(rescaled.id)} have changed since they were graded. Grade the whole class first, or use the earlier version of the workbook.`,
-    );
+  if (isConfined) await requireSamePoints(out, earlier, tasks);
   return {
     out,
     isCopy,
@@ -134,6 +110,22 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
     settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
     entrants: entrants.filter(({ id }) => selected.has(id)),
   };
+}
+
+function noteChangedTasks({ terminal }: Session, earlier: readonly string[], chosen: readonly string[]): void {
+  const dropsElective = earlier.some((id) => isElective(id) && !chosen.includes(id));
+  if (earlier.length < chosen.length || dropsElective)
+    terminal.note(
+      `Without --tasks, all tasks are graded${dropsElective ? ', but no electives' : ''}. The last run had --tasks ${earlier.map(shortId).join(',')}.`,
+    );
+}
+
+async function requireSamePoints(out: string, earlier: ClassSettings, tasks: readonly Task[]): Promise<void> {
+  const rescaled = await findRescaledTask(out, earlier, tasks);
+  if (rescaled)
+    throw new UsageError(
+      `With --only, nothing may change for others, but the points of ${shortId(rescaled.id)} have changed since they were graded. Grade the whole class first, or use the earlier version of the workbook.`,
+    );
 }
 
 async function requireFolder({ cwd }: Session, argument: string): Promise<string> {
