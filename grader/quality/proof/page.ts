@@ -28,6 +28,7 @@ export function renderQualityPage(tallies: Tallies): string {
     ...speedSection(tallies),
     ...siteSection(),
     ...quizSection(),
+    ...testTimeSection(),
     ...platformSection(),
     ...commandSection(),
   ];
@@ -221,6 +222,22 @@ function quizSection(): readonly string[] {
         ['`certificates`', '16 %', '35 %', '1,000', '4 ms', '157 ms'],
         ['`locks`', '14 %', '44 %', '1,000', '14 ms', '396 ms'],
         ['`changes`', '35 %', '35 %', '36', 'under 0.1 ms', '21 ms'],
+      ],
+    ),
+  ];
+}
+
+function testTimeSection(): readonly string[] {
+  return [
+    '## The grader’s own tests',
+    'Each command ran once at version 1.0.0, in a fresh clone, on 2 × Intel Xeon at 2 GHz with Node.js 20. Light other work ran beside `.ci/run`.',
+    table(
+      ['Command', 'Minutes'],
+      [
+        ['`.ci/run`: first tier 6, second tier 40, proof 23', 71],
+        ['`test:changed` after a comment in the command `next`', 2.2],
+        ['`test:changed` after a comment in task 19’s reference', 3.9],
+        ['`test:changed` after a comment in task 8’s suite, which tasks 10 and 15 also run', 15],
       ],
     ),
   ];
