@@ -11,4 +11,10 @@ export function isSelected(task: string | Pick<Task, 'id'>): boolean {
   return selection?.includes(typeof task === 'string' ? task : task.id) ?? true;
 }
 
+/** Returns the selected tasks, and the earlier tasks whose code a selected capstone runs. */
+export function selectedWithEarlierParts(tasks: readonly Task[]): readonly Task[] {
+  const needed = tasks.filter(isSelected).flatMap((task) => [task, ...(task.own ?? [])]);
+  return tasks.filter((task) => needed.some(({ id }) => id === task.id));
+}
+
 export const isOneTaskSelected: boolean = selection?.length === 1;

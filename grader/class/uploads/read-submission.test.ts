@@ -12,7 +12,7 @@ import type { Attempt } from './download.ts';
 import { createSearchScope, readSubmission, type Submission } from './read-submission.ts';
 import { codeFor } from '../testing/fake-class.ts';
 import { zipOf, type ZipEntry } from '../testing/zip.ts';
-import { isSelected } from '../../testing/task-selection.ts';
+import { selectedWithEarlierParts } from '../../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const ONE = 'tasks/task-01-one/one.ts';
@@ -117,17 +117,11 @@ test('a clone of this workbook has only starters, and raises no doubt', async ()
   );
   const files = tracked.map(({ parentPath, name }) => join(parentPath, name));
   const clone = Object.fromEntries(files.map((file) => [relative(root, file), readFileSync(file)]));
-  const assigned = [
-    ...new Set(all.filter(isSelected).flatMap((task) => [task.id, ...(task.own ?? []).map(({ id }) => id)])),
-  ];
-  const found = await readFiles(
-    clone,
-    all.filter(({ id }) => assigned.includes(id)),
-    [...all],
-  );
+  const assigned = selectedWithEarlierParts(all);
+  const found = await readFiles(clone, [...assigned], [...all]);
   expect([found.holds, found.warnings]).toEqual([[], []]);
   expect(found.copies.map(({ task, isInOwnPlace }) => [task.id, isInOwnPlace]).sort()).toEqual(
-    assigned.map((id) => [id, true]).sort(),
+    assigned.map(({ id }) => [id, true]).sort(),
   );
 });
 

@@ -10,7 +10,7 @@ export interface TestFile {
   readonly path: string;
   /** Its own code, and that of the test helpers that it imports. */
   readonly code: string;
-  /** It finds the repository's folder, and so may read any task in it. */
+  /** Whether the test locates the repository's folder, and so may read any task. */
   readonly mayReadTasks: boolean;
   /** What it imports, bundles or reads, directly or not. Tasks and solutions count only if they are imported. */
   readonly dependencies: ReadonlySet<string>;
@@ -31,7 +31,7 @@ const READ_BY_PATH: readonly (readonly [reader: RegExp, files: RegExp])[] = [
   [/^grader\/class\/testing\/run-recipe\.ts/, /^templates\/class-on-/],
   [/^grader\/isolate\/sandbox-probe\.test/, /^grader\/docs\//],
   [/^grader\/cli\/start\.e2e\.test/, /^grader\/cli\//],
-  // These give the API's sources to the type checker.
+  // These tests pass the API's sources to the type checker.
   [/^grader\/api\/(?:\w+-reference|released-names|deprecated-judge)\.test/, API_SOURCES],
   [/^grader\/quality\/(?:release\/release|lessons\/(?:lessons|starters|contracts))\.test/, API_SOURCES],
 ];
@@ -43,9 +43,9 @@ const BUNDLED_FILE = /entryPoints: \['(grader\/[^']+)'/g;
 const STARTS_GRADER = /bundle\.js|grade\.js|'np[mx]'|import \{ bin \}/;
 const RUNS_ALL_COMMANDS = /commandWords|availableCommands/;
 const FINDS_REPOSITORY = /import\.meta\.(?:url|dirname)|releasedTasks/;
-/** Has fake tasks, and finds the repository only for its templates. */
+/** This helper uses fake tasks, and reads only templates from the repository. */
 const FAKE_CLASS_RUNNER = 'grader/class/testing/run-class.ts';
-/** Importing one file of a task is no use of its other files. */
+/** An import makes a test depend on that one file, so its path must not count as naming the whole task. */
 const IMPORTED_TASK_FILE = /from '[./]+\/(?:tasks|solutions)\/[^']*';$/gm;
 const COMMENT_LINE = /^\s*(?:\/\/|\/?\*).*/gm;
 
@@ -95,7 +95,7 @@ export function readTestFiles(root: string): readonly TestFile[] {
 function mayRun(testCode: string, module: string): boolean {
   const word = basename(module, '.ts');
   if (!module.startsWith('grader/cli/commands/') || !isCommand(word) || RUNS_ALL_COMMANDS.test(testCode)) return true;
-  // This excludes properties such as `platform: 'node'`, and quoted import statements.
+  // The pattern excludes properties such as `platform: 'node'`, and quoted import statements.
   const asArgument = `(?<!: )['\`]${word}${word === 'import' ? "'" : "[' ]"}`;
   const inCommandLine = `grade(?:\\.m?js)? \\(?${word}\\b`;
   return new RegExp(`${asArgument}|${inCommandLine}`).test(testCode);

@@ -235,9 +235,9 @@ function testTimeSection(): readonly string[] {
       ['Command', 'Minutes'],
       [
         ['`.ci/run`: first tier 6, second tier 40, proof 23', 71],
-        ['`test:changed` after a comment in the command `next`', 2.2],
-        ['`test:changed` after a comment in task 19’s reference', 3.9],
-        ['`test:changed` after a comment in task 8’s suite, which tasks 10 and 15 also run', 15],
+        ['`test:changed` after editing a comment in the command `next`', 2.2],
+        ['`test:changed` after editing a comment in task 19’s reference', 3.9],
+        ['`test:changed` after editing a comment in task 8’s suite, which tasks 10 and 15 also run', 15],
       ],
     ),
   ];

@@ -10,7 +10,7 @@ import { discover } from '../../../workbook/discover.ts';
 import { referenceIn } from '../../../workbook/reference-in.ts';
 import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
 import { gradeInTerminal, type GradeTasks } from './testing/grade-in-terminal.ts';
-import { isSelected } from '../../../testing/task-selection.ts';
+import { isSelected, selectedWithEarlierParts } from '../../../testing/task-selection.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const { tasks } = await discover(root);
@@ -80,8 +80,8 @@ async function expectSameBugApartFromColumns(inBrowser: Grade, name: keyof typeo
 }
 
 beforeAll(async () => {
-  const needed = new Set(tasks.filter(isSelected).flatMap((task) => [task, ...(task.own ?? [])].map(({ id }) => id)));
-  site = await buildTestSite(tasks.every(isSelected) ? {} : { tasks: [...needed] });
+  const needed = selectedWithEarlierParts(tasks).map(({ id }) => id);
+  site = await buildTestSite(tasks.every(isSelected) ? {} : { tasks: needed });
   inTerminal = await gradeInTerminal(root);
   // One command takes half the time of one per task. A capstone would pick up the other references as earlier parts.
   const ids = tasks
