@@ -2,6 +2,8 @@
 import { afterAll } from 'vitest';
 import { runCleanups } from './cleanup.ts';
 
+// Errors in explanations are thrown instead of hidden, also in child processes.
+process.env['GRADE_STRICT'] = '1';
 // Reading extra certificates triples the start-up time of every Node.js child, and no test uses TLS.
 delete process.env['NODE_EXTRA_CA_CERTS'];
 // Commands under test must not open pages on the developer's desktop.

@@ -1,3 +1,5 @@
+import { InvariantError } from '../../harness/kernel/invariant.ts';
+import { isStrict } from '../../harness/localize/attempt.ts';
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
 import { shortenTexts } from '../../harness/suite/shorten-texts.ts';
@@ -74,7 +76,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     send({ kind: 'test', unit: unitIndex, suite: suiteName, line: sent });
   };
   /** An `end` line can make the parent show the failure or stop this process, so it waits for the search for the faulty lines. */
-  let deferredEnd: TestLine | undefined;
+  let deferredEnd: Extract<TestLine, { kind: 'end' }> | undefined;
   const runTest = async (body: () => Promise<void>): Promise<void> => {
     if (failedUnits.has(unitIndex)) return;
     // A table's unhandled rejections are reported late, and must not be blamed on this test.
@@ -82,8 +84,13 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     // The verdict is reported through `emit`, so the rejection can be ignored.
     await body().catch(() => undefined);
     if (!deferredEnd || !cases) return;
-    // A failure is still useful without its lines.
-    await reportFaultyLines(context, unit, binding, cases).catch(() => undefined);
+    try {
+      await reportFaultyLines(context, unit, binding, cases);
+    } catch (error) {
+      // A failure is still useful without its lines.
+      if (isStrict() && error instanceof InvariantError)
+        deferredEnd = { ...deferredEnd, verdict: 'grader-error', failure: { summary: error.message } };
+    }
     writeTestLine(deferredEnd);
     deferredEnd = undefined;
   };

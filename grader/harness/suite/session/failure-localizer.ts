@@ -1,4 +1,6 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
+import { InvariantError } from '../../kernel/invariant.ts';
+import { isStrict } from '../../localize/attempt.ts';
 import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
 import { findCause } from '../../localize/cause/find-cause.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
@@ -70,6 +72,7 @@ export class FailureLocalizer {
       const { isAlone, ...cause } = found.cause;
       return { ...found, cause: { ...cause, ...(!record.usesSubmissionResults && isAlone && { isAlone }) } };
     } catch (error) {
+      if (isStrict() && error instanceof InvariantError) throw error;
       // Disable trials after a hang or crash, which could recur in every test.
       if (error instanceof HostTerminated) this.#state.trialHost = undefined;
       return undefined;
