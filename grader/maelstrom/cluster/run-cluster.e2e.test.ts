@@ -159,12 +159,13 @@ describe('reports a misbehaving node', () => {
     ],
   ] as const)('%s', async (name, command, message) => {
     // Lower the line limit, because a busy machine can't read fast enough to reach the default.
-    const { failure, history } = await shortRun(command, {
+    const { failure, counts } = await shortRun(command, {
       initMsMax: name === 'it never answers init' ? 500 : 20_000,
       linesPerSecondMax: 1000,
     });
     expect(failure?.message).toMatch(message);
-    expect(history.verdict).toBe('linearizable');
+    // None of these nodes gives a valid answer, so no operation may count as a success.
+    expect(counts.ok).toBe(0);
   });
 
   test('it never replies', async () => {

@@ -60,8 +60,19 @@ function typeErrorsIn(file: SourceFile): readonly string[] {
     .map((one) => `${one.getLineNumber()}: ${JSON.stringify(one.getMessageText())}`);
 }
 
-describe.each(cases)('$id', ({ manifest, starter, solution, oldStarters }) => {
-  test('the starter comes from the contract, and fits 80 columns', () => {
+describe.each(cases)('$id', ({ folder, manifest, starter, solution, oldStarters }) => {
+  test('each function of the starter has its comment from the contract', () => {
+    const wordsOf = (text: string) => text.replace(/[\s*]+/g, ' ').trim();
+    const contract = wordsOf(readFileSync(join(folder, 'contract.ts'), 'utf8'));
+    for (const name of manifest.exports) {
+      const comment = wordsOf(functionIn(starter, name).getJsDocs()[0]?.getInnerText() ?? '');
+      const description = comment.replace(/^Steps? [^.]*\. /, '');
+      expect(description, name).not.toBe('');
+      expect(contract, name).toContain(description);
+    }
+  });
+
+  test('the starter names no command, which the site lacks, and fits 80 columns', () => {
     const text = starter.getFullText();
     expect(text).not.toContain('npx');
     expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
