@@ -1,11 +1,10 @@
 import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { SIMULATION_FLAGS } from './grader/support/v8-flags.ts';
 import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
-import { MAIN_PATH_TESTS } from './grader/testing/main-path-tests.ts';
+import { MAIN_PATH_TESTS, SLOW_TESTS } from './grader/testing/tiers.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
 import { isOneTaskSelected } from './grader/testing/task-selection.ts';
 
-const SLOW_TESTS = ['grader/**/*.e2e.test.ts', 'grader/**/*.suites.test.ts'];
 const PROOF = 'grader/quality/proof/proof.suites.test.ts';
 
 /** A selection of the grader's own tests. */
@@ -37,7 +36,7 @@ const secondTier = [
   // The proof of several tasks keeps every core busy, so it runs last. Beside it, the tests of pages would time out.
   mergeConfig(graderTests('proof', [PROOF]), { test: { sequence: { groupOrder: isOneTaskSelected ? 0 : 1 } } }),
 ];
-/** Slow checks of the quiz's code changes, which run on request. */
+/** Slow checks of the quiz's code changes, for `.ci/run all`. */
 const evidence = [graderTests('evidence', ['grader/**/*.evidence.ts'])];
 /** The hidden suites, on the learner's files. `npm test` leaves them out. */
 const tasks: TestProjectInlineConfiguration = {

@@ -1,14 +1,17 @@
-# Runs the parts of .ci/run side by side. Hand-outs and the package leave this file out.
+# Runs the parts of .ci/run side by side, and those of `.ci/run all` weekly or on request.
+# Hand-outs and the package leave this file out.
 name: CI
 on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 3 * * 1'
   workflow_dispatch:
 permissions:
   contents: read
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
   linux:
@@ -20,16 +23,16 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        node: [24]
+        parts: >-
+          ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
+          && '["first checks grading references", "samples sandbox", "fuzz evidence",
+          "second=1/4", "second=2/4", "second=3/4", "second=4/4", "proof=1/4", "proof=2/4", "proof=3/4", "proof=4/4"]'
+          || '["first checks grading references", "rotation"]') }}
         include:
-          - { node: 20, parts: first checks }
-          - { node: 22, parts: first checks }
-          - { node: 24, parts: first checks }
-          - { node: current, parts: first checks }
-          - { node: 20, parts: second=1/4 }
-          - { node: 20, parts: second=2/4 }
-          - { node: 20, parts: second=3/4 }
-          - { node: 20, parts: second=4/4 }
-          - { node: 20, parts: proof }
+          - { node: 20, parts: first references }
+          - { node: 22, parts: first references }
+          - { node: current, parts: first references }
     container:
       # The script installs Debian's browsers. Ubuntu has them only as snaps.
       image: node:${{ matrix.node }}-bookworm
@@ -39,6 +42,8 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # The rotation reads the recent changes.
+          fetch-depth: 0
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.parts }}
         env:

@@ -1,10 +1,10 @@
 import type { Task } from '../results/model.ts';
 
-/** `npm run test:changed` sets this to the ids of the tasks that a change affects. */
+/** `.ci/run` and `npm run test:changed` set this to the ids of the tasks to test. */
 const selection = process.env['TEST_TASKS']?.split(',');
 
 /**
- * Whether to test a task. A slow test of all tasks must filter them with this function, because `test:changed` finds
+ * Whether to test a task. A slow test of all tasks must filter them with this function, because those commands find
  * such tests by their import of this file.
  */
 export function isSelected(task: string | Pick<Task, 'id'>): boolean {

@@ -1,5 +1,4 @@
 import { counterexampleOf } from '../../results/counterexample.ts';
-import { checkInputs } from './cache.ts';
 import { gradeVariants } from './grade-variants.ts';
 import {
   drawSample,
@@ -18,12 +17,7 @@ export const CAUSE_SAMPLE = 2;
 const MUTATIONS_MAX = 100;
 
 /** Mutates exported functions of a task's designs, and measures how often the grader blames the mutated function. */
-export async function measureCauses({
-  root,
-  task,
-  isSample,
-  cached,
-}: MeasurementContext): Promise<Tally<AccuracyCount>> {
+export async function measureCauses({ root, task, isSample }: MeasurementContext): Promise<Tally<AccuracyCount>> {
   const mutations = await mutateDesigns(readDesigns(root, task.id), async (design) => [
     ...humanErrorMutations(design.program),
     ...(await mutateReference(design)),
@@ -33,19 +27,16 @@ export async function measureCauses({
     isSample ? CAUSE_SAMPLE : MUTATIONS_MAX,
     `causes ${task.id}`,
   );
-  const inputs = [await checkInputs(root, task.id), ...sample.map(({ code }) => code)].join('\n');
-  return cached(`${task.id}-faulty-functions`, inputs, async () => {
-    const results = await gradeVariants(
-      root,
-      sample.map(({ code }, i) => ({ name: `${task.id} ${i}`, task: task.id, code })),
-    );
-    return tallyAccuracy(
-      sample.flatMap(({ design, in: name, line }, i): DiagnosedBug[] => {
-        const graded = results[i];
-        if (!graded || graded.points === graded.maxPoints) return [];
-        const subject = `a mutation of \`${name}\` in ${design}, line ${line}`;
-        return [{ subject, expected: [name], reported: counterexampleOf(graded)?.failure.cause?.function }];
-      }),
-    );
-  });
+  const results = await gradeVariants(
+    root,
+    sample.map(({ code }, i) => ({ name: `${task.id} ${i}`, task: task.id, code })),
+  );
+  return tallyAccuracy(
+    sample.flatMap(({ design, in: name, line }, i): DiagnosedBug[] => {
+      const graded = results[i];
+      if (!graded || graded.points === graded.maxPoints) return [];
+      const subject = `a mutation of \`${name}\` in ${design}, line ${line}`;
+      return [{ subject, expected: [name], reported: counterexampleOf(graded)?.failure.cause?.function }];
+    }),
+  );
 }

@@ -2,7 +2,6 @@ import { availableParallelism } from 'node:os';
 import { mapInBatches } from '../../harness/suite/in-batches.ts';
 import type { TestResult } from '../../results/model.ts';
 import type { Variant, VariantOptions } from '../../testing/harness/variants.ts';
-import { gradingInputs } from './cache.ts';
 import { gradeVariants } from './grade-variants.ts';
 import type { MeasurementContext, Tally } from './measurement.ts';
 import { readDesigns } from './suites.ts';
@@ -26,15 +25,12 @@ const COMPLETE_SEEDS = 1000;
 
 /** Measures how often a task's designs fail under the given load, on seeds that the suites were not developed with. */
 export async function measureDesigns(
-  { root, task: { id }, isSample, cached }: MeasurementContext,
+  { root, task: { id }, isSample }: MeasurementContext,
   load: MachineLoad,
 ): Promise<Tally<FalseFailureCount>> {
   const designs = correctDesigns(root, id);
   const seeds = isSample ? load.sampleSeeds : COMPLETE_SEEDS;
-  const inputs = JSON.stringify([load, seeds, designs, await gradingInputs(root, id)]);
-  return cached(`${id}-false-failures`, inputs, async () =>
-    tallyFalseFailures(designs, await gradeUnderLoad(root, designs, load, seeds)),
-  );
+  return tallyFalseFailures(designs, await gradeUnderLoad(root, designs, load, seeds));
 }
 
 async function gradeUnderLoad(

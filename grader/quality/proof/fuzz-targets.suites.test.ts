@@ -7,11 +7,11 @@ import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { isSelected } from '../../testing/task-selection.ts';
-import { skipIfUnchanged } from '../../testing/skip-unchanged.ts';
-import { gradingInputs } from './cache.ts';
 
 /** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */
 const caseCountOf = (id: string) => (id === 'whole-raft' ? 150 : 300);
+/** `.ci/run fuzz` sets a new seed each time. */
+const FIRST_SEED = Number(process.env['FUZZ_SEED'] ?? 10_000);
 const TIMEOUT_MS = 10 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -20,22 +20,17 @@ const { tasks } = await discover(root);
 test.for(tasks.filter(isSelected))(
   'the reference of $id passes its fuzz targets, and no case is discarded',
   { timeout: TIMEOUT_MS },
-  (task, context) =>
-    skipIfUnchanged(
-      context,
-      () => gradingInputs(root, task.id),
-      async () => {
-        const { result } = await searchForFailure({
-          root,
-          toolkit: toolkitIn(realBundle()),
-          task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
-          workers: 1,
-          firstSeed: 10_000,
-          seeds: caseCountOf(task.id),
-          savedSeeds: [],
-        });
-        const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
-        expect({ verdict, failure, suiteFaults }).toEqual({ verdict: 'pass' });
-      },
-    ),
+  async (task) => {
+    const { result } = await searchForFailure({
+      root,
+      toolkit: toolkitIn(realBundle()),
+      task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
+      workers: 1,
+      firstSeed: FIRST_SEED,
+      seeds: caseCountOf(task.id),
+      savedSeeds: [],
+    });
+    const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
+    expect({ verdict, failure, suiteFaults }).toEqual({ verdict: 'pass' });
+  },
 );

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { mapInBatches } from '../../harness/suite/in-batches.ts';
 import { searchForFailure } from '../../runner/fuzz.ts';
@@ -6,7 +5,6 @@ import { toolkitIn } from '../../runner/toolkit.ts';
 import { realBundle } from '../../testing/workbook.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
-import { gradingInputs } from './cache.ts';
 import type { FalseFailureCount } from './designs.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 
@@ -15,45 +13,33 @@ export const FUZZ_SECONDS = 10;
 const SEEDS = { first: 700_000_000, perDesign: 10_000_000 } as const;
 
 /** Fuzzes the correct designs of a task, each on one core. The sample has one design. */
-export async function measureFuzzing({
-  root,
-  task,
-  isSample,
-  cached,
-}: MeasurementContext): Promise<Tally<FalseFailureCount>> {
+export async function measureFuzzing({ root, task, isSample }: MeasurementContext): Promise<Tally<FalseFailureCount>> {
   const { id } = task;
   const all = hasFuzzTargets(root, id) ? [...(designsIn(root, id) ?? [])] : [];
   const designs = isSample ? drawSample(all, 1, `fuzz ${id}`) : all;
-  const inputs = [
-    FUZZ_SECONDS,
-    await gradingInputs(root, id),
-    ...designs.map(([, file]) => readFileSync(file, 'utf8')),
-  ];
-  return cached(`${id}-fuzz`, inputs.join('\n'), async () => {
-    const toolkit = toolkitIn(realBundle());
-    const failed: string[] = [];
-    let runs = 0;
-    await mapInBatches([...designs.entries()], availableParallelism(), async ([i, [name, submission]]) => {
-      const endsAt = performance.now() + 1000 * FUZZ_SECONDS;
-      const request = {
-        root,
-        toolkit,
-        task: withFuzzTest({ ...task, submission }),
-        workers: 1,
-        firstSeed: SEEDS.first + i * SEEDS.perDesign,
-        savedSeeds: [],
-      };
-      const isTimeUp = (): boolean => performance.now() >= endsAt;
-      const { cases, failingSeed, discardedSeeds, result } = await searchForFailure({
-        ...request,
-        seeds: null,
-        isTimeUp,
-      });
-      if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
-      else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);
-      runs += cases;
-      for (const seed of discardedSeeds) failed.push(`${name}: seed ${seed}`);
+  const toolkit = toolkitIn(realBundle());
+  const failed: string[] = [];
+  let runs = 0;
+  await mapInBatches([...designs.entries()], availableParallelism(), async ([i, [name, submission]]) => {
+    const endsAt = performance.now() + 1000 * FUZZ_SECONDS;
+    const request = {
+      root,
+      toolkit,
+      task: withFuzzTest({ ...task, submission }),
+      workers: 1,
+      firstSeed: SEEDS.first + i * SEEDS.perDesign,
+      savedSeeds: [],
+    };
+    const isTimeUp = (): boolean => performance.now() >= endsAt;
+    const { cases, failingSeed, discardedSeeds, result } = await searchForFailure({
+      ...request,
+      seeds: null,
+      isTimeUp,
     });
-    return { counts: { designs: designs.length, runs, failures: failed.length }, findings: failed };
+    if (failingSeed !== undefined) failed.push(`${name}: seed ${failingSeed}`);
+    else if (cases === 0) throw new Error(`${name} of ${id} could not be fuzzed. ${result.graderError ?? ''}`);
+    runs += cases;
+    for (const seed of discardedSeeds) failed.push(`${name}: seed ${seed}`);
   });
+  return { counts: { designs: designs.length, runs, failures: failed.length }, findings: failed };
 }

@@ -1,4 +1,3 @@
-import { checkInputs } from './cache.ts';
 import { sampleMistakes, referenceMutants, buildPrograms, type FaultyProgram } from './faulty-programs.ts';
 import { gradeAndDiagnose } from './grade-variants.ts';
 import { drawSample, tallyAccuracy, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
@@ -25,19 +24,17 @@ export async function measureMistakePairs(context: MeasurementContext): Promise<
 }
 
 async function diagnosePrograms(
-  { root, task, cached }: MeasurementContext,
+  { root, task }: MeasurementContext,
   programs: readonly FaultyProgram[],
 ): Promise<Tally<AccuracyCount>> {
   if (programs.length === 0) return tallyAccuracy([]);
-  return cached(`${task.id}-mistakes`, JSON.stringify([programs, await checkInputs(root, task.id)]), async () => {
-    const variants = programs.map(({ design, code }) => ({ name: design, task: task.id, code }));
-    const tasks = await gradeAndDiagnose(root, variants);
-    return tallyAccuracy(
-      programs.map(({ design, mistakes }, i) => ({
-        subject: `${mistakes.join(' and ')} in ${design}`,
-        expected: mistakes,
-        reported: tasks[i]?.diagnoses?.[0]?.mistake,
-      })),
-    );
-  });
+  const variants = programs.map(({ design, code }) => ({ name: design, task: task.id, code }));
+  const tasks = await gradeAndDiagnose(root, variants);
+  return tallyAccuracy(
+    programs.map(({ design, mistakes }, i) => ({
+      subject: `${mistakes.join(' and ')} in ${design}`,
+      expected: mistakes,
+      reported: tasks[i]?.diagnoses?.[0]?.mistake,
+    })),
+  );
 }

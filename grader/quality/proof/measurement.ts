@@ -1,13 +1,11 @@
 import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import type { Task } from '../../results/model.ts';
-import type { MeasurementCache } from './cache.ts';
 
 export interface MeasurementContext {
   readonly root: string;
   readonly task: Task;
   /** True to measure the sample that PROOF.md reports; false to measure the task in depth. */
   readonly isSample: boolean;
-  readonly cached: MeasurementCache;
   readonly log: (text: string) => void;
 }
 

@@ -272,7 +272,7 @@ function platformSection(): readonly string[] {
 function commandSection(): readonly string[] {
   return [
     '## Measuring again',
-    '`npm run proof` measures all samples and rewrites this page. It resumes after an interruption. To measure a part, add any of these arguments after `--`. If you also name a task, that task is measured in depth and the result is only printed.',
+    '`npm run proof` measures all samples and rewrites this page. To measure a part, add any of these arguments after `--`. If you also name a task, that task is measured in depth and the result is only printed.',
     table(
       ['Argument', 'Measures'],
       [

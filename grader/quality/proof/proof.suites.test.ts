@@ -6,9 +6,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
-import { checkInputs } from './cache.ts';
+import { isFullRun } from '../../testing/sample.ts';
 import { isSelected } from '../../testing/task-selection.ts';
-import { skipIfUnchanged } from '../../testing/skip-unchanged.ts';
 
 const TIMEOUT_MS = 60 * 60 * 1000;
 /** Two tasks are checked at once, and every further process has to warm up its own JIT. */
@@ -32,15 +31,17 @@ const ids = [...tasks, ...broken]
   .sort((a, b) => Number(b === 'whole-raft') - Number(a === 'whole-raft'));
 
 test.concurrent.for(ids)(
-  '%s: correct designs pass, every mutant is killed, and one per mistake is diagnosed',
+  '%s: correct designs pass, every mutant is killed, and every mistake is diagnosed',
   { timeout: TIMEOUT_MS },
-  (task, context) =>
-    skipIfUnchanged(
-      context,
-      () => checkInputs(root, task),
-      async () => {
-        const { code, out, err } = await grade('dev', 'check', task, '--brief', '--jobs', String(JOBS));
-        expect(code, out || err).toBe(0);
-      },
-    ),
+  async (task) => {
+    const { code, out, err } = await grade(
+      'dev',
+      'check',
+      task,
+      ...(isFullRun ? [] : ['--brief']),
+      '--jobs',
+      String(JOBS),
+    );
+    expect(code, out || err).toBe(0);
+  },
 );

@@ -4,7 +4,6 @@ import type { Task } from '../../results/model.ts';
 import { discover } from '../../workbook/discover.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { parseArguments, type Step } from './arguments.ts';
-import { openMeasurementCache } from './cache.ts';
 import { listDiagnoses } from './diagnoses.ts';
 import { findStaleExemptions } from './exemptions.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
@@ -35,8 +34,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   const isSample = chosen.length === 0;
   const selected = tasks.filter(({ id }) => isSample || chosen.includes(id));
   const provenance = readProvenance(root);
-  const cached = openMeasurementCache(root);
-  const contextOf = (task: Task): MeasurementContext => ({ root, task, isSample, cached, log: console.error });
+  const contextOf = (task: Task): MeasurementContext => ({ root, task, isSample, log: console.error });
 
   if (steps.includes('diagnoses'))
     for (const { id } of selected) console.log((await listDiagnoses(root, id, sample)).join('\n'));
@@ -63,7 +61,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
       ? benchmarks.slice(0, 1)
       : benchmarks.filter(({ name }) => chosen.includes(name));
     for (const benchmark of selectedBenchmarks) {
-      const output = await measureSpeed(root, benchmark, cached);
+      const output = await measureSpeed(root, benchmark);
       console.log(`${benchmark.description}:\n${output}`);
       if (isSample) recordTallies(root, { speed: { lines: output.trimEnd().split('\n'), ...provenance } });
     }

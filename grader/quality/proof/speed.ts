@@ -1,9 +1,7 @@
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build, type BuildOptions } from 'esbuild';
-import { readInputs, type MeasurementCache } from './cache.ts';
 
 export interface Benchmark {
   /** The file name in `grader/quality/bench`, without its extension. */
@@ -52,11 +50,7 @@ export const benchmarks: readonly Benchmark[] = [
 ];
 
 /** Bundles and runs a benchmark, and returns its output. */
-export async function measureSpeed(
-  root: string,
-  { name, alias = {} }: Benchmark,
-  cached: MeasurementCache,
-): Promise<string> {
+export async function measureSpeed(root: string, { name, alias = {} }: Benchmark): Promise<string> {
   const options: BuildOptions = {
     absWorkingDir: root,
     entryPoints: [`grader/quality/bench/${name}.ts`],
@@ -69,10 +63,6 @@ export async function measureSpeed(
   };
   const outfile = join(root, 'node_modules/.cache', `proof-${name}.mjs`);
   await build({ ...options, outfile });
-  // The key includes the grader's sources, because the `commands` benchmark spawns them instead of bundling them.
-  const sources = await readInputs(root, { required: ['{grader,solutions,tasks}/**/*.ts', 'package-lock.json'] });
-  return cached(`speed-${name}`, readFileSync(outfile, 'utf8') + sources, async () => {
-    const { stdout } = await promisify(execFile)(process.execPath, [outfile], { cwd: root });
-    return stdout;
-  });
+  const { stdout } = await promisify(execFile)(process.execPath, [outfile], { cwd: root });
+  return stdout;
 }

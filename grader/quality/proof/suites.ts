@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { TaskResult } from '../../results/model.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
-import { gradingInputs } from './cache.ts';
 import { gradeVariants } from './grade-variants.ts';
 import { drawSample, type MeasurementContext } from './measurement.ts';
 import { strykerMutations, type Mutation } from './mutations.ts';
@@ -20,7 +19,7 @@ export interface MutationResults {
   readonly survivors: readonly DesignMutation[];
 }
 
-/** Results are cached per batch, so an interruption loses at most this many. */
+/** Progress is reported after each batch. */
 const BATCH_SIZE = 60;
 
 /** A correct solution of a task: the reference solution or an alternative. `program` is its source code. */
@@ -34,13 +33,24 @@ export interface Design {
 export const MUTATION_SAMPLE = { stryker: 10, semantic: 5 } as const;
 
 /** Runs a task's hidden suites against the Stryker mutations of its reference. */
-export function gradeStrykerMutations(context: MeasurementContext): Promise<MutationResults> {
-  return gradeMutationsOf(context, mutateReference, MUTATION_SAMPLE.stryker);
-}
+export const gradeStrykerMutations: GradeMutations = oncePerTask(mutateReference, MUTATION_SAMPLE.stryker);
 
 /** Runs a task's hidden suites against the semantic mutations, which imitate human errors, of all its designs. */
-export function gradeSemanticMutations(context: MeasurementContext): Promise<MutationResults> {
-  return gradeMutationsOf(context, ({ program }) => humanErrorMutations(program), MUTATION_SAMPLE.semantic);
+export const gradeSemanticMutations: GradeMutations = oncePerTask(
+  ({ program }) => humanErrorMutations(program),
+  MUTATION_SAMPLE.semantic,
+);
+
+type GradeMutations = (context: MeasurementContext) => Promise<MutationResults>;
+
+/** The tally and the search for stale exemptions share one grading. */
+function oncePerTask(mutate: Mutator, sampleSize: number): GradeMutations {
+  const byTask = new Map<string, Promise<MutationResults>>();
+  return (context) => {
+    const results = byTask.get(context.task.id) ?? gradeMutationsOf(context, mutate, sampleSize);
+    byTask.set(context.task.id, results);
+    return results;
+  };
 }
 
 export function mutateReference({ name, file, program }: Design): readonly Mutation[] | Promise<readonly Mutation[]> {
@@ -69,7 +79,7 @@ export async function mutateDesigns(
 }
 
 async function gradeMutationsOf(
-  { root, task: { id }, isSample, cached, log }: MeasurementContext,
+  { root, task: { id }, isSample, log }: MeasurementContext,
   mutate: Mutator,
   sampleSize: number,
 ): Promise<MutationResults> {
@@ -78,15 +88,12 @@ async function gradeMutationsOf(
   if (!reference) throw new Error(`${solutionFolder(id)} has no reference.`);
   const all = await mutateDesigns(designs, mutate);
   const mutations = isSample ? drawSample(all, sampleSize, `mutations ${id}`) : all;
-  const inputs = await gradingInputs(root, id);
   const killed: DesignMutation[] = [];
   const survivors: DesignMutation[] = [];
   for (let from = 0; from < mutations.length; from += BATCH_SIZE) {
     const batch = mutations.slice(from, from + BATCH_SIZE);
-    const isKilled = await cached(`${id}-suites`, [inputs, ...batch.map(({ code }) => code)].join('\n'), () => {
-      log(`${id}: grading mutants ${from + 1} to ${from + batch.length} of ${mutations.length}`);
-      return gradeMutations(root, id, reference.program, batch);
-    });
+    log(`${id}: grading mutants ${from + 1} to ${from + batch.length} of ${mutations.length}`);
+    const isKilled = await gradeMutations(root, id, reference.program, batch);
     for (const [i, { code: _code, ...mutation }] of batch.entries()) (isKilled[i] ? killed : survivors).push(mutation);
   }
   return { killed, survivors };

@@ -82,7 +82,7 @@ async function release(version: string): Promise<void> {
   console.log(`Version ${version} is prepared, with ${plural(starters, 'new starter')} and ${plural(solutions, 'new solution')}.
 Read \`git diff ${NAMES_PATH}\`: every name added there must keep working. Then run:
 
-  git add --all && git commit -m "Release ${version}" && .ci/run && git tag v${version}`);
+  git add --all && git commit -m "Release ${version}" && .ci/run all && git tag v${version}`);
 }
 
 await release(process.argv.slice(2).join(' ')).catch((error: unknown) => {
