@@ -6,7 +6,7 @@ import type { NamedDiagram } from '../harness/diagram/diagram.ts';
 import { loadArchive } from './archive.ts';
 import type { CodeChange } from './code-change.ts';
 
-// Both files are written by `npx vitest run quality/code-changes --update`.
+// Both files are written by `npm run test:suites -- quality/code-changes --update`.
 export const CODE_CHANGES_PATH = 'solutions/code-changes.json';
 export const CHANGE_RUNS_PATH = 'solutions/code-change-runs.json.gz';
 
