@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import '../../protocols/index.ts';
 import { TraceBuilder } from '../../testing/harness/trace-builder.ts';
 import { Trace } from '../trace/trace.ts';
@@ -20,6 +20,7 @@ test('explains no violation of an invariant', () => {
 });
 
 test('falls back to the last message if the state is malformed', () => {
+  vi.stubEnv('GRADE_STRICT', undefined);
   const stall = stallOf(cluster().step('S1', { log: null as never }, ping));
   expect(stall).toMatchObject({ node: 'S1', lines: ['S1 last received Ping({}) from S2.'], evidence: [1] });
 });
