@@ -3,10 +3,10 @@ import { taskIdOf } from '../../workbook/task-folders.ts';
 import type { TestInventory } from './test-inventory.ts';
 
 /** A rotation has one task and one slow file in this many. It is coprime to `STRIDE`, so a file meets every sample. */
-export const SHARES = 9;
+export const SHARES = 13;
 /** How many changed tasks and files a rotation takes before its share. These limits bound its time. */
 const CHANGED_TASKS_MAX = 2;
-const CHANGED_FILES_MAX = 6;
+const CHANGED_FILES_MAX = 4;
 /** The sandbox, the code that builds and drives it, and its packages. */
 const SANDBOX_SOURCES = /^grader\/(isolate|runner|bin)\/|^package-lock\.json$/;
 

@@ -18,6 +18,6 @@ const selection = selectRotation(inventory, ROTATION, changed ?? ['grader/isolat
 
 printShare('Tasks', inventory.tasks, selection.tasks);
 printShare('Slow files', inventory.secondTier, selection.files);
-console.log(`Sampled tests try one case in ${STRIDE}.`);
+console.log(`Sampled tests try one case in ${STRIDE}. Tests of the tasks that are left out count as skipped.`);
 if (selection.hasAllHostileCases) console.log('All hostile cases run, because the sandbox has changed recently.');
 if (!process.argv.includes('--list') && !runSelection(inventory, selection)) process.exitCode = 1;

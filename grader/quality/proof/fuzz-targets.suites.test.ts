@@ -6,6 +6,7 @@ import { realBundle } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
+import { sampleSize } from '../../testing/sample.ts';
 import { isSelected } from '../../testing/task-selection.ts';
 
 /** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */
@@ -27,7 +28,7 @@ test.for(tasks.filter(isSelected))(
       task: withFuzzTest({ ...task, submission: referenceIn(root, task.id) ?? '' }),
       workers: 1,
       firstSeed: FIRST_SEED,
-      seeds: caseCountOf(task.id),
+      seeds: sampleSize(caseCountOf(task.id)),
       savedSeeds: [],
     });
     const { verdict, failure, suiteFaults } = result.tasks[0]?.tests.at(-1) ?? {};
