@@ -31,7 +31,7 @@ function gradeSource(source: string, ...flags: string[]): Promise<string> {
 
 test('a finished step is good news until the next is begun, and a trap is a question', async () => {
   const finished = await gradeSource(step1);
-  expect(finished).toMatch(/Step 2 of 3.*Step 1 passes\. Still to do: .*request 101 got no reply/);
+  expect(finished).toMatch(/Step 2 of 3.*Step 1 passes\. Step 2 is next.*[Rr]equest 101 got no reply/);
   expect(finished).toContain(`README.md:${lineOf(read(`tasks/${TASK}/README.md`), '# Step 2')} read step 2`);
   expect(finished).not.toContain('✗');
   expect(await gradeSource(step1.replace('ctx.apply(', 'state.waiting = []; $&'))).toMatch(/Step 2 of 3.*✗/);
@@ -43,8 +43,13 @@ test('a finished step is good news until the next is begun, and a trap is a ques
     expect(text).toMatch(/This failure is planned[^]*What must a server remember/);
     expect(text).not.toContain(answer);
   }
-  expect(trap).not.toMatch(/✗|apply-channel\.ts/);
+  expect(trap).toMatch(/What must a server remember.*What .* did on S\d/);
+  expect(trap).not.toMatch(/✗|> \d+ \|/);
+  expect(await gradeSource(step2.replace('ctx.apply(', 'console.log(1); $&'))).toContain('This failure is planned');
   expect(await output('hint', '7')).toContain(answer);
+  await output('hint', '7');
+  const [, command = ''] = /npx grade (solution .*) $/.exec(await output('hint', '7')) ?? [];
+  expect(await output(...command.split(' '))).toMatch(/\+ .*session/i);
   expect(await gradeSource(step2, '--details')).toContain(answer);
   const json = await gradeSource(step2, '--json');
   expect(json).toContain(answer);

@@ -22,7 +22,7 @@ test('a function that lacks its last step fails only there, and people see title
   book.write(`tasks/${FILE}`, reference.replace('reply.term > state.currentTerm', 'false'));
   const [name, title] = ['heeds the terms of requests and replies', 'steps down on a higher term'];
   expect((await grade('1')).out).toMatch(
-    /Step 6 of 6: Handle stale replies and higher terms[^]*Steps 1, 2, 3 and 4 pass\.\s+Still to do/,
+    /Step 6 of 6: Handle stale replies and higher terms[^]*Steps 1, 2, 3 and 4 pass\.\s+Step 6 is next/,
   );
 
   const { out: details } = await grade('1', '--details');

@@ -1,6 +1,7 @@
 import { isComparableWithReference, nodeFactoryOf } from '../protocols/index.ts';
 import type { LoadProblem, Task, TaskManifest } from '../results/model.ts';
 import type { CompiledScript } from '../runner/compile/compile-script.ts';
+import { insertPathHooks } from '../runner/compile/insert-path-hooks.ts';
 import { prepareEarlierParts, type PartCompiler } from '../runner/parent/prepare-job.ts';
 import { REFERENCE_ONLY, type LearnerCode } from './play-setup.ts';
 
@@ -31,7 +32,21 @@ export async function compileScripts(task: Task, compiler: PlayCompiler): Promis
   const scripts = Object.entries({ [task.id]: { url }, ...own }).map(
     ([id, part]) => [id, (JSON.parse(compiler.readOutput(part.url)) as CompiledScript).code] as const,
   );
-  return { scripts: Object.fromEntries(scripts), standIns };
+  return {
+    scripts: Object.fromEntries(scripts),
+    standIns,
+    ...recordableOf(JSON.parse(compiler.readOutput(url)) as CompiledScript),
+  };
+}
+
+function recordableOf(script: CompiledScript): Pick<LearnerCode, 'recordable'> {
+  try {
+    const { code, ...outline } = insertPathHooks(script, 'script');
+    return { recordable: { code, outline } };
+  } catch {
+    // Deeply nested code can overflow the stack, and can still be played.
+    return {};
+  }
 }
 
 /** Returns the stubs, and the written functions that can only be replaced together with one. */

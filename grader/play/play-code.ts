@@ -11,10 +11,20 @@ import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { Cause } from '../harness/suite/outcome.ts';
 import { createTrialHost, RealmCodeHost, type Submission } from '../harness/suite/realm-code-host.ts';
 import { StandInCodeHost } from '../harness/suite/stand-in-code-host.ts';
-import type { EngineSetup } from './play-setup.ts';
+import type { CallPath } from '../harness/localize/path/call-path.ts';
+import { pathAt, RecordedCase } from '../harness/localize/path/recorded-case.ts';
+import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
+import { RECORDABLE_MODULE, type EngineSetup } from './play-setup.ts';
 
 /** Functions that evaluate the learner's files, by task id. */
 export type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;
+
+/** An event of a run, by its number. */
+export interface PathRequest {
+  readonly stage?: RunSetup | undefined;
+  readonly schedule: Schedule;
+  readonly event: number;
+}
 
 /** The code that the nodes of a played cluster run. */
 export interface PlayCode {
@@ -36,14 +46,16 @@ export interface PlayCode {
     isFailed: boolean,
     onRun: () => void,
   ): Promise<Cause | null | undefined>;
+  /** Replays a run to record what the learner's code does in one event. `onStep` is called after each step. */
+  findPath(request: PathRequest, onStep: () => void): Promise<CallPath | undefined>;
 }
 
 export function createPlayCode(
   setup: EngineSetup,
-  learnerModules: LearnerModules,
+  { [RECORDABLE_MODULE]: recordable, ...learnerModules }: LearnerModules,
   references: Readonly<Record<string, LoadedModule>>,
 ): PlayCode {
-  const { task, part, exports, standIns = [] } = setup;
+  const { task, part, exports, standIns = [], outline } = setup;
   const submission = submissionOf(setup, learnerModules, references);
   const own = standIns.length > 0 ? exports.filter((name) => !standIns.includes(name)) : undefined;
   // Only a trial records calls, so the learner's file runs in one even if it needs no stand-ins.
@@ -62,6 +74,15 @@ export function createPlayCode(
       const called = [...(recordingHost?.called ?? [])];
       recordingHost?.called.clear();
       return called.filter((name) => !standIns.includes(name));
+    },
+    findPath: async ({ stage, schedule, event }, onStep) => {
+      if (!recordable || !outline) return undefined;
+      const instrumented = submissionOf(setup, { ...learnerModules, [task]: recordable }, references);
+      const pathHost = new RealmCodeHost({ ...instrumented, hasProbes: true, isOnTrial: own !== undefined });
+      const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, stage)).run);
+      const nodeHost = new MonitoredCodeHost(own ? new StandInCodeHost(pathHost, own) : pathHost, onStep);
+      const recorded = await RecordedCase.open({ host: pathHost, ...outline }, () => rerun(nodeHost), false);
+      return recorded && pathAt(recorded, event);
     },
     findDifference: async (schedule, stage, isFailed, onRun) => {
       if (!comparisonHost || (await comparisonHost.load(0))) return undefined;

@@ -1,5 +1,6 @@
 import { isComparableWithReference, isWholeNodeTask, nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { Schedule } from '../harness/cluster/schedule.ts';
+import type { SourceOutline } from '../harness/localize/path/statements.ts';
 import type { NodeId } from '../harness/node/node.ts';
 import { manualRunNodeIds, manualRunNodes, initialSchedule } from '../harness/protocol/manual-run.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
@@ -20,7 +21,12 @@ export interface EngineSetup {
   readonly exports: readonly string[];
   /** The functions that the reference supplies in a partly written file. */
   readonly standIns?: readonly string[];
+  /** Describes the code of `RECORDABLE_MODULE`. */
+  readonly outline?: SourceOutline;
 }
+
+/** The key of the task's instrumented file among the learner's modules. */
+export const RECORDABLE_MODULE = '#recordable';
 
 /** A cluster configuration from which the user can start playing. */
 export interface StartingPoint {
@@ -76,6 +82,8 @@ export interface LearnerCode {
   readonly scripts: Readonly<Record<string, string>>;
   /** The functions that the reference supplies, if the task's file is partly written. */
   readonly standIns: readonly string[];
+  /** The task's file with the hooks that record its path. */
+  readonly recordable?: { readonly code: string; readonly outline: SourceOutline };
 }
 
 export const REFERENCE_ONLY: LearnerCode = { scripts: {}, standIns: [] };
@@ -83,8 +91,14 @@ export const REFERENCE_ONLY: LearnerCode = { scripts: {}, standIns: [] };
 /** A description lists more of the learner's functions than this only if the stand-ins are no fewer. */
 const LISTED_FUNCTIONS_MAX = 3;
 
-export function engineSetupOf({ id, manifest }: Task, { standIns }: LearnerCode): EngineSetup {
-  return { task: id, part: manifest.part, exports: manifest.exports, ...(standIns.length > 0 && { standIns }) };
+export function engineSetupOf({ id, manifest }: Task, { standIns, recordable }: LearnerCode): EngineSetup {
+  return {
+    task: id,
+    part: manifest.part,
+    exports: manifest.exports,
+    ...(standIns.length > 0 && { standIns }),
+    ...(recordable && { outline: recordable.outline }),
+  };
 }
 
 export function playSetupOf(
@@ -135,8 +149,8 @@ function describePartlyWritten(
 }
 
 /** Generates an object literal that maps each task id to a function that evaluates its script. */
-export function learnerModulesSource({ scripts }: LearnerCode): string {
-  const loaders = Object.entries(scripts).map(
+export function learnerModulesSource({ scripts, recordable }: LearnerCode): string {
+  const loaders = Object.entries({ ...scripts, ...(recordable && { [RECORDABLE_MODULE]: recordable.code }) }).map(
     ([id, code]) => `${JSON.stringify(id)}: (${HARNESS_NAME}) => {\n${code}\nreturn $exports;\n},\n`,
   );
   return `{\n${loaders.join('')}}`;

@@ -40,7 +40,31 @@ test('a file that does not load keeps the learner at their step', () => {
   ).toEqual([false, false, true, false, false]);
 });
 
-test('a trap stays a question until its failure changes', () => {
+test.each([atStep2, atTrap])(
+  'a failure is planned until its step’s code changes, even if it stays the same (%#)',
+  (result) => {
+    const withCode = (stepDigest: string) => ({
+      ...result,
+      tests: result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, stepDigest } } : one)),
+    });
+    expect(
+      plannedIn([
+        ['a', withCode('old')],
+        ['with a print', withCode('old')],
+        ['c', withCode('new')],
+      ]),
+    ).toEqual([true, true, false]);
+    // Version 1.0.0 stored no digest of the code.
+    expect(
+      plannedIn([
+        ['a', result],
+        ['a', withCode('old')],
+      ]),
+    ).toEqual([true, true]);
+  },
+);
+
+test('without a digest, a trap stays a question until its failure changes', () => {
   const tests = atTrap.tests.map((one) => (one.failure ? { ...one, failure: { summary: 'Another run.' } } : one));
   expect(
     plannedIn([

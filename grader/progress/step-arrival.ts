@@ -11,7 +11,7 @@ import { isNotWritten } from '../results/is-not-written.ts';
  */
 export function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   if (!mayBePlannedFailure(result)) return result;
-  const isUnchanged = stored?.step?.plannedFailure === identifyFailure(result, sourceHash);
+  const isUnchanged = keysOf(result, sourceHash).some((key) => key === stored?.step?.plannedFailure);
   return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
 }
 
@@ -24,7 +24,7 @@ export function mayYetBePlanned(result: TaskResult, stored: TaskProgress | undef
 /** Returns what the next call of `withPlannedFailure` needs. A file that doesn't load says nothing about its steps. */
 export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProgress, 'step'> {
   if (result.problem || !hasCheckpoints(result.steps)) return {};
-  const planned = result.isPlannedFailure && { plannedFailure: identifyFailure(result, sourceHash) };
+  const planned = result.isPlannedFailure && { plannedFailure: keysOf(result, sourceHash)[0] };
   return { step: { number: stepOf(result), ...planned } };
 }
 
@@ -43,11 +43,11 @@ function stepOf(result: TaskResult): number {
 }
 
 /**
- * Returns a key that changes once the learner works on the step: normally the file's hash. A trap uses its failure
- * instead, so that adding a print doesn't reveal the mistake.
+ * Returns keys that change once the learner works on the step. The best is the digest of the step's code, which ignores
+ * prints. The other is what version 1.0.0 stored, and serves for a failure without that digest.
  */
-function identifyFailure(result: TaskResult, sourceHash: string): string {
-  if (trapQuestionOf(result) === undefined) return sourceHash;
-  const { during, summary, got } = counterexampleOf(result)?.failure ?? {};
-  return digestOf(JSON.stringify([during, summary, got]));
+function keysOf(result: TaskResult, sourceHash: string): readonly [string, string] {
+  const { during, summary, got, stepDigest } = counterexampleOf(result)?.failure ?? {};
+  const fallback = trapQuestionOf(result) === undefined ? sourceHash : digestOf(JSON.stringify([during, summary, got]));
+  return [stepDigest ?? fallback, fallback];
 }

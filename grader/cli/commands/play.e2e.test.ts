@@ -52,6 +52,11 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(await tab.locator('.cluster-caption').textContent()).toMatch(
       /S2 receives .* votes for S3\..*Your onRequestVote/,
     );
+    await tab.getByRole('button', { name: 'Show code' }).click();
+    expect(await tab.locator('.path-panel', { hasText: 'What onRequestVote did on S2' }).textContent()).toMatch(
+      /const canVote = true;.*votedFor "?S1"? → "?S3/,
+    );
+    await tab.getByRole('button', { name: 'Hide code' }).click();
     await tab.keyboard.press('=');
     expect(await tab.locator('.cluster-notice', { hasText: 'The reference:' }).textContent()).toMatch(
       /^onRequestVote, at S2: votedFor becomes S3\. The reference: votedFor stays S1\./,

@@ -38,6 +38,17 @@ test('prints the same transcript for the same seed, with or without --isolated',
   expect((await grade(...figure8, '--seed', '3')).out).not.toBe(out);
 });
 
+test('--event shows the lines that ran in that event, or says why there are none', async () => {
+  write(false);
+  const show = (event: string) => grade(...figure8, '--seed', '2', '--event', event);
+  const [, wrong = ''] = /It goes wrong at event (\d+)/.exec(baseline.out) ?? [];
+  expect((await show(wrong)).out).toMatch(
+    new RegExp(`did on S1 in event #${wrong} [^]*export function nextCommitIndex[^]*returns 2`),
+  );
+  expect((await show('9999')).out).toContain('This run has no event #9999.');
+  expect(await show('0')).toMatchObject({ code: 2, out: '' });
+});
+
 test('marks the faulty step and the violating event, with the numbers used in the summary', () => {
   const { out } = baseline;
   const [, wrong = '', fault = ''] = /\n▶ +(#\d+) .*?\n +(Where it goes wrong: .*)\n/s.exec(out) ?? [];

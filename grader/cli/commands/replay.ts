@@ -25,7 +25,14 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { fuzzOption, suiteOptionsForReplay, runOptions, type RunArguments, taskArgument } from '../options.ts';
+import {
+  fuzzOption,
+  requireInteger,
+  suiteOptionsForReplay,
+  runOptions,
+  type RunArguments,
+  taskArgument,
+} from '../options.ts';
 import { runWithStatus } from '../actions/run-with-status.ts';
 import { readSavedRun } from '../actions/saved-run.ts';
 import { resolveStandIns } from '../actions/stand-ins.ts';
@@ -37,6 +44,7 @@ import { describeWithheldTests, resolveTestNames } from '../actions/resolve-test
 import { writeDocument } from '../actions/write-documents.ts';
 
 const DEFAULT_PAGE = '.grade/replay.html';
+const EVENT_MAX = 1_000_000;
 
 export const addReplay: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -67,6 +75,12 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
           default: false,
           describe: 'Show every failing test, message, disk write and field',
         })
+        .option('event', {
+          type: 'number',
+          requiresArg: true,
+          conflicts: 'against',
+          describe: 'Show the lines of your code that ran in this event of a failing run, with their values',
+        })
         .option('against', {
           choices: ['reference'] as const,
           describe: 'Also run the reference and show where your code diverges',
@@ -88,6 +102,7 @@ export const addReplay: AddCommand = (yargs, session, finish) =>
         .example([
           ['$0 replay task-03 --seed 7341', 'Replay the simulated tests that fail with this seed'],
           ['$0 replay task-03 --seed 7341 --test "a later leader"', 'Select one test'],
+          ['$0 replay task-03 --event 12', 'Show what your code did in event #12 of the last failure'],
           [
             '$0 replay task-03 --seed 7341 --against reference --html',
             "Step through your run and the reference's in a browser",
@@ -107,6 +122,9 @@ interface ReplayArguments extends RunArguments {
   readonly test?: string | undefined;
   readonly whole: boolean;
   readonly all: boolean;
+  readonly event?: number | undefined;
+  /** A puzzle's code is not the learner's. */
+  readonly isPuzzle?: true;
   readonly against?: 'reference' | undefined;
   readonly html?: string | undefined;
   readonly reference: boolean;
@@ -161,7 +179,7 @@ async function replayPuzzle(
     );
   const result = await withPuzzle(task, puzzle, (mutatedTask) =>
     withReplayTask(mutatedTask, { schedule, source: name, stage: { checkers: [breaks] } }, (run) =>
-      replay(session, run, { ...args, seed: 1, whole: true }, withoutLines),
+      replay(session, run, { ...args, seed: 1, whole: true, isPuzzle: true }, withoutLines),
     ),
   );
   if (args.reference) return exitCodeOf(result);
@@ -207,6 +225,8 @@ async function replay(
     // Selects the runs to transcribe: all of them unshrunk (`whole`), or only shrunk failures (`shown`).
     tell: isWhole ? 'whole' : 'shown',
     traces: page !== undefined,
+    ...(args.event !== undefined && { pathAt: requireInteger('--event', args.event, 1, EVENT_MAX) }),
+    ...(args.isPuzzle && { withoutPaths: args.isPuzzle }),
   } as const;
   const host = await resolveIsolation(session, args);
   const replayed = async (one: Task): Promise<RunResult> => {
@@ -233,6 +253,7 @@ async function replay(
         ...reportOptions(root, terminal),
         isFull: args.all,
         showsAllRuns: args.whole,
+        event: args.event,
       }),
     );
   if (page)

@@ -14,7 +14,7 @@ import { changedFields } from '../trace/trace.ts';
 import { beginStep } from './calls.ts';
 import { CallRecorder } from './call-recorder.ts';
 import { CaveatFinder, checkTimer, takeCaveat } from './caveats.ts';
-import { setOutputSource, takeOutput } from './console/output.ts';
+import { peekOutput, setOutputSource, takeOutput } from './console/output.ts';
 import { faultOf, isEndlessLoop, type Fault } from './code-error.ts';
 import {
   canDrainMicrotasks,
@@ -239,6 +239,7 @@ export class LiveNode implements HostedNode {
 
   /** Ends a step and collects its effects and resulting state. */
   #finish(before: StateCopy): StepOutput {
+    stepObserver?.onStepEnd?.(peekOutput());
     const violation = takeGuardViolation();
     if (violation) this.#fault = faultOf(violation, this.#files);
     const caveat = this.#caveats.endStep(this.#writes.length > 0);

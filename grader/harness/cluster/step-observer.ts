@@ -12,6 +12,10 @@ export interface ObservedNode {
 export interface StepObserver {
   /** `state` is the node's mutable state object. */
   onStep(node: ObservedNode, event: NodeEvent, state: object): void;
+  /** Called before a call of a pure function, which runs outside any node. */
+  onPureCall?(): void;
+  /** Called after a step or a pure call, with what it printed. */
+  onStepEnd?(output: readonly string[]): void;
   onEffect(effect: Effect): void;
   /** Called if `ctx.reply` has no request to answer. */
   onLostReply?(): void;

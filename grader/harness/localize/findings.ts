@@ -4,9 +4,12 @@ import type { RunPicture } from '../diagram/picture.ts';
 import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
+import type { FailurePath } from './path/call-path.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */
 export interface FailureFacts extends LineFindings {
+  readonly got?: string;
+  readonly violation?: string;
   readonly finding?: string;
   readonly error?: ThrownError;
   readonly location?: SourceLocation;
@@ -21,6 +24,12 @@ export interface LineFindings {
   /** The faulty function, if one was identified. */
   readonly cause?: Cause;
   readonly frame?: CodeFrame;
+  /** The lines that ran, with their values. */
+  readonly path?: FailurePath;
+  /** Identifies the code of the lesson step's functions and their helpers, apart from prints. */
+  readonly stepDigest?: string;
+  /** The number of the key event that the story is about, such as a request that got no answer. It need not be faulty. */
+  readonly decidingEvent?: number;
   /** The number of the event during which the code goes wrong. Every report marks this event. */
   readonly faultyEvent?: number;
   /** The few events that explain a cluster run's failure. */
@@ -47,7 +56,7 @@ export interface KeyEvent extends CondensedEvent {
 }
 
 /** The fields of a failure that tell its run. */
-export type Story = Pick<LineFindings, 'keyEvents' | 'premises' | 'picture' | 'valueNames'>;
+export type Story = Pick<LineFindings, 'keyEvents' | 'decidingEvent' | 'premises' | 'picture' | 'valueNames'>;
 
 /** The lines of the submission that most likely cause a failure. */
 export interface CodeFrame {

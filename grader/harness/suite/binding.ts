@@ -92,8 +92,12 @@ export interface SuiteOptions {
   readonly withoutCauses?: true;
   /** Explains the current step's failure as early as possible, and no later step's. Verdicts are the same. */
   readonly explainsOneStep?: true;
-  /** Skips only the search for the faulty lines. */
+  /** Skips the search for the faulty lines, and the path. */
   readonly withoutLines?: true;
+  /** Records no path, because the code is not the learner's. */
+  readonly withoutPaths?: true;
+  /** Also records the path of the event or call with this number. */
+  readonly pathAt?: number;
   /** Skips the key events and shortens long traces, because no report will show a failing run. */
   readonly withoutReport?: true;
   /** Shrinks no failing run, because only the verdicts matter. */

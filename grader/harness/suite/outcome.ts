@@ -49,6 +49,8 @@ export interface Failure extends LineFindings {
   readonly during?: string;
   /** All failed rows of the table, starting with the one described here. */
   readonly rows?: readonly FailedRow[];
+  /** The number of the table's rows, including those that pass. */
+  readonly rowCount?: number;
   /** For a table row: `schedule` in the shorter form that the main report shows. */
   readonly example?: readonly ExampleLine[];
   /** A table row's `because`, if neither it nor `rule` is about this failure, as with an error. */
@@ -109,6 +111,8 @@ export interface ExampleLine {
   /** The call's number, counted from 1, if the row has several calls. */
   readonly call?: number;
   readonly text: string;
+  /** For the state: each field's part of `text`, which starts with the field's name. */
+  readonly fields?: readonly string[];
 }
 
 /** A row of a table whose outcome was wrong. */

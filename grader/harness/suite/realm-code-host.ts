@@ -27,7 +27,10 @@ import {
 } from '../cluster/code-host.ts';
 import { isComparableWithReference, nodeFactoryOf, taskOf } from '../protocol/registry.ts';
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
-import { beginPureTurn, connectProbes } from '../localize/lines/probe-recorder.ts';
+import { stepObserver } from '../cluster/step-observer.ts';
+import { connectRecorder } from '../localize/path/path-recorder.ts';
+import { SET_PATH_HOOKS } from '../localize/path/statements.ts';
+import { connectProbes } from '../localize/lines/probe-recorder.ts';
 
 /**
  * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's
@@ -48,7 +51,7 @@ export interface Submission extends Pick<
 > {
   /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
-  /** Whether the submission is instrumented for the search for the faulty lines. */
+  /** Whether the submission is instrumented, to record its path or to search for repairs. */
   readonly hasProbes?: boolean;
 }
 
@@ -119,7 +122,7 @@ export class RealmCodeHost implements CodeHost {
     beginStep();
     resetStepLimits([args, made], hasLargeInput);
     setOutputSource({ owner: {}, now: 0, isMuted: isMuted === true });
-    beginPureTurn();
+    stepObserver?.onPureCall?.();
     const calls = trial && new TrialCalls(trial);
     setActiveTrialCalls(calls);
     const outcome = this.#perform(() => {
@@ -129,6 +132,7 @@ export class RealmCodeHost implements CodeHost {
         inNodeCode(() => implementation(...builtArgs)),
       );
     });
+    stepObserver?.onStepEnd?.(outcome.output);
     const caveat = takeCaveat();
     return { ...outcome, ...(caveat && { caveat }), ...(calls && { calls: calls.take() }) };
   }
@@ -181,7 +185,7 @@ export class RealmCodeHost implements CodeHost {
     const factory = nodeFactoryOf(part);
     const returnRules = factory.returnRules?.[part] ?? {};
     module = trackAsyncCalls(module, returnRules.declaredSynchronous ?? []);
-    if (hasProbes) module = connectProbes(module);
+    if (hasProbes) module = SET_PATH_HOOKS in module ? connectRecorder(module) : connectProbes(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
     module = withCheckedCalls(module, returnRules);
     const parts = await this.#collectParts(module, new Map(others));

@@ -5,6 +5,7 @@ import { TestFailure } from './test-failure.ts';
 import { describeCall, type CallOutcome, type Row } from './row.ts';
 import type { StepRecord } from '../localize/cause/step-record.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
+import type { WrongStep } from './steps.ts';
 import { isRecord } from '../kernel/plain.ts';
 
 /**
@@ -37,7 +38,8 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
             },
           ]
         : [];
-      return { steps: [...recordsOf(row, calls), ...last], failure, isError };
+      const checkedCall = (thrown as { readonly wrongStep?: WrongStep }).wrongStep?.lastCall;
+      return { steps: [...recordsOf(row, calls), ...last], failure, isError, checkedCall };
     }
   };
 }

@@ -126,18 +126,21 @@ export function describeRow(row: Row): string[] {
 
 /** Lists a row's state and calls. Messages and notes refer to a call by its number. */
 export function rowLines(row: Row, lastCall = row.calls.length): readonly ExampleLine[] {
-  const state = describeFields(row.state ?? {});
+  const fields = describeFields(row.state ?? {});
   const calls = row.calls.slice(0, lastCall);
   const texts = describeDistinctly(calls);
   const callLines = calls.flatMap((call, i) => {
     const interruptsPrevious = row.calls[i - 1]?.timers !== undefined;
     const text = `${texts[i]}${interruptsPrevious ? ', before the previous call finishes' : ''}`;
     return [
-      ...(call.sets ? [{ text: `meanwhile ${describeFields(call.sets)}` }] : []),
+      ...(call.sets ? [{ text: `meanwhile ${describeFields(call.sets).join(', ')}` }] : []),
       row.calls.length > 1 ? { call: i + 1, text } : { text },
     ];
   });
-  return [...(state === '' ? [] : [{ text: `${row.self ?? 'S1'} with ${state}` }]), ...callLines];
+  return [
+    ...(fields.length === 0 ? [] : [{ text: `${row.self ?? 'S1'} with ${fields.join(', ')}`, fields }]),
+    ...callLines,
+  ];
 }
 
 /** Describes calls. If different inputs have the same short form, each gets the parts that tell it from the others. */
@@ -164,10 +167,8 @@ export function describeCall({ call, with: input, args, resultOf }: Call): strin
 /** Longer field values, such as a whole state machine, are shown without their innermost levels. */
 const FIELD_TEXT_MAX = 140;
 
-function describeFields(fields: object): string {
-  return Object.keys(fields)
-    .map((field) => `${field} ${describeStateField(fields as StateCopy, field)}`)
-    .join(', ');
+function describeFields(fields: object): readonly string[] {
+  return Object.keys(fields).map((field) => `${field} ${describeStateField(fields as StateCopy, field)}`);
 }
 
 function describeStateField(fields: StateCopy, field: string): string {

@@ -73,6 +73,11 @@ export class Session extends DeprecatedSession {
     return this.isInGeneratedCase ? undefined : this.#state.listedScenarios;
   }
 
+  /** Whether the test is repeated for feedback. It must then stop at its first failure, whose path is that of the last call. */
+  get isRerun(): boolean {
+    return this.#state.isRerun;
+  }
+
   get isInGeneratedCase(): boolean {
     return this.#state.caseSeed !== undefined;
   }

@@ -33,7 +33,7 @@ test('the example ends with the wrong step, and the schedule lists every call', 
   const steps = inSteps([{ calls: [raise(1), raise(2)], check: () => 'wrong' }, { calls: [raise(3)] }]);
   const { failure } = await run(steps);
   expect(failure?.example).toEqual([
-    { text: 'S1 with currentTerm 1' },
+    { text: 'S1 with currentTerm 1', fields: ['currentTerm 1'] },
     { call: 1, text: 'raiseTerm(1)' },
     { call: 2, text: 'raiseTerm(2)' },
   ]);

@@ -106,6 +106,7 @@ export function defineTable(session: Session) {
         ...(host.isMuted && (await outputOf(session, host, rows[first.indexOf(shown)] as Row, rule))),
         ...passedCallsOf(shown.failure, passed),
         rows: failedRows(rows, first),
+        rowCount: rows.length,
       });
     session.record.addRun(rows.length, { rows: rows.length });
   };

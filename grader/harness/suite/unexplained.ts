@@ -13,7 +13,7 @@ export interface WrongRowInTable {
   readonly outcomes: ReadonlyMap<Row, readonly CallOutcome[]>;
 }
 
-const NEUTRAL_SUMMARY = 'The code does not behave as this example requires.';
+export const NEUTRAL_SUMMARY = 'The code does not behave as this example requires.';
 
 /**
  * Returns a summary to use instead of the row's reason, if that reason is not about the check that failed. Reports then

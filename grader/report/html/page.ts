@@ -9,6 +9,7 @@ import { pageView } from './page-view.ts';
 import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
 import { createProseHelpers } from './prose-html.ts';
 import { TEMPLATE_OPTIONS } from './template-options.ts';
+import type { PathRow } from '../views/path-view.ts';
 import { runView } from '../views/view.ts';
 import { version } from '../../../package.json';
 
@@ -98,6 +99,7 @@ async function htmlPage(
       stations: 'report/stations.html.hbs',
       outcome: 'report/outcome.html.hbs',
       problem: 'report/problem.html.hbs',
+      path: 'report/path.html.hbs',
       counterexample: 'report/counterexample.html.hbs',
       diagnoses: 'report/diagnoses.html.hbs',
       tests: 'report/tests.html.hbs',
@@ -123,6 +125,8 @@ function markdownPage(result: Results, root: string): Page {
       md: markdownText,
       code: codeSpan,
       fence: fencedBlock,
+      path: (rows: readonly PathRow[]) =>
+        fencedBlock(rows.map(({ gutter, indent, text, note }) => `${gutter} ${indent}${text}${note && `  ← ${note}`}`)),
       timeline: (failure: FailureView) => fencedBlock(scheduleLines(failure)),
     },
     view: runView(result, root),

@@ -1,23 +1,24 @@
 /** The kinds of block in a report, from the first that a short window hides to the last. */
 const kindsByImportance = [
+  'source',
   'spacing',
   'caption',
   'context',
   'other-mark',
-  'source',
-  'middle-event',
-  'picture',
-  'outer-event',
-  'paragraph',
-  'step',
   'trigger',
+  'picture',
+  'middle-event',
+  'paragraph',
+  'outer-event',
+  'path',
   'fact',
+  'changes',
   'faulty-event',
   'setting',
-  'changes',
   'keys',
   'mark',
   'location',
+  'step',
   'diagnosis',
   'difference',
   'missing',
@@ -37,6 +38,10 @@ export interface Block {
   readonly section?: string;
   /** The block without which this one makes no sense. */
   readonly needs?: Block;
+  /** Of blocks of one kind, those with a higher rank are hidden first. */
+  readonly rank?: number;
+  /** Whether it is hidden once all the blocks that need it are. */
+  readonly isHeading?: boolean;
   /** The line that replaces consecutive hidden blocks of a list. */
   readonly gap?: string;
 }

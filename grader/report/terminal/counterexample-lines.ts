@@ -2,25 +2,35 @@ import type { CounterexampleView } from '../views/counterexample-view.ts';
 import type { FrameRow, FrameView } from '../views/frame-view.ts';
 import { blankLine, linesOf, type Block } from './blocks.ts';
 import type { ReportOptions } from './paint.ts';
+import type { CodeView } from '../views/code-view.ts';
+import { pathBlocks } from './path-lines.ts';
 import { pictureLines } from './picture-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
 
 type Layout = Pick<ReportOptions, 'width' | 'paint'>;
 
-/** Formats a counterexample: a row's example, or a run's story and picture. Long lines are wrapped, never cut. */
+/** What a screen adds to a counterexample. */
+interface Additions {
+  /** Stands before the headline. */
+  readonly mark?: string;
+  readonly beforeCode?: readonly Block[];
+  readonly afterCode?: readonly Block[];
+}
+
+/** Formats what went wrong, the example or the run, the code, and last the rule. Long lines are wrapped, never cut. */
 export function counterexampleBlocks(
   view: CounterexampleView,
   layout: Layout,
-  mark = layout.paint.bad('✗'),
+  { mark = layout.paint.bad('✗'), beforeCode = [], afterCode = [] }: Additions = {},
 ): readonly Block[] {
   const { width, paint } = layout;
-  const { headline, isExample, frame, bestMark } = view;
+  const { headline, isExample } = view;
   const setting: Block = {
     kind: isExample ? 'setting' : 'source',
     section: isExample ? 'the example' : 'the rule',
     lines: wrapAfter('  ', view.setting, width),
   };
-  return [
+  const blocks: readonly Block[] = [
     {
       kind: 'headline',
       section: 'the failure',
@@ -31,10 +41,26 @@ export function counterexampleBlocks(
     ...stepBlocks(view, isExample ? { section: 'the example', needs: setting } : { section: 'the run' }, layout),
     ...pictureBlocks(view, layout),
     ...factBlocks(view, width),
-    { kind: 'source', section: 'the rule', lines: view.rule === '' ? [] : wrapAfter('  Rule: ', view.rule, width) },
-    ...(isExample ? [] : [setting]),
-    ...(frame ? [blankLine(), ...frameBlocks(frame, bestMark, layout)] : []),
+    ...beforeCode,
+    ...codeBlocks(view, layout),
+    ...(afterCode.some(({ lines }) => lines.length > 0) || view.rule !== '' || !isExample ? [blankLine()] : []),
+    ...afterCode,
+    ...(isExample ? [] : [{ ...setting, lines: setting.lines.map(paint.dim) }]),
+    {
+      kind: 'source',
+      section: 'the rule',
+      lines: view.rule === '' ? [] : wrapAfter('  Rule: ', view.rule, width).map(paint.dim),
+    },
   ];
+  return blocks.filter(({ kind }, i) => kind !== 'spacing' || blocks[i - 1]?.kind !== 'spacing');
+}
+
+export function codeBlocks({ file, excerpt, frame, bestMark }: CodeView, layout: Layout): readonly Block[] {
+  const blocks = [
+    ...excerpt.flatMap((path) => pathBlocks(path, file, layout)),
+    ...(frame ? frameBlocks(frame, bestMark, layout) : []),
+  ];
+  return blocks.length > 0 ? [blankLine(), ...blocks] : [];
 }
 
 function stepBlocks(
@@ -55,7 +81,7 @@ function stepBlocks(
     const isOuter = i === 0 || i === steps.length - 1;
     return {
       ...place,
-      kind: isFaulty || isCited ? 'faulty-event' : isOuter ? 'outer-event' : 'middle-event',
+      kind: isFaulty || isCited || (isExample && isOuter) ? 'faulty-event' : isOuter ? 'outer-event' : 'middle-event',
       lines: isFaulty ? lines.map(paint.strong) : lines,
       gap: paint.dim(`${prefixOf(' ', '')}…`),
     };

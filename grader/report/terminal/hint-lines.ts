@@ -52,7 +52,11 @@ export function hintLevelLines(
   const ask = howToAsk(result, isWatchMode);
   if (step < HINT_LEVELS) return [head, ...paragraphs([hint, `The next hint: ${ask}`], options)];
   const ending = walkthrough
-    ? [...afterLastHint, `That was the last hint. ${offerWalkthrough(walkthrough, ask)}`]
+    ? [
+        ...afterLastHint,
+        `That was the last hint. ${offerWalkthrough(walkthrough, ask)}`,
+        ...offerSolution(result, walkthrough),
+      ]
     : [`That was the last hint. ${fix}`];
   return [head, ...paragraphs([hint, ...ending], options)];
 }
@@ -142,20 +146,21 @@ function offerWalkthrough({ step }: Walkthrough, ask: string): string {
   return `Ask again to see the walkthrough of step ${step.number}:\n${ask}`;
 }
 
+function offerSolution({ task }: TaskResult, { step, hasSolution }: Walkthrough): readonly string[] {
+  const command = `npx grade solution ${shortId(task)} --step ${step.number} --reveal`;
+  return hasSolution ? [`Still stuck? See this step's code:\n${command}`] : [];
+}
+
 function walkthroughLines(
   result: TaskResult,
   walkthrough: Walkthrough,
   ending: string,
   options: ReportOptions,
 ): readonly string[] {
-  const solution = `npx grade solution ${shortId(result.task)} --step ${walkthrough.step.number}`;
   return [
     formatHeading(result, `the walkthrough of step ${walkthrough.step.number}`, options),
     ...walkthroughBody(result, walkthrough, options),
-    ...paragraphs(
-      [ending, ...(walkthrough.hasSolution ? [`Still stuck? See this step's code:\n${solution}`] : [])],
-      options,
-    ),
+    ...paragraphs([ending, ...offerSolution(result, walkthrough)], options),
   ];
 }
 

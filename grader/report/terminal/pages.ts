@@ -37,7 +37,7 @@ function chooseHidden(blocks: readonly Block[], fits: (hidden: ReadonlySet<Block
   const position = (block: Block): number => (block.gap === undefined ? -1 : 1) * blocks.indexOf(block);
   const candidates = blocks
     .filter(({ kind, lines }) => kind !== 'score' && lines.length > 0)
-    .sort((a, b) => importanceOf(a) - importanceOf(b) || position(a) - position(b));
+    .sort((a, b) => importanceOf(a) - importanceOf(b) || (b.rank ?? 0) - (a.rank ?? 0) || position(a) - position(b));
   const hidden = new Set<Block>();
   for (const block of candidates) if (!fits(hidden)) hidden.add(block);
   for (const block of [...hidden].reverse()) {
@@ -50,6 +50,7 @@ function chooseHidden(blocks: readonly Block[], fits: (hidden: ReadonlySet<Block
 
 function visibleLines(blocks: readonly Block[], hidden: ReadonlySet<Block>): readonly string[] {
   const lines = blocks.flatMap((block, i) => {
+    if (block.isHeading && blocks.every((other) => other.needs !== block || hidden.has(other))) return [];
     if (!hidden.has(block)) return block.lines;
     const { gap, needs } = block;
     const previous = blocks[i - 1];

@@ -2,11 +2,14 @@ import type { RunTranscript } from '../../harness/suite/outcome.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { frameView } from '../views/frame-view.ts';
+import { codeView, pathContextOf } from '../views/code-view.ts';
+import { pathView } from '../views/path-view.ts';
+import { linesOf } from './blocks.ts';
+import { pathLines } from './path-lines.ts';
 import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
-import { frameLines } from './counterexample-lines.ts';
+import { codeBlocks } from './counterexample-lines.ts';
 import { failureLines } from './failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
 import { plural } from '../../support/plural.ts';
@@ -25,6 +28,8 @@ export interface ReplayOptions extends ReportOptions {
   readonly isFull: boolean;
   /** Show all runs, including passing ones, without minimizing them. */
   readonly showsAllRuns: boolean;
+  /** The number of the event whose code to show. */
+  readonly event?: number | undefined;
 }
 
 /**
@@ -49,7 +54,7 @@ export function replayLines(result: RunResult, options: ReplayOptions): readonly
       ...shown.flatMap((test, i) => [
         ...(i > 0 ? [''] : []),
         ...replayedLines(test, options),
-        ...markedLines(task, test, options),
+        ...codeLines(task, test, options),
       ]),
       ...(others.length > 0
         ? [
@@ -117,8 +122,31 @@ function correctedSeedLines({ correctedSeed }: RunTranscript, options: ReportOpt
   return ['', ...indented(note, options)];
 }
 
-function markedLines({ file }: TaskResult, { failure }: TestResult, options: ReportOptions): readonly string[] {
-  return failure?.frame ? ['', ...frameLines(frameView(failure.frame, failure, file), options)] : [];
+/** Formats the path of the requested event, or else the failure's excerpt. */
+function codeLines({ file }: TaskResult, { failure }: TestResult, options: ReplayOptions): readonly string[] {
+  const { event, root } = options;
+  const { path, frame, events = Infinity } = failure ?? {};
+  if (event === undefined) {
+    const pointer =
+      path && events < Infinity
+        ? ['', ...indented('To see the code that ran in any event, add --event <number>.', options)]
+        : [];
+    return failure && (path || frame)
+      ? [...linesOf(codeBlocks(codeView({ file }, failure, root), options)), ...pointer]
+      : [];
+  }
+  const say = (text: string): readonly string[] => ['', ...indented(text, options)];
+  if (event > events) return say(`This run has no event #${event}. Give --event a number from 1 to ${events}.`);
+  if (!failure || !path?.requested)
+    return say(
+      '--event needs a failure of your own code that can be repeated. To see the code of any other run, use: npx grade play',
+    );
+  if (path.requested.functions.length === 0)
+    return say(`None of your code ran in ${failure.rows ? 'call ' : 'event #'}${event}.`);
+  return [
+    '',
+    ...pathLines(pathView({ ...path.requested, isDeciding: true }, pathContextOf(failure)), escapeText(file), options),
+  ];
 }
 
 /** Formats a run's heading. `during` is the name of its scenario. */

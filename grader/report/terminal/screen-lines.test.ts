@@ -96,7 +96,7 @@ test('wraps long lines without losing a word, and counts the other failing tests
 test('shows a table row with its inputs before any run, and never the behaviour of the reference', () => {
   const text = linesOf(taskOf(failing('run', run), failing('row', row))).join('\n');
   expect(text).toMatch(
-    /Example: of four\n +nextCommitIndex\(commitIndex 1\)\n +expected +result 1\n +got +result 2\n +why +Two of four/,
+    /returned 2, but should return 1\.\n\n +Example: of four\n +nextCommitIndex\(commitIndex 1\)\n +why +Two of four/,
   );
   expect(text).not.toMatch(/S3 leads|returns 2/);
   expect(text).toContain('a cluster run that also fails');
@@ -133,6 +133,52 @@ test('shows the marked lines with their values, and escapes the source', () => {
   expect(linesOf(taskOf(failing('row', { ...row, frame }))).join('\n')).toContain('└ n = 4');
 });
 
+describe('with a path', () => {
+  const lines = [7, 0, 3, 1, 5, 6].map((rank, i) => ({
+    line: 10 + i,
+    lastLine: 10 + i,
+    depth: 0,
+    text: `rank${rank};`,
+    notes: ['\u001B[2J'],
+    rank,
+  }));
+  const deciding = { number: 2, functions: ['count'], isDeciding: true, lines, prints: ['late'] } as const;
+  const earlier = { number: 1, functions: ['count'], lines: [], prints: Array<string>(20).fill('early') };
+  const fields = ['used 1', `unused "${'x'.repeat(70)}"`, 'majority 3'];
+  const example = [
+    { text: `S1 with ${fields.join(', ')}`, fields },
+    ...[1, 2].map((call) => ({ call, text: `count(${call})` })),
+  ];
+  const path = { excerpt: [deciding], calls: [earlier, deciding], uncalled: [], usedFields: ['used'] };
+  const task: TaskResult = {
+    ...taskOf({ ...failing('row', { ...row, example, path, rowCount: 4 }), step: 1 }),
+    steps: [{ title: 'Count', functions: ['count'] }],
+    diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
+  };
+
+  test('the order is the step, the outcome, the example, the code, the mistake and the rule', () => {
+    const text = linesOf(task).join('\n');
+    expect(text).toMatch(
+      /Count \(3 of 4 examples pass\)\n✗ .*returned 2[^]*Example[^]*What count did in call 2 \(.*:11\)[^]*it forgets\n +Rule:/,
+    );
+    expect(text).not.toContain('\u001B');
+    expect(text).not.toContain('or its helpers');
+  });
+
+  test('the state has the fields that were used or are named, and the deciding call keeps its prints', () => {
+    const text = linesOf(task).join('\n');
+    expect(text).toContain('S1 with used 1, majority 3, …\n');
+    expect(text).toMatch(/13 more lines.*\n +2\. count\(2\)\n +prints: late\n/);
+  });
+
+  test('a short window keeps the step, the inputs and the deciding lines, but not the rule', () => {
+    const blocks = screenBlocks(taskView(task, options.root), { ...options, width: 120 }, true);
+    const text = pagesOf(blocks, { columns: 120, rows: 14 }, plain)[0]?.join('\n');
+    expect(text).toMatch(/Step 1 of 1[^]*count\(2\)[^]*rank0[^]*rank1[^]*it forgets/);
+    expect(text).not.toMatch(/Rule:|rank7/);
+  });
+});
+
 describe('in a short window', () => {
   const example = Array.from({ length: 20 }, (_, i) => ({ call: i + 1, text: `count(${i})` }));
   const frame = {
@@ -152,10 +198,8 @@ describe('in a short window', () => {
     const text = pagesAt(80, 20)[0]?.join('\n');
     for (const kept of [
       'No such field',
-      '✗ A rule',
-      'expected  result 1',
-      'got       result 2',
-      'missing   count does not write log to disk',
+      'returned 2, but should return 1',
+      'missing  count does not write log to disk',
       'seen on 30',
       'Most likely: it forgets',
       ' 7. count(6)',
@@ -163,7 +207,7 @@ describe('in a short window', () => {
     ])
       expect(text).toContain(kept);
     expect(text).not.toMatch(/count\(9\)|seen on 10/);
-    expect(text).toMatch(/…\n[^]*Key m shows more of the example, more of the code\.$/);
+    expect(text).toMatch(/…\n[^]*Key m shows more of the example, more of the code, the rule\.$/);
   });
 
   test.each([60, 80, 120])('every page fits %i columns, and no line is lost', (columns) => {
@@ -173,7 +217,7 @@ describe('in a short window', () => {
       const pages = pagesAt(columns, rows);
       expect(Math.max(...pages.map(({ length }) => length))).toBeLessThanOrEqual(rows);
       expect(pages.map(([first]) => first)).toEqual(pages.map(() => whole[0]));
-      expect(pages[0]?.join('\n')).toContain('✗ A rule');
+      expect(pages[0]?.join('\n')).toContain('✗ The last call');
       expect(whole.filter((line) => !pages.flat().includes(line) && !/^$|Suspect lines/.test(line))).toEqual([]);
     }
   });

@@ -4,7 +4,7 @@ import { STILL_TO_DO, type TaskView, type TestView } from '../views/view.ts';
 import { blankLine, linesOf, paragraphBlocks, type Block } from './blocks.ts';
 import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { stepListLines, stepSummaryLines } from './step-lines.ts';
+import { stepSummaryLines } from './step-lines.ts';
 import { nextLines, taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
 import { wrapAfter } from './wrap.ts';
 import type { PlannedView } from '../views/planned-view.ts';
@@ -35,7 +35,7 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
   ];
 }
 
-/** Formats the report of a step that is not begun. A trap also shows its run, and ends with the lesson's question. */
+/** Formats the report of a step that the learner has just reached. A trap asks the lesson's question before the code. */
 function plannedBlocks(
   task: TaskView,
   { notice, question }: PlannedView,
@@ -44,19 +44,24 @@ function plannedBlocks(
 ): readonly Block[] {
   const { steps, next, counterexample, results } = task;
   const { width, paint } = options;
-  if (!steps || !next) return [];
-  const shown = counterexample && results[counterexample.testIndex];
+  if (!steps || !next || !counterexample) return [];
+  const shown = results[counterexample.testIndex];
   const all = [...next.commands, ...(shown ? replayCommands(task, shown) : [])];
   const commands = nextLines({ sentence: '', commands: hasKeys ? all.slice(0, 1) : all }, options);
   const news = [...wrapAfter('  ', steps.passingSentence, width).map(paint.good), ...wrapAfter('  ', notice, width)];
-  if (!counterexample) return reportParagraphs([...stepListLines(steps, options), '', ...news, ...commands]);
+  const asked: Block = {
+    kind: 'diagnosis',
+    section: 'the question',
+    lines: wrapAfter('  ', question, width).map(paint.strong),
+  };
   return [
     { kind: 'step', section: 'the step', lines: wrapAfter('', steps.heading, width) },
     { kind: 'diagnosis', section: 'the step', lines: news },
     blankLine(),
-    ...counterexampleBlocks(counterexample, options, paint.warn('!')),
-    blankLine(),
-    { kind: 'diagnosis', section: 'the question', lines: wrapAfter('  ', question, width).map(paint.strong) },
+    ...counterexampleBlocks(counterexample, options, {
+      mark: paint.warn('!'),
+      beforeCode: question === '' ? [] : [blankLine(), asked],
+    }),
     ...reportParagraphs(commands),
   ];
 }
@@ -65,7 +70,7 @@ export function reportParagraphs(lines: readonly string[]): readonly Block[] {
   return paragraphBlocks(lines, 'paragraph', 'the report');
 }
 
-/** Formats the first type error whose code ran, the counterexample and the likely mistake. */
+/** Formats the counterexample, the first type error whose code ran, and the likely mistake. */
 export function explanationLines(task: TaskView, options: ReportOptions): readonly string[] {
   return linesOf(explanationBlocks(task, options));
 }
@@ -75,13 +80,12 @@ function explanationBlocks(
   options: ReportOptions,
 ): readonly Block[] {
   const { width, paint } = options;
-  return [
+  const afterCode: readonly Block[] = [
     {
       kind: 'type-error',
       section: 'a type error',
       lines: relevantTypeErrors.slice(0, 1).flatMap((text) => typeErrorLines(text, options)),
     },
-    ...(counterexample ? counterexampleBlocks(counterexample, options) : []),
     {
       kind: 'diagnosis',
       section: 'a likely mistake',
@@ -91,6 +95,7 @@ function explanationBlocks(
         .flatMap(({ lead, title }) => wrapAfter('  ', `${lead}: ${title}`, width).map(paint.strong)),
     },
   ];
+  return counterexample ? counterexampleBlocks(counterexample, options, { afterCode }) : afterCode;
 }
 
 function hasNoFailure({ results }: TaskView): boolean {
@@ -102,13 +107,17 @@ function hasNoFailure({ results }: TaskView): boolean {
 
 function followUpCommands(task: TaskView, shown: TestView): NextView {
   const { id, rerunArguments, isReference, results } = task;
+  const hasMoreCode = task.counterexample?.excerpt.some(({ isDeciding, isShortened }) => isDeciding && isShortened);
   const failing = results.filter(({ tone, status }) => tone === 'bad' || status === STILL_TO_DO.status).length;
   return {
     sentence: '',
     commands: [
       ...(isReference ? [] : [{ command: `npx grade hint ${id}`, does: 'a hint, one step at a time' }]),
       ...replayCommands(task, shown),
-      { command: `npx grade ${rerunArguments} --details`, does: `${plural(failing, 'failing test')} in full` },
+      {
+        command: `npx grade ${rerunArguments} --details`,
+        does: `${hasMoreCode ? 'the whole path, ' : ''}${plural(failing, 'failing test')} in full`,
+      },
     ],
   };
 }

@@ -13,7 +13,7 @@ export function stepListLines({ heading, rows }: StepsView, { width, paint }: Re
   ];
 }
 
-/** Formats the current step and the passing ones, for a screen that needs its space for a failure. */
-export function stepSummaryLines({ heading, passing }: StepsView, { width }: ReportOptions): readonly string[] {
-  return wrap(passing === '' ? heading : `${heading} (${passing})`, width);
+/** Formats the current step and how much passes, for a screen that needs its space for a failure. */
+export function stepSummaryLines({ heading, tally }: StepsView, { width }: ReportOptions): readonly string[] {
+  return wrap(tally === '' ? heading : `${heading} (${tally})`, width);
 }

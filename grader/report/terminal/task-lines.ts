@@ -7,6 +7,7 @@ import { paintMark, type Paint, type ReportOptions } from './paint.ts';
 import type { NextView } from '../views/next-view.ts';
 import { plural } from '../../support/plural.ts';
 import { taskView, type DiagnosisView, type ProblemView, type TaskView, type TestView } from '../views/view.ts';
+import { pathLines } from './path-lines.ts';
 import { printedLines } from './printed-lines.ts';
 import { scorecardLines } from './scorecard-lines.ts';
 import { stepListLines } from './step-lines.ts';
@@ -41,6 +42,7 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
     ...resultLines(results, options),
     ...withheldLines(task, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
+    ...wholePathLines(task, options),
     ...(task.counterexample?.frame?.rows.length ? ['', ...frameLines(task.counterexample.frame, options)] : []),
     ...diagnosisLines(diagnoses, options),
     ...printedLines(task, options),
@@ -50,7 +52,16 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
   ];
 }
 
-/** Formats a type error. These are printed before the failures that they may have caused. */
+/** Formats the whole paths of the counterexample's calls that the short report quotes, or that printed. */
+function wholePathLines({ counterexample }: TaskView, options: ReportOptions): readonly string[] {
+  if (!counterexample?.paths.length) return [];
+  const { paths, excerpt, file, setting } = counterexample;
+  const isQuoted = (number: number | null): boolean =>
+    number !== null && excerpt.some((path) => path.number === number);
+  const shown = paths.filter(({ isDeciding, number, prints }) => isDeciding || isQuoted(number) || prints.length > 0);
+  return ['', ...wrapAfter('  ', setting, options.width), ...shown.flatMap((path) => pathLines(path, file, options))];
+}
+
 export function typeErrorLines(text: string, { width, paint }: ReportOptions): readonly string[] {
   return wrap(text, width - MARK_WIDTH).map((line, i) => `  ${i === 0 ? paint.warn('!') : ' '} ${paint.strong(line)}`);
 }

@@ -1,9 +1,8 @@
-import { basename } from 'node:path';
-import type { SourceLocation } from '../../harness/cluster/code-error.ts';
 import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import type { RunPicture } from '../../harness/diagram/picture.ts';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
-import type { CodeFrame, ExampleLine, Failure } from '../../harness/suite/outcome.ts';
+import type { ExampleLine, Failure } from '../../harness/suite/outcome.ts';
+import { NEUTRAL_SUMMARY } from '../../harness/suite/unexplained.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
@@ -14,28 +13,31 @@ import { plain } from '../terminal/paint.ts';
 import { pictureLines } from '../terminal/picture-lines.ts';
 import { describeMissingAction } from './cause-view.ts';
 import { describeDifference } from './difference.ts';
-import { describeCulprits, formatSourceLocation } from './failure-view.ts';
-import { frameView, type FrameView } from './frame-view.ts';
+import { describeCulprits } from './failure-view.ts';
+import { codeView, type CodeView } from './code-view.ts';
+import type { PathView } from './path-view.ts';
+import { wrongRowSentence } from './wrong-row-sentence.ts';
+import { formatList } from '../../support/format-list.ts';
 import { historyView } from './history-view.ts';
 import { terminalPointers, type PointersFor } from './pointers.ts';
 import { readableText } from './readable-text.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 /** The one failure that a report explains. Every field describes the same table row or cluster run. */
-export interface CounterexampleView {
+export interface CounterexampleView extends CodeView {
   /** The test's index in its task. */
   readonly testIndex: number;
   /** Whether it is a table row, as opposed to a cluster run. */
   readonly isExample: boolean;
   /** Whether `steps` are a run's key events. Otherwise they are a row's calls or a transcript. */
   readonly isStory: boolean;
-  /** What went wrong in a run, or the rule that a row violates. */
+  /** What went wrong, as a sentence. */
   readonly headline: string;
   /** The row's name, or the run's test, size and seed. */
   readonly setting: string;
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
-  /** The violated rule, if the headline says what happened instead. Otherwise empty. */
+  /** The violated rule, or empty. */
   readonly rule: string;
   /** The nodes at the end of a run, or else the operations of a history that is not linearizable. */
   readonly picture: RunPicture | null;
@@ -45,10 +47,8 @@ export interface CounterexampleView {
   readonly facts: readonly { readonly label: string; readonly text: string }[];
   /** The action that the faulty function omits, as a clause, or empty. */
   readonly missing: string;
-  /** The faulty code. It has no rows if only the function or an error's position is known. */
-  readonly frame: FrameView | null;
-  /** The index of the most likely line among the frame's marked rows. */
-  readonly bestMark: number;
+  /** The deciding call's whole path, if none of `steps` has it. */
+  readonly unlistedPath: PathView | null;
 }
 
 export interface StepView {
@@ -57,14 +57,17 @@ export interface StepView {
   readonly text: string;
   readonly details: readonly string[];
   readonly isFaulty: boolean;
-  /** Whether the values on the most likely line come from this call. */
+  /** Whether the shown code's values come from this call or event. */
   readonly isCited: boolean;
+  readonly path: PathView | null;
 }
 
 /** Fits the result pane of the site. */
 const PAGE_COLUMNS = 64;
 /** More output is left to the detailed report. */
 const OUTPUT_LINES_MAX = 8;
+/** A state of this length fits on one line, so leaving out fields would gain nothing. */
+const STATE_LENGTH_MAX = 72;
 /** An input with more lines than this, such as a whole recorded run, is shown by its start and end. */
 const INPUT_LINES = { max: 30, start: 4, end: 10 } as const;
 
@@ -76,42 +79,31 @@ export function counterexampleView(
   const test = counterexampleOf(result);
   if (!test) return null;
   const { failure } = test;
-  const marks = failure.frame?.marks ?? [];
   const { omittedLines } = pointersFor(result.task, test.suite);
   const { rename } = new ValueNames([], failure.valueNames);
   const history = failure.history ? historyView(failure.history) : null;
   const picture = !history && failure.picture ? escapeDeep(failure.picture) : null;
+  const code = codeView(result, failure, root);
+  const steps = stepsOf(failure, omittedLines, code.paths);
   return {
+    ...code,
+    unlistedPath: code.paths.find((path) => path.isDeciding && !steps.some((step) => step.path === path)) ?? null,
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
     isStory: failure.keyEvents !== undefined,
     headline: escapeText(rename(readableText(headlineOf(test)))),
     setting: escapeText(readableText(settingOf(test))),
-    steps: stepsOf(failure, omittedLines),
-    rule: isWrongRow(test) ? '' : escapeText(citationOf(test) ?? ''),
+    steps,
+    rule: escapeText(citationOf(test) ?? ''),
     picture,
     history,
     pictureLines: pictureLines({ picture, history }, { width: PAGE_COLUMNS, paint: plain }),
-    facts: factsOf(test, omittedLines).map(({ label, text }) => ({
+    facts: factsOf(result, test, omittedLines).map(({ label, text }) => ({
       label,
       text: label === 'printed' ? text : rename(text),
     })),
     missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
-    frame: failure.frame
-      ? frameView(withKnownCalls(withNames(failure.frame, rename), failure), failure, result.file)
-      : locationOnly(result, failure, root),
-    bestMark: marks.filter(({ line }) => line < (marks[0]?.line ?? 0)).length,
   };
-}
-
-function withNames(frame: CodeFrame, rename: (text: string) => string): CodeFrame {
-  return { ...frame, marks: frame.marks.map((mark) => ({ ...mark, notes: mark.notes.map(rename) })) };
-}
-
-/** Removes the marks' call numbers if the example describes its calls in words, because the reader can't look them up. */
-function withKnownCalls(frame: CodeFrame, { events, example = [] }: Failure): CodeFrame {
-  if (events !== undefined || example.some(({ call }) => call !== undefined)) return frame;
-  return { ...frame, marks: frame.marks.map(({ at: _, ...mark }) => mark) };
 }
 
 /** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
@@ -124,11 +116,15 @@ function citationOf({ verdict, failure: { rule, purpose } }: FailedTestResult): 
   return rule && verdict === 'fail' && purpose === undefined ? `${rule.name} (${rule.id}, ${rule.source})` : undefined;
 }
 
+/** With a `purpose`, the summary may already say what went wrong, such as that the function never returns a result. */
+function hasRowSentence(test: FailedTestResult): boolean {
+  return isWrongRow(test) && (test.failure.purpose === undefined || test.failure.summary === NEUTRAL_SUMMARY);
+}
+
 function headlineOf(test: FailedTestResult): string {
   const { violation, summary } = test.failure;
-  const citation = citationOf(test);
-  if (citation === undefined) return summary;
-  if (isWrongRow(test)) return citation;
+  if (hasRowSentence(test)) return wrongRowSentence(test.failure).text;
+  if (citationOf(test) === undefined) return summary;
   // A name from code keeps its case.
   return violation === undefined
     ? summary
@@ -156,22 +152,31 @@ function settingOf(test: FailedTestResult): string {
   return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}${key}`;
 }
 
-function stepsOf(
-  { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] }: Failure,
-  omittedLines: string,
-): readonly StepView[] {
+function stepsOf(failure: Failure, omittedLines: string, paths: readonly PathView[]): readonly StepView[] {
+  const { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] } = failure;
+  const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   // `got` describes the last call, which may only reveal what an earlier one did.
   const lastCall = example?.findLast(({ call }) => call !== undefined)?.call ?? 0;
   const isCause = (call = lastCall): boolean =>
     call < lastCall && call === cause?.callNumber && cause.did !== undefined;
+  const prints = sharePrints(paths, omittedLines);
   if (!keyEvents)
-    return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map(({ call, text }) => ({
-      number: call === undefined ? '' : `${call}.`,
-      text: escapeText(readableText(text)),
-      details: isCause(call) ? [escapeText(readableText(`your code: ${cause?.did}`))] : [],
-      isFaulty: isCause(call),
-      isCited: call !== undefined && call === frame?.marks[0]?.at,
-    }));
+    return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map((line) => {
+      const { call } = line;
+      const path = pathOf(call);
+      return {
+        number: call === undefined ? '' : `${call}.`,
+        text: escapeText(readableText(withoutUnusedFields(line, failure))),
+        details: path
+          ? (prints.get(path) ?? []).map((text) => `prints: ${text}`)
+          : isCause(call)
+            ? [escapeText(readableText(`your code: ${cause?.did}`))]
+            : [],
+        isFaulty: isCause(call),
+        isCited: path?.isDeciding === true || (call !== undefined && call === frame?.marks[0]?.at),
+        path,
+      };
+    });
   const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }) => ({
     number: number === undefined ? '' : `#${number}`,
     text: escapeText(readableText(sentence)),
@@ -179,10 +184,49 @@ function stepsOf(
       .map(readableText)
       .map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
-    isCited: false,
+    isCited: pathOf(number)?.isDeciding === true,
+    path: pathOf(number),
   }));
-  const opening = { number: '', text: escapeText(premises.join(' ')), details: [], isFaulty: false, isCited: false };
+  const opening = {
+    number: '',
+    text: escapeText(premises.join(' ')),
+    details: [],
+    isFaulty: false,
+    isCited: false,
+    path: null,
+  };
   return premises.length > 0 ? [opening, ...events] : events;
+}
+
+/** Divides the lines for prints among the calls: first to the deciding one, and then to the latest. */
+function sharePrints(paths: readonly PathView[], omittedLines: string): ReadonlyMap<PathView, readonly string[]> {
+  let room = OUTPUT_LINES_MAX;
+  const ordered = paths.toReversed().sort((a, b) => Number(b.isDeciding) - Number(a.isDeciding));
+  return new Map(
+    ordered.map((path) => {
+      const lines = firstPrints(path.prints, room, omittedLines);
+      room = Math.max(0, room - path.prints.length);
+      return [path, lines];
+    }),
+  );
+}
+
+function firstPrints(lines: readonly string[], count: number, omittedLines: string): readonly string[] {
+  const rest = lines.length - count;
+  return [...lines.slice(0, count), ...(rest > 0 ? [`(${plural(rest, 'more line')}, ${omittedLines})`] : [])];
+}
+
+/** Shortens a long state to the fields that the code used. One that the failure names may be what it should have used. */
+function withoutUnusedFields({ text, fields }: ExampleLine, { path, summary, got, expected, during }: Failure): string {
+  if (!path || !fields || text.length <= STATE_LENGTH_MAX) return text;
+  const names = new Set([...path.usedFields, ...[summary, got, expected, during].join(' ').split(/\W+/)]);
+  // Supplied code reads a field such as `role` for the submission, and a forgotten check is usually about one.
+  const kept = fields.filter(
+    (field) => names.has(field.split(' ')[0] ?? '') || /^(role|status|currentTerm|view) /.test(field),
+  );
+  return kept.length === fields.length || kept.length === 0
+    ? text
+    : text.replace(fields.join(', '), () => `${kept.join(', ')}, …`);
 }
 
 /** Says what the faulty call did in this event, if the event doesn't show it: its result, or that it waited. */
@@ -202,39 +246,41 @@ function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): rea
 }
 
 /** `expected` comes from the test, never from the reference solution, whose behaviour may be optional. */
-function factsOf(test: FailedTestResult, omittedLines: string): CounterexampleView['facts'] {
-  const { failure } = test;
-  const { rows, summary, purpose, stalledState = [], culprits, output = [] } = failure;
-  const { got, expected } = describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
-  const moreOutput = output.length - OUTPUT_LINES_MAX;
-  const printed = [
-    ...output.slice(0, OUTPUT_LINES_MAX),
-    ...(moreOutput > 0 ? [`(${plural(moreOutput, 'more line')}, ${omittedLines})`] : []),
-  ];
+function factsOf(
+  { steps, cause }: TaskResult,
+  test: FailedTestResult,
+  omittedLines: string,
+): CounterexampleView['facts'] {
+  const { failure, step = 0 } = test;
+  const { rows, summary, purpose, stalledState = [], culprits, path, finding } = failure;
+  const isInHeadline = hasRowSentence(test) && wrongRowSentence(failure).hasValues;
+  const { got, expected } = isInHeadline
+    ? {}
+    : describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
+  const printed = firstPrints(unplacedPrints(failure), OUTPUT_LINES_MAX, omittedLines);
+  // Only a run without progress makes a missing call worth noting. A lone server gets no replies to handle.
+  const uncalled =
+    stalledState.length > 0 && failure.servers !== 1
+      ? (steps?.[step - 1]?.functions ?? []).filter((name) => path?.uncalled.includes(name))
+      : [];
   return Object.entries({
     expected,
     got,
     why: isWrongRow(test) && purpose === undefined ? readableText(summary) : undefined,
     'at the end': stalledState.join('\n'),
+    'never called': uncalled.length > 0 && formatList(uncalled),
+    'your code': finding === 'G-HIDDEN-STATE' && cause?.did !== undefined && `${cause.function} ${cause.did}`,
     cause: culprits && describeCulprits(culprits),
     printed: printed.join('\n'),
   }).flatMap(([label, text]) => (text ? [{ label, text: escapeText(text) }] : []));
 }
 
-function locationOnly({ file, cause }: TaskResult, { location }: Failure, root: string): FrameView | null {
-  if (cause?.lines)
-    return { location: escapeText(`${file}:${cause.lines[0]}`), line: cause.lines[0] ?? null, rows: [] };
-  if (location) return { location: formatSourceLocation(location, root), line: lineIn(file, location), rows: [] };
-  if (!cause) return null;
-  const line = cause.line === undefined ? '' : `:${cause.line}`;
-  return {
-    location: escapeText(`${file}${line}, somewhere in ${cause.function} or its helpers`),
-    line: cause.line ?? null,
-    rows: [],
-  };
-}
-
-/** Returns null if the location is in another file, such as an earlier solution that a capstone uses. */
-function lineIn(file: string, location: SourceLocation): number | null {
-  return basename(location.file) === basename(file) ? location.line : null;
+/** Returns the prints that stand under no numbered call, starting with those of the deciding call. */
+function unplacedPrints({ path, example = [], output = [] }: Failure): readonly string[] {
+  if (!path?.calls.some(({ prints }) => prints) || example.length === 0) return output;
+  if (example.some(({ call }) => call !== undefined)) return [];
+  const printsOf = (isDeciding: true | undefined): readonly string[] =>
+    path.calls.flatMap((call) => (call.isDeciding === isDeciding ? (call.prints ?? []) : []));
+  const [own, others] = [printsOf(true), printsOf(undefined)];
+  return others.length > 0 ? [...own, '(in other calls:)', ...others] : own;
 }

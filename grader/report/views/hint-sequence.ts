@@ -5,6 +5,9 @@ import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
 import { isWrongRow } from './counterexample-view.ts';
+import { rankedLines, type PathLine } from '../../harness/localize/path/call-path.ts';
+import { pathContextOf } from './code-view.ts';
+import { noteOf } from './path-view.ts';
 import { describeDifference } from './difference.ts';
 import { withLine } from './with-line.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
@@ -190,6 +193,8 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
     return `${toSentence(failure.got ?? summary)} What in ${code} starts the next attempt, and what would ever stop it?`;
   if (verdict !== 'fail' && location && failure.error) return questionForError(location.line, frame?.marks[0]?.line);
   if (verdict !== 'fail') return `${toSentence(summary)} Which part of ${code} can cause that?`;
+  const [line] = rankedLines(failure.path);
+  if (line) return questionAbout(line, failure);
   if (rows)
     return `Work through the example “${during}” on paper, using only the lesson. At which step does ${code} do something else?`;
   if (violation !== undefined && step === undefined)
@@ -197,6 +202,21 @@ function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | unde
   if (event)
     return `Look at event #${event.number}: ${event.sentence ?? `${event.text}.`} What does the lesson require of ${code} here?`;
   return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
+}
+
+function quoteLine(line: PathLine, failure: Failure): string {
+  return toSentence(`Line ${line.line} ran like this: ${pathContextOf(failure).rename(noteOf(line))}`);
+}
+
+function questionAbout(line: PathLine, failure: Failure): string {
+  const isDecision = line.notes.some((note) => / is (true|false)$/.test(note));
+  const question =
+    line.remark !== undefined
+      ? 'What did you mean that line to do?'
+      : isDecision
+        ? 'Does the lesson decide this case in the same way? If not, is the condition wrong, or one of its values?'
+        : 'Does the lesson ask for that here? What must be checked or done before that line, and what after it?';
+  return `${quoteLine(line, failure)} ${question}`;
 }
 
 function questionForError(thrownAt: number, marked = thrownAt): string {
@@ -214,22 +234,32 @@ function ruleFor(test: FailedTestResult, { lesson }: Pointers): string {
   if (isRunaway(failure))
     return `If every message or timer causes another one at once, the exchange never ends. Send when something has changed, and wait before a retry. ${lessonPointer}`;
   if (!rule || verdict !== 'fail' || failure.purpose !== undefined)
-    return `The test is “${titleOf(test)}” (${source}). ${lessonPointer}`;
+    return [`The test is “${titleOf(test)}” (${source}).`, ...describeOtherRows(failure), lessonPointer].join(' ');
   const { expected } = describeDifference(rows?.[0] ?? failure);
   // A wrong row's summary is the reason for its expectation. Any other summary only repeats the failure.
   const requirement = isWrongRow(test) ? summary : expected && `Expected: ${expected}`;
   return [
     `Rule: ${rule.name} (${rule.id}), ${rule.source}.`,
     ...(requirement ? [toSentence(requirement)] : []),
+    ...describeOtherRows(failure),
     lessonPointer,
   ].join(' ');
+}
+
+/** The screen has one example. Another that fails in the same way shows which of its details matter. */
+function describeOtherRows({ rows: [shown, ...others] = [] }: Failure): readonly string[] {
+  const { kind, field } = shown?.mismatch ?? {};
+  const alike = others.find(
+    ({ name, mismatch }) => name !== shown?.name && mismatch?.kind === kind && mismatch?.field === field,
+  );
+  return alike ? [`The example “${alike.name}” fails too. What do the two have in common?`] : [];
 }
 
 /** Says what to change if the grader has observed that, and otherwise admits that it hasn't. */
 function lastHintFor(
   { failure }: FailedTestResult,
   { cause, typeSlips = [] }: TaskResult,
-  { afterPrinting }: Pointers,
+  { afterPrinting, wholePath }: Pointers,
 ): { readonly title: HintSequence['lastTitle']; readonly text: string } {
   const { frame } = failure;
   const typeError = typeSlips.find(({ kind, functions, hasRun }) =>
@@ -247,11 +277,15 @@ function lastHintFor(
       title: 'a change to try',
       text: `This failure disappears if ${frame.passesIf}. Work out why, then change the code to match the rule: that change alone may not be right for every input.`,
     };
+  const [, next] = rankedLines(failure.path);
   const sentences = [
     'The grader has no specific fix for this failure.',
     ...describeStartLine(failure),
     ...compareWithReference(failure, cause),
-    `Print the state before and after ${cause?.function ?? 'each call'} with console.log, ${afterPrinting}`,
+    ...(next ? [`${quoteLine(next, failure)} Is that right too?`] : []),
+    failure.path
+      ? `Compare each line that ran with the lesson. ${wholePath}`
+      : `Print the state before and after ${cause?.function ?? 'each call'} with console.log, ${afterPrinting}`,
   ];
   return { title: 'where to look', text: sentences.join(' ') };
 }

@@ -67,11 +67,7 @@ function unwrittenView(result: TaskResult): NextView {
 
 /** Sends the learner to a step that is not begun. */
 export function plannedNextView(result: TaskResult, { question }: PlannedView): NextView {
-  const id = shortId(result.task);
-  const help =
-    question === ''
-      ? { command: `npx grade ${id} --details`, does: 'if you have written it' }
-      : { command: `npx grade hint ${id}`, does: 'a hint' };
+  const help = { command: `npx grade hint ${shortId(result.task)}`, does: 'a hint' };
   return { sentence: question, commands: [lessonPointer(result), help] };
 }
 

@@ -10,6 +10,8 @@ export interface Pointers {
   readonly lesson: string;
   /** Ends a sentence that asks the learner to print the state. */
   readonly afterPrinting: string;
+  /** A sentence that says where to find all the lines that ran. */
+  readonly wholePath: string;
 }
 
 /** Returns the pointers for a failure of the given task and suite. */
@@ -20,6 +22,7 @@ export const terminalPointers: PointersFor = (task, suite) => {
   return {
     omittedLines: `shown by ${isFuzz ? 'replay' : '--details'}`,
     lesson: `the lesson: ${taskFolder(task)}/README.md`,
+    wholePath: `To see them all: npx grade ${isFuzz ? `debug ${shortId(task)} --fuzz` : `${shortId(task)} --details`}`,
     afterPrinting: `or step through the call: npx grade debug ${shortId(task)}${isFuzz ? ' --fuzz' : ''}`,
   };
 };

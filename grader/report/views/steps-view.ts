@@ -5,6 +5,8 @@ import {
   type StepProgress,
   type StepStatus,
 } from '../../results/step-progress.ts';
+import type { TaskResult, TestResult } from '../../results/model.ts';
+import { plural } from '../../support/plural.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
 
@@ -16,6 +18,8 @@ export interface StepsView {
   readonly passing: string;
   /** Such as `Steps 1 and 3 pass.`, or empty. */
   readonly passingSentence: string;
+  /** Such as `3 of 15 examples pass`. For a step without a failing example, it equals `passing`. */
+  readonly tally: string;
   readonly rows: readonly StepRow[];
 }
 
@@ -36,7 +40,7 @@ const APPEARANCE: Readonly<Record<StepStatus, Pick<StepRow, 'mark' | 'tone'>>> =
 };
 
 /** Returns null if the task has no steps, or if none of them needs work. */
-export function stepsView(result: SteppedResult): StepsView | null {
+export function stepsView(result: SteppedResult & Pick<TaskResult, 'isPartial'>): StepsView | null {
   const steps = stepProgress(result);
   const current = currentStep(steps);
   if (!current) return null;
@@ -44,6 +48,7 @@ export function stepsView(result: SteppedResult): StepsView | null {
   return {
     heading: escapeText(`Step ${current.number} of ${steps.length}: ${current.title}`),
     passing,
+    tally: (!result.isPartial && countExamples(result.tests.filter(({ step }) => step === current.number))) || passing,
     passingSentence: passing === '' ? '' : `S${passing.slice(1)}.`,
     rows: steps.map(({ number, title, status }) => ({
       ...APPEARANCE[status],
@@ -53,6 +58,18 @@ export function stepsView(result: SteppedResult): StepsView | null {
       isCurrent: number === current.number,
     })),
   };
+}
+
+/** A test ends at its first failing table, so only the examples that ran are counted. */
+function countExamples(tests: readonly TestResult[]): string | undefined {
+  let [tried, failed] = [0, 0];
+  for (const { reach, failure: { rowCount = 0, rows = [] } = {} } of tests) {
+    tried += (reach?.['rows'] ?? 0) + rowCount;
+    failed += Math.min(rowCount, rows.length);
+  }
+  return failed === 0
+    ? undefined
+    : `${tried - failed} of ${plural(tried, 'example')} ${tried - failed === 1 ? 'passes' : 'pass'}`;
 }
 
 function describePassing(steps: readonly StepProgress[]): string {

@@ -173,7 +173,6 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
   const hasResults = !problem && !notRun;
-  const showsFailure = hasResults && planned?.question !== '';
   return {
     id: shortId(task.task),
     rerunArguments: rerunArgumentsOf(task),
@@ -199,10 +198,10 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
     steps: hasResults ? stepsView(task) : null,
     planned,
-    results: hasResults ? resultsOf(task, root, showsFailure ? testsSoFar(task) : []) : [],
+    results: hasResults ? resultsOf(task, root, planned?.question === '' ? [] : testsSoFar(task)) : [],
     cause: hasResults && cause ? causeView(cause) : null,
-    counterexample: showsFailure ? counterexampleView(task, root, pointersFor) : null,
-    featuredRun: showsFailure ? featuredRunView(task) : null,
+    counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
+    featuredRun: hasResults ? featuredRunView(task) : null,
     diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     scorecard: scorecardView(task),
     next: planned ? plannedNextView(task, planned) : hasResults ? nextView(task, root) : null,

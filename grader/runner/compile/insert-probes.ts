@@ -6,7 +6,7 @@ import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
 import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';
 import { fieldPathOf, scopeFields } from './probe-scope.ts';
-import { parseSourceMap } from './source-map.ts';
+import { enclosingFunction, exportSource, isPrint, readSourceMap } from './instrumentation.ts';
 
 /** Longer expressions are not quoted in notes. */
 const TEXT_LENGTH_MAX = 48;
@@ -20,14 +20,12 @@ export interface InstrumentedCode {
 
 /**
  * Routes the values and statements in a compiled submission's functions through a hook, preserving line numbers. It
- * parses the JavaScript, because loading the TypeScript compiler would take longer than the whole search. `probesEnds`
- * adds a probe for the implicit return at each function's closing brace.
+ * parses the JavaScript, because loading the TypeScript compiler would take longer than the whole search.
  */
 export function insertProbes(
   { code, map }: CompiledScript,
   form: CompiledForm,
   initialHook?: string,
-  probesEnds = false,
 ): InstrumentedCode {
   const { source, positionOf } = readSourceMap(map);
   const output = new MagicString(code);
@@ -64,8 +62,6 @@ export function insertProbes(
     }
     const guard = guardOf(node);
     if (guard) wrap(guard[0], guard[1], (id) => `{ if (${hook}(${id}, true)) `, ' }');
-    const end = probesEnds ? closingBraceOf(node) : undefined;
-    if (end) wrap(end, { kind: 'jump' }, (id) => `;${hook}(${id}, true);`, '');
   };
   // Children are visited first, so each wrapper encloses those inside it.
   fullAncestor(parse(code, { ecmaVersion: 'latest', sourceType: form, locations: true }), (node, _, ancestors) =>
@@ -74,37 +70,12 @@ export function insertProbes(
   output.prepend(
     `let ${hook} = ${initialHook ?? '(id, value) => value'}; const ${setter} = (next) => { ${hook} = next; }; `,
   );
-  output.append(
-    form === 'module'
-      ? `\nexport { ${setter} as ${SET_HOOKS} };\n`
-      : `\n$exports = { ...$exports, ${SET_HOOKS}: ${setter} };\n`,
-  );
+  output.append(exportSource(setter, SET_HOOKS, form));
   return { code: output.toString(), probes, source };
 }
 
 type Details = Omit<Probe, 'line' | 'function' | 'text'>;
 type Target = readonly [AnyNode, Details];
-
-/** A 1-based source line, and its text from the node's start. */
-interface Position {
-  readonly line: number;
-  readonly rest: string;
-}
-
-function readSourceMap(json: string): {
-  readonly source: readonly string[];
-  readonly positionOf: (node: AnyNode) => Position | undefined;
-} {
-  const map = parseSourceMap(json);
-  // The bundle's entry point comes last, after the `#harness` module that it imports.
-  const source = (map.sourcesContent.at(-1) ?? '').split(/\r\n|[\r\n\u2028\u2029]/);
-  const positionOf = ({ loc }: AnyNode): Position | undefined => {
-    const { line = 0, column = 0 } = loc?.start ?? {};
-    const found = map.find(line, column);
-    return found && { line: found.line, rest: source[found.line - 1]?.slice(found.column) ?? '' };
-  };
-  return { source, positionOf };
-}
 
 /** Returns the expression as the learner wrote it, unless compilation changed more than quotes or a variable's name. */
 function sourceTextOf(node: AnyNode, code: string, original: string): string | undefined {
@@ -117,25 +88,6 @@ function sourceTextOf(node: AnyNode, code: string, original: string): string | u
   const compiled = written.replaceAll('void 0', 'undefined');
   const text = original.slice(0, compiled.length);
   return text.replaceAll("'", '"') === compiled ? text : undefined;
-}
-
-/** Recognizes a statement such as `console.log(…)`. It gets no probes, so that it is never marked as a suspect. */
-function isPrint(node: AnyNode): boolean {
-  if (node.type !== 'ExpressionStatement' || node.expression.type !== 'CallExpression') return false;
-  const { callee } = node.expression;
-  return callee.type === 'MemberExpression' && callee.object.type === 'Identifier' && callee.object.name === 'console';
-}
-
-/** Returns the name of the outermost named function, unless the compiler generated it. */
-function enclosingFunction(ancestors: readonly AnyNode[]): string | undefined {
-  for (const [i, node] of ancestors.entries()) {
-    if (!node.type.includes('Function')) continue;
-    const owner = node.type === 'FunctionDeclaration' ? node : ancestors[i - 1];
-    const id = owner && ('key' in owner ? owner.key : 'id' in owner ? owner.id : undefined);
-    if (id?.type === 'PrivateIdentifier') return `#${id.name}`;
-    if (id?.type === 'Identifier') return /^(\$|__)/.test(id.name) ? undefined : id.name;
-  }
-  return undefined;
 }
 
 /** Lists the subexpressions that can be wrapped in a call without changing their meaning. */
@@ -225,14 +177,6 @@ function operationOf(node: AnyNode, ids: ReadonlyMap<AnyNode, number>): Pick<Pro
   const [left, right] = [node.left, node.right].map((side) => ids.get(withoutCounter(side)));
   if (left === undefined || right === undefined || !REPLACEABLE_OPERATOR.test(node.operator)) return {};
   return { operator: node.operator.replace(/^([!=]=)$/, '$1='), operands: [left, right] };
-}
-
-/** Returns a stand-in node for the brace that closes a function's body. */
-function closingBraceOf(node: AnyNode): AnyNode | undefined {
-  if (!node.type.includes('Function') || !('expression' in node) || node.expression || !node.loc) return undefined;
-  const { end } = node.loc;
-  const start = { ...end, column: end.column - 1 };
-  return { type: 'EmptyStatement', start: node.end - 1, end: node.end, loc: { start, end } };
 }
 
 /** Returns the statement that a probe can skip, or the loop body in which one enforces the budget. */

@@ -6,6 +6,7 @@ import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts'
 import { sample } from '../../testing/sample.ts';
 import { toScript, type CompiledScript } from './compile-script.ts';
 import { insertLoopCounters } from './insert-loop-counters.ts';
+import { insertPathHooks } from './insert-path-hooks.ts';
 import { insertProbes } from './insert-probes.ts';
 import { asModule, randomProgram } from './testing/random-program.ts';
 
@@ -25,6 +26,8 @@ const handwritten = [
   'let list = [1]; list = list.concat(list = [2]); return list;',
   'const $harness = 1, $limits = 2, $iteration = 3; for (const x of [1]) log([$harness, $limits, $iteration]);',
   'const $probe = 1, $probe2 = 2; return $probe + $probe2;',
+  'const $path = 1, $call = 2, none = null; return [$path + $call, none?.a.b[log(1)](log(2)), (none?.a)?.b, typeof nowhere, delete none?.a];',
+  'const f = (a, g = () => a, { b = g() } = {}) => ({ a, b }), empty = () => {}; function* two() { yield log(1); yield 2; } return [f(1), f.name, empty(), [...two()]];',
   'const __proto__ = { x: 1 }; return [Object.keys({ __proto__ }), { __proto__ }.x, { __proto__: __proto__ }.x];',
   'a: b: for (;;) for (const i of [1, 2]) { if (i === 2) continue b; if (--n < 0) break a; }',
   'const f = async () => ({ n }), g = async () => (log(1), log(2)), h = async () => async () => 1; return [await f(), await g(), await (await h())()];',
@@ -61,10 +64,19 @@ test('probes preserve them', async () => {
     expect(await runModule(insertProbes(counted, 'module').code), body).toEqual(expected);
 });
 
+test('the hooks of the path recorder preserve them', async () => {
+  for (const { body, expected, counted } of programs)
+    expect(await runModule(insertPathHooks(counted, 'module').code), body).toEqual(expected);
+});
+
 test('a script preserves them in a compartment, with and without probes', () => {
   const results = runInCompartments(
-    programs.flatMap(({ script }) => [script.code, insertProbes(script, 'script').code]),
+    programs.flatMap(({ script }) => [
+      script.code,
+      insertProbes(script, 'script').code,
+      insertPathHooks(script, 'script').code,
+    ]),
   );
   for (const [i, { body, expected }] of programs.entries())
-    expect(results.slice(2 * i, 2 * i + 2), body).toEqual([expected, expected]);
+    expect(results.slice(3 * i, 3 * i + 3), body).toEqual([expected, expected, expected]);
 });

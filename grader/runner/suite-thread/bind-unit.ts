@@ -152,6 +152,7 @@ async function reportFaultyLines(
     binding,
     environment,
     cases,
+    steps: unit.steps,
     url: unit.submission,
     openSandbox: sandboxes && ((code) => sandboxes.forInstrumented(unit, code, () => sendHeartbeat(environment))),
     onFindings: (test, findings) => {

@@ -37,7 +37,7 @@ test('marks a wrong comparison in a helper, and gives three different hints abou
   const advice = adviceFor(result);
   if (advice.kind !== 'counterexample') throw new Error(advice.kind);
   const [question, rule, pointer] = hintsForCounterexample(advice, result).hints;
-  expect(question).toContain(failure?.during);
+  expect(question).toMatch(/^Line 2 ran like this: 2 \* 1 >= 2 is true/);
   expect(question).not.toContain('disk');
   expect(rule).toContain(failure?.summary);
   expect(pointer).toMatch(/^This failure disappears if .* on line \d/);
@@ -48,6 +48,7 @@ test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async ()
   const isolated = await gradeCode('task-03-commitment', halfIsEnough, sandbox ? { host: sandbox } : {});
   expect(local.failure?.frame).toBeDefined();
   expect(isolated.failure?.frame).toEqual(local.failure?.frame);
+  expect(isolated.failure?.path).toEqual(local.failure?.path ?? expect.fail());
 });
 
 test('keeps every verdict if the code hangs only when it is instrumented', async () => {

@@ -1,16 +1,22 @@
 import { setStepObserver } from '../../harness/cluster/step-observer.ts';
-import type { SuiteBinding } from '../../harness/suite/binding.ts';
+import { InvariantError } from '../../harness/kernel/invariant.ts';
+import { isStrict } from '../../harness/localize/attempt.ts';
 import { simplestFailure } from '../../harness/localize/counterexamples.ts';
-import type { CaseLog } from '../../harness/localize/lines/case-log.ts';
-import { locateLines, type InstrumentedSubmission } from '../../harness/localize/lines/locate-lines.ts';
-import { isComparableWithReference } from '../../protocols/index.ts';
+import type { CaseLog, FailedTest } from '../../harness/localize/lines/case-log.ts';
+import { locateLines } from '../../harness/localize/lines/locate-lines.ts';
+import { observeFailure } from '../../harness/localize/path/observe-failure.ts';
+import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import { MonitoredCodeHost } from '../../harness/suite/monitored-code-host.ts';
 import type { LineFindings } from '../../harness/suite/outcome.ts';
 import { RealmCodeHost } from '../../harness/suite/realm-code-host.ts';
+import { HostTerminated } from '../../harness/suite/test-failure.ts';
+import { isComparableWithReference } from '../../protocols/index.ts';
+import type { TaskStep } from '../../results/model.ts';
 import type { CompiledScript } from '../compile/compile-script.ts';
+import { digestOfExports } from '../compile/digest-of-exports.ts';
+import { insertPathHooks } from '../compile/insert-path-hooks.ts';
 import { insertProbes } from '../compile/insert-probes.ts';
 import { withInlineSourceMap } from '../compile/source-map.ts';
-import { observeLines } from './observe-lines.ts';
 import type { Sandbox, SuiteEnvironment } from './suite-environment.ts';
 
 /** Compiled files above this length, source map included, are not searched. The longest reference has a tenth of it. */
@@ -20,6 +26,7 @@ export interface LineSearch {
   readonly binding: SuiteBinding;
   readonly environment: SuiteEnvironment;
   readonly cases: CaseLog;
+  readonly steps: readonly TaskStep[] | undefined;
   /** The URL of the compiled submission. */
   readonly url: string;
   /** In isolated grading, starts a sandbox for the instrumented code. */
@@ -27,44 +34,68 @@ export interface LineSearch {
   readonly onFindings: (test: string, findings: LineFindings) => void;
 }
 
-/** Instruments a submission and reports the faulty lines of the log's simplest failure. */
-export async function searchLines({
-  binding,
-  environment,
-  cases,
-  url,
-  openSandbox,
-  onFindings,
-}: LineSearch): Promise<void> {
+/** Reports the lines that repair the log's simplest failure, if any, and what the submission did in it. */
+export async function searchLines(search: LineSearch): Promise<void> {
+  const { binding, environment, cases, steps, url, openSandbox, onFindings } = search;
+  const { task, part, exports, submissionFile: file, options, isReference } = binding;
   const text = environment.readModule(url);
-  const test = simplestFailure(binding.task, cases.failedTests);
-  if (!test || text.length > COMPILED_LENGTH_MAX) return;
-  // Two logs may be searched at once, in separate processes.
-  const stem = cases.isPartial ? `${url}.partial` : url;
-  // Only type errors need these findings, and isolated grading reports none.
-  const observed = openSandbox ? undefined : await observeLines(test, { binding, environment, text, stem });
-  if (observed) onFindings(test.name, observed);
-  if (!isComparableWithReference(binding.part)) return;
-  const { code, probes, source } = openSandbox
-    ? insertProbes(JSON.parse(text) as CompiledScript, 'script')
-    : insertProbes(withInlineSourceMap(text), 'module');
-  const sandbox = openSandbox?.(code);
-  const load: SuiteBinding['submission'] = () => {
-    const instrumented = `${stem}.probed.mjs`;
+  const simplest = simplestFailure(task, cases.failedTests);
+  if (!simplest || text.length > COMPILED_LENGTH_MAX) return;
+  const compiled = openSandbox ? (JSON.parse(text) as CompiledScript) : withInlineSourceMap(text);
+  const form = openSandbox ? 'script' : 'module';
+
+  const functions = openSandbox ? undefined : steps?.[(simplest.step ?? 0) - 1]?.functions;
+  let findings: LineFindings = functions ? { stepDigest: digestOfExports(compiled.code, functions) } : {};
+  if (isComparableWithReference(part) && !simplest.isExplained) {
+    const { code, probes, source } = insertProbes(compiled, form);
+    const located = await withInstrumented(search, 'probed', code, (host) =>
+      locateLines(simplest, cases, { host, probes, file, source, exports }),
+    ).catch((error: unknown) => {
+      // A changed program can fail in any way, and the path doesn't depend on the search.
+      if (isStrict() && error instanceof InvariantError) throw error;
+    });
+    findings = { ...findings, ...located };
+  }
+  onFindings(simplest.name, findings);
+  if (isReference || options.withoutPaths) return;
+
+  const { code, ...outline } = insertPathHooks(compiled, form);
+  const observe = async (host: MonitoredCodeHost, test: FailedTest): Promise<void> => {
+    const known = test === simplest ? findings : {};
+    const failed = { ...test, failure: { ...test.failure, ...known } };
+    const observed = await host.withOutput(() =>
+      observeFailure(failed, { host, file, exports, ...outline }, options.pathAt),
+    );
+    if (observed) onFindings(test.name, { ...known, ...observed });
+  };
+  await withInstrumented(search, 'recorded', code, async (host) => {
+    // A replay may show any of its failures.
+    for (const test of options.tell ? cases.failedTests : [simplest]) await observe(host, test);
+  }).catch((error: unknown) => {
+    if (!(error instanceof HostTerminated)) throw new InvariantError(`Recording failed: ${(error as Error).stack}`);
+  });
+}
+
+/** Loads an instrumented copy of the submission in a host of its own, for the duration of `use`. */
+async function withInstrumented<T>(
+  { binding, environment, cases, url, openSandbox }: LineSearch,
+  name: string,
+  code: string,
+  use: (host: MonitoredCodeHost) => Promise<T>,
+): Promise<T> {
+  const submission: SuiteBinding['submission'] = () => {
+    // Two logs may be searched at once, in separate processes.
+    const instrumented = `${url}${cases.isPartial ? '.partial' : ''}.${name}.mjs`;
     environment.writeModule(instrumented, code);
     return environment.importModule(instrumented);
   };
-  const host = sandbox ?? new RealmCodeHost({ ...binding, submission: load, hasProbes: true });
-  const submission: InstrumentedSubmission = {
-    host: new MonitoredCodeHost(host, () => binding.onAnswer?.()),
-    probes,
-    file: binding.submissionFile,
-    source,
-    exports: binding.exports,
-  };
+  const sandbox = openSandbox?.(code);
   try {
-    const findings = await locateLines(test, cases, submission);
-    if (findings) onFindings(test.name, { ...observed, ...findings });
+    return await use(
+      new MonitoredCodeHost(sandbox ?? new RealmCodeHost({ ...binding, submission, hasProbes: true }), () =>
+        binding.onAnswer?.(),
+      ),
+    );
   } finally {
     setStepObserver(undefined);
     sandbox?.close();

@@ -1,4 +1,5 @@
 import type { Schedule } from '../../harness/cluster/schedule.ts';
+import type { CallPath } from '../../harness/localize/path/call-path.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import type { Workload } from '../../play/autopilot.ts';
@@ -10,7 +11,7 @@ import {
   type RunUpdate,
 } from '../../play/live-run.ts';
 import type { Action } from '../../play/offered-actions.ts';
-import type { PlayCode } from '../../play/play-code.ts';
+import type { PathRequest, PlayCode } from '../../play/play-code.ts';
 
 export type EngineCommand =
   | { readonly do: 'update' }
@@ -33,7 +34,10 @@ export interface EngineResults {
   readonly label: readonly string[];
 }
 
-export interface EngineRequest {
+/** Recording a path needs a run of its own, so it leaves the worker's run alone. */
+export type EngineRequest = CommandRequest | { readonly path: PathRequest };
+
+interface CommandRequest {
   /** If set, a new run replaces the worker's. Otherwise its run goes on, so that no step is taken twice. */
   readonly setup?: LiveRunSetup;
   /** The recorded steps to take before the command. */
@@ -52,7 +56,7 @@ export interface StartedStep {
 export type EngineMessage =
   | 'heartbeat'
   | { readonly started: StartedStep }
-  | { readonly result: EngineResults[keyof EngineResults] }
+  | { readonly result: EngineResults[keyof EngineResults] | CallPath }
   | { readonly loadError: string }
   | { readonly internalError: string };
 
@@ -61,8 +65,10 @@ export function serveEngine(part: string, code: PlayCode): void {
   const send = (message: EngineMessage): void => postMessage(message);
   let current: { readonly run: LiveRun; readonly setup: LiveRunSetup } | undefined;
 
-  const handle = async ({ setup, replay, workload, command }: EngineRequest): Promise<void> => {
+  const handle = async (request: EngineRequest): Promise<void> => {
     send('heartbeat');
+    if ('path' in request) return send({ result: await code.findPath(request.path, () => send('heartbeat')) });
+    const { setup, replay, workload, command } = request;
     const loadError = await code.load();
     if (loadError !== undefined) return send({ loadError });
     if (setup) {

@@ -8,6 +8,11 @@ import { Playback, type LiveSource } from '../cluster/playback.ts';
 import type { Selection, SelectionMenu } from '../cluster/selection.ts';
 import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';
+import type { CallPath } from '../../harness/localize/path/call-path.ts';
+import { requestPath } from './request-path.ts';
+
+/** An async call continues in the steps after its event. */
+const PATH_STEPS_AHEAD = 100;
 
 type ResultOf<Command extends EngineCommand> = EngineResults[Command['do']];
 
@@ -39,6 +44,7 @@ export class PlaySession implements LiveSource {
   onAction: () => void = () => undefined;
   readonly #engine: EngineThread;
   #sideEngine: EngineThread | undefined;
+  #pathEngine: EngineThread | undefined;
   readonly #findsCauses: boolean;
   #setup: LiveRunSetup = { hasClock: true };
   #schedule: ScheduleStep[] = [];
@@ -170,6 +176,12 @@ export class PlaySession implements LiveSource {
     return this.#sendAside({ do: 'compare' }, this.#schedule.slice(0, stepCount));
   }
 
+  /** Returns what the learner's code did in the event with this number. */
+  pathOf(event: number): Promise<CallPath | undefined> {
+    const schedule = this.#schedule.slice(0, this.stepCount + PATH_STEPS_AHEAD);
+    return requestPath((this.#pathEngine ??= this.#engine.fork()), { stage: this.#setup.stage, schedule, event });
+  }
+
   /** Returns the buttons that take `steps` after `before`, which need not be this run's steps. */
   labelSteps(before: Schedule, steps: Schedule): Promise<readonly string[] | undefined> {
     return this.#sendAside({ do: 'label', steps }, before);
@@ -185,6 +197,7 @@ export class PlaySession implements LiveSource {
     this.playback.pause();
     this.#engine.close();
     this.#sideEngine?.close();
+    this.#pathEngine?.close();
   }
 
   #objectOf(selection: Selection): InspectedObject {

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import type { PlaySetup, StartingPoint } from '../../play/play-setup.ts';
@@ -10,6 +10,9 @@ import { ClusterView } from '../cluster/cluster-view.tsx';
 import { useChanges } from '../cluster/hooks.ts';
 import { Facts } from '../cluster/values.tsx';
 import type { PlaySession } from './play-session.ts';
+import type { PathView } from '../../report/views/path-view.ts';
+import { PathPanel } from './path-panel.tsx';
+import { useEventPath } from './use-event-path.ts';
 import { QuickActions } from './quick-actions.tsx';
 import { sessionNotice, standstillNotice } from './session-notice.tsx';
 import type { PlayHost } from './play-host.ts';
@@ -28,6 +31,8 @@ export interface PlayViewProps {
   /** A message that stays until the cursor moves. */
   readonly notice?: ComponentChildren;
   readonly keys?: Readonly<Record<string, () => void>>;
+  /** Shows an event's path in the page's editor. Without it, the view lists the lines itself. */
+  readonly onPath?: (path: PathView | null) => void;
   readonly onStartOver: () => void;
   /** Further links in the last line. */
   readonly children?: ComponentChildren;
@@ -41,6 +46,7 @@ export function PlayView({
   notice,
   keys,
   linkToElective,
+  onPath,
   onStartOver,
   children,
   ...view
@@ -51,6 +57,13 @@ export function PlayView({
   const { index, cursor } = playback;
   const position = `${index.version} ${cursor.row}`;
   const [comparison, setComparison] = useState<{ readonly position: string; readonly text: string }>();
+  const [showsCode, setShowsCode] = useState(false);
+  const path = useEventPath(playback, showsCode ? (event) => session.pathOf(event) : undefined);
+  useEffect(() => onPath?.(path ?? null), [path]);
+  const toggleCode = (): void => {
+    playback.goTo(cursor.row);
+    setShowsCode(!showsCode);
+  };
   const canCompare = runsLearnerCode && isComparableWithReference === true;
   const compare = async (): Promise<void> => {
     playback.goTo(cursor.row);
@@ -106,6 +119,16 @@ export function PlayView({
           <button type="button" class="cluster-link" onClick={onStartOver}>
             Start over
           </button>
+          {runsLearnerCode && (
+            <button
+              type="button"
+              class="cluster-link"
+              title="The lines of your code that ran in the chosen event"
+              onClick={toggleCode}
+            >
+              {showsCode ? 'Hide code' : 'Show code'}
+            </button>
+          )}
           {canCompare && (
             <button
               type="button"
@@ -120,6 +143,7 @@ export function PlayView({
           {children}
         </p>
       </ClusterView>
+      {showsCode && !onPath && <PathPanel path={path} />}
     </div>
   );
 }

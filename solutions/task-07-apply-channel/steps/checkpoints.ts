@@ -19,7 +19,7 @@ export const checkpoints = [
   {
     step: 1,
     edits: [{ find: 'replyToWaiters(state, index, entry, result, ctx);', replace: '' }],
-    shows: [/request 101 got no reply/],
+    shows: [/request 101 got no reply/i],
   },
 ];
 

@@ -41,10 +41,14 @@ export function writeOutput(text: () => string): void {
   if (lineCount() > LINES_PER_STEP_MAX) endWithNote(STEP_LIMIT_NOTE);
 }
 
+export function peekOutput(): readonly string[] {
+  return lines.slice(0, lineCount());
+}
+
 /** Returns and clears the output. */
 export function takeOutput(): readonly string[] {
   if (lines.length === 0) return NO_OUTPUT;
-  const output = lines.slice(0, lineCount());
+  const output = peekOutput();
   lines = [];
   isFull = false;
   return output;

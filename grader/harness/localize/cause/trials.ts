@@ -13,6 +13,8 @@ export interface RerunOutcome {
   /** Whether the failure is a safety violation, as opposed to a lack of progress. */
   readonly breaksInvariant?: boolean;
   readonly steps: readonly StepRecord[];
+  /** In a row that is checked step by step, the number of the wrong step's last call. */
+  readonly checkedCall?: number | undefined;
   /** Present for a cluster run. */
   readonly run?: Run;
 }

@@ -82,7 +82,12 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
   );
   const endings = ending && condensed ? [{ event: ending, evidence: [], isRequired: true, condensed }] : [];
   const lastChange = steps.findLast(({ node, changed }) => node === stall?.node && changed.length > 0);
-  return tellStory(timeline, [...selection.describe(), ...endings], marked ?? lastChange);
+  const selected = [...selection.describe(), ...endings];
+  const decidingEvent = selected.find(({ event }) => event === marked)?.condensed.number;
+  return {
+    ...tellStory(timeline, selected, marked ?? lastChange),
+    ...(decidingEvent !== undefined && { decidingEvent }),
+  };
 }
 
 /** Returns the step that sent an event's message. A client that only passes its request on adds nothing. */

@@ -31,6 +31,8 @@ export interface LoggedRun {
 export interface FailedTest extends Candidate {
   readonly name: string;
   readonly reproduce: Reproducer;
+  /** Set if the fault is known, so that a search for repairs could only mark correct lines. */
+  readonly isExplained?: boolean;
   /** For a shrunk run, the original. */
   readonly unshrunk?: Reproducer | undefined;
 }

@@ -31,11 +31,6 @@ export function connectProbes(module: LoadedModule): LoadedModule {
   return { ...module, [CONTROL_PROBES]: control };
 }
 
-/** Starts a turn for a call of a pure function, which runs outside any node. */
-export function beginPureTurn(): void {
-  activeRecorder?.onPureCall();
-}
-
 /**
  * Carries out one `ProbePlan`. It runs in the same process as the submission, and so inside the sandbox if there is
  * one.

@@ -48,14 +48,14 @@ export class FailureLocalizer {
     const unshrunk = thrown.failure.shrunkFrom === undefined ? undefined : otherRuns[0];
     const failed = withCaveat(withPendingCall(thrown, host), host.caveat);
     // If the function is known to be wrongly async, a search would only mark correct lines.
-    if (host.caveat?.function !== undefined) return failed;
+    const isExplained = host.caveat?.function !== undefined;
     const { rows, culprits } = failed.failure;
     const isDiscarded = failed.verdict === 'fail' && !rows && this.#triage.willBeRetried(culprits);
     if (isDiscarded || this.#triage.needsOnlyVerdict) return failed;
-    const failure = { ...failed.failure, ...(await this.#findCause(failed, reproduce)) };
+    const failure = { ...failed.failure, ...(!isExplained && (await this.#findCause(failed, reproduce))) };
     const priority = binding.cases?.priorityOf(testName);
     if (isReproducible(failed) && standIns.length === 0)
-      binding.cases?.failedTests.push({ name: testName, failure, reproduce, unshrunk, ...priority });
+      binding.cases?.failedTests.push({ name: testName, failure, reproduce, unshrunk, isExplained, ...priority });
     return { verdict: failed.verdict, failure };
   }
 

@@ -42,6 +42,7 @@ export function defineAttacks(session: Session) {
       session.reporter.progress(i, rows.length);
       const failed = await new AttackCheck(session, host, row, rule).check();
       if (failed) failures.push(failed);
+      if (failed && session.isRerun) break;
     }
     const [first] = failures;
     if (first) throw new TestFailure('fail', { ...first.failure, rows: failures.map(({ row }) => row) });

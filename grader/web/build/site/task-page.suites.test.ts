@@ -39,9 +39,8 @@ const stepLabel = (page: Page, step: number) =>
     .nth(step - 1)
     .getAttribute('aria-label');
 
-/** Measures `got`, which comes after `expected`. */
-async function expectFactsInView(page: Page): Promise<void> {
-  const box = await page.locator('.counterexample .facts div:has(dt:text-is("got"))').boundingBox();
+async function expectHeadlineInView(page: Page): Promise<void> {
+  const box = await page.locator('.counterexample > :first-child').boundingBox();
   expect(box && box.y + box.height).toBeLessThanOrEqual(viewport.height);
   expect(await page.evaluate(`document.querySelector('.result').scrollTop + scrollY`)).toBe(0);
 }
@@ -64,16 +63,18 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(/Most likely: .*does not persist[^]*expected[^]*got/);
+    expect(await text(page, '.result')).toMatch(
+      /expected[^]*got[^]*What .* did[^]*Most likely: .*does not persist[^]*Rule:/,
+    );
     const interview = await openSitePage(site, 'interview/', page.context());
     expect(await text(interview.page, '.drill')).toMatch(/mistake in your task-01 code[^]*persist an entry/);
     await interview.page.close();
-    await expectFactsInView(page);
+    await expectHeadlineInView(page);
     expect(await text(page, '#requirement')).toMatch(/^Step 5: .*\s+Your code must set .* written it to disk\.$/);
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
-    await page.locator(`.frame [data-line="${line}"]`).click();
+    await page.locator(`.path [data-line="${line}"]`).first().click();
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
     expect(await text(page, '.cm-suspect-line')).toContain('ctx.log.append');
 
@@ -103,16 +104,36 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await openTab(page, 'Result');
     await click(page, 'Hint');
     await page.getByRole('button', { name: 'Next hint: the fix' }).waitFor();
-    await page.locator(`.frame [data-line="${line}"]`).click();
+    await page.locator(`.path [data-line="${line}"]`).first().click();
     await page.locator('.cm-suspect-line').waitFor();
     expect(await page.locator('.outdated').isVisible()).toBe(false);
     await write(page, `\n${faulty}`);
     await page.reload();
     await openTab(page, 'Result');
     await page.locator('.outdated').waitFor();
-    await page.locator(`.frame [data-line="${line}"]`).click();
+    await page.locator(`.path [data-line="${line}"]`).first().click();
     await page.locator('.cm-line:has-text("ctx.log.append")').waitFor();
     expect(await page.locator('.cm-suspect-line').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('shows a chosen event’s path in the editor, until the next edit', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    await grade(page, edited('  void ctx.persist();\n}', `  if (ctx.id === '${MARKUP}') return;\n}`));
+    await page.locator('.path-link[title*=onClientCommand]').first().click();
+    await page.locator('.cm-path-line', { hasText: 'ctx.log.append' }).waitFor();
+    expect((await page.locator('.cm-path-note').allInnerTexts()).join()).toMatch(/log \[.*\] → \[.*<img src=x/);
+    expect(await page.locator('#injected').count()).toBe(0);
+    expect(await page.locator('.cm-path-skipped').count()).toBeGreaterThan(0);
+    await expectAccessible(page);
+
+    await click(page, 'Watch this run');
+    await page.locator('#pane-cluster .cluster-caption').press('Home');
+    while ((await page.locator('.cluster-caption summary', { hasText: 'Event 1' }).count()) === 0)
+      await page.keyboard.press('ArrowRight');
+    await page.locator('.cm-path-title', { hasText: /on S\d in event #1\D/ }).waitFor();
+    await page.locator('.cm-content').press('Space');
+    expect(await page.locator('.cm-path-title, .cm-path-note, .cm-path-skipped').count()).toBe(0);
     expect(problems).toEqual([]);
   });
 
@@ -216,7 +237,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
     const paxos = readFileSync(new URL(`../../../../solutions/${PAXOS}/paxos-accept.ts`, import.meta.url), 'utf8');
     await grade(page, paxos.replace('void ctx.persist();', ''));
-    await expectFactsInView(page);
+    await expectHeadlineInView(page);
     await click(page, 'Hint');
     await click(page, 'Next hint: the rule');
     expect(await link.count()).toBe(0);

@@ -17,6 +17,8 @@ import { callHelp } from './call-help.ts';
 import { completion } from './completion.ts';
 import { hover } from './hover.ts';
 import { isReplacement, replaceSource } from './replace-source.ts';
+import type { PathView } from '../../../report/views/path-view.ts';
+import { executedLines, setPath } from './executed-lines.ts';
 import { setSuspectLines, suspectLines, type LineMark } from './suspect-lines.ts';
 import { theme } from './theme.ts';
 import { typeErrors } from './type-errors.ts';
@@ -40,6 +42,8 @@ export interface Editor {
   readonly setSource: (source: string) => void;
   /** Replaces the marks of suspect lines. A mark disappears when its line is edited. */
   readonly markLines: (marks: readonly LineMark[]) => void;
+  /** Shows the lines that ran, with their values, until the next edit. */
+  readonly showPath: (path: PathView | null) => void;
   /** Puts the cursor on a line, scrolls to it and focuses the editor. */
   readonly goToLine: (line: number) => void;
   /** Scrolls the editor to a line that is out of view. The page, the cursor and the focus stay where they are. */
@@ -59,6 +63,7 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
       [typeErrors, completion, hover, callHelp].map((feature) => feature(task.submission)),
       keys(onGrade),
       suspectLines,
+      executedLines,
       theme,
       EditorView.contentAttributes.of({
         'aria-label': `Code of ${task.manifest.file}. To leave the editor, press Escape and then Tab.`,
@@ -73,6 +78,7 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     getSource: () => view.state.doc.toString(),
     setSource: (text) => view.dispatch(replaceSource(view.state, text)),
     markLines: (marks) => view.dispatch({ effects: setSuspectLines.of(marks) }),
+    showPath: (path) => view.dispatch({ effects: setPath.of(path) }),
     goToLine: (number) => {
       const { from, text } = lineAt(view, number);
       const anchor = from + text.length - text.trimStart().length;

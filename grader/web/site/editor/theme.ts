@@ -47,6 +47,26 @@ const text = EditorView.theme({
   '.cm-activeLineGutter': { background: 'none' },
   '&.cm-focused .cm-activeLineGutter': { color: 'var(--ink)', fontWeight: '700' },
 
+  '.cm-path-line': { background: tint('--link', 7) },
+  '.cm-path-skipped, .cm-path-skipped span': { color: 'var(--quiet)', fontWeight: '300' },
+  '.cm-path-note': {
+    display: 'inline-block',
+    maxWidth: 'min(34rem, 80vw)',
+    marginLeft: '2ch',
+    color: 'var(--open)',
+    font: '0.8125rem/1.5 var(--sans)',
+    textIndent: '0',
+    verticalAlign: 'top',
+    whiteSpace: 'pre-wrap',
+  },
+  '.cm-path-title': {
+    display: 'flex',
+    alignItems: 'center',
+    justifyContent: 'space-between',
+    padding: '0.2rem 0.5rem',
+    fontSize: '0.8125rem',
+  },
+
   '.cm-suspect-gutter': { width: '1rem', textAlign: 'center' },
   '.cm-suspect-mark': { color: 'var(--bad)', fontSize: '0.75em' },
   '.cm-suspect-line': { background: tint('--bad', 10) },

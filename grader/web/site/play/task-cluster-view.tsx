@@ -1,5 +1,5 @@
 import { render, type ComponentChildren, type JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { historyView } from '../../../report/views/history-view.ts';
 import type { TestResult } from '../../../results/model.ts';
 import { titleOf } from '../../../results/test-title.ts';
@@ -8,6 +8,7 @@ import { useChanges } from '../../cluster/hooks.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { downloadRun, savedRunOf } from '../../play/open-run.ts';
 import { PlayView } from '../../play/play-view.tsx';
+import { useEventPath } from '../../play/use-event-path.ts';
 import { renderHistory } from '../../viewer/history.ts';
 import { TaskCluster, type LiveCluster, type RecordedFailure, type TaskClusterOptions } from './task-cluster.ts';
 import { electiveLink } from './elective-link.tsx';
@@ -30,7 +31,7 @@ function TaskClusterView({ cluster }: { readonly cluster: TaskCluster }): JSX.El
   return (
     <div ref={heading} class="task-cluster" tabIndex={-1}>
       {content.kind === 'recorded' ? (
-        <Failure cluster={cluster} failure={content} />
+        <Failure key={content} cluster={cluster} failure={content} />
       ) : content.kind === 'live' ? (
         <Live cluster={cluster} live={content} />
       ) : (
@@ -85,7 +86,9 @@ function Failure({
   readonly cluster: TaskCluster;
   readonly failure: RecordedFailure;
 }): JSX.Element {
-  const { test, playback, replay, source } = failure;
+  const { test, playback, replay, source, paths } = failure;
+  const path = useEventPath(playback, (event) => paths.find(event));
+  useEffect(() => cluster.options.showPath(path ?? null, source), [path]);
   const schedule = replay?.failed?.[0]?.schedule;
   return (
     <>
@@ -155,6 +158,7 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
             lineOf: (name) => lineOfFunction(cluster.currentSource, name),
             goToLine: cluster.options.goToLine,
           }}
+          onPath={(path) => cluster.options.showPath(path, source)}
           onStartOver={() => void cluster.watchCode()}
         >
           <Link onClick={() => downloadRun(savedRunOf(setup, point, session.schedule))}>Save run</Link>

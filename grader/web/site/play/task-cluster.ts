@@ -2,6 +2,7 @@ import type { Schedule } from '../../../harness/cluster/schedule.ts';
 import { playableTasks } from '../../../protocols/index.ts';
 import { failedRuns } from '../../../play/failed-runs.ts';
 import { describeCode, playSetupOf, type PlayOptions, type PlaySetup } from '../../../play/play-setup.ts';
+import type { PathView } from '../../../report/views/path-view.ts';
 import { anchorOf } from '../../../report/views/view.ts';
 import type { LoadProblem, Task, TestResult } from '../../../results/model.ts';
 import { messageOf } from '../../../support/message-of.ts';
@@ -13,6 +14,7 @@ import { PlaySession } from '../../play/play-session.ts';
 import { starterOf, type Book, type Sources } from '../book.ts';
 import type { Grading, Workspace } from '../storage/workspace.ts';
 import { engineScriptFor } from './engine-script.ts';
+import { FailurePaths } from './failure-paths.ts';
 import { compileLearnerCode } from './learner-scripts.ts';
 
 export interface TaskClusterOptions {
@@ -21,6 +23,8 @@ export interface TaskClusterOptions {
   readonly workspace: Workspace;
   readonly currentSources: () => Sources;
   readonly goToLine: (line: number) => void;
+  /** Shows in the editor what this text of the file did. */
+  readonly showPath: (path: PathView | null, source: string) => void;
 }
 
 /** A failing run as its result stored it. `replay` is set if the learner can take it over. */
@@ -29,6 +33,7 @@ export interface RecordedFailure {
   readonly source: string;
   readonly test: TestResult;
   readonly playback: Playback;
+  readonly paths: FailurePaths;
   readonly replay: PlayOptions | undefined;
 }
 
@@ -121,7 +126,9 @@ export class TaskCluster {
     if (!test?.diagram) return;
     const failed = failedRuns(result).filter(({ name }) => name === anchorOf(result.task, testIndex));
     const replay = this.isPlayable && failed.length > 0 ? { failed } : undefined;
-    this.#show({ kind: 'recorded', source, test, playback: playbackOf(test.diagram), replay });
+    const { book, task, currentSources } = this.options;
+    const paths = new FailurePaths(book, task, { ...currentSources(), [task.id]: source }, test.failure);
+    this.#show({ kind: 'recorded', source, test, paths, playback: playbackOf(test.diagram), replay });
   }
 
   /** Closes a failing run, recorded or taken over, once a grading has passed its test. */
@@ -177,6 +184,7 @@ export class TaskCluster {
 
   #show(content: ClusterContent): void {
     if (this.#content.kind === 'live') this.#content.session.close();
+    if (this.#content.kind === 'recorded') this.#content.paths.close();
     this.#content = content;
     this.#holdIfHidden();
     this.refresh();

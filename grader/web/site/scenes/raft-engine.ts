@@ -15,6 +15,7 @@ export function start(references: Parts): void {
     load: () => Promise.resolve(undefined),
     open: (init) => openLive(program, init, []),
     takeCalls: () => [],
+    findPath: () => Promise.resolve(undefined),
     findDifference: () => Promise.resolve(undefined),
   });
 }

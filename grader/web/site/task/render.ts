@@ -1,5 +1,7 @@
 import counterexample from '../../../../templates/report/counterexample.html.hbs';
 import diagnoses from '../../../../templates/report/diagnoses.html.hbs';
+import path from '../../../../templates/report/path.html.hbs';
+import pathLink from '../../../../templates/site/result-path-link.html.hbs';
 import problem from '../../../../templates/report/problem.html.hbs';
 import scorecard from '../../../../templates/report/scorecard.html.hbs';
 import tests from '../../../../templates/report/tests.html.hbs';
@@ -11,7 +13,7 @@ import result from '../../../../templates/site/result.html.hbs';
 import { withCodeSpans } from '../code-spans.ts';
 
 const TEMPLATES = { result, noResult, explanation };
-const PARTIALS = { counterexample, diagnoses, explanation, lineLink, problem, scorecard, steps, tests };
+const PARTIALS = { counterexample, diagnoses, explanation, lineLink, path, pathLink, problem, scorecard, steps, tests };
 
 /** Replaces an element's content. The templates escape every value, so a learner's text never becomes markup. */
 export function render(parent: HTMLElement, template: keyof typeof TEMPLATES, view: object): void {

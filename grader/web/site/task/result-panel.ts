@@ -1,3 +1,4 @@
+import type { PathView } from '../../../report/views/path-view.ts';
 import { stepsView } from '../../../report/views/steps-view.ts';
 import { anchorOf } from '../../../report/views/view.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
@@ -12,6 +13,7 @@ import { GRADE_SHORTCUT } from './toolbar.ts';
 
 export interface ResultActions {
   readonly goToLine: (line: number) => void;
+  readonly showPath: (path: PathView) => void;
   readonly showHints: (parent: HTMLElement, result: TaskResult) => void;
   readonly watchFailure: (testIndex: number) => void;
   readonly watchCode: () => void;
@@ -113,10 +115,14 @@ export class ResultPanel {
   #handleClick(event: MouseEvent): void {
     const control = (event.target as Element).closest<HTMLElement>('button, a');
     if (!control) return;
-    const { line, run, watchCode, hint } = control.dataset;
+    const { line, path, run, watchCode, hint } = control.dataset;
     if (line !== undefined) this.#actions.goToLine(Number(line));
     if (!this.#shown) return;
-    const { result } = this.#shown;
+    const { result, view } = this.#shown;
+    const chosen = view.counterexample?.paths.find(({ number, isDeciding }) =>
+      path === '' ? isDeciding : String(number) === path,
+    );
+    if (chosen) this.#actions.showPath(chosen);
     if (run !== undefined)
       this.#actions.watchFailure(result.tests.findIndex((_, i) => anchorOf(result.task, i) === run));
     if (watchCode !== undefined) this.#actions.watchCode();

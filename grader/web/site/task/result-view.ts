@@ -31,8 +31,8 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   readonly lessonStep: { readonly number: number; readonly url: string } | null;
   /** The function to write next, if no test fails except at a stub. */
   readonly unwritten: ({ readonly remark: string } & ReturnType<typeof nextStub>) | null;
-  /** The probable mistake, or empty, and the most suspect line. Null if neither is known. */
-  readonly suspicion: { readonly mistake: string; readonly line: number | null } | null;
+  /** The probable mistake, or empty. */
+  readonly mistake: string;
   readonly hasHints: boolean;
   readonly solved: SolvedLinks | null;
   readonly isPlayable: boolean;
@@ -94,7 +94,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     results,
     run: offeredRun(view, results),
     marks,
-    suspicion: view.counterexample && (mistake || marks[0]) ? { mistake, line: marks[0]?.line ?? null } : null,
+    mistake,
   };
   return { ...page, announcement: announcementOf(page) };
 }

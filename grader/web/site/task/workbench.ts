@@ -1,3 +1,4 @@
+import type { PathView } from '../../../report/views/path-view.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import type { Task } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
@@ -27,6 +28,8 @@ import { withPlannedFailure } from '../../../progress/step-arrival.ts';
 
 const CRASHED =
   'Your last grading did not finish, because this tab crashed or the browser was forced to quit. A tab usually crashes when code runs out of memory. Before you grade again, look for a very large array or string, or one that grows without end. Your code and points are unchanged.';
+
+const PATH_OUTDATED = 'You have changed the code since it ran. Run it again to see its values.';
 
 /** Fills the panes with the editor, the task's last result and the cluster. */
 export async function openWorkbench(panes: Panes, book: Book, taskId: string): Promise<void> {
@@ -73,6 +76,10 @@ class Workbench {
     };
     this.#panel = new ResultPanel(panes.element('result'), task, {
       goToLine,
+      showPath: (path) => {
+        panes.show('code');
+        this.#showPath(path, this.#shown?.source);
+      },
       showHints: (element, result) => void showHints(element, result, task, workspace, book.allowsReveal === true),
       watchFailure: (testIndex) => {
         panes.show('cluster');
@@ -98,7 +105,14 @@ class Workbench {
       onGrade: () => void this.#grade(),
     });
     this.#editor.revealLine(firstStubLine(this.#storedSource()));
-    this.#cluster = createClusterPane({ book, task, workspace, currentSources: () => this.#sources(), goToLine });
+    this.#cluster = createClusterPane({
+      book,
+      task,
+      workspace,
+      currentSources: () => this.#sources(),
+      goToLine,
+      showPath: (path, source) => this.#showPath(path, source),
+    });
     panes.element('cluster').append(this.#cluster.element);
     panes.followVisibility('cluster', (isVisible) => this.#cluster.setVisible(isVisible));
     this.#grader = openGrader(book, task.id);
@@ -178,6 +192,14 @@ class Workbench {
     if (source === shown.source) this.#editor.markLines(shown.marks);
   }
 
+  /** Shows a path in the editor, if that still has the `source` that ran. */
+  #showPath(path: PathView | null, source: string | undefined): void {
+    const isCurrent = source === this.#editor.getSource();
+    this.#editor.showPath(isCurrent ? path : path && { ...path, title: PATH_OUTDATED, isShortened: false, rows: [] });
+    const line = path?.rows.at(path.rows.length >> 1)?.line;
+    if (isCurrent && line !== undefined) this.#editor.revealLine(line);
+  }
+
   #showVersions(): void {
     this.#versions ??= createDialog('versions', 'Versions', [createHistoryPanel(this.#workspace, this.#task)]);
     this.#versions.showModal();
@@ -250,6 +272,7 @@ class Workbench {
     });
     this.#panel.showResult(result, view);
     this.#shown = { source, result, marks: view.marks };
+    this.#editor.showPath(null);
     this.#editor.markLines([]);
     this.#compareWithResult();
   }

@@ -1,0 +1,60 @@
+import type { NodeId } from '../../node/node.ts';
+
+/** What the submission did in a failure. All values are text for display. */
+export interface FailurePath {
+  /** The few lines that a screen shows: those of the deciding call, and earlier ones that led to it. In order of time. */
+  readonly excerpt: readonly CallPath[];
+  /** The whole paths of an example's last calls, or of a story's events. */
+  readonly calls: readonly CallPath[];
+  /** The whole path that `grade replay --event` asked for. */
+  readonly requested?: CallPath;
+  /** The exported functions that were never called. */
+  readonly uncalled: readonly string[];
+  /** The names of the fields that the executed statements mention or change. */
+  readonly usedFields: readonly string[];
+}
+
+/** The lines that ran for one call of an example, or for one event of a run. */
+export interface CallPath {
+  /** The number of the call or event, if it has one. */
+  readonly number?: number;
+  /** Set in a cluster run. */
+  readonly node?: NodeId;
+  /** The functions that the grader called. Empty if none of the submission ran. */
+  readonly functions: readonly string[];
+  /** Set for the call that was checked, or the event at which the run goes wrong. */
+  readonly isDeciding?: true;
+  readonly lines: readonly PathLine[];
+  /** Set if `lines` leaves some out. */
+  readonly isShortened?: true;
+  readonly prints?: readonly string[];
+}
+
+/** One execution of a line, or of a statement that continues to `lastLine`. Lines count from 1. */
+export interface PathLine {
+  readonly line: number;
+  readonly lastLine: number;
+  /** The source, on one line. */
+  readonly text: string;
+  /** 0 in the function that the grader called, and one more in each helper or callback. */
+  readonly depth: number;
+  /** Operands and results, and then what was changed, sent or returned. */
+  readonly notes: readonly string[];
+  /** A pitfall of JavaScript that took effect here. */
+  readonly remark?: string;
+  /** For a line that ran repeatedly: which execution this is, and how many there were. */
+  readonly repeat?: readonly [nth: number, of: number];
+  /** The number of the call or event in which the line ran, if an `await` lies between that and the path's own. */
+  readonly during?: number;
+  /** In an excerpt, 0 for the line that a short window keeps longest. */
+  readonly rank?: number;
+}
+
+/** Returns the excerpt's lines that have values, the most relevant first. */
+export function rankedLines(path: FailurePath | undefined): readonly PathLine[] {
+  return (path?.excerpt ?? [])
+    .flatMap(({ lines }) =>
+      lines.filter(({ notes, remark }) => notes.some((note) => note !== 'returns') || remark !== undefined),
+    )
+    .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+}

@@ -1,0 +1,83 @@
+import type { Run } from '../../cluster/simulation.ts';
+import { attempt } from '../attempt.ts';
+import { Timeline } from '../events/timeline.ts';
+import type { FailureFacts } from '../findings.ts';
+import { localNameOf } from '../lines/observation.ts';
+import type { RecordedCase } from './recorded-case.ts';
+
+/** Of a longer example, only the last calls get a path. */
+const CALLS_MAX = 12;
+
+export interface ChosenTurns {
+  /** The call that was checked, or the event at which the run goes wrong. */
+  readonly deciding: number;
+  /** Another turn that matters: one that differs from the reference, or in which a marked line ran. */
+  readonly related: number | undefined;
+  /** The example's calls, or the story's events. */
+  readonly listed: readonly number[];
+}
+
+/** Chooses the turns whose paths explain a failure. Returns undefined if the submission never ran. */
+export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): ChosenTurns | undefined {
+  const { cause, frame, faultyEvent, decidingEvent, keyEvents = [], events } = failure;
+  const { turns, outcome } = recorded.rerun;
+  const turnsOf = (...numbers: readonly (number | undefined)[]): readonly number[] =>
+    numbers.flatMap((number) => recorded.turnNumbered(number) ?? []);
+  const hasCode = (turn: number): boolean => recorded.functionsOf(turn).length > 0;
+  const [last = turns.length - 1] = turnsOf(outcome.run ? events : outcome.checkedCall);
+  const upToLast = [...turns.keys()].slice(0, last + 1);
+  const latestFirst = upToLast.toReversed();
+  const ofCause = latestFirst.filter((turn) => recorded.functionsOf(turn).includes(localNameOf(cause?.function) ?? ''));
+  const markedAt = frame?.marks[0]?.at;
+  const choose = (
+    candidates: readonly number[],
+    others: readonly number[],
+    listed: readonly number[],
+  ): ChosenTurns | undefined => {
+    const deciding = [...candidates, ...latestFirst].find(hasCode);
+    const related = others.find((turn) => turn !== deciding && turn <= last && hasCode(turn));
+    return deciding === undefined ? undefined : { deciding, related, listed };
+  };
+  if (outcome.run) {
+    const story = turnsOf(...keyEvents.map(({ number }) => number));
+    const thrown = outcome.run.error
+      ? latestFirst.filter((turn) => recorded.nodeOf(turn) === outcome.run?.error?.node)
+      : [];
+    const inStory = story.toReversed();
+    const candidates = [
+      ...thrown,
+      ...turnsOf(faultyEvent),
+      ...inStory.filter((turn) => ofCause.includes(turn)),
+      ...turnsOf(decidingEvent),
+      ...inStory,
+      ...ofCause,
+    ];
+    const sending = turnsOf(senderOf(outcome.run, recorded.headingOf(candidates.find(hasCode) ?? last).number));
+    // Without a known cause, the event that broke the rule or that sent the message says as much as the deciding one.
+    const others = cause
+      ? turnsOf(cause.eventNumber)
+      : [...(outcome.breaksInvariant ? turnsOf(events) : []), ...sending];
+    return choose(candidates, [...turnsOf(markedAt), ...others], story);
+  }
+  if (outcome.steps.length === 0) return choose(outcome.isError ? [] : ofCause, [], []);
+  // In a pair such as saving and restoring, the second call checks the first.
+  const checksFirstCall = last === 1 && !cause && recorded.functionsOf(0)[0] !== recorded.functionsOf(1)[0];
+  // Calls of pure functions don't affect each other, so one that differs from the reference is the one that was checked.
+  const isPure = recorded.nodeOf(last) === undefined && outcome.checkedCall === undefined && !outcome.isError;
+  return choose(
+    isPure ? turnsOf(cause?.callNumber) : [],
+    turnsOf(markedAt, cause?.callNumber, checksFirstCall ? 1 : undefined),
+    upToLast.slice(-CALLS_MAX),
+  );
+}
+
+/** Returns the number of the event that sent the message which the given event delivers. */
+function senderOf({ trace }: Run, number = 0): number | undefined {
+  return attempt(() => {
+    const timeline = new Timeline(trace.events);
+    const delivery = timeline.numbered(number);
+    const origin = delivery && timeline.originOf(delivery);
+    const position = origin && timeline.countBefore(origin) + 1;
+    return timeline.numbered(position ?? 0) === origin ? position : undefined;
+  });
+}

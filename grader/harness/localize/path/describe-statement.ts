@@ -1,0 +1,171 @@
+import { isObject, isRecord } from '../../kernel/plain.ts';
+import { copyText, Opaque, PROMISE, type Copy } from './safe-copy.ts';
+import { MUTATORS, operandsOf, type Expression, type Statement } from './statements.ts';
+
+/** A longer argument or receiver is shown by its name. */
+const OPERAND_LENGTH = 32;
+const VALUE_LENGTH = 56;
+const FACTS_MAX = 4;
+
+/** The values of one execution of a statement. */
+export interface ObservedValues {
+  readonly slots: ReadonlyMap<number, Copy>;
+  /** Absent if the statement did not finish. */
+  readonly result?: Copy;
+  /** The collection whose method the statement called, after that call. */
+  readonly receiver?: Copy;
+  /** Whether it called a function of the submission, and whether it reached an `await`. */
+  readonly callsHelper?: boolean;
+  readonly hasWaited?: boolean;
+}
+
+/** Describes operands and the result, such as `2 > 3 is false`. `hasActed` leaves out what a change or effect says. */
+export function describeStatement(statement: Statement, values: ObservedValues, hasActed: boolean): readonly string[] {
+  return [...new Set(new StatementDescriber(values).describe(statement, hasActed))].slice(-FACTS_MAX);
+}
+
+class StatementDescriber {
+  readonly #values: ObservedValues;
+
+  constructor(values: ObservedValues) {
+    this.#values = values;
+  }
+
+  describe({ kind, expression, variables = [], function: name }: Statement, hasActed: boolean): readonly string[] {
+    const { result, callsHelper, hasWaited } = this.#values;
+    if (kind === 'end') return [`${name} returns nothing`];
+    if (kind === 'entry' || kind === 'item') {
+      const items: readonly unknown[] = Array.isArray(result?.value) ? result.value : [];
+      return items.flatMap((item, i) =>
+        item instanceof Opaque ? [] : `${variables[i]} = ${copyText(item, VALUE_LENGTH)}`,
+      );
+    }
+    if (!expression) return kind === 'return' ? ['returns'] : [];
+    // Any name may be the reason that a statement itself threw.
+    if (!result) return this.#facts(expression, false, !callsHelper && !hasWaited);
+    if (kind === 'condition' || kind === 'subject') return this.#facts(expression, true);
+    if (kind === 'action') return this.#describeAction(expression, hasActed);
+    const text = copyText(result.value, VALUE_LENGTH);
+    const facts = this.#facts(expression, false);
+    if (kind === 'return') {
+      const isPassedOn = expression.kind === 'call' && callsHelper === true && expression.operator === '';
+      const shown = facts.filter((fact) => !isPassedOn || fact !== this.#ownFact(expression, false));
+      return [
+        ...shown,
+        result.value === PROMISE || (isPassedOn && result.value === undefined) ? 'returns' : `returns ${text}`,
+      ];
+    }
+    if (variables[0] === undefined || expression.kind === 'constant') return facts;
+    if (expression.kind === 'name' && !this.#isData(expression)) return facts;
+    // The last fact may already end with the value.
+    return facts.length > 0 && facts.at(-1) === this.#ownFact(expression, false)
+      ? facts
+      : [...facts, `${variables[0]} = ${text}`];
+  }
+
+  #describeAction(expression: Expression, hasActed: boolean): readonly string[] {
+    const { kind, operator = '' } = expression;
+    const [first, second] = operandsOf(expression);
+    if (first && (kind === 'await' || operator === 'void')) return this.#describeAction(first, hasActed);
+    const facts = operandsOf(expression).flatMap((operand) => this.#facts(operand, kind === 'logic'));
+    if (hasActed && kind === 'call' && sourceOf(expression).startsWith('ctx.send(')) return [];
+    if (hasActed || !first) return facts;
+    const { result, receiver } = this.#values;
+    if (kind === 'assignment') {
+      const step = operator === '++' ? 1 : operator === '--' ? -1 : 0;
+      const value = typeof result?.value === 'number' ? result.value + step : result?.value;
+      const isEvident = operator === '=' && second?.kind === 'constant' && first.kind === 'name';
+      return isEvident ? facts : [...facts, `${this.#expand(first)} = ${copyText(value, VALUE_LENGTH)}`];
+    }
+    if (receiver && MUTATORS.includes(operator) && !isRecord(receiver.value))
+      return [...facts, `${sourceOf(first)} is now ${copyText(receiver.value, VALUE_LENGTH)}`];
+    const call = this.#expand(expression);
+    return kind === 'call' && call !== sourceOf(expression) ? [...facts, call] : facts;
+  }
+
+  /** Lists what an expression evaluated, innermost first. A plain name counts only if it `isTested`, or with `hasNames`. */
+  #facts(expression: Expression, isTested: boolean, hasNames = false): readonly string[] {
+    const { kind, operator } = expression;
+    const inner = operandsOf(expression).flatMap((operand, i) => {
+      const decides = kind === 'logic' && (i === 0 || (isTested && operator !== '?' && operator !== '??'));
+      const facts = this.#facts(operand, decides, hasNames);
+      return this.#isEvident(operand, expression)
+        ? facts.filter((fact) => fact !== this.#ownFact(operand, decides))
+        : facts;
+    });
+    const own = this.#ownFact(expression, isTested || (hasNames && this.#fits(expression, OPERAND_LENGTH)));
+    return own === undefined ? inner : [...inner, own];
+  }
+
+  /** Whether an operand's own fact adds nothing to that of the expression around it. */
+  #isEvident(operand: Expression, parent: Expression): boolean {
+    const value = this.#copyOf(operand)?.value;
+    if (!this.#copyOf(parent)) return false;
+    if (parent.kind === 'logic') return operand.kind === 'name' && isObject(value);
+    if (parent.kind === 'lookup' && parent.parts[0] === operand) return true;
+    const showsValue =
+      isFormula(parent) || parent.kind === 'comparison' || parent.kind === 'call' || parent.kind === 'lookup';
+    const hasNoArguments = operand.kind === 'call' && !isObject(value) && this.#expand(operand) === sourceOf(operand);
+    return showsValue && (isFormula(operand) || hasNoArguments);
+  }
+
+  #ownFact(expression: Expression, isTested: boolean): string | undefined {
+    const { kind } = expression;
+    const copy = this.#copyOf(expression);
+    if (!copy || (copy.value === PROMISE && !isTested)) return undefined;
+    const [collection] = operandsOf(expression);
+    if (
+      kind === 'size' &&
+      collection?.kind === 'name' &&
+      sourceOf(collection) !== 'ctx.peers' &&
+      this.#fits(collection, VALUE_LENGTH)
+    )
+      return this.#ownFact(collection, true);
+    const isComputed = kind === 'lookup' || kind === 'call' || kind === 'arithmetic' || kind === 'comparison';
+    const isPlain = kind === 'name' || kind === 'size' || kind === 'await';
+    return isComputed || (isTested && isPlain)
+      ? `${this.#expand(expression)} is ${copyText(copy.value, VALUE_LENGTH)}`
+      : undefined;
+  }
+
+  /** Returns the expression's source with its operands' values. The object of a field or key keeps its name. */
+  #expand(expression: Expression): string {
+    const { kind, parts } = expression;
+    const texts = parts.map((part, i) => {
+      if (typeof part === 'string') return part;
+      if (i === 0 && (kind === 'name' || kind === 'lookup' || kind === 'size')) return this.#expand(part);
+      const isTerm = kind === 'comparison' || isFormula(expression);
+      if (isTerm && isFormula(part)) return this.#expand(part);
+      const copy = this.#copyOf(part);
+      if (copy && (isTerm || this.#fits(part, OPERAND_LENGTH)))
+        return copyText(copy.value, isTerm ? VALUE_LENGTH : OPERAND_LENGTH);
+      return part.kind === 'call' && i === 0 ? '…' : sourceOf(part);
+    });
+    return texts.join('');
+  }
+
+  #fits(expression: Expression, lengthMax: number): boolean {
+    const copy = this.#copyOf(expression);
+    return copy?.isComplete === true && copyText(copy.value, Infinity).length <= lengthMax;
+  }
+
+  #isData(expression: Expression): boolean {
+    const copy = this.#copyOf(expression);
+    return copy !== undefined && (copy.isComplete || !isObject(copy.value) || Array.isArray(copy.value));
+  }
+
+  #copyOf({ slot = -1 }: Expression): Copy | undefined {
+    return this.#values.slots.get(slot);
+  }
+}
+
+/** A formula is shown with the values of its terms, as in `Math.floor(5 / 2) + 1`. */
+function isFormula({ kind, parts: [first] }: Expression): boolean {
+  return kind === 'arithmetic' || (kind === 'call' && typeof first === 'object' && sourceOf(first) === 'Math');
+}
+
+export function sourceOf({ kind, parts, operator }: Expression): string {
+  return kind === 'other'
+    ? (operator ?? '…')
+    : parts.map((part) => (typeof part === 'string' ? part : sourceOf(part))).join('');
+}

@@ -1,0 +1,129 @@
+import type { PathLine } from './call-path.ts';
+import type { Execution, Recording } from './recording.ts';
+import { clip } from './safe-copy.ts';
+import type { SourceOutline, Statement } from './statements.ts';
+
+const TEXT_LENGTH_MAX = 260;
+/** A line shows this many results of the callbacks that are written on it. */
+const CALLBACK_NOTES_MAX = 3;
+
+/** One execution of a line, which may have several statements, as in `if (isStale) return;`. */
+export interface ExecutedLine
+  extends
+    Pick<Execution, 'turn' | 'call' | 'root' | 'depth' | 'nth' | 'times'>,
+    Pick<Statement, 'kind' | 'line' | 'function'> {
+  /** Its position among all executed lines. */
+  readonly index: number;
+  readonly caller: ExecutedLine | undefined;
+  readonly statements: number[];
+  readonly notes: string[];
+  readonly callbackNotes: Set<string>;
+  readonly reads: Set<string>;
+  readonly writes: Set<string>;
+  /** The fields of the state that it changed. */
+  readonly changed: Set<string>;
+  readonly outcomes: Set<Execution['outcome']>;
+  lastLine: number;
+  remark: string | undefined;
+}
+
+/** Groups a recording's executions by line. A callback that is written inside a statement's lines joins that statement. */
+export function executedLines({ executions }: Recording, { statements }: SourceOutline): readonly ExecutedLine[] {
+  const lines: ExecutedLine[] = [];
+  const lineOfExecution = new Map<number | undefined, ExecutedLine>();
+  const lastOfCall = new Map<number, ExecutedLine>();
+  for (const [i, execution] of executions.entries()) {
+    const statement = statements[execution.statement] as Statement;
+    const { kind, line, lastLine } = statement;
+    if (execution.depth > 0 && (kind === 'entry' || kind === 'end')) continue;
+    const contains = (other: ExecutedLine | undefined): boolean =>
+      other !== undefined &&
+      other.line <= line &&
+      line <= other.lastLine &&
+      !other.statements.includes(execution.statement);
+    const [caller, previous] = [lineOfExecution.get(execution.caller), lastOfCall.get(execution.call)];
+    const isCallback = contains(caller);
+    const shared = isCallback ? caller : contains(previous) && previous?.kind !== 'entry' ? previous : undefined;
+    const target = shared ?? newLine(lines.length, execution, statement, caller);
+    if (!shared) lines.push(target);
+    if (isCallback) addCallbackNotes(target, execution);
+    else {
+      target.statements.push(execution.statement);
+      target.notes.push(...execution.notes);
+    }
+    for (const name of statement.reads) target.reads.add(name);
+    for (const name of [...statement.writes, ...execution.changed]) target.writes.add(name);
+    for (const name of execution.changed) target.changed.add(name);
+    target.outcomes.add(execution.outcome);
+    target.lastLine = Math.max(target.lastLine, lastLine);
+    target.remark ??= execution.remark;
+    lineOfExecution.set(i, target);
+    lastOfCall.set(execution.call, target);
+  }
+  return lines;
+}
+
+function newLine(
+  index: number,
+  { turn, call, root, depth, nth, times }: Execution,
+  statement: Statement,
+  caller: ExecutedLine | undefined,
+): ExecutedLine {
+  const { kind, line, lastLine } = statement;
+  return {
+    index,
+    turn,
+    call,
+    root,
+    depth: caller ? caller.depth + 1 : depth,
+    nth,
+    times,
+    kind,
+    line,
+    lastLine,
+    function: statement.function,
+    caller,
+    statements: [],
+    notes: [],
+    callbackNotes: new Set(),
+    reads: new Set(),
+    writes: new Set(),
+    changed: new Set(),
+    outcomes: new Set(),
+    remark: undefined,
+  };
+}
+
+/** The line's own result sums up what its callbacks return, so only their last facts and actions are kept. */
+function addCallbackNotes({ callbackNotes, remark: known }: ExecutedLine, { notes, remark, outcome }: Execution): void {
+  if (remark !== undefined && known === undefined) callbackNotes.clear();
+  const facts = notes.filter((note) => !note.startsWith('returns'));
+  for (const note of outcome === 'throws' ? facts : facts.slice(-1)) callbackNotes.add(note);
+}
+
+export function toPathLine(executed: ExecutedLine, source: readonly string[]): PathLine {
+  const { line, lastLine, depth, nth, times, notes, callbackNotes, remark } = executed;
+  const shown = [...callbackNotes].slice(0, CALLBACK_NOTES_MAX);
+  const inCallback = `in the callback: ${[...shown, ...(callbackNotes.size > shown.length ? ['…'] : [])].join(', ')}`;
+  return {
+    line,
+    lastLine,
+    text: joinLines(source.slice(line - 1, lastLine)),
+    depth,
+    notes: shown.length > 0 ? [inCallback, ...notes] : notes,
+    ...(remark !== undefined && { remark }),
+    ...(times > 1 && { repeat: [nth, times] }),
+  };
+}
+
+/** A line comment would swallow the code that is joined after it. */
+function joinLines(lines: readonly string[]): string {
+  const texts = lines.map((text) => text.replace(/(^|[\s;])\/\/[^'"`]*$|^\s*\/\/.*/, '$1').trim());
+  const joined = texts
+    .filter((text) => text !== '')
+    .reduce(
+      (all, text) => `${all}${all === '' || /[([]$/.test(all) || /^(\.\w|[)\]])/.test(text) ? '' : ' '}${text}`,
+      '',
+    );
+  return clip(joined, TEXT_LENGTH_MAX);
+}

@@ -1,0 +1,127 @@
+import type { FailureFacts } from '../findings.ts';
+import { localNameOf } from '../lines/observation.ts';
+import type { CallPath, FailurePath } from './call-path.ts';
+import { chooseTurns, type ChosenTurns } from './choose-turns.ts';
+import type { ExecutedLine } from './executed-lines.ts';
+import { rankLines, type Clues } from './rank-lines.ts';
+import type { RecordedCase } from './recorded-case.ts';
+import type { Statement } from './statements.ts';
+
+/** An excerpt's lines from the deciding turn, from a related one, and from earlier writes. */
+const LINES_MAX = { deciding: 8, related: 4, writes: 2 } as const;
+/** Earlier writes are shown for the fields that this many of the most relevant lines read. */
+const READERS_MAX = 3;
+/** Nearly every line mentions this field, in which a part keeps its own data. */
+const PRIVATE_FIELDS = '.own';
+
+/** Returns what the submission did in a failure, or undefined if it never ran. */
+export async function findPath(
+  first: RecordedCase,
+  failure: FailureFacts,
+  statements: readonly Statement[],
+  exports: readonly string[],
+): Promise<FailurePath | undefined> {
+  const chosen = chooseTurns(first, failure);
+  if (!chosen) return undefined;
+  const { deciding, related, listed } = chosen;
+  const examined = related === undefined ? [deciding] : [deciding, related];
+  const recorded = await first.including(examined, listed);
+  if (!recorded) return undefined;
+  const reached = recorded.rerun.reached.flatMap((id) => statements[id] ?? []);
+  const isIn = (list: readonly Statement[], name: string): boolean =>
+    list.some((one) => one.function === localNameOf(name));
+  const names = [
+    ...reached.flatMap(({ reads, writes }) => [...reads, ...writes]),
+    ...recorded.rerun.executions.flatMap(({ changed }) => changed),
+  ];
+  return {
+    excerpt: excerptOf(recorded, chosen, cluesOf(failure)),
+    calls: inOrder([...examined, ...listed]).map((turn) => ({
+      ...recorded.wholePathOf(turn),
+      ...(turn === deciding && { isDeciding: true }),
+    })),
+    uncalled: exports.filter((name) => isIn(statements, name) && !isIn(reached, name)),
+    usedFields: [...new Set(names)]
+      .filter((name) => /^\.\w+$/.test(name))
+      .map((name) => name.slice(1))
+      .sort(),
+  };
+}
+
+function cluesOf({ frame, cause, got = '', violation = '' }: FailureFacts): Clues {
+  return {
+    markedLines: frame?.marks.map(({ line }) => line) ?? [],
+    words: new Set(
+      `${got} ${violation}`
+        .replaceAll(/\{.*\}/g, '')
+        .match(/\w+/g)
+        ?.map((word) => `.${word}`)
+        .filter((name) => name !== PRIVATE_FIELDS),
+    ),
+    function: localNameOf(cause?.function),
+  };
+}
+
+function excerptOf(recorded: RecordedCase, { deciding, related }: ChosenTurns, clues: Clues): readonly CallPath[] {
+  const rank = (turn: number, words = clues.words): readonly ExecutedLine[] =>
+    rankLines(recorded.linesOf(turn), turn, { ...clues, words });
+  // Only its arguments tell which of several calls of a pure function this is.
+  const isAmbiguous = recorded.nodeOf(deciding) === undefined && recorded.rerun.turns.length > 1;
+  const header = isAmbiguous ? recorded.linesOf(deciding).slice(0, 1) : [];
+  const main = [...rank(deciding).slice(0, LINES_MAX.deciding - header.length), ...header];
+  const isNew = (line: ExecutedLine): boolean =>
+    !main.some(
+      (shown) => shown.root === line.root || (shown.line === line.line && shown.notes.join() === line.notes.join()),
+    );
+  const readFields = new Set(main.flatMap(({ reads }) => [...reads].filter((name) => name.startsWith('.'))));
+  const ofRelated = related === undefined ? [] : rank(related, readFields).filter(isNew).slice(0, LINES_MAX.related);
+  const writes =
+    ofRelated.length > 0 ? [] : earlierWrites(recorded, deciding, main, clues).filter(isNew).slice(0, LINES_MAX.writes);
+  const ranked = [
+    ...main.slice(0, READERS_MAX),
+    ...ofRelated.slice(0, 1),
+    ...main.slice(READERS_MAX),
+    ...ofRelated.slice(1),
+    ...writes,
+  ];
+  const turnOf = (line: ExecutedLine): number =>
+    main.includes(line) ? deciding : ofRelated.includes(line) ? (related ?? line.turn) : line.turn;
+  return inOrder(ranked.map(turnOf)).map((turn) => {
+    const all = recorded.linesOf(turn);
+    const lines = ranked.filter((line) => turnOf(line) === turn).sort((a, b) => a.index - b.index);
+    const functions = lines.flatMap(({ root }) => all.find((line) => line.root === root)?.function ?? []);
+    return {
+      ...recorded.headingOf(turn),
+      functions: [...new Set(functions)],
+      ...(turn === deciding && { isDeciding: true }),
+      lines: lines.map((line) => ({ ...recorded.describe(line, turn), rank: ranked.indexOf(line) })),
+      ...(all.some((line) => line.kind !== 'entry' && !lines.includes(line)) && { isShortened: true }),
+    };
+  });
+}
+
+/** Returns the lines of earlier turns that last changed the fields that the failure names, or that the `main` lines read. */
+function earlierWrites(
+  recorded: RecordedCase,
+  deciding: number,
+  main: readonly ExecutedLine[],
+  { words }: Clues,
+): readonly ExecutedLine[] {
+  const ofNode = recorded.lines.filter(
+    ({ turn }) => turn <= deciding && recorded.nodeOf(turn) === recorded.nodeOf(deciding),
+  );
+  const lastWrite = (name: string, before: number): readonly ExecutedLine[] => {
+    const line = ofNode.findLast(({ index, changed }) => index < before && changed.has(name));
+    return line && line.turn < deciding && name !== PRIVATE_FIELDS ? [line] : [];
+  };
+  return [
+    ...new Set([
+      ...[...words].flatMap((name) => lastWrite(name, Infinity)),
+      ...main.slice(0, READERS_MAX).flatMap(({ reads, index }) => [...reads].flatMap((name) => lastWrite(name, index))),
+    ]),
+  ];
+}
+
+function inOrder(turns: readonly number[]): readonly number[] {
+  return [...new Set(turns)].sort((a, b) => a - b);
+}

@@ -1,0 +1,268 @@
+import type { Effect } from '../../cluster/hosted-node.ts';
+import { setStepObserver, type ObservedNode, type StepObserver } from '../../cluster/step-observer.ts';
+import type { NodeEvent, NodeId } from '../../node/node.ts';
+import type { LoadedModule } from '../../protocol/node-factory.ts';
+import type { StateCopy } from '../../trace/events.ts';
+import { copyState, describeStateChanges } from './describe-actions.ts';
+import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan } from './recording.ts';
+import { describeExecution, type RunningStatement } from './running-statement.ts';
+import { clip, safeCopy, type Copy } from './safe-copy.ts';
+import { MUTATORS, SET_PATH_HOOKS, type PathHooks, type Statement } from './statements.ts';
+
+const VALUE_ITEMS_MAX = 150;
+const EFFECTS_MAX = 40;
+const PRINTS_MAX = 40;
+/** Beyond this many executions, only the first of each statement in a turn is recorded. */
+const EXECUTIONS_MAX = 6000;
+
+/** One call of a function of the submission. */
+interface Call {
+  readonly id: number;
+  /** The grader's call that led to this one. */
+  readonly root: { readonly id: number; readonly entry: number };
+  readonly caller: number | undefined;
+  readonly depth: number;
+  statement: number;
+  /** Undefined if the current statement is not recorded. */
+  running?: RunningStatement | undefined;
+  waiting?: { readonly state: StateCopy | undefined } | undefined;
+}
+
+interface OpenTurn {
+  readonly index: number;
+  readonly node: NodeId | undefined;
+  /** 0 if the turn is not recorded. */
+  readonly repeatsMax: number;
+  readonly counts: Map<number, number>;
+  readonly entries: Set<number>;
+  readonly roots: Set<number>;
+  readonly prints: string[];
+}
+
+/** Adds the `CONTROL_RECORDER` export to an instrumented module. */
+export function connectRecorder(module: LoadedModule): LoadedModule {
+  let recorder: PathRecorder | undefined;
+  const control = (plan?: RecordingPlan): Recording | undefined => {
+    const finished = recorder;
+    recorder = plan && new PathRecorder(plan);
+    (module[SET_PATH_HOOKS] as (hooks: unknown) => void)(recorder?.hooks);
+    setStepObserver(recorder);
+    return finished?.report();
+  };
+  return { ...module, [CONTROL_RECORDER]: control };
+}
+
+/** Records one rerun. It runs in the submission's process, and so inside the sandbox if there is one. */
+class PathRecorder implements StepObserver {
+  readonly #plan: RecordingPlan;
+  readonly #turns: OpenTurn[] = [];
+  readonly #lastTurnOfNode = new Map<NodeId | undefined, OpenTurn>();
+  readonly #executions: RunningStatement[] = [];
+  readonly #reached = new Set<number>();
+  readonly #lostReplies = new Set<number>();
+  #failedCall: number | undefined;
+  /** Undefined between steps. */
+  #turn: OpenTurn | undefined;
+  #stack: Call[] = [];
+  #callCount = 0;
+  #state: object = {};
+  /** The state when it was last compared. Undefined once code that is not recorded may have changed it. */
+  #snapshot: StateCopy | undefined;
+  /** Copying a proxy runs its traps, which are instrumented too. */
+  #isCopying = false;
+
+  /** The submission can reach this object, so it has only functions. A call that began before the recording is undefined. */
+  readonly hooks: PathHooks<Call | undefined> = {
+    enter: (statement, args) => (this.#isCopying ? undefined : this.#enter(statement, args)),
+    begin: (call, statement) => call && this.#begin(call, statement),
+    value: (call, value, slot) => (call && this.#noteValue(call, value, slot), value),
+    wait: (call, value) => (call && this.#wait(call), value),
+    end: (call, value) => (call && this.#end(call, value), value),
+  };
+
+  constructor(plan: RecordingPlan) {
+    this.#plan = plan;
+  }
+
+  onStep({ id }: ObservedNode, { kind }: NodeEvent, state: object): void {
+    this.#beginStep(id, state, this.#plan.isExample ? kind === 'client' : kind !== 'durable');
+  }
+
+  onPureCall(): void {
+    this.#beginStep(undefined, {}, true);
+  }
+
+  #beginStep(node: NodeId | undefined, state: object, startsTurn: boolean): void {
+    if (startsTurn) {
+      const index = this.#turns.length;
+      const repeatsMax = this.#plan.turns.get(index) ?? 0;
+      const turn: OpenTurn = {
+        index,
+        node,
+        repeatsMax,
+        counts: new Map(),
+        entries: new Set(),
+        roots: new Set(),
+        prints: [],
+      };
+      this.#turns.push(turn);
+      this.#lastTurnOfNode.set(node, turn);
+    }
+    this.#turn = this.#lastTurnOfNode.get(node);
+    this.#state = state;
+    this.#stack = [];
+  }
+
+  onStepEnd(output: readonly string[]): void {
+    const { repeatsMax = 0, prints = [] } = this.#turn ?? {};
+    if (repeatsMax > 0)
+      prints.push(...output.slice(0, PRINTS_MAX - prints.length).map((line) => clip(line, NOTE_LENGTH_MAX)));
+    this.#turn = undefined;
+    this.#stack = [];
+  }
+
+  onEffect(effect: Effect): void {
+    const effects = this.#stack.at(-1)?.running?.effects;
+    if (effects && effects.length < EFFECTS_MAX) effects.push(effect);
+  }
+
+  onLostReply(): void {
+    const call = this.#stack.at(-1);
+    if (call) this.#lostReplies.add(call.statement);
+  }
+
+  onAsyncCall(): () => void {
+    const statement = this.#stack.at(-1)?.statement;
+    return () => (this.#failedCall = statement);
+  }
+
+  #enter(statement: number, args: readonly unknown[]): Call {
+    const parent = this.#stack.at(-1);
+    if (parent?.running) parent.running.callsHelper = true;
+    if (parent) this.#takeChanges(parent);
+    else this.#snapshot = undefined;
+    const id = this.#callCount++;
+    const root = parent?.root ?? { id, entry: statement };
+    const call: Call = { id, root, caller: parent?.running?.index, depth: parent ? parent.depth + 1 : 0, statement };
+    this.#push(call);
+    this.#begin(call, statement);
+    this.#end(call, args);
+    return call;
+  }
+
+  #push(call: Call): void {
+    if (this.#stack.push(call) > 1) return;
+    this.#turn?.entries.add(call.root.entry);
+    if (this.#turn && this.#turn.repeatsMax > 0 && this.#turn.roots.size < EXECUTIONS_MAX)
+      this.#turn.roots.add(call.root.id);
+  }
+
+  /** Makes a call the innermost one, after a helper has thrown or an `await` has ended. */
+  #resume(call: Call): void {
+    if (this.#stack.at(-1) === call) return;
+    const { waiting, running } = call;
+    this.#stack.length = waiting ? 0 : this.#stack.includes(call) ? this.#stack.indexOf(call) : this.#stack.length;
+    this.#push(call);
+    if (!waiting) return;
+    call.waiting = undefined;
+    this.#snapshot = running && this.#copying(() => copyState(this.#state));
+    if (!running) return;
+    running.isWaiting = false;
+    if (waiting.state && this.#snapshot && !running.callsHelper)
+      running.changesMeanwhile.push(...describeStateChanges(waiting.state, this.#snapshot));
+  }
+
+  #begin(call: Call, statement: number): void {
+    this.#resume(call);
+    this.#reached.add(statement);
+    call.statement = statement;
+    call.running = undefined;
+    const turn = this.#turn;
+    if (!turn || turn.repeatsMax === 0) return;
+    const nth = (turn.counts.get(statement) ?? 0) + 1;
+    turn.counts.set(statement, nth);
+    const index = this.#executions.length;
+    if (nth > (index < EXECUTIONS_MAX ? turn.repeatsMax : 1)) return;
+    const position = {
+      statement,
+      turn: turn.index,
+      call: call.id,
+      root: call.root.id,
+      caller: call.caller,
+      depth: call.depth,
+      nth,
+    };
+    call.running = { index, position, slots: new Map(), changes: [], effects: [], changesMeanwhile: [] };
+    this.#executions.push(call.running);
+    if (this.#statementOf(call).canAct) this.#snapshot ??= this.#copying(() => copyState(this.#state));
+  }
+
+  #noteValue(call: Call, value: unknown, slot: number): void {
+    this.#resume(call);
+    if (!call.running) return;
+    call.running.slots.set(slot, this.#copy(value));
+    const { parts: [receiver] = [], operator = '' } = this.#statementOf(call).expression ?? {};
+    if (typeof receiver === 'object' && receiver.slot === slot && MUTATORS.includes(operator))
+      call.running.liveReceiver = value;
+  }
+
+  #wait(call: Call): void {
+    this.#resume(call);
+    this.#takeChanges(call);
+    call.waiting = { state: this.#snapshot };
+    if (call.running) call.running.isWaiting = call.running.hasWaited = true;
+    this.#stack.pop();
+  }
+
+  #end(call: Call, value: unknown): void {
+    this.#resume(call);
+    this.#takeChanges(call);
+    const { running } = call;
+    if (running) running.result = this.#copy(value);
+    if (running?.liveReceiver) running.receiver = this.#copy(running.liveReceiver);
+    const { kind } = this.#statementOf(call);
+    if (kind === 'return' || kind === 'end') this.#stack.pop();
+  }
+
+  /** Attributes the state's changes since the last snapshot to the call's current statement. */
+  #takeChanges(call: Call): void {
+    if (!this.#statementOf(call).canAct) return;
+    const before = this.#snapshot;
+    this.#snapshot = call.running && before && this.#copying(() => copyState(this.#state));
+    if (before && this.#snapshot) call.running?.changes.push(...describeStateChanges(before, this.#snapshot));
+  }
+
+  #statementOf({ statement }: Pick<Call, 'statement'>): Statement {
+    return this.#plan.statements[statement] as Statement;
+  }
+
+  #copy(value: unknown): Copy {
+    return this.#copying(() => safeCopy(value, VALUE_ITEMS_MAX));
+  }
+
+  #copying<T>(copy: () => T): T {
+    this.#isCopying = true;
+    try {
+      return copy();
+    } finally {
+      this.#isCopying = false;
+    }
+  }
+
+  report(): Recording {
+    return {
+      // The last turn is the call that asks for this report.
+      turns: this.#turns
+        .slice(0, -1)
+        .map(({ node, entries, roots, prints }) => ({ node, entries: [...entries], roots: [...roots], prints })),
+      executions: this.#executions.map((running) => {
+        const { position } = running;
+        const times = this.#turns[position.turn]?.counts.get(position.statement) ?? 1;
+        return describeExecution(running, this.#statementOf(position), times);
+      }),
+      reached: [...this.#reached],
+      lostReplies: [...this.#lostReplies],
+      failedCall: this.#failedCall,
+    };
+  }
+}

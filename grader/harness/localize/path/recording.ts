@@ -1,0 +1,125 @@
+import type { CodeHost } from '../../cluster/code-host.ts';
+import { isRecord } from '../../kernel/plain.ts';
+import type { NodeId } from '../../node/node.ts';
+import type { Reproducer, RerunOutcome } from '../cause/trials.ts';
+import type { Statement } from './statements.ts';
+
+/** The pure call that returns the current `Recording`, and starts the next one if it is given a `RecordingPlan`. */
+export const CONTROL_RECORDER = '$controlRecorder';
+export const NOTE_LENGTH_MAX = 240;
+
+/** A turn is one call of an example, or one event of a node together with the writes that end after it. */
+export interface RecordingPlan {
+  readonly statements: readonly Statement[];
+  readonly isExample: boolean;
+  /** The turns whose values are recorded, by index, each with its limit on the executions of one statement. */
+  readonly turns: ReadonlyMap<number, number>;
+}
+
+export interface Recording {
+  readonly turns: readonly Turn[];
+  readonly executions: readonly Execution[];
+  /** The statements that ran in any turn. */
+  readonly reached: readonly number[];
+  /** The statements in which `ctx.reply` had no request to answer. */
+  readonly lostReplies: readonly number[];
+  /** The statement that began the last `ctx.rpc` or `ctx.execute` that failed, if any. */
+  readonly failedCall?: number | undefined;
+}
+
+export interface Turn {
+  readonly node?: NodeId | undefined;
+  /** The `entry` statements of the functions that the grader called or resumed. */
+  readonly entries: readonly number[];
+  /** For a recorded turn: the ids of those calls, and what they printed. */
+  readonly roots: readonly number[];
+  readonly prints: readonly string[];
+}
+
+/** One execution of a statement. A call's statements follow the one that made the call. */
+export interface Execution {
+  readonly statement: number;
+  readonly turn: number;
+  /** The ids of its own call, and of the grader's call that led to it. */
+  readonly call: number;
+  readonly root: number;
+  /** The index of the execution that made its call. */
+  readonly caller?: number | undefined;
+  readonly depth: number;
+  /** Its position among the statement's executions in the turn, from 1, and their number. */
+  readonly nth: number;
+  readonly times: number;
+  readonly notes: readonly string[];
+  readonly remark?: string | undefined;
+  /** The names of the state's fields that it changed. */
+  readonly changed: readonly string[];
+  /** `waits` means that the state changed during its `await`, that the wait never ended well, or that nobody awaits it. */
+  readonly outcome: 'none' | 'acts' | 'waits' | 'throws';
+}
+
+export interface RecordedRerun extends Recording {
+  readonly outcome: RerunOutcome;
+}
+
+/** Reruns a case on the instrumented submission. Returns undefined if the submission has tampered with the recording. */
+export async function record(
+  host: CodeHost,
+  reproduce: Reproducer,
+  plan: RecordingPlan,
+): Promise<RecordedRerun | undefined> {
+  const control = async (...args: readonly RecordingPlan[]): Promise<unknown> =>
+    (await host.callPure(0, { call: CONTROL_RECORDER, args, made: [] })).result;
+  await control(plan);
+  const outcome = await reproduce(host);
+  const recording = await control();
+  return isRecording(recording, plan.statements.length) ? { ...recording, outcome } : undefined;
+}
+
+type Check = (value: unknown) => boolean;
+
+const below =
+  (limit: number): Check =>
+  (value) =>
+    Number.isInteger(value) && (value as number) >= 0 && (value as number) < limit;
+const optional =
+  (check: Check): Check =>
+  (value) =>
+    value === undefined || check(value);
+const listOf =
+  (check: Check): Check =>
+  (value) =>
+    Array.isArray(value) && value.every(check);
+const shaped =
+  (checks: Readonly<Record<string, Check>>): Check =>
+  (value) =>
+    isRecord(value) && Object.entries(checks).every(([field, check]) => check(value[field]));
+
+/** A recording comes from the submission's process, so it may be forged. */
+export function isRecording(value: unknown, statementCount: number): value is Recording {
+  const [statement, count] = [below(statementCount), below(Infinity)];
+  const text: Check = (item) => typeof item === 'string' && item.length <= NOTE_LENGTH_MAX;
+  return shaped({
+    turns: listOf(
+      shaped({ node: optional(text), entries: listOf(statement), roots: listOf(count), prints: listOf(text) }),
+    ),
+    executions: listOf(
+      shaped({
+        statement,
+        turn: count,
+        call: count,
+        root: count,
+        caller: optional(count),
+        depth: count,
+        nth: count,
+        times: count,
+        notes: listOf(text),
+        remark: optional(text),
+        changed: listOf(text),
+        outcome: text,
+      }),
+    ),
+    reached: listOf(statement),
+    lostReplies: listOf(statement),
+    failedCall: optional(statement),
+  })(value);
+}

@@ -1,0 +1,90 @@
+/** A statement of the submission, or the header of a branch, loop or function. Its id is its index. */
+export interface Statement {
+  /**
+   * `entry` and `end` are a function's header and closing brace. `subject` is the value of a `switch` or the collection
+   * of a loop, `item` the start of one iteration over it, and `jump` a `break`, `continue` or `throw`.
+   */
+  readonly kind: 'entry' | 'end' | 'condition' | 'subject' | 'item' | 'definition' | 'action' | 'return' | 'jump';
+  readonly line: number;
+  readonly lastLine: number;
+  /** The enclosing top-level function or method. */
+  readonly function: string;
+  readonly expression?: Expression;
+  /** The variables that receive the value, each of them whole. */
+  readonly variables?: readonly string[];
+  /** The names that it mentions, and those that it assigns. A field's name starts with a dot. */
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  /** Whether it contains a call or an assignment. */
+  readonly canAct?: true;
+  /** Set in the block of a callback of `forEach`. */
+  readonly isInForEach?: true;
+}
+
+/** An expression as a template, in which each operand can be replaced by its value. */
+export interface Expression {
+  /** A `name` is a variable or a field, a `lookup` has a computed key, and a `size` reads `length` or `size`. */
+  readonly kind:
+    | 'constant'
+    | 'name'
+    | 'lookup'
+    | 'size'
+    | 'call'
+    | 'arithmetic'
+    | 'comparison'
+    | 'logic'
+    | 'assignment'
+    | 'await'
+    | 'other';
+  readonly parts: readonly (string | Expression)[];
+  /** Identifies the recorded value. Absent if observing the value could change the program's meaning. */
+  readonly slot?: number;
+  /** The value of a constant that is a string or a finite number. */
+  readonly literal?: string | number;
+  /** The operator, or the name of the field or method. For `other`, the text that stands for the expression. */
+  readonly operator?: string;
+}
+
+/** The statements of an instrumented file, and its original lines. */
+export interface SourceOutline {
+  readonly statements: readonly Statement[];
+  readonly source: readonly string[];
+}
+
+/** What instrumented code calls. `call` is the result of `enter`, which identifies a call across its `await`s. */
+export interface PathHooks<Call> {
+  enter(statement: number, args: readonly unknown[]): Call;
+  begin(call: Call, statement: number): void;
+  /** This hook and the following ones return `value`. */
+  value(call: Call, value: unknown, slot: number): unknown;
+  wait(call: Call, value: unknown): unknown;
+  end(call: Call, value?: unknown): unknown;
+}
+
+/** The export through which an instrumented module receives its hooks. */
+export const SET_PATH_HOOKS = '$setPathHooks';
+
+/** The methods that change an array, a Map or a Set. */
+export const MUTATORS: readonly string[] = [
+  'push',
+  'pop',
+  'shift',
+  'unshift',
+  'splice',
+  'sort',
+  'reverse',
+  'fill',
+  'add',
+  'set',
+  'delete',
+  'clear',
+];
+
+export function operandsOf({ parts }: Expression): readonly Expression[] {
+  return parts.filter((part) => typeof part !== 'string');
+}
+
+/** Lists an expression's operands at all depths in the order of their evaluation, and then the expression. */
+export function inEvaluationOrder(expression: Expression): readonly Expression[] {
+  return [...operandsOf(expression).flatMap(inEvaluationOrder), expression];
+}

@@ -1,0 +1,88 @@
+import type { CallPath, PathLine } from '../../harness/localize/path/call-path.ts';
+import { escapeText } from '../../support/escape.ts';
+import { formatList } from '../../support/format-list.ts';
+
+/** The lines that ran for one call or event. Also built in the browser. */
+export interface PathView {
+  /** Such as `What onPromise did in call 3`. */
+  readonly title: string;
+  /** The number of the call or event, if the reader can look it up. */
+  readonly number: number | null;
+  readonly isDeciding: boolean;
+  readonly isShortened: boolean;
+  readonly rows: readonly PathRow[];
+  readonly prints: readonly string[];
+}
+
+export interface PathRow {
+  readonly line: number;
+  readonly lastLine: number;
+  /** The marker and line number. All gutters of a path have the same width. */
+  readonly gutter: string;
+  /** Shows how deep in helpers the line is. */
+  readonly indent: string;
+  readonly text: string;
+  /** The line's values and actions, or empty. */
+  readonly note: string;
+  readonly isMarked: boolean;
+  /** A short window keeps the lowest ranks. */
+  readonly rank: number;
+}
+
+export interface PathContext {
+  /** The lines that there is evidence against. */
+  readonly markedLines?: readonly number[];
+  /** Whether the example numbers its calls. Events always have numbers. */
+  readonly hasNumberedCalls?: boolean;
+  /** Replaces digests and long values with the names that the story uses. */
+  readonly rename?: (text: string) => string;
+}
+
+const DEPTH_SHOWN_MAX = 3;
+
+export function pathView(path: CallPath, context: PathContext = {}): PathView {
+  const { markedLines = [], hasNumberedCalls = false, rename = (text) => text } = context;
+  const { node, functions, lines, prints = [] } = path;
+  const timeOf = (number: number | undefined): string =>
+    number === undefined ? '' : node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
+  const time = timeOf(path.number);
+  const place = `${node === undefined ? '' : ` on ${node}`}${time === '' ? '' : ` in ${time}`}`;
+  const digits = Math.max(2, ...lines.map(({ line }) => String(line).length));
+  const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
+  const rows = lines.map((one, i): PathRow => {
+    const { line, lastLine, during, repeat, rank = 0 } = one;
+    const isMarked = markedLines.some((marked) => line <= marked && marked <= lastLine);
+    const previous = lines[i - 1];
+    const repeatsAlike = previous?.repeat?.join() === repeat?.join();
+    const when = [
+      during === previous?.during ? '' : timeOf(during ?? path.number),
+      repeat && !repeatsAlike ? `pass ${repeat[0]} of ${repeat[1]}` : '',
+    ].filter(Boolean);
+    return {
+      line,
+      lastLine,
+      gutter: `${isMarked ? '>' : ' '} ${String(line).padStart(digits)} |`,
+      indent: '  '.repeat(Math.min(depths.indexOf(one.depth), DEPTH_SHOWN_MAX)),
+      text: escapeText(one.text.replaceAll('\t', ' ')),
+      note: escapeText(`${when.length > 0 ? `(${when.join(', ')}) ` : ''}${rename(noteOf(one))}`.trimEnd()),
+      isMarked,
+      rank,
+    };
+  });
+  const subject = functions.length > 2 || functions.length === 0 ? 'your code' : formatList(functions);
+  return {
+    title: escapeText(
+      functions.length + lines.length === 0 ? `None of your code ran${place}` : `What ${subject} did${place}`,
+    ),
+    number: time === '' ? null : (path.number ?? null),
+    isDeciding: path.isDeciding === true,
+    isShortened: path.isShortened === true,
+    rows,
+    prints: prints.map(escapeText),
+  };
+}
+
+export function noteOf({ notes, remark }: PathLine): string {
+  const facts = notes.join('; ');
+  return (remark === undefined ? facts : `${facts}${facts === '' ? '' : '. '}Note: ${remark}`).replaceAll('\n', ' ');
+}

@@ -1,0 +1,46 @@
+import type { Failure } from '../../harness/suite/outcome.ts';
+import { describeDifference } from './difference.ts';
+
+/** Longer values are easier to compare one above the other. */
+const VALUES_LENGTH_MAX = 70;
+
+export interface WrongRowSentence {
+  readonly text: string;
+  /** Whether the sentence includes the actual and the expected value. */
+  readonly hasValues: boolean;
+}
+
+/** Says what was wrong with an example's outcome. */
+export function wrongRowSentence(failure: Failure): WrongRowSentence {
+  const row = failure.rows?.[0];
+  const { got = '', expected } = describeDifference(row ?? failure);
+  const { kind, field = '', details } = row?.mismatch ?? {};
+  const call =
+    typeof details?.['call'] === 'string' && !details['call'].startsWith('parts.') ? details['call'] : undefined;
+  if (expected === undefined && !got.includes('\n'))
+    return { text: toSentence(got.replace(/^it /, `${call ?? 'your code'} `), failure), hasValues: true };
+  // A long description starts with its summary.
+  if (expected === undefined) return { text: toSentence(got.split(/:\s|\n/)[0] ?? '', failure), hasValues: false };
+  const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
+  const [actual, wanted] = [got, expected ?? ''].map((text) =>
+    text.startsWith(`${subject} `) && !text.includes('\n') ? text.slice(subject.length + 1) : undefined,
+  );
+  const hasValues = actual !== undefined && wanted !== undefined && actual.length + wanted.length <= VALUES_LENGTH_MAX;
+  if (kind === 'state')
+    return {
+      text: `${call ? `After ${call}` : 'At the end'}, ${field} is ${hasValues ? `${actual}, but it should be ${wanted}` : 'wrong'}.`,
+      hasValues,
+    };
+  if (kind !== 'result') return { text: 'The outcome of this example is wrong.', hasValues: false };
+  const outcome =
+    field === '' ? `${actual}, but should return ${wanted}` : `${field} ${actual}, but it should be ${wanted}`;
+  return { text: `${call ?? 'The last call'} returned ${hasValues ? outcome : 'a wrong result'}.`, hasValues };
+}
+
+/** A name from code keeps its case. */
+function toSentence(text: string, { path }: Failure): string {
+  const [word = ''] = /^[a-z]+(?=[ ,])/.exec(text) ?? [];
+  const isFunction = path?.calls.some(({ functions }) => functions.includes(word));
+  const capitalized = word === '' || isFunction ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  return /[.?!]$/.test(text) ? capitalized : `${capitalized}.`;
+}
