@@ -52,8 +52,20 @@ test('lists the differing fields, those of the result first', () => {
 test('describes a message to several recipients once', () => {
   expect(diff(step({}, [vote('S2'), vote('S3')]), step())).toEqual([
     'sends S2, S3 RequestVote(term 2, last entry 0 of term 0)',
-    'sends S2, S3 no such RequestVote',
+    'sends no RequestVote to S2, S3',
   ]);
+});
+
+test('describes several missing writes once', () => {
+  const write = { kind: 'persist' } as const;
+  expect(diff(step(), step({}, [write, write, vote('S2')]))[0]).toBe(
+    'writes nothing to disk, sends no RequestVote to S2',
+  );
+});
+
+test('does not deny a message that was sent beside a missing one of the same type', () => {
+  const another = { ...vote('S2'), message: { type: 'RequestVote', term: 3 } };
+  expect(diff(step({}, [vote('S2')]), step({}, [vote('S2'), another]))[0]).toBe('sends no other RequestVote to S2');
 });
 
 test('reports a different order of effects', () => {
@@ -167,15 +179,15 @@ test('ignoreAllowedDifferences allows sending a message later, but not earlier o
     'currentTerm becomes 4',
   );
   expect(firstDifference([asking, quiet], [quiet, asking], { ignoreAllowedDifferences })?.should).toBe(
-    'sends S2 no such RequestVote',
+    'sends no RequestVote to S2',
   );
   expect(firstDifference([quiet, quiet], [asking, quiet], { ignoreAllowedDifferences })?.did).toBe(
-    'sends S2 no such RequestVote',
+    'sends no RequestVote to S2',
   );
   expect(firstDifference([quiet, asking], [asking, asking], { ignoreAllowedDifferences })?.did).toBe(
-    'sends S2 no such RequestVote',
+    'sends no RequestVote to S2',
   );
-  expect(firstDifference([quiet, asking], [asking, quiet])?.did).toBe('sends S2 no such RequestVote');
+  expect(firstDifference([quiet, asking], [asking, quiet])?.did).toBe('sends no RequestVote to S2');
 });
 
 test('ignoreOmissions ignores missing effects other than writes', () => {

@@ -376,9 +376,14 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
         ];
   return [
     {
-      did: extra.length > 0 ? joinPhrases(extra.map(describeEffect)) : joinPhrases(missing.map(describeMissingEffect)),
+      did:
+        extra.length > 0
+          ? joinPhrases(extra.map(describeEffect))
+          : joinPhrases(missing.map((one) => describeMissingEffect(one, all))),
       should:
-        missing.length > 0 ? joinPhrases(missing.map(describeEffect)) : joinPhrases(extra.map(describeMissingEffect)),
+        missing.length > 0
+          ? joinPhrases(missing.map(describeEffect))
+          : joinPhrases(extra.map((one) => describeMissingEffect(one, others))),
       fields,
       deviations: [
         ...extra.map((value): Deviation => ({ kind: 'extra-effect', ...toBoundedJson({ value }) })),
@@ -412,7 +417,9 @@ function joinPhrases(all: readonly Phrase[]): string {
     kinds.set(`${before} ${after}`, kind);
   }
   return [...kinds.values()]
-    .map(({ act: [before, , after], to }) => [before, to.join(', '), after].filter((word) => word !== '').join(' '))
+    .map(({ act: [before, , after], to }) =>
+      [before, [...new Set(to)].join(', '), after].filter((word) => word !== '').join(' '),
+    )
     .join(', ');
 }
 
@@ -451,10 +458,12 @@ function describeAction(effect: EmittedEffect): string {
   }
 }
 
-function describeMissingEffect(effect: EmittedEffect): Phrase {
+function describeMissingEffect(effect: EmittedEffect, emitted: readonly EmittedEffect[]): Phrase {
   switch (effect.kind) {
-    case 'send':
-      return ['sends', effect.to, `no such ${effect.message.type}`];
+    case 'send': {
+      const hasSimilar = emitted.some((one) => describeAction(one) === describeAction(effect));
+      return [`sends no ${hasSimilar ? 'other ' : ''}${effect.message.type} to`, effect.to, ''];
+    }
     case 'reply':
       return ['does not reply to', effect.to, 'yet'];
     case 'answer':
