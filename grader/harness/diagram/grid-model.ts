@@ -60,7 +60,7 @@ export function gridAt(
   const logs = nodes.flatMap(({ summary }) => summary.log ?? []);
   const lastIndex = Math.max(0, ...logs.map(({ spans }) => spans.at(-1)?.last ?? 0));
   const indexes = logs.length === 0 ? [] : chooseIndexes(lastIndex, logs);
-  const valueNames = [...new Set(nodes.flatMap(({ summary }) => Object.keys(summary.columns ?? {})))];
+  const valueNames = mergeNames(nodes.map(({ summary }) => Object.keys(summary.columns ?? {})));
   const tallies = nodes.flatMap(({ nodeState }) => nodeState.tallies).sort((a, b) => a.order - b.order);
   // A log shows the outcome of its votes.
   const places = logs.length > 0 ? [] : [...new Set(tallies.map(({ place }) => place))].slice(-TALLY_COLUMNS_MAX);
@@ -96,6 +96,17 @@ export function gridAt(
     hasStoredLogs: nodes.some(({ nodeState }) => nodeState.diskSummary?.log),
     tallyLegend: nodes.find(({ summary }) => summary.tallyLegend)?.summary.tallyLegend,
   };
+}
+
+/** Keeps each node's order of columns, even if an earlier node lacks some of them. */
+function mergeNames(lists: readonly (readonly string[])[]): readonly string[] {
+  const merged: string[] = [];
+  for (const names of lists)
+    for (const [i, name] of names.entries()) {
+      const next = merged.findIndex((other) => names.includes(other, i));
+      if (!merged.includes(name)) merged.splice(next < 0 ? merged.length : next, 0, name);
+    }
+  return merged;
 }
 
 /** Returns values of which at least one changes whenever the grid does. Most events only restart a timer. */

@@ -10,6 +10,7 @@ import { isServer, type Step } from './step-changes.ts';
 const FIELD_LENGTH_MAX = 48;
 const TERMS_MAX = 8;
 const LABEL_LENGTH_MAX = 34;
+const OFFSET_NAME = /snap|base|offset|start|first|includ|compact|discard|\[0\]\.index/i;
 
 export const wholeRaftDiagram: DiagramAdapter = {
   fields: (state, eraOf) =>
@@ -39,7 +40,7 @@ export const wholeRaftDiagram: DiagramAdapter = {
     const lists = Object.entries(state).flatMap(([field, value]) =>
       isLog(value) ? [[`terms in ${field}`, logCells(value, 0, eraOf)] as const] : [],
     );
-    const columns = Object.fromEntries(lists.slice(0, 1));
+    const columns = Object.fromEntries([...logOffsetOf(state), ...lists.slice(0, 1)]);
     if (!$status) return { columns };
     const applied = { first: 1, last: $status.lastApplied, text: '✓', status: 'committed' } as const;
     return {
@@ -58,6 +59,24 @@ export const wholeRaftDiagram: DiagramAdapter = {
   token: tokenOf,
   replyToken: (request) => (tokenOf(request)?.kind === 'heartbeat' ? { kind: 'heartbeat', text: 'reply' } : undefined),
 };
+
+/**
+ * Returns the persistent number that seems to say where a compacted log starts. Only its name suggests that, so it is
+ * shown under that name, and no index is derived from it.
+ */
+function logOffsetOf(state: WholeRaftTypes['state']): readonly (readonly [path: string, text: string])[] {
+  const membersAt = (path: string, record: object = {}): [string, unknown][] =>
+    Object.entries(record).map(([key, value]) => [`${path}.${key}`, value]);
+  const [path, offset] =
+    (state.$durable ?? [])
+      .flatMap((field): [string, unknown][] => {
+        const value = state[field];
+        if (isLog(value)) return membersAt(`${field}[0]`, value[0]);
+        return isRecord(value) ? membersAt(field, value) : [[field, value]];
+      })
+      .find(([name, value]) => Number.isInteger(value) && OFFSET_NAME.test(name) && !/term/i.test(name)) ?? [];
+  return path !== undefined && Number(offset) > 0 ? [[path, formatValue(offset)]] : [];
+}
 
 function describeStatusChange({ before, after, changed }: Step): readonly string[] {
   const [old, now] = [before.$status, after.$status];
