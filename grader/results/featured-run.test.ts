@@ -43,3 +43,7 @@ test.each([
 test('draws the run that the lesson discusses', () => {
   expect(featured([run(5, 9), run(3, 9)], { steps: [{ title: '', functions: [], example: '0' }] })).toBe('0');
 });
+
+test('features a failed attack’s own run', () => {
+  expect(featured([{ rows: [], trace: [] }, run(3, 5)])).toEqual(featured([run(3, 5)]));
+});

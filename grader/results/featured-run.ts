@@ -18,6 +18,8 @@ export interface FeaturedRun {
 export function featuredRun(result: TaskResult): FeaturedRun | undefined {
   const shown = counterexampleOf(result);
   if (!shown) return undefined;
+  // An attack is a row with a run of its own.
+  if (shown.failure.rows && (shown.diagram ?? shown.failure.trace)) return { test: shown, hasOtherCause: false };
   const soFar = failedTestsOf({ tests: testsSoFar(result) }).filter(isClusterRun);
   const runs = (soFar.length > 0 ? soFar : failedTestsOf(result).filter(isClusterRun))
     .map((test) => ({ test, hasOtherCause: haveDifferentCauses(test, shown) }))

@@ -15,6 +15,7 @@ import { reachOf } from '../../harness/transcript/reach.ts';
 import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
+import { encodeTraceTail } from '../../harness/suite/failed-run.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type Problem } from '../../harness/suite/problem.ts';
@@ -78,6 +79,7 @@ export function defineLoneAttack(session: Session) {
         seed: run.seed,
         schedule: summarizeRun(run.trace.events, 60),
         ...storyOfAttack(run),
+        trace: encodeTraceTail(run.trace.events),
       };
       throw new TestFailure('fail', {
         during,
