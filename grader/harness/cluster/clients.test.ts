@@ -133,7 +133,7 @@ describe('a simulation with clients', () => {
     expect(lazy.broken).toMatchObject({ rule: { id: 'LIVE' }, isInvariant: false });
     expect(lazy.broken?.violation.summary).toMatch(/^C1's operation .* never succeeded/);
     const silent = await run({ perform: () => undefined });
-    expect(silent.broken?.violation.summary).toMatch(/^C1 never replied/);
+    expect(silent.broken?.violation.summary).toMatch(/^C1's operation .* never got a result/);
   });
 });
 

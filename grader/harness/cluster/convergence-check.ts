@@ -1,5 +1,10 @@
 import type { NodeId } from '../node/node.ts';
-import { findUnanswered, POLL_INTERVAL_MS, type LivenessCheckOptions } from './liveness-check.ts';
+import {
+  findUnanswered,
+  violationOfUnanswered,
+  POLL_INTERVAL_MS,
+  type LivenessCheckOptions,
+} from './liveness-check.ts';
 import type { Convergence } from './scenario.ts';
 
 /*
@@ -47,7 +52,5 @@ function findLag(options: LivenessCheckOptions, { describeLag }: Convergence): L
     if (summary !== undefined) return { summary, nodes: [node] };
   }
   const unanswered = clients && !protocol.serversMayIgnoreRequests && findUnanswered(cluster, [...states.keys()]);
-  if (!unanswered) return undefined;
-  const { node, request } = unanswered;
-  return { summary: `${node} never replied to the request ${JSON.stringify(request)}`, nodes: [node] };
+  return unanswered ? violationOfUnanswered(unanswered) : undefined;
 }

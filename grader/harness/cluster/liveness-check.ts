@@ -1,5 +1,6 @@
 import { defined } from '../kernel/invariant.ts';
-import type { Milliseconds, NodeId } from '../node/node.ts';
+import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
+import type { Violation } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Cluster } from './cluster.ts';
 import type { Judge } from './judge.ts';
@@ -36,6 +37,14 @@ export function findUnanswered({ fleet }: Cluster, nodes: readonly NodeId[]): Un
       if (caller.kind === 'client') return { node, request: caller.request };
   }
   return undefined;
+}
+
+/** A client is waiting itself, so only a server is said not to reply. */
+export function violationOfUnanswered({ node, request }: UnansweredRequest): Violation {
+  const text = JSON.stringify(request);
+  return isClient(node)
+    ? { summary: `${node}'s operation ${text} never got a result`, nodes: [node] }
+    : { summary: `${node} never replied to the request ${text}`, nodes: [node], unanswered: request };
 }
 
 export function runningServers(fleet: Cluster['fleet']): readonly ServerSnapshot<StateCopy>[] {
@@ -75,8 +84,7 @@ export class LivenessCheck {
     const lagging = this.#findLaggingServer();
     if (lagging === undefined) return this.#reportClientViolation();
     this.#reportViolation(
-      lagging,
-      protocol.explainLack(lagging, this.#options.cluster.fleet.states()),
+      { summary: protocol.explainLack(lagging, cluster.fleet.states()), nodes: [lagging] },
       protocol.progressGoal ?? 'a new command takes effect on every correct server',
     );
   }
@@ -93,19 +101,13 @@ export class LivenessCheck {
     );
   }
 
-  #reportViolation(
-    node: NodeId,
-    summary: string,
-    expected: string,
-    request = this.#options.protocol.lastRequest,
-  ): void {
+  #reportViolation(violation: Violation, expected: string, request = this.#options.protocol.lastRequest): void {
     const { judge, protocol, withinMs } = this.#options;
     const got = protocol.whereIs?.(request, runningServers(this.#options.cluster.fleet), judge.trace.events);
     judge.miss(protocol.liveness, {
-      summary,
+      ...violation,
       ...(got !== undefined && { got }),
       expected: `within ${withinMs} ms after the last fault, ${expected}`,
-      nodes: [node],
     });
   }
 
@@ -191,16 +193,17 @@ export class LivenessCheck {
     const unanswered = this.#findUnanswered();
     if (unanswered)
       return this.#reportViolation(
-        unanswered.node,
-        `${unanswered.node} never replied to the request ${JSON.stringify(unanswered.request)}`,
+        violationOfUnanswered(unanswered),
         'every request gets a reply: its result, or an error saying that the outcome is unknown',
         unanswered.request,
       );
     const unfinished = this.#findUnfinishedClient();
     if (unfinished)
       this.#reportViolation(
-        unfinished.client,
-        `${unfinished.client}'s operation ${JSON.stringify(unfinished.operation)} never succeeded, despite retries`,
+        {
+          summary: `${unfinished.client}'s operation ${JSON.stringify(unfinished.operation)} never succeeded, despite retries`,
+          nodes: [unfinished.client],
+        },
         'every client completes its operations',
       );
   }

@@ -1,8 +1,11 @@
 import type { Run } from '../cluster/simulation.ts';
-import { isRecord } from '../kernel/plain.ts';
+import { eraRoleOf } from '../diagram/node-state.ts';
+import { isEqual, isRecord } from '../kernel/plain.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import { presentationOfTrace } from '../protocol/registry.ts';
 import {
+  ANSWER_MS,
+  lastUnanswered,
   sinceRestart,
   type Content,
   type FinalNode,
@@ -13,9 +16,10 @@ import {
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Emission } from '../trace/typed-events.ts';
-import { describeMessage, describeReply } from '../transcript/describe.ts';
+import { describeMessage, describeReply, describeRequest } from '../transcript/describe.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
 import { attempt } from './attempt.ts';
+import { clientRequestsIn } from './client-requests.ts';
 import { describePrivateFields } from './private-fields.ts';
 
 /** Four lines of the report at 80 columns, or five with many servers. */
@@ -24,7 +28,7 @@ const EVIDENCE_MAX = 4;
 const LAST_DELIVERIES = 3;
 
 /** Where a run that made no progress is stuck. */
-export interface Stall {
+export interface Stall extends Pick<StuckNode, 'reliesOnWrite'> {
   readonly node: NodeId;
   /** The node's situation, and then its most recently changed private fields, if any. */
   readonly lines: readonly string[];
@@ -35,6 +39,8 @@ export interface Stall {
   /** The correct servers that could answer the node, and the message that they should answer, if the protocol knows. */
   readonly peers?: readonly NodeId[];
   readonly awaits?: Content;
+  /** The number of the event in which a server handled the request that got no answer. */
+  readonly unanswered?: number;
 }
 
 /** Explains a run that missed an expectation or a deadline. Returns undefined for any other run, and never throws. */
@@ -48,15 +54,18 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
   const servers = [...nodes.values()].filter(({ id }) => !isClient(id));
   const isCutOff = (id: NodeId): boolean =>
     id !== waiting.id && cut.some((link) => link.includes(id) && link.includes(waiting.id));
+  const endMs = events.at(-1)?.at ?? 0;
+  const requests = attempt(() => clientRequestsIn(events, waiting.id)) ?? [];
   const run: StalledRun = {
     waiting,
     field: broken.field?.split('.')[0],
     reachable: servers.filter(({ id, isDown }) => !isDown && !faulty.includes(id) && !isCutOff(id)),
     serverCount: servers.length,
+    requests: requests.filter(({ answer, at }) => answer || at <= endMs - ANSWER_MS),
   };
   const stuck =
     attempt(() => presentationOfTrace(events).explainStall?.(run)) ??
-    attempt(() => describeInactivity(waiting, events.at(-1)?.at ?? 0));
+    attempt(() => describeSilentServer(run, cut) ?? describeInactivity(waiting, endMs));
   const node = stuck && nodes.get(stuck.node);
   if (!node) return undefined;
   const values = stuck.values ?? attempt(() => describePrivateFields(node.id, node.changes));
@@ -65,13 +74,21 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     .map(({ id }) => id);
   const peers = run.reachable.map(({ id }) => id).filter((id) => id !== node.id && !unreachable.includes(id));
   const outage = unreachable.length > 0 ? [`${node.id} can’t reach ${unreachable.join(', ')}.`] : [];
+  const unanswered =
+    stuck.unanswered ??
+    requests.find(
+      ({ server, content, answer }) =>
+        server === waiting.id && !answer && isEqual(content, broken.violation.unanswered),
+    );
   return {
     node: node.id,
-    lines: [clip([...stuck.situation, ...outage].join(' ')), ...(values === undefined ? [] : [clip(values)])],
+    lines: [[...stuck.situation, ...outage].join(' '), ...(values?.split('\n') ?? [])].map(clip),
     evidence: [...new Set(stuck.evidence?.map(({ number }) => number))].sort((a, b) => a - b).slice(-EVIDENCE_MAX),
     // A script's expectation may have nothing to do with the node's last message.
     ...((run.field === undefined || stuck.awaits) && { peers }),
     ...(stuck.awaits && { awaits: stuck.awaits }),
+    ...(unanswered && { unanswered: unanswered.number }),
+    ...(stuck.reliesOnWrite && { reliesOnWrite: true }),
     lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
   };
 }
@@ -144,6 +161,29 @@ function recordStep(node: NodeHistory, step: StepEvent, number: number): void {
 
 function contentOf(value: unknown): Content {
   return isRecord(value) ? value : {};
+}
+
+/** Describes a server that owes the waiting client an answer, preferably a leader. One in a minority may be unable to give it. */
+function describeSilentServer(
+  { waiting, reachable, serverCount, requests = [] }: StalledRun,
+  cut: readonly Link[],
+): StuckNode | undefined {
+  if (!isClient(waiting.id)) return undefined;
+  const areLinked = (a: NodeId, b: NodeId): boolean =>
+    a === b || !cut.some((link) => link.includes(a) && link.includes(b));
+  const able = reachable.filter(
+    ({ id }) => 2 * reachable.filter((other) => areLinked(id, other.id)).length > serverCount,
+  );
+  const owed = requests.filter(({ server }) => able.some(({ id }) => id === server));
+  const atLeaders = owed.filter(({ server, state }) => eraRoleOf(state, () => 0, server)?.role === 'leads');
+  const unanswered = lastUnanswered(atLeaders.length > 0 ? atLeaders : owed);
+  if (!unanswered) return undefined;
+  const { server, content } = unanswered;
+  return {
+    node: server,
+    situation: [`${server} has received ${describeRequest(content)}, but has not answered it.`],
+    unanswered,
+  };
 }
 
 /** Describes a node of any protocol: the last message that it received, and how long its state has been the same. */

@@ -34,6 +34,23 @@ export interface FinalNode<Types extends ProtocolTypes = ProtocolTypes> {
   readonly lastTimerAt?: Milliseconds;
 }
 
+/** A later message's answer may still be on its way when the run ends. */
+export const ANSWER_MS = 200;
+
+/** A client's request, at the event in which a server handled it. */
+export interface ClientRequest<Types extends ProtocolTypes = ProtocolTypes> extends Pick<
+  TimedDelivery,
+  'number' | 'at'
+> {
+  readonly server: NodeId;
+  /** The server's state when the request arrived. */
+  readonly state: Types['state'];
+  /** Absent if the test handed the request directly to the server. */
+  readonly client?: NodeId;
+  readonly content: unknown;
+  readonly answer?: { readonly reply: unknown };
+}
+
 /** The end of a run that missed an expectation or a deadline. */
 export interface StalledRun<Types extends ProtocolTypes = ProtocolTypes> {
   /** The node that missed it. */
@@ -43,6 +60,8 @@ export interface StalledRun<Types extends ProtocolTypes = ProtocolTypes> {
   /** The correct, running servers that have a link to and from `waiting`. A server counts as linked to itself. */
   readonly reachable: readonly FinalNode<Types>[];
   readonly serverCount: number;
+  /** The requests that are answered or overdue, in order. If `waiting` is a client, only those of its last operation. */
+  readonly requests?: readonly ClientRequest<Types>[];
 }
 
 /** The node that must act next for the run to make progress. */
@@ -50,18 +69,29 @@ export interface StuckNode {
   readonly node: NodeId;
   /** Two or three short sentences. Each states a fact from the run or a requirement, never a guess at the cause. */
   readonly situation: readonly string[];
-  /** A line with the values in its state, if the protocol doesn't keep private fields in `state.own`. */
+  /** One or two lines with the values in its state, if the protocol doesn't keep private fields in `state.own`. */
   readonly values?: string;
   /** The deliveries to `node` that `situation` refers to. Reports show the last of them. */
   readonly evidence?: readonly Pick<Delivery, 'number'>[];
   /** The message of `node` whose answers it needs. The default is its last request or vote. */
   readonly awaits?: Content | undefined;
+  /** The event in which a server handled the request that got no answer. Reports mark it. */
+  readonly unanswered?: Pick<Delivery, 'number'> | undefined;
+  /** Set if `node` has all that it needs, including its last write. */
+  readonly reliesOnWrite?: boolean;
 }
 
 /** Returns undefined if the protocol has nothing to say about this node. May throw on a malformed state. */
 export type StallExplainer<Types extends ProtocolTypes = ProtocolTypes> = (
   run: StalledRun<Types>,
 ) => StuckNode | undefined;
+
+/** Returns the last request without an answer. A server may drop one that the client's next request has replaced. */
+export function lastUnanswered(requests: readonly ClientRequest[]): ClientRequest | undefined {
+  return requests.findLast(({ server, client }, i) =>
+    requests.slice(i).every((later) => !later.answer || later.server !== server || later.client !== client),
+  );
+}
 
 /** A message of some kind, such as `prevote nil`, and the node that it counts for. */
 export interface LabelledMessage {

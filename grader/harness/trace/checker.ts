@@ -9,6 +9,8 @@ export interface Violation {
   readonly expected?: string;
   /** The servers involved. The run's summary focuses on them where possible. */
   readonly nodes: readonly string[];
+  /** The client request that the first of the `nodes` never answered. */
+  readonly unanswered?: unknown;
   /** The values that the violation is about. Reports show the events that stored and lost them. */
   readonly subjects?: readonly Subject[] | undefined;
   /** Set only if the violation is about exactly one place in one log. The cluster view marks it. */

@@ -89,7 +89,7 @@ function narrateLinks(cut: readonly Link[], up: readonly Link[]): string {
   return cut.length < up.length ? `links cut: ${listLinks(cut)}` : `only these links are up: ${listLinks(up)}`;
 }
 
-function listLinks(links: readonly Link[]): string {
+export function listLinks(links: readonly Link[]): string {
   const isBidirectional = ([from, to]: Link): boolean => links.some(([a, b]) => a === to && b === from);
   const shown = links.filter((link) => !isBidirectional(link) || link[0] < link[1]);
   return shown.map((link) => `${link[0]}${isBidirectional(link) ? '↔' : '→'}${link[1]}`).join(' ');

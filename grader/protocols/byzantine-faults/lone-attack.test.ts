@@ -12,6 +12,7 @@ import type { Message } from '../../harness/node/node.ts';
 import { runAttack, goals } from './lone-attack.ts';
 import { faultsRules } from './rules.ts';
 import { victimFactory } from './factory.ts';
+import { diagramOf } from '../../report/diagram/diagram-of.ts';
 import type { Parts } from '../../harness/protocol/node-factory.ts';
 
 /** Grades a submission whose `attack` returns the given value. */
@@ -44,6 +45,22 @@ describe('an attack', () => {
     expect(await failureText('ES', { faulty: { S3: { do: 'puppet' } }, script: honestScript })).toMatch(
       /^the attack has no effect: S3 does “puppet”, and/,
     );
+  });
+
+  test('that fails is drawn, and told with the links that a later cut restores', async () => {
+    const script = [
+      {
+        do: 'cut',
+        links: [
+          ['S1', 'S2'],
+          ['S1', 'S3'],
+        ],
+      },
+      { do: 'cut', links: [['S1', 'S3']] },
+    ];
+    const { failure } = await judge('ES', { faulty: {}, script });
+    expect(failure?.keyEvents?.at(-1)?.notes).toEqual(['this replaces the previous cut, and so restores S1→S2']);
+    expect(failure && diagramOf(failure)?.partitions).toHaveLength(2);
   });
 
   test('fails if it crashes a node with a malformed message', async () => {

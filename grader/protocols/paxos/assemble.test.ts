@@ -141,7 +141,7 @@ describe('a Paxos node', () => {
   test('fails the mustAnswer liveness check when no acceptor accepts', async () => {
     const result = await run({ settleWithinMs: 2000, mustAnswer: true }, { accept: { onAccept: () => undefined } });
     expect(result.broken?.rule).toMatchObject({ id: 'LIVE' });
-    expect(result.broken?.violation.summary).toMatch(/^C1 never replied/);
+    expect(result.broken?.violation.summary).toMatch(/^C1's operation .* never got a result/);
   });
 });
 

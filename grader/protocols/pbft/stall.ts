@@ -119,6 +119,7 @@ function describePrimary(primary: FinalNode, request: PbftRequest, isOfRequest: 
         : `It has not received ${requestKey(request)}.`,
     ],
     evidence: arrival ? [arrival] : [],
+    unanswered: arrival,
   };
 }
 

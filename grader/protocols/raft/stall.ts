@@ -70,7 +70,17 @@ function describeLeader(leader: Server, follower?: Server): StuckNode {
       ...(follower ? [describeProgress(follower)] : []),
     ],
     evidence: leader.received.filter(({ from, request }) => request && from === follower?.id).slice(-1),
+    reliesOnWrite: completesMajority(leader),
   };
+}
+
+/** Whether the leader's last entry is uncommitted, and has a majority only with the copy on the leader's disk. */
+function completesMajority({ id, state, disk }: Server): boolean {
+  const last = lastIndexOf(state);
+  if (!disk || !Array.isArray(disk.log) || lastIndexOf(disk) < last) return false;
+  if (state.commitIndex >= last || termOf(state, last) !== state.currentTerm) return false;
+  const peers = Object.entries(state.matchIndex).filter(([peer]) => peer !== id);
+  return peers.filter(([, index]) => index >= last).length === Math.ceil(peers.length / 2);
 }
 
 function describeFollower(follower: Server): StuckNode {

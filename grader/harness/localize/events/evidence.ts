@@ -21,6 +21,8 @@ export interface Evidence {
   readonly isSuspect?: true;
   /** Set if only the step's changes matter. */
   readonly omitsEffects?: true;
+  /** Set if the step's message is shown in full, as the marked step's is. */
+  readonly showsMessage?: true;
 }
 
 /** The events that a failure's explanation needs, and those that are shown if there is room. The most telling come first. */

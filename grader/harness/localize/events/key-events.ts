@@ -1,8 +1,11 @@
 import type { Run } from '../../cluster/simulation.ts';
+import { isEqual } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
+import type { StepEvent } from '../../trace/typed-events.ts';
 import { withoutOutput } from '../../transcript/clip-output.ts';
 import { condenseTrace, type CondensedEvent } from '../../transcript/condense-trace.ts';
+import { listLinks } from '../../transcript/narrate.ts';
 import { traceTail } from '../../transcript/trace-tail.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
@@ -14,6 +17,7 @@ import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence, 
 import { tellStory } from './narrator.ts';
 import { Selection } from './selection.ts';
 import { stallEvidence } from './stall-evidence.ts';
+import { storedNaN } from './stored-nan.ts';
 import { Timeline } from './timeline.ts';
 import { violationEvidence } from './violation-evidence.ts';
 
@@ -61,8 +65,14 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
   for (const evidence of essential) selection.add(evidence, selection.size < KEY_EVENTS_MAX);
   const unfinished = error && unfinishedStepOf(timeline, error);
   const steps = selection.inOrder().filter((event) => event.kind === 'step');
-  const suspect = steps.find((event) => essential.some((one) => one.isSuspect && one.event === event));
-  const marked = timeline.numbered(faultyEvents[0] ?? 0) ?? unfinished ?? suspect ?? (last && timeline.ownerOf(last));
+  const suspects = steps.filter((event) => essential.some((one) => one.isSuspect && one.event === event));
+  const suspect = suspects.find((event) => event === timeline.numbered(stall?.unanswered ?? 0)) ?? suspects[0];
+  const faulty = timeline.numbered(faultyEvents[0] ?? 0);
+  const write = stall && suspects.find((step) => isWriteCountedAs(timeline, step, faulty));
+  const marked = write ?? faulty ?? unfinished ?? suspect ?? (last && timeline.ownerOf(last));
+  const sender = error?.event && 'from' in error.event ? [error.event.from] : [];
+  for (const evidence of attempt(() => storedNaN(timeline, stall ? [stall.node] : [...involved, ...sender])) ?? [])
+    selection.add(evidence, true);
   for (const evidence of attempt(() => marked && sendingStepOf(timeline, marked)) ?? []) selection.add(evidence, true);
   // Prints must not affect the selection.
   const hasRoom = (): boolean =>
@@ -88,6 +98,12 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
     ...tellStory(timeline, selected, marked ?? lastChange),
     ...(decidingEvent !== undefined && { decidingEvent }),
   };
+}
+
+/** A completed write has no number, so a fault in it is reported as its node's preceding event. */
+function isWriteCountedAs(timeline: Timeline, step: StepEvent, numbered: TraceEvent | undefined): boolean {
+  if (step.event.kind !== 'durable' || !numbered) return false;
+  return numbered === timeline.stepsBefore(step).findLast((one) => one.node === step.node && isNumberedEvent(one));
 }
 
 /** Returns the step that sent an event's message. A client that only passes its request on adds nothing. */
@@ -134,9 +150,24 @@ export function storyOfAttack({ trace: { events } }: Run): Story {
     .filter((entry) => !entry.isQuiet || isNewToFaultyNode(entry))
     .flatMap(({ number }) => (number === undefined ? [] : [timeline.numbered(number)]))
     .slice(0, 3 * KEY_EVENTS_MIN);
+  return storyOfEvidence(timeline, [...evidenceOf(eventful), ...linkChangesIn(events)]);
+}
+
+/** Each change replaces the previous one, which its list of cut links doesn't show. */
+function linkChangesIn(events: readonly TraceEvent[]): readonly Evidence[] {
+  const changes = events.filter((event) => event.kind === 'links');
+  return changes.map((event, i) => {
+    const restored = changes[i - 1]?.cut.filter((link) => !event.cut.some((other) => isEqual(link, other))) ?? [];
+    return restored.length > 0 && event.cut.length > 0
+      ? { event, note: `this replaces the previous cut, and so restores ${listLinks(restored)}` }
+      : { event };
+  });
+}
+
+/** Tells exactly these events, and marks none. */
+export function storyOfEvidence(timeline: Timeline, evidence: readonly Evidence[]): Story {
   const selection = new Selection(timeline, []);
-  for (const evidence of evidenceOf([...eventful, ...events.filter(({ kind }) => kind === 'links')]))
-    selection.add(evidence, true);
+  for (const one of evidence) selection.add(one, true);
   return tellStory(timeline, selection.describe(), undefined);
 }
 

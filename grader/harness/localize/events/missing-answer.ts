@@ -2,13 +2,12 @@ import { labelOf, voteOf } from '../../diagram/labels.ts';
 import { eraRoleOf } from '../../diagram/node-state.ts';
 import { isEqual } from '../../kernel/plain.ts';
 import type { NodeId, Message } from '../../node/node.ts';
+import { ANSWER_MS } from '../../protocol/stall.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import type { Stall } from '../explain-stall.ts';
 import { evidenceOf, lastChangesOf, type Evidence } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 
-/** A later message's answer may still be on its way when the run ends. */
-const ANSWER_MS = 200;
 /** How many of the silent server's last changes are told. */
 const CHANGES_MAX = 2;
 
@@ -67,7 +66,7 @@ function missingVotes(timeline: Timeline, { event, message }: Send, receivers: r
 }
 
 function missingReplies(
-  { steps }: Timeline,
+  { steps, events }: Timeline,
   node: NodeId,
   { event, message }: Send,
   receivers: readonly NodeId[],
@@ -82,5 +81,15 @@ function missingReplies(
   );
   const [label, names] = [labelOf(message, String), silent.join(' or ')];
   const note = arrival ? `no reply to ${label} ever arrives from ${names}` : `${label} never reaches ${names}`;
-  return [{ event, note }, ...evidenceOf([arrival])];
+  if (!arrival) return [{ event, note }];
+  // An answer may have been lost, or sent as a message of another type.
+  const hasResponded = events
+    .slice(events.indexOf(arrival))
+    .some(
+      (one) => one.kind === 'leave' && one.node === arrival.node && 'to' in one.departure && one.departure.to === node,
+    );
+  return [
+    { event, note },
+    { event: arrival, ...(!hasResponded && { isSuspect: true }) },
+  ];
 }

@@ -13,7 +13,7 @@ import type { Story, KeyEvent } from '../findings.ts';
 import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
 import { type Evidence, evidenceOf } from './evidence.ts';
 import { startsLeading, leadingTitleOf } from './leading-title.ts';
-import { markedDetails, namedChanges, describeLateWrite } from './step-details.ts';
+import { markedDetails, messageLine, namedChanges, describeLateWrite } from './step-details.ts';
 import type { Timeline } from './timeline.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 
@@ -153,6 +153,7 @@ class Narrator {
       .slice(this.#events.indexOf(step))
       .some((event) => event.kind === 'crash' && event.node === step.node);
     return [
+      ...(!isMarked && evidence.some(({ showsMessage }) => showsMessage) ? messageLine(told) : []),
       ...(isMarked ? markedDetails(told) : namedChanges(told)),
       ...(crashesLater ? describeLateWrite(told, isMarked) : []),
     ];

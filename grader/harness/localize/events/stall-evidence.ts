@@ -16,6 +16,7 @@ import {
   partitionOf,
 } from './evidence.ts';
 import { missingAnswer } from './missing-answer.ts';
+import { doesNothing } from './step-details.ts';
 import type { Timeline } from './timeline.ts';
 import { historyOf, type ValueChange } from './value-history.ts';
 
@@ -27,19 +28,27 @@ const LOOP_LENGTH_MAX = 8;
 /** Explains a stall by what the node that must act next last received, sent and changed. */
 export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
   const { node, evidence } = stall;
+  const unanswered = timeline.numbered(stall.unanswered ?? 0);
+  // The server has no record of such a request, so its other events can't explain the silence.
+  if (unanswered?.kind === 'step' && doesNothing(timeline, unanswered))
+    return { essential: suspectsOf(unanswered), background: [] };
   const subjects = presentationOfTrace(timeline.events).subjectsOf?.(timeline.events, true) ?? [];
   const losses = subjects.flatMap((subject) => historyOf(subject, timeline.events).filter(({ isLoss }) => isLoss));
   const deliveries = evidence.slice(-DELIVERIES_MAX).map((number) => timeline.numbered(number));
   const [lastChange, ...allEarlier] = lastChangesOf(timeline, node);
   // What the node did before the last fault belongs to the healthy part of the run.
   const lastFaultAt = timeline.events.findLastIndex(isFaultEvent);
-  const earlierChanges = allEarlier.filter((step) => timeline.positionOf(step) > lastFaultAt);
+  const earlierChanges = allEarlier.filter(
+    (step) => timeline.positionOf(step) > lastFaultAt && !(unanswered && kindOf(step) === 'client'),
+  );
   const hasActedSinceFault = lastChange !== undefined && timeline.positionOf(lastChange) > lastFaultAt;
   const lastHandled = lastOfEachKind(timeline, node);
   // A reply's delivery already shows the request and the answer.
   const showsReply = deliveries.some((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
   const handling = lastHandled.length > 0 && !showsReply ? lastHandlingElsewhere(timeline, node) : undefined;
   const essential = [
+    ...suspectsOf(unanswered),
+    ...suspectsOf(stall.reliesOnWrite && lastChange ? completedWriteAfter(timeline, lastChange) : undefined),
     ...missingAnswer(timeline, stall),
     ...unprovokedLoss(
       timeline,
@@ -50,6 +59,8 @@ export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
       .slice(-1)
       .map(evidenceOfChange),
     ...evidenceOf([...deliveries.reverse(), otherDeliveryInLoop(timeline, node), lastChange, handling]),
+    // The request is marked, but the last exchange may show why it is stuck.
+    ...(unanswered && lastChange ? [{ event: lastChange, showsMessage: true } as const] : []),
   ];
   const shownKinds = essential.flatMap(({ event }) => (event.kind === 'step' ? [kindOf(event)] : []));
   const isNewKind = (step: StepEvent): boolean => !shownKinds.includes(kindOf(step));
@@ -63,6 +74,14 @@ export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
       ...evidenceOf(lastChange ? [] : lastHandled.filter(isNewKind)),
     ],
   };
+}
+
+function suspectsOf(event: TraceEvent | undefined): readonly Evidence[] {
+  return event ? [{ event, isSuspect: true }] : [];
+}
+
+function completedWriteAfter({ steps }: Timeline, step: StepEvent): StepEvent | undefined {
+  return steps.slice(steps.indexOf(step)).findLast(({ node, event }) => node === step.node && event.kind === 'durable');
 }
 
 /** Returns a loss, such as that of a leadership, if no fault followed it, and the step that sent the message behind it. */

@@ -29,7 +29,7 @@ export function markedDetails(told: ToldStep): readonly string[] {
   return [
     ...(isClient(step.node) ? [] : messageLine(told)),
     ...changesLine(told, (change) => !mayRepeat || change.includes('→')),
-    ...(doesNothing(told) ? ['its state stays the same, and it sends nothing'] : []),
+    ...(doesNothing(told.timeline, step) ? ['its state stays the same, and it sends nothing'] : []),
   ];
 }
 
@@ -69,7 +69,7 @@ function changesLine(
 }
 
 /** Shows the message that the step received, or those that its timer made it send. */
-function messageLine({ timeline, step, sentence, rename }: ToldStep): readonly string[] {
+export function messageLine({ timeline, step, sentence, rename }: ToldStep): readonly string[] {
   const { event, node } = step;
   const line = (label: string, texts: readonly string[]): readonly string[] => {
     const text = [...new Set(texts.map(rename))].filter((one) => !sentence.includes(one)).join(' and ');
@@ -84,8 +84,11 @@ function messageLine({ timeline, step, sentence, rename }: ToldStep): readonly s
   );
 }
 
-function doesNothing({ timeline, step }: ToldStep): boolean {
+export function doesNothing(timeline: Timeline, step: StepEvent): boolean {
+  const next = timeline.events[timeline.positionOf(step) + 1];
+  // A completed write's effects are attributed to the step that began it.
+  if (next?.kind === 'leave' && next.node === step.node) return false;
   // The trace may lack the effects of its last step, and those that wait for a write.
-  const isComplete = timeline.positionOf(step) < timeline.events.length - 1 && !step.effectsAhead;
+  const isComplete = next !== undefined && !step.effectsAhead;
   return isComplete && step.changed.length === 0 && timeline.consequencesOf(step).length === 0;
 }

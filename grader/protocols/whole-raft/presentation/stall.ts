@@ -1,6 +1,9 @@
+import { isObject } from '../../../harness/kernel/plain.ts';
 import { isClient } from '../../../harness/node/node.ts';
 import {
+  lastUnanswered,
   sinceRestart,
+  type ClientRequest,
   type FinalNode,
   type StalledRun,
   type StuckNode,
@@ -8,33 +11,64 @@ import {
 } from '../../../harness/protocol/stall.ts';
 import { describeDisk, describeRequest } from '../../../harness/transcript/describe.ts';
 import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
-import type { WholeRaftTypes } from '../trace-types.ts';
+import { nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
 import { leaderOf } from '../view.ts';
 import { countOf, formatValue } from './format-value.ts';
 
 type Node = FinalNode<WholeRaftTypes>;
 
 const NEGLECT_MS = 1000;
+/** About three lines of the report. */
+const VOLATILE_LENGTH_MAX = 170;
 
 /** States what the server that must act next reported, stored, received and sent. */
-export function explainWholeRaftStall({ waiting, reachable }: StalledRun<WholeRaftTypes>): StuckNode | undefined {
+export function explainWholeRaftStall({
+  waiting,
+  reachable,
+  serverCount,
+  requests = [],
+}: StalledRun<WholeRaftTypes>): StuckNode | undefined {
   const leader = leaderAmong(reachable);
   const node = leader ? (isClient(waiting.id) ? leader : waiting) : furthestAmong(reachable, waiting);
   if (!node) return undefined;
-  const request = node === leader ? node.received.findLast(({ from }) => isClient(from)) : undefined;
+  // A server rightly refuses the requests that arrive before its election.
+  const whileLeading = requests.filter(
+    ({ server, state: { $status } }) =>
+      node === leader && server === node.id && $status?.isLeader && $status.term === node.state.$status?.term,
+  );
+  const unanswered = lastUnanswered(whileLeading);
+  const request = unanswered ?? whileLeading.at(-1);
   const delivery = node.received.findLast(({ from }) => !isClient(from));
+  const contacts = [
+    describeLastReceived(node, delivery),
+    leader && leader !== node ? describeLeaderContact(leader, node) : describeLastSent(node),
+  ];
+  const values = [
+    ...describeVolatileFields(node),
+    ...(node.state.$durable?.length ? [`Persistent fields: ${describeDisk(node.state)}`] : []),
+  ];
   return {
     node: node.id,
     situation: [
       describeStatus(node),
-      ...(request ? describeRequestHandling(node, request.content) : [describeLastTimer(node)]),
-      describeLastReceived(node, delivery),
-      leader && leader !== node ? describeLeaderContact(leader, node) : describeLastSent(node),
+      ...(request ? describeRequestHandling(node, request) : [describeLastTimer(node)]),
+      ...(serverCount > 1 ? contacts : ['It is the only server, so it is a majority by itself.']),
       ...(node === leader ? describeNeglectedFollower(leader, reachable) : []),
     ],
-    ...(node.state.$durable?.length && { values: `Persistent fields: ${describeDisk(node.state)}` }),
+    ...(values.length > 0 && { values: values.join('\n') }),
     evidence: [delivery ?? [], request ?? []].flat(),
+    unanswered,
   };
+}
+
+/** Lists as many as fit. Single values, such as a role or an index, come first. */
+function describeVolatileFields({ state }: Node): readonly string[] {
+  const texts = Object.entries(state)
+    .filter(([field]) => !nodeFieldNames.includes(field) && !state.$durable?.includes(field))
+    .sort(([, a], [, b]) => Number(isObject(a)) - Number(isObject(b)))
+    .map(([field, value]) => `${field} ${formatValue(value)}`);
+  const shown = texts.filter((_, i) => texts.slice(0, i + 1).join(', ').length <= VOLATILE_LENGTH_MAX);
+  return shown.length === 0 ? [] : [`Volatile fields: ${shown.join(', ')}${shown.length < texts.length ? ', …' : ''}`];
 }
 
 function leaderAmong(servers: readonly Node[]): Node | undefined {
@@ -76,16 +110,12 @@ function describeStatus({ id, state: { $status } }: Node): string {
   return `${id} ${isLeader ? 'leads' : 'is in'} term ${term}, with lastApplied ${lastApplied}.`;
 }
 
-function describeRequestHandling({ emitted, state }: Node, request: unknown): readonly string[] {
-  const text = describeRequest(request);
-  const effect = emitted
-    .map(({ effect }) => effect)
-    .findLast((one) => one.kind === 'reply' && describeRequest(one.request) === text);
-  const handling =
-    effect?.kind === 'reply'
-      ? `It answered ${text} with ${describeKvReply(effect.reply) ?? formatValue(effect.reply)}.`
-      : `It has not answered ${text}.`;
-  return state.$status?.lastApplied === 0
+function describeRequestHandling({ state, hasRestarted }: Node, { content, answer }: ClientRequest): readonly string[] {
+  const text = describeRequest(content);
+  const handling = answer
+    ? `It answered ${text} with ${describeKvReply(answer.reply) ?? formatValue(answer.reply)}.`
+    : `It has not answered ${text}.`;
+  return state.$status?.lastApplied === 0 && !hasRestarted
     ? [handling, 'A leader must replicate a request, apply it and then reply.']
     : [handling];
 }

@@ -1,0 +1,99 @@
+import { describe, expect, test } from 'vitest';
+import '../../../protocols/index.ts';
+import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
+import type { Run } from '../../cluster/simulation.ts';
+import type { Message } from '../../node/node.ts';
+import type { TraceEvent } from '../../trace/events.ts';
+import { explainStall } from '../explain-stall.ts';
+import { storyOf } from './key-events.ts';
+
+function stalled({ events }: { events: readonly TraceEvent[] }, node: string, facts = {}, endMs = 1000) {
+  const trace = { events: [...events, { kind: 'note', at: endMs, text: 'the deadline' }] };
+  return { trace, broken: { isInvariant: false, violation: { nodes: [node], ...facts } } } as unknown as Run;
+}
+
+const textOf = (run: Run, faultyEvents?: number[]) =>
+  storyOf(run, faultyEvents)
+    .keyEvents?.flatMap(({ sentence, details = [] }) => [sentence, ...details])
+    .join('\n');
+const from = (sender: string, message: Message) => ({ event: { kind: 'message', from: sender, message } }) as const;
+const asked = (message: unknown) => ({ event: { kind: 'client', message } }) as const;
+const readBy = (clientId: string) => ({ type: 'read', key: 'k', clientId, seq: 1 });
+const leader = { role: 'leader', currentTerm: 1 } as const;
+
+describe('a waiting client', () => {
+  const ignored = () =>
+    new TraceBuilder({ S1: leader, S2: {}, C1: {} })
+      .step('C1', {}, asked({ type: 'read', key: 'k' }))
+      .send('C1', 'S1', readBy('C1'))
+      .step('S1', {}, from('C1', readBy('C1')))
+      .step('S2', {}, from('C1', readBy('C1')))
+      .step('S1', {}, from('C2', readBy('C2')));
+
+  test('is explained by the event in which the leader handled its own request', () => {
+    expect(textOf(stalled(ignored(), 'C1'))).toMatch(
+      /^S1, .* from C1\.\nits state stays the same, and it sends nothing$/,
+    );
+  });
+
+  test.each([
+    ['the leader has answered', stalled(ignored().reply('S1', 'C1', readBy('C1'), { type: 'read_ok' }), 'C1')],
+    ['the request has only just arrived', stalled(ignored(), 'C1', {}, 10)],
+    ['it has begun another operation', stalled(ignored().step('C1', {}, asked({ type: 'read', key: 'm' })), 'C1')],
+    [
+      'there is no majority',
+      stalled({ events: [...ignored().events, { kind: 'links', at: 0, cut: [['S1', 'S2']], up: [] }] }, 'C1'),
+    ],
+  ])('is not explained by a server if %s', (_, run) => {
+    expect(explainStall(run)?.node).toBe('C1');
+  });
+});
+
+test('finds the request that a violation names', () => {
+  const trace = new TraceBuilder({ S1: leader }).step('S1', {}, asked('a')).step('S1', {}, asked('b'));
+  expect(explainStall(stalled(trace, 'S1', { unanswered: 'b' }))?.unanswered).toBe(2);
+  expect(explainStall(stalled(trace, 'S1'))?.unanswered).toBeUndefined();
+});
+
+test('marks a completed write only if it gives an entry its majority', () => {
+  const storyWith = (S2: number) => {
+    const trace = new TraceBuilder({ S1: leader })
+      .stepAndPersist('S1', { log: [{ term: 1, command: { op: 'noop' } }], matchIndex: { S2, S3: 0 } })
+      .step('S1', {}, { event: { kind: 'durable' } });
+    return textOf(stalled(trace, 'S1'), [1]);
+  };
+  expect(storyWith(1)).toContain('S1 finishes writing to its disk.\nits state stays the same');
+  expect(storyWith(0)).not.toContain('finishes writing');
+});
+
+test('a throw comes with the event in which the sender stored NaN', () => {
+  const trace = new TraceBuilder({ S1: leader, S2: {} }).step('S1', { nextIndex: { S2: NaN } });
+  const run = { trace, error: { node: 'S2', ...from('S1', { type: 'Ping' }) } } as unknown as Run;
+  expect(textOf(run)).toContain('(S1 stores NaN in nextIndex.S2)');
+});
+
+describe('a server of unknown design', () => {
+  const status = (isLeader: boolean) => ({ $status: { term: 1, isLeader, lastApplied: 9 } });
+  const cluster = (start: Record<string, Record<string, unknown>>) =>
+    new TraceBuilder<Record<string, unknown>>(start, {
+      stateOf: (_, fields) => ({ $durable: ['log', 'base'], log: [{ term: 1 }], base: 0, ...status(false), ...fields }),
+      diskOf: (state) => state,
+    });
+
+  test('is described by its time as leader, with its volatile fields, and without peers if it has none', () => {
+    const trace = cluster({ S1: { queue: [], isReady: false } })
+      .step('S1', {}, from('C1', readBy('C1')))
+      .reply('S1', 'C1', readBy('C1'), { type: 'error', code: 11 })
+      .step('S1', status(true));
+    expect(explainStall(stalled(trace, 'S1'))?.lines[0]).not.toMatch(/error 11|heard from|sent nothing/);
+    const stall = explainStall(stalled(trace.step('S1', {}, asked(readBy('D1'))), 'S1'));
+    expect(stall?.unanswered).toBe(3);
+    expect(stall?.lines[1]).toBe('Volatile fields: isReady false, queue []');
+  });
+
+  test('has its log drawn after the snapshot’s index', () => {
+    const { picture } = storyOf(stalled(cluster({ S1: {}, S2: { base: 8 } }).step('S1', status(true)), 'S1'));
+    expect(picture?.header).toEqual(['', 'base', 'terms in log', '']);
+    expect(picture?.rows.map((row) => row[1])).toEqual(['', '8']);
+  });
+});
