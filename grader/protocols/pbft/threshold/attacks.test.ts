@@ -80,6 +80,20 @@ describe('an attack', () => {
     );
   });
 
+  test('says that a backup’s pre-prepare is ignored', async () => {
+    const { failure } = await gradeAttack({ ...split, faulty: ['S3'], steps: allPhases('y', ['S2'], 'S3') }, [3, 1, 2]);
+    expect(failure?.keyEvents?.flatMap(({ notes = [] }) => notes)).toEqual([
+      'S2 ignores it, because S3 is not the primary',
+    ]);
+  });
+
+  test('says which request reached no correct replica', async () => {
+    const steps = [...allPhases('x', ['S2']), ...allPhases('y', ['S1'])];
+    expect((await gradeAttack({ ...split, steps }, [3, 1, 2])).failure?.stalledState).toEqual([
+      'Request x was proposed to S2, and executed at sequence number 1 by S2. No correct replica got a pre-prepare for y from the primary.',
+    ]);
+  });
+
   test('fails when the quorum size is safe and live', async () => {
     expect(await failureText(split, [4, 1, 3])).toBe(
       'it claims to break agreement, but in the replay no request is executed, so it wrongly treats quorums of 3 as unsafe',

@@ -4,6 +4,8 @@ import { summarizeRun } from '../../../harness/transcript/narrate.ts';
 import { reachOf } from '../../../harness/transcript/reach.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
 import type { Rule } from '../../../harness/trace/checker.ts';
+import { attempt } from '../../../harness/localize/attempt.ts';
+import { tellFailedAttack } from './attack-story.ts';
 import { attackOutcomeOf, readAttack, scenarioOf, checkAttackOutcome, checkNoAttack } from './claim.ts';
 import type { CodeHost, Instance } from '../../../harness/cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../../../harness/protocol/registry.ts';
@@ -91,7 +93,7 @@ class AttackCheck {
     const failed = this.#toFailure(checkAttackOutcome(attack, outcome, this.#sizes), run);
     if (failed) this.#session.reporter.transcript(run, runLabel, 'shown');
     else this.#recordRun(run, outcome);
-    return failed;
+    return failed && { ...failed, failure: { ...failed.failure, ...attempt(() => tellFailedAttack(run, attack)) } };
   }
 
   async #callFindAttack(instance: Instance): Promise<unknown> {
