@@ -3,6 +3,7 @@ import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts
 import { withThrownLine } from '../results/thrown-line.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import type { Code } from './code.ts';
+import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
 import { nameMistakes, type NamingOptions } from './name-mistakes.ts';
 import { failureToDiagnose } from './needs-diagnosis.ts';
@@ -28,7 +29,7 @@ export interface TaskDiagnosisOptions extends Pick<NamingOptions, 'fromAllFailur
  */
 export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
   const diagnosed = withTypeErrors(await withMistakes(result, options), options.typeErrors ?? []);
-  return withThrownLine(diagnosed, options.source);
+  return withThrownLine(withLeftoverStubs(diagnosed, options.source), options.source);
 }
 
 async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {

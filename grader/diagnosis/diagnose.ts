@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { isNotWritten } from '../results/is-not-written.ts';
 import type { RunResult, Task, FoundTypeError } from '../results/model.ts';
 import { decodeText } from '../support/decode-text.ts';
 import { diagnoseTask, type TaskDiagnosisOptions } from './diagnose-task.ts';
@@ -24,7 +25,8 @@ export async function diagnose(
     const handedIn = gradedTasks.find(({ id }) => id === task.task)?.handedIn?.source;
     const known = typeof handedIn === 'string' ? handedIn : options.source;
     // A file that didn't load may be a pipe, and reading it would never finish.
-    const source = known ?? (failureToDiagnose(task) && (await tryRead(path)));
+    const hasLoaded = failureToDiagnose(task) !== undefined || task.tests.some(isNotWritten);
+    const source = known ?? (hasLoaded ? await tryRead(path) : undefined);
     return diagnoseTask(task, { ...options, source, typeErrors: typeErrors?.get(path) });
   });
   return { ...result, tasks: await Promise.all(tasks) };

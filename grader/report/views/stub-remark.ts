@@ -9,6 +9,9 @@ const NOT_WRITTEN = 'Not written yet.';
 /** Returns the remark before “Next, write …”, which may be empty. */
 export function stubRemarkOf(result: TaskResult): string {
   const { tests, steps = [], typeSlips = [] } = result;
+  const stubLines = tests.filter(isNotWritten).map(({ failure }) => failure?.location?.line);
+  const leftover = typeSlips.find(({ kind, line }) => kind === 'slip' && stubLines.includes(line));
+  if (leftover) return `Line ${leftover.line} still calls notWritten.`;
   const faulty = [...new Set(typeSlips.flatMap(({ functions = [] }) => functions))];
   if (faulty.length > 0) return escapeText(`Fix first: ${faulty.join(', ')}.`);
   const current = currentStep(stepProgress(result));

@@ -1,3 +1,4 @@
+import { withLeftoverStubs } from '../../../diagnosis/leftover-stubs.ts';
 import { failureToDiagnose, needsTypeCheck } from '../../../diagnosis/needs-diagnosis.ts';
 import type { RunResult, Task, TaskResult } from '../../../results/model.ts';
 import { askSpareWorker, askWorker } from './connection.ts';
@@ -32,7 +33,8 @@ export async function diagnoseRun(result: RunResult, source: string): Promise<Ru
 
 async function diagnoseTask(result: TaskResult, source: string): Promise<TaskResult> {
   if (!result.tests.some(({ failure }) => failure)) return result;
-  if (!failureToDiagnose(result) && !needsTypeCheck(result.tests)) return { ...result, diagnoses: [] };
+  if (!failureToDiagnose(result) && !needsTypeCheck(result.tests))
+    return withLeftoverStubs({ ...result, diagnoses: [] }, source);
   return withinTime(askWorker(source, (worker) => worker.diagnose(result, source)))
     .catch(() => askSpareWorker((worker) => worker.diagnose(result)))
     .catch(() => result);
