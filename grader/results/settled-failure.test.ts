@@ -14,6 +14,12 @@ test.each([
   ['a row, before an earlier step in another process', row, pending('exhaustive', 1), false],
   ['a row, before another table', row, pending('unit', 2), false],
   ['a row, before a run', row, pending('cluster', 2), true],
+  [
+    'a generated row, before any suite',
+    { step: 2, failure: { rows: [{ tags: ['generated'] }] } },
+    pending('cluster', 2),
+    false,
+  ],
   ['a row, before the lesson’s example', row, pending('exhaustive', 2, 'example'), false],
   ['a short run, before another', runOf(10), pending('cluster', 2), true],
   ['a long run, before another', runOf(100), pending('cluster', 2), false],

@@ -1,4 +1,4 @@
-import { mayBeSimplest, simplestFailure, type Candidate } from '../harness/localize/counterexamples.ts';
+import { isGeneratedRow, mayBeSimplest, simplestFailure, type Candidate } from '../harness/localize/counterexamples.ts';
 import { priorityOf } from './lesson-steps.ts';
 import type { TaskStep, ManifestTest } from './model.ts';
 
@@ -20,7 +20,9 @@ export function isSettled(
     if (test.step !== best.step) return (test.step ?? Infinity) < (best.step ?? Infinity);
     // The search for the faulty lines needs all the step's rows.
     if (test.suite === 'unit' || priority.isExample) return true;
-    if (best.isExample || best.failure.rows) return false;
+    if (best.isExample) return false;
+    // Any suite may have written rows.
+    if (best.failure.rows) return isGeneratedRow(best);
     if (test.suite === 'exhaustive') return !best.failure.cause || !simulated.includes(best);
     return mayBeSimplest(task, priority, simulated);
   };

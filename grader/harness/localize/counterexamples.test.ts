@@ -42,3 +42,14 @@ test('a step’s example is worth explaining unless an earlier step fails', () =
   const example = { step: 2, isExample: true };
   expect([row(2), row(1)].map((earlier) => mayBeSimplest('this', example, [earlier]))).toEqual([true, false]);
 });
+
+test('a generated row yields only to a written row of its step that is no longer', () => {
+  const rowOf = (step: number, lines: number, ...tags: string[]) => ({
+    step,
+    failure: { rows: [{ tags }], example: Array<string>(lines).fill('') },
+  });
+  const [generated, short] = [rowOf(1, 9, 'generated'), rowOf(1, 5)];
+  const others = [rowOf(1, 10), rowOf(2, 1), rowOf(1, 2, 'generated')];
+  expect(simplestFailure('this', [generated, ...others])).toBe(generated);
+  expect(simplestFailure('this', [generated, ...others, short])).toBe(short);
+});

@@ -22,7 +22,7 @@ export interface Candidate extends Priority {
 /**
  * Returns the one failure that a report explains: the example of the earliest failing step, or else its simplest
  * failure. Table rows are simpler than simulated runs, and those are simpler than the model checker's. Ties go to the
- * earlier test.
+ * earlier test, but a generated row yields to a written one that is no longer, because that was chosen to show one thing.
  */
 export function simplestFailure<Test extends Candidate>(task: string, tests: readonly Test[]): Test | undefined {
   const keyOf = ({ step = Infinity, isExample, failure }: Test): readonly number[] => [
@@ -38,7 +38,17 @@ export function simplestFailure<Test extends Candidate>(task: string, tests: rea
     // A whole node stalls in every test of a step that is not written yet, and the first test is the plainest.
     failure.rows ? 0 : 'stalledState' in failure && isWholeNodeTask(task) ? Infinity : (failure.events ?? Infinity),
   ];
-  return tests.toSorted((a, b) => compareKeys(keyOf(a), keyOf(b)))[0];
+  const [best, ...others] = tests.toSorted((a, b) => compareKeys(keyOf(a), keyOf(b)));
+  if (!best || !isGeneratedRow(best)) return best;
+  const isClearer = (test: Test): boolean =>
+    compareKeys(keyOf(test), keyOf(best)) === 0 &&
+    !isGeneratedRow(test) &&
+    (test.failure.example?.length ?? Infinity) <= (best.failure.example?.length ?? 0);
+  return others.find(isClearer) ?? best;
+}
+
+export function isGeneratedRow({ failure }: Candidate): boolean {
+  return failure.rows?.[0]?.tags?.includes('generated') ?? false;
 }
 
 function compareKeys(a: readonly number[], b: readonly number[]): number {

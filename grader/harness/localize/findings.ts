@@ -13,7 +13,11 @@ export interface FailureFacts extends LineFindings {
   readonly finding?: string;
   readonly error?: ThrownError;
   readonly location?: SourceLocation;
-  readonly rows?: readonly { readonly mismatch?: { readonly kind: string; readonly field?: string } }[];
+  readonly rows?: readonly {
+    readonly tags?: readonly string[];
+    readonly mismatch?: { readonly kind: string; readonly field?: string };
+  }[];
+  readonly example?: readonly unknown[];
   readonly events?: number;
   readonly states?: number;
   readonly culprits?: readonly string[];

@@ -11,6 +11,7 @@ import {
   simulateAll,
   swarm,
   table,
+  tagged,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
@@ -74,7 +75,7 @@ export const electionCalls: FuzzTarget = {
   check: async (random) => {
     const hasPreVote = await usesPreVote();
     const row = electionRow(random, hasPreVote, await winsInUnitTest(hasPreVote));
-    if (row.calls.length > 0) await table({ rule, rows: [row], once: true });
+    if (row.calls.length > 0) await table({ rule, rows: [tagged('generated', row)], once: true });
   },
 };
 

@@ -15,6 +15,7 @@ import {
   simulate,
   swarm,
   table,
+  tagged,
   type Call,
   type CallOutcome,
   type ConfigurationSpace,
@@ -281,7 +282,8 @@ export const randomBacklog = property({ rule: raftRules.sessions, row: backlogRo
 export const randomStepDown = property({ rule: raftRules.unknownOutcome, row: stepDownRow, weight: 5 });
 export const randomSnapshot: FuzzTarget = {
   weight: 5,
-  check: async (random) => table({ rule: raftRules.applying, rows: [await snapshotRow(random)], once: true }),
+  check: async (random) =>
+    table({ rule: raftRules.applying, rows: [tagged('generated', await snapshotRow(random))], once: true }),
 };
 
 export const targets: readonly FuzzTarget[] = [

@@ -5,6 +5,7 @@ import {
   sessionDimensions,
   swarm,
   table,
+  tagged,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
@@ -42,7 +43,8 @@ export const space: ConfigurationSpace = {
 
 const transferTarget = (drawRow: (random: Random) => Promise<Row>, weight: number): FuzzTarget => ({
   weight,
-  check: async (random) => table({ rule: raftRules.installSnapshot, rows: [await drawRow(random)], once: true }),
+  check: async (random) =>
+    table({ rule: raftRules.installSnapshot, rows: [tagged('generated', await drawRow(random))], once: true }),
 });
 
 export const anyLogAccess = property({ rule: raftRules.logWithOffset, row: accessorsRow, weight: 2 });
@@ -51,7 +53,8 @@ export const anyCompaction: FuzzTarget = {
   weight: 2,
   check: async (random) => {
     // Separate tables, because there is nothing to restore if compaction has failed.
-    for (const row of compactionRows(random)) await table({ rule: raftRules.compaction, rows: [row], once: true });
+    for (const row of compactionRows(random))
+      await table({ rule: raftRules.compaction, rows: [tagged('generated', row)], once: true });
   },
 };
 export const anyReceiver = transferTarget(receiverRow, 4);

@@ -14,6 +14,7 @@ import {
   paxosSpace,
   swarm,
   table,
+  tagged,
   type Call,
   type FuzzTarget,
   type Random,
@@ -143,7 +144,7 @@ export const acceptorTarget: FuzzTarget = {
       explains: [],
       ...inSteps([drawStep(0), ...drawList(random, 10, drawStep)]),
     };
-    await table({ rule: paxosRules.promise, rows: [row], once: true });
+    await table({ rule: paxosRules.promise, rows: [tagged('generated', row)], once: true });
   },
 };
 
@@ -152,7 +153,11 @@ export const proposerTarget: FuzzTarget = {
   weight: 4,
   check: async (random) => {
     const lastBallot = random.chance(0.7) ? await ballotNear(moderateRound(random), 'C5') : null;
-    await table({ rule: paxosRules.majorityPromised, rows: [await drawAttemptsRow(random, lastBallot)], once: true });
+    await table({
+      rule: paxosRules.majorityPromised,
+      rows: [tagged('generated', await drawAttemptsRow(random, lastBallot))],
+      once: true,
+    });
   },
 };
 

@@ -20,6 +20,7 @@ import {
   shuffled,
   swarm,
   table,
+  tagged,
   type FuzzTarget,
   type Random,
   type RowStep,
@@ -250,7 +251,7 @@ export const learnerTarget = (formats: readonly BallotFormat[]): FuzzTarget => (
       explains: [],
       ...inSteps(steps),
     };
-    await table({ rule: paxosRules.learning, rows: [row], once: true });
+    await table({ rule: paxosRules.learning, rows: [tagged('generated', row)], once: true });
   },
 });
 

@@ -19,6 +19,7 @@ import {
   swap,
   swarm,
   table,
+  tagged,
   write,
   type FuzzTarget,
   type Random,
@@ -197,7 +198,8 @@ export const executionTarget = (
 /** A server becomes the leader several times. In between, other leaders leave accepted values and gaps in the log. */
 export const leaderTarget: FuzzTarget = {
   weight: 3,
-  check: async (random) => table({ rule: multiPaxosRules.slotChoice, rows: [await drawLeaderRow(random)], once: true }),
+  check: async (random) =>
+    table({ rule: multiPaxosRules.slotChoice, rows: [tagged('generated', await drawLeaderRow(random))], once: true }),
 };
 
 export const targets: readonly FuzzTarget[] = [

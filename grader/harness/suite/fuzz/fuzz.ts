@@ -1,6 +1,6 @@
 import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Rule } from '../../trace/checker.ts';
-import type { Row } from '../row.ts';
+import { tagged, type Row } from '../row.ts';
 import type { Session } from '../session.ts';
 import type { Simulated } from '../simulate.ts';
 import type { Table } from '../table.ts';
@@ -32,7 +32,7 @@ const ROW_WEIGHT = 10;
 export function defineProperty(table: <State extends object>(table: Table<State>) => Promise<void>) {
   return <State extends object>({ rule, row, weight = ROW_WEIGHT }: Property<State>): FuzzTarget => ({
     weight,
-    check: (random) => table({ rule, rows: [row(random)], once: true }),
+    check: (random) => table({ rule, rows: [tagged('generated', row(random))], once: true }),
   });
 }
 
