@@ -33,11 +33,13 @@ test('chooses the rule of a row by the fields that differ from the reference', (
     'CONFLICTS',
     'CONFLICTS',
   ]);
-  expect(rulesOf({ rule: stable, ...differing('success', 'log') }, { rule: conflicts }, { rule: check })).toEqual([
-    'CHECK',
-    'CONFLICTS',
-    'CHECK',
-  ]);
+  expect(
+    rulesOf(
+      { rule: stable, ...differing('success', 'log') },
+      { rule: conflicts, ...differing() },
+      { rule: check, ...differing() },
+    ),
+  ).toEqual(['CHECK', 'CONFLICTS', 'CHECK']);
 });
 
 test('keeps the rule of a row if it matches, if no rule matches, or if no difference is known', () => {
@@ -56,4 +58,10 @@ test('never changes a rule that was violated in a simulated run', () => {
 test('a wrongly refused vote is not blamed on the comparison of logs just because that fails too', () => {
   const rules = [raftRules.oneVote, raftRules.upToDate];
   expect(rulesOf(...rules.map((rule) => ({ rule, ...differing('voteGranted') })))).toEqual(rules.map(({ id }) => id));
+});
+
+test('takes no rule from a stub or from another function’s failure', () => {
+  const others = [{ finding: 'NOT-WRITTEN' }, { cause: { function: 'onRequestVote' } }];
+  for (const other of others)
+    expect(rulesOf({ rule: check, ...differing('disk') }, { rule: stable, ...other })).toEqual(['CHECK', 'STABLE']);
 });
