@@ -105,8 +105,8 @@ export interface Row<State extends object = object> {
   /** The reason for the expectation, shown when the row fails. */
   readonly because: string;
   /**
-   * The checks that `because` and the table's rule are about, if not all: `result`, `state` or one of its fields, and
-   * kinds of problems. If another check fails, reports show neither.
+   * The checks that `because` and the table's rule are about, if not all: `result`, `state` or a field of either, and
+   * a problem's kind or one of its details, such as a metric's name. If another check fails, reports show neither.
    */
   readonly explains?: readonly string[];
   /** Lines to show instead of the calls, if those are long or uninformative. Start step 3's line with `3. `. */
@@ -115,7 +115,7 @@ export interface Row<State extends object = object> {
 
 /** Returns the row with one or more tags added. */
 export function tagged<State extends object>(tags: string | readonly string[], row: Row<State>): Row<State> {
-  return { ...row, tags: (row.tags ?? []).concat(tags) };
+  return { ...row, tags: [...new Set((row.tags ?? []).concat(tags))] };
 }
 
 /** Describes a row in full. */

@@ -215,6 +215,8 @@ describe('a row’s reason', () => {
     ['a listed field', { leaves: { currentTerm: 3 } }, true],
     ['another field', { leaves: { commitIndex: 3 } }, false],
     ['a listed kind of problem', { check: () => ({ kind: 'late', message: 'late' }) }, true],
+    ['a listed detail', { check: () => ({ kind: 'count', message: '', details: { of: 'late' } }) }, true],
+    ['another detail', { check: () => ({ kind: 'count', message: '', details: { of: 'lost' } }) }, false],
     ['a problem without a kind', { check: () => 'late' }, false],
   ])('is the summary only if it explains the failed check: %s', async (_, checks, isExplained) => {
     const failure = await failureOf(() => undefined, handlerRow({ ...checks, explains: ['currentTerm', 'late'] }));
@@ -680,7 +682,10 @@ describe('misbehaving submissions', () => {
       { ...sum, returns: { sum: 3 } },
       { ...sum, name: 'again', returns: { sum: 3 } },
     ];
-    expect((await runTable(make, rows)).failure?.finding).toBe('G-HIDDEN-STATE');
+    expect((await runTable(make, rows)).failure).toMatchObject({
+      finding: 'G-HIDDEN-STATE',
+      got: 'first run: the example passed\nsecond run: result of add, sum: 4',
+    });
   });
 
   test('blames a forbidden API only on the call that used it', async () => {

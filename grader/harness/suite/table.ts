@@ -84,8 +84,7 @@ export function defineTable(session: Session) {
           'The same call on the same state gave different results: your code keeps data outside the state, for example in a module-level variable.',
         finding: 'G-HIDDEN-STATE',
         during: (rows[differing] as Row).name,
-        got: canonicalText(toComparable(second[differing])),
-        expected: canonicalText(toComparable(first[differing])),
+        ...describePasses(first[differing], second[differing]),
       });
     }
     const failures = first.filter((result) => result instanceof TestFailure);
@@ -167,6 +166,19 @@ async function runRows(
 /** Converts a row's outcome or failure to plain data, for comparing the two passes. */
 function toComparable(outcome: unknown): unknown {
   return outcome instanceof TestFailure ? describeFailure(outcome) : outcome;
+}
+
+/** Describes a row's different outcomes in the two passes. */
+function describePasses(first: unknown, second: unknown): Pick<Failure, 'got' | 'expected'> {
+  const [one, other] = [first, second].map((pass) =>
+    pass instanceof TestFailure ? describeFailure(pass).got : undefined,
+  );
+  if (one === undefined && other === undefined) return { got: canonicalText(second), expected: canonicalText(first) };
+  const passed = 'the example passed';
+  return {
+    got: `first run: ${one ?? passed}\nsecond run: ${other ?? passed}`,
+    expected: 'the same outcome in both runs',
+  };
 }
 
 /** A row's failed expectation or custom assertion. */

@@ -24,8 +24,8 @@ export function summarizeUnexplained(wrong: WrongRowInTable): string | undefined
   if (neverReturnsResult(wrong)) return `${row.calls.at(-1)?.call} returns nothing where a result is required.`;
   const stringified = describeStringifiedNumber(row, outcomes.get(row)?.slice(0, wrongStep?.lastCall) ?? []);
   if (stringified !== undefined) return stringified;
-  const { kind = '', field = '' } = mismatch ?? {};
-  const names = kind === 'state' ? [kind, field.split('.')[0]] : [kind];
+  const { kind = '', field, details = {} } = mismatch ?? {};
+  const names = [kind, field?.split('.')[0], ...Object.values(details)];
   return row.explains?.some((name) => names.includes(name)) === false ? NEUTRAL_SUMMARY : undefined;
 }
 

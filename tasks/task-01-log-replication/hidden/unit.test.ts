@@ -863,7 +863,8 @@ test('keeps its progress when a reply is late or duplicated', () =>
             heartbeat,
           ],
           checks: [matchIndexIs(2), nextIsAboveMatch, prevIndexBetween(2, 2)],
-          because: 'Replies may arrive out of order. S2 still holds entry 2, so matchIndex must not decrease.',
+          because:
+            'Replies may arrive out of order. S2 still holds entry 2, so neither matchIndex nor nextIndex may decrease.',
         }),
       ),
       tagged(
@@ -875,7 +876,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
           calls: [...emptyFollowerCatchesUp, replyTo(appendEntries(2, logOf(1), 1), false), heartbeat],
           checks: [matchIndexIs(1), nextIsAboveMatch, prevIndexBetween(1, 1)],
           because:
-            'S2 sent this rejection while its log was empty. S2 has confirmed entry 1 since then, so the rejection is stale.',
+            'S2 sent this rejection while its log was empty. S2 has confirmed entry 1 since then, so the rejection is stale and must change neither index.',
         }),
       ),
       tagged(

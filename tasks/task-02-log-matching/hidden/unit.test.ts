@@ -18,6 +18,7 @@ interface Example {
   readonly leaves?: Partial<RaftState>;
   readonly check?: Check;
   readonly because: string;
+  readonly explains?: readonly string[];
 }
 
 function row({
@@ -29,7 +30,7 @@ function row({
   term = message.term,
   leaves,
   check,
-  because,
+  ...reason
 }: Example): Row {
   return {
     name,
@@ -39,7 +40,7 @@ function row({
     returns: { term, success },
     ...(leaves && { leaves }),
     ...(check && { check }),
-    because,
+    ...reason,
   };
 }
 
@@ -154,7 +155,9 @@ test('rejects stale leaders and follows the current leader', () =>
           message: appendFromLog(logOf(1, 2), { term: 4, prevLogIndex: 2 }),
           success: true,
           leaves: { role: 'follower', currentTerm: 4, votedFor: 'S2' },
-          because: 'Another server won term 4. This server must keep votedFor, or it could vote twice in that term.',
+          because:
+            'Another server won term 4, so the candidate becomes a follower. It must keep votedFor, or it could vote twice in that term.',
+          explains: ['state'],
         }),
       ),
       row({
@@ -164,12 +167,14 @@ test('rejects stale leaders and follows the current leader', () =>
         success: true,
         leaves: { currentTerm: 10, votedFor: null, role: 'follower' },
         because: 'This server adopts the higher term, and has not voted in it yet.',
+        explains: ['state', 'term'],
       }),
       ...mismatchRows.map(withoutSuccess),
       row({
         ...deposedLeader,
         leaves: { role: 'follower', currentTerm: 4, votedFor: null },
         because: 'The old leader must follow the new one.',
+        explains: ['state'],
       }),
       row({
         name: 'a follower voted for S1 in term 2, and hears from S1 in term 3',
@@ -178,6 +183,7 @@ test('rejects stale leaders and follows the current leader', () =>
         success: true,
         leaves: { currentTerm: 3, votedFor: null },
         because: 'A vote belongs to one term, and this server has not voted in term 3.',
+        explains: ['votedFor'],
       }),
       tagged(
         'follower-same-term',
@@ -188,6 +194,7 @@ test('rejects stale leaders and follows the current leader', () =>
           success: true,
           leaves: { votedFor: 'S3' },
           because: 'This server must keep votedFor, or it could vote twice in term 2.',
+          explains: ['votedFor'],
         }),
       ),
     ],
@@ -480,6 +487,7 @@ test('stores the entries of an accepted message', () =>
         ...deposedLeader,
         leaves: { log: logOf(1, 2) },
         because: 'The old leader must replace its own conflicting entry.',
+        explains: ['state'],
       }),
       row({
         name: 'log (f) of Raft Fig. 7; the message carries only entries 4 and 5',
@@ -550,7 +558,7 @@ interface CommitExample {
 }
 
 const commitRow = ({ commitIndex, success = true, ...example }: CommitExample): Row =>
-  row({ ...example, success, leaves: { commitIndex } });
+  row({ ...example, success, leaves: { commitIndex }, explains: ['commitIndex'] });
 
 test('never raises commitIndex past the last entry that a message verifies', () =>
   table({
@@ -683,7 +691,7 @@ interface WriteExample {
 }
 
 const writeRow = ({ success = true, ...example }: WriteExample): Row =>
-  row({ ...example, success, check: persistsBeforeReply });
+  row({ ...example, success, check: persistsBeforeReply, explains: ['reply-before-write'] });
 
 test('persists its state before it replies', () =>
   table({

@@ -153,9 +153,10 @@ interface VoteExample {
   readonly leaves?: Partial<RaftState>;
   readonly check?: NonNullable<Row['check']>;
   readonly because: string;
+  readonly explains?: readonly string[];
 }
 
-function row({ name, initialState, message, voteGranted, leaves, check, because }: VoteExample): Row {
+function row({ name, initialState, message, voteGranted, leaves, check, ...reason }: VoteExample): Row {
   return {
     name,
     self: 'S2',
@@ -164,7 +165,7 @@ function row({ name, initialState, message, voteGranted, leaves, check, because 
     returns: { voteGranted },
     ...(leaves && { leaves }),
     ...(check && { check }),
-    because,
+    ...reason,
   };
 }
 
@@ -451,6 +452,7 @@ const oneVoteRows: readonly Row[] = [
     voteGranted: false,
     leaves: { currentTerm: 5, role: 'leader', votedFor: 'S2' },
     because: 'The leader voted for itself in term 5. S1 may not know yet that the election is over.',
+    explains: ['voteGranted', 'votedFor'],
   }),
   {
     name: 'S1 and then S3 request a vote in term 5',
@@ -492,7 +494,7 @@ function isDecidedByLength({ inputs }: Row): boolean {
 }
 
 const shortLogs: readonly Log[] = [logOf(1, 2), logOf(1, 2, 2), logOf(1), []];
-const lengthRule = 'A candidate’s log is accepted here only if it is at least as long as the voter’s.';
+const lengthRule = 'In this example the lengths decide: the candidate’s log must be at least as long as the voter’s.';
 
 function lengthRow(candidate: Log, voter: Log, currentTerm: Term, term: Term): Row {
   return {
@@ -501,7 +503,7 @@ function lengthRow(candidate: Log, voter: Log, currentTerm: Term, term: Term): R
       initialState: { currentTerm, log: [...voter] },
       message: voteRequest('S1', term, candidate),
       voteGranted: candidate.length >= voter.length,
-      because: `This server has not voted in term ${term}, so the logs decide. ${lengthRule}`,
+      because: `This server has not voted in term ${term}, so the logs decide. The candidate ${candidate.length >= voter.length ? 'has every entry' : 'lacks an entry'} that the voter has.`,
     }),
     inputs: logDifference(logEndOf(candidate), logEndOf(voter)),
   };
@@ -643,7 +645,7 @@ const requestTermRows = (hasStickiness: boolean): readonly Row[] => [
     { currentTerm: 9, log: commonLog },
     10,
     logOf(1),
-    'The server must adopt term 10, even though it rejects the candidate for its outdated log.',
+    'The server must adopt term 10 and reply with it, even though it rejects the candidate for its outdated log.',
   ),
   adoptsTermRow(
     'a follower that voted in term 3 gets a RequestVote for term 5 with an outdated log',
@@ -677,6 +679,7 @@ const requestTermRows = (hasStickiness: boolean): readonly Row[] => [
     leaves: { currentTerm: 4, role: 'follower', votedFor: 'S1' },
     check: repliesWithTerm(4),
     because: 'The candidate voted for itself in term 3. In a higher term, the same server may vote again.',
+    explains: ['voteGranted', 'votedFor'],
   }),
   row({
     name: 'a follower in term 10 gets a RequestVote for term 9',
@@ -762,6 +765,7 @@ const persistenceRows: readonly Row[] = [
       voteGranted: true,
       check: persistsBeforeReply,
       because: 'After a crash this server must still know that it has voted in term 4, and for whom.',
+      explains: ['reply-before-write'],
     }),
   ),
   tagged(
@@ -868,13 +872,19 @@ const candidacyRows: readonly Row[] = [
     'S4',
     'S5',
   ]),
-  candidacyRow('a new server with an empty log times out', {}, ['S2', 'S3']),
-  candidacyRow(
-    'an election gets no replies, and the timer fires again',
-    { currentTerm: 8, log: commonLog },
-    ['S2', 'S3'],
-    2,
-  ),
+  tagged('first-election', candidacyRow('a new server with an empty log times out', {}, ['S2', 'S3'])),
+  {
+    ...candidacyRow(
+      'an election gets no replies, and the timer fires again',
+      { currentTerm: 8, log: commonLog },
+      ['S2', 'S3'],
+      2,
+    ),
+    tags: ['second-election'],
+    because:
+      'Each timeout starts an election in the next term. Votes from an earlier term don’t count in it, not even the candidate’s own.',
+    explains: ['state'],
+  },
   tagged('two-servers', candidacyRow('one of two servers times out', { currentTerm: 4, log: commonLog }, ['S2'])),
   requestDuringCandidacy,
 ];

@@ -14,7 +14,8 @@ test("replies to a client when the client's entry is applied", () =>
         state: { waiting: [waiter(2, 2, 7)] },
         applied: [[2, 2, ok('a')]],
         check: allOf(expectReplies([[7, ok('a')]]), expectWaiting([], [7])),
-        because: 'The client’s entry (index 2, term 2) has been applied, so the client gets the result unchanged.',
+        because:
+          'The client’s entry (index 2, term 2) has been applied, so the client gets the result unchanged, and leaves state.waiting.',
       }),
       appliedRow({
         name: 'the command fails in the state machine',
@@ -130,7 +131,8 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
         name: 'one client waits',
         state: { waiting: [waiter(3, 2, 8)] },
         check: allOf(expectReplies([[8, unknownOutcome]]), expectWaiting([], [8])),
-        because: 'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown.',
+        because:
+          'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown. The client then leaves state.waiting.',
       }),
       deposedRow({
         name: 'three clients wait',

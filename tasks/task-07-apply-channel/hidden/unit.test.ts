@@ -783,7 +783,8 @@ test("replies 'unknown' to waiting clients when it steps down", async () => {
             waiting: [waiter(10, 2, 110)],
           },
           check: allOf(expectReplies([[110, unknownOutcome]]), removesAnswered),
-          because: 'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown.',
+          because:
+            'The next leader may commit or overwrite the client’s entry, so reply that the outcome is unknown. The client then leaves state.waiting.',
         }),
       ),
       tagged(

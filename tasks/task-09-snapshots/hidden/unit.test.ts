@@ -773,7 +773,7 @@ test('sends the snapshot when a follower needs a discarded entry', async () => {
           'the peer needs entry 1',
           1,
           sendsSnapshot,
-          'Entry 1 has been discarded, so the leader must send the snapshot.',
+          'Entry 1 has been discarded, so the leader must send the snapshot, with its own term and id, from offset 0.',
         ),
       ),
       tagged(
@@ -1035,7 +1035,8 @@ test("installs a snapshot unless the leader's term is stale", async () => {
         receiverState: stateAfterApplying(0),
         roleCheck: roleIs('follower', 3, null),
         checks: installedChecks,
-        because: 'A server with an empty log installs the snapshot and continues after entry 24.',
+        because:
+          'A server with an empty log installs the snapshot, replies with its term, and continues after entry 24, which is committed.',
       }),
       installRow({
         name: 'a snapshot reaches a server with a few entries',
@@ -1121,7 +1122,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
           receiverState: stateAfterApplying(2, { length: 26 }),
           checks: [appliedUpTo(history, 2, 24), commitIndexIs(24), logEndsAt(history, 26), hasValidSnapshot(history)],
           because:
-            'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them.',
+            'The log matches the snapshot at entry 24, so keep entries 25 and 26. The leader may already have counted them. Entries up to 24 are committed.',
         }),
       ),
       tagged(
@@ -1312,14 +1313,14 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
         leaderState({ nextIndex: { S2: 27, S3: 27 }, matchIndex: { S2: 26, S3: 26 } }),
         acknowledgement,
         { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } },
-        'The peer has already confirmed entries 25 and 26, and matchIndex never decreases.',
+        'The peer has already confirmed entries 25 and 26, so neither matchIndex nor nextIndex may decrease.',
       ),
       replyRow(
         'the reply carries a higher term',
         leaderState(),
         { term: 5 },
         { role: 'follower', currentTerm: 5, votedFor: null, matchIndex: { S2: 0, S3: 26 } },
-        'The reply carries a higher term, so the peer rejected the snapshot and the leader must step down.',
+        'The reply carries a higher term, so the peer rejected the snapshot. The leader must adopt that term, clear votedFor and step down.',
       ),
       replyRow(
         'the reply carries term 10, and the leader is in term 9',

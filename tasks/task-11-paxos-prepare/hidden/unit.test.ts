@@ -236,6 +236,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       },
       because:
         'The proposer must persist before sending a prepare. Otherwise it could reuse the ballot with another value after a crash.',
+      explains: ['sent-before-write'],
     },
     {
       ...atC1,
@@ -244,6 +245,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       calls: [startPrepare],
       check: (outcomes) => checkBallotAbove(outcomes, b3),
       because: 'Acceptors reject any ballot below the ballot that they have promised.',
+      explains: ['ballot-not-higher'],
     },
     {
       ...atC1,
@@ -252,6 +254,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       calls: [startFirst, startPrepare],
       check: (outcomes) => checkBallotAbove(outcomes, b1),
       because: 'Each attempt needs a new ballot.',
+      explains: ['ballot-not-higher'],
     },
     {
       ...atC1,
@@ -260,6 +263,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       calls: [startFirst, { ...startPrepare, sets: { lastBallot: b2 } }],
       check: (outcomes) => checkBallotAbove(outcomes, b2),
       because: 'The new ballot must be higher than every ballot that the proposer has seen.',
+      explains: ['ballot-not-higher'],
     },
     {
       ...atC1,
@@ -357,7 +361,7 @@ test('promises higher ballots and rejects lower ones', async () => {
         'the acceptor has made no promise yet',
         null,
         b1,
-        'An acceptor that has made no promise can promise any ballot.',
+        'An acceptor that has made no promise can promise any ballot. It records the ballot in state.promised, and repeats it in the reply.',
       ),
     ),
     tagged(
@@ -387,7 +391,7 @@ test('promises higher ballots and rejects lower ones', async () => {
         'the acceptor has promised a higher ballot',
         b3,
         b2,
-        'An acceptor must not promise a ballot lower than one it has already promised.',
+        'An acceptor must not promise a ballot lower than one it has already promised. A nack carries the rejected ballot and the promised one.',
       ),
     ),
     tagged(
@@ -651,7 +655,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       name: 'two of three acceptors promise',
       calls: [promise('S1', second), promise('S3', second)],
       quorum: ['S1', 'S3'],
-      because: 'Two out of three is a majority.',
+      because: 'Two out of three is a majority, so phase 2 starts with both promises.',
     }),
     countRow({
       name: 'one of three acceptors promises, and its promise is duplicated',
@@ -662,7 +666,7 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       name: 'one acceptor’s promise is duplicated, and then a second acceptor promises',
       calls: [promise('S1', second), promise('S1', second), promise('S2', second)],
       quorum: ['S1', 'S2'],
-      because: 'Now two acceptors have promised.',
+      because: 'Now two acceptors have promised, so phase 2 starts with one promise from each.',
     }),
     countRow({
       name: 'two of four acceptors promise',
@@ -806,6 +810,7 @@ test('retries with a higher ballot than the nack reports', async () => {
     calls: [startFirst, ...calls, startPrepare],
     check: (outcomes) => checkBallotAbove(outcomes, above),
     because,
+    explains: ['ballot-not-higher'],
   });
   await table({
     rule: paxosRules.higherBallot,

@@ -373,7 +373,8 @@ test('accepts a ballot unless it has promised a higher one', () =>
           name: 'the acceptor has promised exactly this ballot',
           state: { promised: ballot2 },
           n: ballot2,
-          because: 'A promise forbids only lower ballots, so the acceptor accepts the promised ballot itself.',
+          because:
+            'A promise forbids only lower ballots, so the acceptor accepts the promised ballot itself. It records the ballot and the value, and replies with both.',
         }),
       ),
       acceptanceRow({
@@ -439,7 +440,8 @@ test('accepts a ballot unless it has promised a higher one', () =>
           name: 'the acceptor has promised a higher ballot',
           state: { promised: ballot2 },
           n: ballot1,
-          because: 'An acceptor must reject a ballot lower than the one it has promised.',
+          because:
+            'An acceptor must reject a ballot lower than the one it has promised. A nack carries the rejected ballot and the promised one.',
         },
         { promised: ballot2, acceptedN: null },
       ),
@@ -552,6 +554,7 @@ const persistenceRow = (name: string, state: Partial<AcceptorState>, n: Ballot):
     because: 'Persist an accepted value before replying. Otherwise a crash could lose a chosen value.',
   }),
   check: persistsBeforeReply,
+  explains: ['reply-before-write'],
 });
 
 const deliver = (message: Accept | { readonly type: 'prepare'; readonly n: Ballot }): readonly ScriptStep[] => [
@@ -687,7 +690,7 @@ test('announces any value once, when a majority has voted for it', () => {
         ['S3', ballot1, 'v'],
       ],
       chosen: { v: 'v' },
-      because: 'Two out of three is a majority.',
+      because: 'Two out of three is a majority, so the proposer sets state.chosen and calls ctx.decide once.',
     }),
     tagged(
       'too-few-acceptors',

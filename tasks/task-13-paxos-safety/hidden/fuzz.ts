@@ -49,9 +49,9 @@ export const checkTraceTarget = (
         name: 'a generated history',
         trace: { ...trace, events: [...trace.events, ...laterPromises] },
         breaks,
-        because: breaks ? reasons[breaks] : 'This history breaks none of the four rules. Don’t check any other rule.',
+        because: breaks ? reasons[breaks] : 'This history breaks none of the four rules.',
       });
-      return ignoring(laterRules, row);
+      return ignoring(laterRules, { ...row, explains: ['missed-violation'] });
     },
   });
 

@@ -22,13 +22,17 @@ interface Example {
   readonly acceptors?: readonly NodeId[];
   readonly events: readonly PaxosEvent[];
   readonly because: string;
+  /** For a valid history, this names the rule that it only seems to break. */
+  readonly explains?: readonly string[];
 }
 
 /** Returns a builder for rows whose history breaks the given rule, or no rule if it is null. */
 const rowBreaking =
   (breaks: PaxosRule | null) =>
-  ({ name, acceptors = threeAcceptors, events, because }: Example): Row =>
-    verdictRow({ name, trace: { acceptors, events }, breaks, because });
+  ({ name, acceptors = threeAcceptors, events, because, explains }: Example): Row => ({
+    ...verdictRow({ name, trace: { acceptors, events }, breaks, because }),
+    explains: explains ?? [breaks ? 'missed-violation' : 'accuses-correct-history'],
+  });
 const validRow = rowBreaking(null);
 
 // Three ballots: "b" is chosen in ballot 2, so ballot 3 must propose it.
@@ -82,16 +86,19 @@ const promiseAndValueRows = [
     name: 'S2 has promised ballot 2, and S1 accepts ballot 1',
     events: [...openBallot(1, 'a', 'S1', 'S2'), promise('S2', 2), vote('S1', 1, 'a')],
     because: 'S2’s promise does not bind S1, so S1 may accept ballot 1.',
+    explains: ['PROMISE-MONO'],
   }),
   validRow({
     name: 'S2 accepts ballot 1, and promises ballot 2 afterwards',
     events: [...openBallot(1, 'a', 'S1', 'S2'), vote('S2', 1, 'a'), promise('S2', 2, [1, 'a'])],
     because: 'A promise restricts only the votes that come after it.',
+    explains: ['PROMISE-MONO'],
   }),
   validRow({
     name: 'S2 has promised ballot 2, and accepts it',
     events: [...openBallot(2, 'a', 'S1', 'S2'), vote('S2', 2, 'a')],
     because: 'S2 promised not to accept ballots below 2. Ballot 2 itself is allowed.',
+    explains: ['PROMISE-MONO'],
   }),
   twoValuesRow({
     name: '"a" and "b" are proposed under ballot 1',
@@ -117,6 +124,7 @@ const promiseAndValueRows = [
     name: '"a" is proposed twice under ballot 1',
     events: [...openBallot(1, 'a', 'S1', 'S2'), accept(1, 'a')],
     because: 'An accept request may be sent again.',
+    explains: ['ONE-VALUE'],
   }),
 ].map((row) => tagged('promise-or-value', row));
 
@@ -131,6 +139,7 @@ const unusualRows = [
     name: 'S1 promises ballot 2 and then ballot 1, and breaks neither promise',
     events: [promise('S1', 2), promise('S1', 1), promise('S2', 1), accept(1, 'a'), vote('S2', 1, 'a')],
     because: 'An acceptor may make promises in any order. A promise restricts only which ballots it may accept.',
+    explains: ['PROMISE-MONO'],
   }),
   validRow({
     name: '"a" and "b" each get votes from only a minority',
@@ -141,6 +150,7 @@ const unusualRows = [
       vote('S3', 2, 'b'),
     ],
     because: 'Acceptors may hold different values, as long as at most one is chosen.',
+    explains: ['AGREE'],
   }),
   validRow({
     name: 'each of the three acceptors votes under a different ballot, for "a" or "b"',
@@ -173,6 +183,7 @@ const unusualRows = [
       vote('S2', 2, 'b'),
     ],
     because: 'S2 and S3 are a majority and report no accepted value, so "a" can no longer be chosen.',
+    explains: ['P2C'],
   }),
   validRow({
     name: 'all three acceptors promise ballot 3, which proposes the older of two reported values',
@@ -187,6 +198,7 @@ const unusualRows = [
     ],
     because:
       'Any majority of promises is enough. In the promises of S1 and S3, "a" is the value with the highest ballot.',
+    explains: ['P2C'],
   }),
   validRow({
     name: 'a promise that reports "a" arrives after "b" was proposed',
@@ -198,6 +210,7 @@ const unusualRows = [
       vote('S2', 2, 'b'),
     ],
     because: 'When "b" was proposed, a majority had promised without reporting an accepted value.',
+    explains: ['P2C'],
   }),
   validRow({
     name: 'ballot 1 begins after ballot 2',
@@ -328,6 +341,7 @@ const secondChoiceRows = [
     name: '"b" is chosen under ballot 2, and again under ballot 3',
     events: [...untilBIsChosen, ...ballot3Promises, accept(3, 'b'), ...votes(3, 'b', 'S1', 'S2')],
     because: 'The same value may be chosen again under ballot 3.',
+    explains: ['AGREE'],
   }),
   twoChosenRow({
     name: 'three of four acceptors choose "a", and then three choose "b"',
@@ -339,6 +353,7 @@ const secondChoiceRows = [
       ...votes(2, 'b', 'S4', 'S3', 'S2'),
     ],
     because: 'Two of four are not a majority, so the third vote for "b" breaks the rule.',
+    explains: ['missed-violation', 'accuses-wrong-event'],
   }),
 ];
 
@@ -364,6 +379,7 @@ const voteCountRows = [
     name: '"v" gets one vote each under ballots 1 and 3, and "w" gets one under ballot 2',
     events: scatteredVotes,
     because: 'Nothing is chosen: no ballot has two votes.',
+    explains: ['AGREE'],
   }),
   tagged(
     'choice-after-scattered-votes',
@@ -378,6 +394,7 @@ const voteCountRows = [
         ...votes(4, 'w', 'S1', 'S3'),
       ],
       because: '"v" has two votes, but under different ballots, so it was never chosen. Only "w" is chosen.',
+      explains: ['AGREE'],
     }),
   ),
   tagged(
@@ -392,6 +409,7 @@ const voteCountRows = [
         ...votes(4, 'w', 'S1', 'S3', 'S2'),
       ],
       because: 'Only "w" has a majority under one ballot.',
+      explains: ['AGREE'],
     }),
   ),
   validRow({
@@ -407,6 +425,7 @@ const voteCountRows = [
       ...votes(3, 'w', 'S2', 'S3'),
     ],
     because: 'Both votes for "v" come from S1, and one acceptor is not a majority.',
+    explains: ['AGREE'],
   }),
   tagged(
     'duplicate-vote',
@@ -420,6 +439,7 @@ const voteCountRows = [
         ...votes(2, 'b', 'S2', 'S3'),
       ],
       because: 'Repeated votes from one acceptor count once.',
+      explains: ['AGREE'],
     }),
   ),
   validRow({
@@ -435,6 +455,7 @@ const voteCountRows = [
       ...votes(2, 'a', 'S2', 'S3'),
     ],
     because: 'Two out of four is not a majority, and only one value was proposed.',
+    explains: ['AGREE'],
   }),
   validRow({
     name: 'one of four acceptors votes for "a" under ballot 1; the other three vote for "b" under ballot 2',
@@ -446,6 +467,7 @@ const voteCountRows = [
       ...votes(2, 'b', 'S2', 'S3', 'S4'),
     ],
     because: 'Only one of four acceptors voted for "a", so only "b" is chosen.',
+    explains: ['AGREE'],
   }),
   validRow({
     name: 'two of eleven acceptors vote for "a", and later six vote for "b"',
@@ -457,6 +479,7 @@ const voteCountRows = [
       ...votes(2, 'b', ...elevenAcceptors.slice(5)),
     ],
     because: 'Two out of eleven is not a majority, so only "b" is chosen.',
+    explains: ['AGREE'],
   }),
   rowBreaking('AGREE')({
     name: 'all eleven acceptors vote for "a"; six omit that vote from their next promise, and vote for "b"',
@@ -483,6 +506,7 @@ const voteCountRows = [
       vote('S3', 3, 'w'),
     ],
     because: 'Ballot 3 gets two votes, so "w" is chosen as well as "v".',
+    explains: ['missed-violation', 'accuses-wrong-event'],
   }),
 ];
 

@@ -1,4 +1,4 @@
-import { canonicalText, type Row } from '#harness/suite';
+import { canonicalText, measureRow, type Row } from '#harness/suite';
 import type { MessageKind, MetricName, Plain, Sent } from '#tasks/task-15-raft-vs-multi-paxos';
 
 export type Fields = Readonly<Record<string, Plain>>;
@@ -63,6 +63,14 @@ export function attemptRow(
       : { returns: attempt }),
     because,
   };
+}
+
+/** Builds a row that calls `measure`. `explains` lists the metrics that its reason is about, if not all. */
+export function metricsRow({
+  explains,
+  ...example
+}: Parameters<typeof measureRow>[0] & { readonly explains?: readonly MetricName[] }): Row {
+  return { ...measureRow(example), ...(explains && { explains }) };
 }
 
 export const steadyMetrics: readonly MetricName[] = [

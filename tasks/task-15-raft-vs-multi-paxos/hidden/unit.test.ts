@@ -1,10 +1,11 @@
-import { comparisonRules, entriesRow, measureRow, sample, table, tagged, test } from '#harness/suite';
+import { comparisonRules, entriesRow, sample, table, tagged, test } from '#harness/suite';
 import type { LabEvent, Plain, RunTrace, Sent, Stack } from '#tasks/task-15-raft-vs-multi-paxos';
 import {
   attemptRow,
   changeMetrics,
   command,
   kindRow,
+  metricsRow,
   noop,
   sentReply,
   sentRequest,
@@ -406,6 +407,8 @@ test('extracts entries and election attempts from messages', async () => {
 
 // Measuring a run.
 
+const perCommandMetrics = steadyMetrics.filter((name) => name.endsWith('PerCommand'));
+
 const clientRequest = (entry: number, at: number, commands = 1): LabEvent => ({
   kind: 'asked',
   at,
@@ -479,20 +482,21 @@ test('measures the cost of replication in the steady phase', async () => {
   await table({
     rule: comparisonRules.steady,
     rows: [
-      measureRow({
+      metricsRow({
         name: 'one entry',
         trace: traceOf('raft', [...raftStartup, ...oneEntry, ...raftEnding(2)]),
         metrics: steadyMetrics,
         because:
-          'Two requests and two replies make one round trip. Ignore events before the first client request and after `deafened`.',
+          'contract.ts defines each metric. Count requests and replies alike, but only from the first client request until `deafened`.',
       }),
-      measureRow({
+      metricsRow({
         name: 'one entry, and heartbeats',
         trace: traceOf('raft', [...raftStartup, ...oneEntry, ...heartbeatRound, ...heartbeatRound, ...raftEnding(2)]),
         metrics: steadyMetrics,
         because: 'Heartbeats and their replies are counted separately from replication.',
+        explains: perCommandMetrics,
       }),
-      measureRow({
+      metricsRow({
         name: 'an entry that is sent again',
         trace: traceOf('raft', [
           ...raftStartup,
@@ -502,8 +506,9 @@ test('measures the cost of replication in the steady phase', async () => {
         ]),
         metrics: steadyMetrics,
         because: 'Count a message again each time it is sent.',
+        explains: perCommandMetrics,
       }),
-      measureRow({
+      metricsRow({
         name: 'one entry with four commands',
         trace: traceOf(
           'raft',
@@ -518,8 +523,9 @@ test('measures the cost of replication in the steady phase', async () => {
         ),
         metrics: steadyMetrics,
         because: 'The cost of an entry with four commands is divided equally among the commands.',
+        explains: perCommandMetrics,
       }),
-      measureRow({
+      metricsRow({
         name: 'two entries with three commands each',
         trace: traceOf(
           'raft',
@@ -536,8 +542,9 @@ test('measures the cost of replication in the steady phase', async () => {
         ),
         metrics: steadyMetrics,
         because: 'Round trips are counted per entry, however many commands it has.',
+        explains: ['steady.roundTripsToCommit'],
       }),
-      measureRow({
+      metricsRow({
         name: 'one entry, and a failed pre-vote',
         trace: traceOf('raft', [
           ...raftStartup,
@@ -551,8 +558,9 @@ test('measures the cost of replication in the steady phase', async () => {
         ]),
         metrics: steadyMetrics,
         because: 'A request for a vote is neither replication nor a heartbeat, and neither is its reply.',
+        explains: perCommandMetrics,
       }),
-      measureRow({
+      metricsRow({
         name: 'a client request that is rejected',
         trace: traceOf('raft', [
           ...raftStartup,
@@ -563,8 +571,9 @@ test('measures the cost of replication in the steady phase', async () => {
         ]),
         metrics: steadyMetrics,
         because: 'Divide the number of messages by the number of committed commands. Ignore uncommitted commands.',
+        explains: perCommandMetrics,
       }),
-      measureRow({
+      metricsRow({
         name: 'a client request that gets no reply',
         trace: traceOf('raft', [
           ...raftStartup,
@@ -577,8 +586,9 @@ test('measures the cost of replication in the steady phase', async () => {
         ]),
         metrics: steadyMetrics,
         because: 'The messages for both entries count, but only the second command counts as committed.',
+        explains: perCommandMetrics,
       }),
-      measureRow({
+      metricsRow({
         name: 'messages before the first request',
         trace: traceOf('raft', [...raftStartup, ...heartbeatRound, ...oneEntry, ...raftEnding(2)]),
         metrics: steadyMetrics,
@@ -586,7 +596,7 @@ test('measures the cost of replication in the steady phase', async () => {
       }),
       tagged(
         'shared-message',
-        measureRow({
+        metricsRow({
           name: 'one AppendEntries carries three entries',
           trace: traceOf('raft', [
             ...raftStartup,
@@ -600,9 +610,10 @@ test('measures the cost of replication in the steady phase', async () => {
           ]),
           metrics: steadyMetrics,
           because: 'A message counts once, however many entries it carries.',
+          explains: perCommandMetrics,
         }),
       ),
-      measureRow({
+      metricsRow({
         name: 'messages in the same millisecond as the start and the end of the phase',
         trace: traceOf('raft', [
           ...raftStartup,
@@ -615,7 +626,7 @@ test('measures the cost of replication in the steady phase', async () => {
         because:
           'An event’s position in the trace determines its phase, because several events can share a millisecond.',
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, with both kinds of decide message and a heartbeat',
         trace: traceOf('multi-paxos', [
           ...at(1, prepare(n1), elected('S1')),
@@ -642,6 +653,7 @@ test('measures the cost of replication in the steady phase', async () => {
         because:
           'A decide message for one slot carries an entry. A decide message with chosenUpTo does not, and ' +
           'neither does a heartbeat.',
+        explains: perCommandMetrics,
       }),
     ],
   });
@@ -738,15 +750,16 @@ test('measures a leader change until the first new entry is committed', async ()
   await table({
     rule: comparisonRules.change,
     rows: [
-      measureRow({
+      metricsRow({
         name: 'Raft, an election and a new entry',
         trace: raftChangeTrace(raftElection, catchUpMessages, raftNewEntry, afterChange),
         metrics: changeMetrics,
         because:
           'The leader change lasts from the crash until the client gets its reply for entry 4. Later events ' +
           'don’t count.',
+        explains: ['change.messages', 'change.entriesCarried', 'change.msToNewCommit'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, with a message in the same millisecond as the end of the leader change',
         trace: raftChangeTrace(raftElection, catchUpMessages, raftNewEntry, at(500, ...afterChange.slice(0, 1))),
         metrics: changeMetrics,
@@ -754,7 +767,7 @@ test('measures a leader change until the first new entry is committed', async ()
           'An event that comes after the reply for entry 4 is not part of the leader change, even with the same ' +
           'timestamp.',
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, with heartbeats in between',
         trace: raftChangeTrace(
           raftElection,
@@ -765,8 +778,9 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'Heartbeats don’t count towards change.messages, in either stack.',
+        explains: ['change.messages'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, with failed elections before the successful one',
         trace: raftChangeTrace(
           at(
@@ -787,14 +801,15 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'Each pair of server and term is one attempt, however many messages the server sends.',
+        explains: ['change.electionsTried'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, with a reply after the crash for an entry requested before it',
         trace: raftChangeTrace(raftElection, catchUpMessages, at(470, clientReply(2, 470)), raftNewEntry),
         metrics: changeMetrics,
         because: 'The leader change ends with the first commit of an entry that was requested after the crash.',
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, where the first request after the crash is rejected',
         trace: raftChangeTrace(
           at(440, clientRequest(4, 440), clientReply(4, 440, false)),
@@ -805,7 +820,7 @@ test('measures a leader change until the first new entry is committed', async ()
         metrics: changeMetrics,
         because: 'A rejected request is not a commit, so it doesn’t end the leader change.',
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, with a request that is rejected before the crash',
         trace: traceOf('raft', [
           ...raftStartup,
@@ -819,27 +834,31 @@ test('measures a leader change until the first new entry is committed', async ()
         ]),
         metrics: changeMetrics,
         because: 'A rejected request is not a commit, so entries 2 and 3 both count as uncommitted.',
+        explains: ['change.uncommitted'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Raft, where the new leader sends entries from an earlier term',
         trace: raftChangeTrace(raftElection, at(460, append(2, 2, [entry(1, 2)], 'S3')), raftNewEntry),
         metrics: changeMetrics,
         because: 'A Raft entry keeps its term under a new leader, so no entry is re-stamped.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where the new leader proposes the reported values again',
         trace: paxosChangeTrace(paxosElection, reproposals, paxosNewEntry),
         metrics: changeMetrics,
         because:
           'The new leader proposes the reported values again under its own ballot. These proposals are part of the leader change.',
+        explains: ['change.messages', 'change.entriesCarried', 'change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where two messages propose the same old value again',
         trace: paxosChangeTrace(paxosElection, reproposals, at(470, accept(n2, 3, command(3), 'S1')), paxosNewEntry),
         metrics: changeMetrics,
         because: 'A slot counts once, even if two messages carry it.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where an old value is proposed again under two new ballots',
         trace: paxosChangeTrace(
           paxosElection,
@@ -849,8 +868,9 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'A slot counts once, even if it gets two new ballots.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where a value was sent under two ballots before the crash',
         trace: traceOf('multi-paxos', [
           ...paxosUntilCrash.slice(0, -1),
@@ -863,14 +883,16 @@ test('measures a leader change until the first new entry is committed', async ()
         because:
           'The promise reports the older ballot. A message already carried this command with that ballot, so the ' +
           'entry is not re-stamped.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where a no-op fills a slot',
         trace: paxosChangeTrace(paxosElection, at(460, accept(n2, 2, noop)), paxosNewEntry),
         metrics: changeMetrics,
         because: 'No message carried this no-op before the leader change, so it does not count as re-stamped.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where a server catches up on chosen values',
         trace: paxosChangeTrace(
           paxosElection,
@@ -879,8 +901,9 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'Sending entries in a catch-up reply does not re-stamp them.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where a value was sent without a ballot before the crash',
         trace: traceOf('multi-paxos', [
           ...paxosUntilCrash.slice(0, -1),
@@ -892,8 +915,9 @@ test('measures a leader change until the first new entry is committed', async ()
         ]),
         metrics: changeMetrics,
         because: 'The value had no stamp before the crash, so it does not count as re-stamped.',
+        explains: ['change.entriesRestamped'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, with prepares from several servers',
         trace: paxosChangeTrace(
           at(
@@ -908,8 +932,9 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'Each pair of server and ballot is one attempt, however many prepares the server sends.',
+        explains: ['change.electionsTried'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, with heartbeats in between',
         trace: paxosChangeTrace(
           paxosElection,
@@ -919,8 +944,9 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'Heartbeats don’t count towards change.messages, in either stack.',
+        explains: ['change.messages'],
       }),
-      measureRow({
+      metricsRow({
         name: 'Multi-Paxos, where equal ballots list their fields in a different order',
         trace: paxosChangeTrace(
           at(
@@ -937,17 +963,19 @@ test('measures a leader change until the first new entry is committed', async ()
         ),
         metrics: changeMetrics,
         because: 'The order of a ballot’s fields makes neither a new attempt nor a new stamp. Compare with keyOf.',
+        explains: ['change.entriesRestamped', 'change.electionsTried'],
       }),
       tagged(
         'large-backlog',
-        measureRow({
+        metricsRow({
           name: 'Raft, with five servers and seven uncommitted entries',
           trace: largeBacklogTrace(),
           metrics: changeMetrics,
           because: 'A message counts once, however many entries it carries. An entry counts each time it is sent.',
+          explains: ['change.messages', 'change.entriesCarried'],
         }),
       ),
-      measureRow({
+      metricsRow({
         name: 'a leader change with no uncommitted entries',
         trace: traceOf('raft', [
           ...raftStartup,

@@ -59,8 +59,16 @@ const row = (
 ): ReplicaRow => ({ name, self: 'S2', servers, state: {}, calls, because, check });
 
 /** Requires the last `observe` call to return evidence against `culprit`. */
-const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow =>
-  row(name, received.map(observeCall), because, (outcomes) => checkEvidence(resultsOf(outcomes).at(-1), culprit));
+const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow => ({
+  ...row(name, received.map(observeCall), because, (outcomes) => {
+    const problem = checkEvidence(resultsOf(outcomes).at(-1), culprit);
+    if (typeof problem !== 'object') return problem;
+    const { signature } = received[0] as Ballot;
+    const holdsFirst = outcomes.map(({ state }) => canonicalText(state).includes(signature));
+    return { ...problem, details: { dropsFirst: holdsFirst[0] && !holdsFirst.at(-1) } };
+  }),
+  explains: ['no-evidence'],
+});
 
 /** Requires that no `observe` call returns evidence. */
 const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>

@@ -1,5 +1,6 @@
 import {
   canonicalText,
+  isEqual,
   isSignedBy,
   signedBy,
   table,
@@ -8,6 +9,7 @@ import {
   test,
   votesOn,
   type CallOutcome,
+  type Problem,
   type Row,
 } from '#harness/suite';
 import type { NodeId, Plain, Signed, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
@@ -139,16 +141,30 @@ function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): Va
   return validatorRow({ ...testCase, explains: ['no-vote', 'wrong-vote', 'state'] }, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !allowed.includes(found[0] ?? 'none'))
-      return {
-        kind: found.length === 0 ? 'no-vote' : 'wrong-vote',
-        message: `${describeVotes(type, found, round)}; expected ${allowed.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
-        details: {
-          type,
-          value: found[0],
-        },
-      };
+      return (
+        (type === 'precommit' ? checkProposeTimeout(outcomes, round, testCase) : undefined) ?? {
+          kind: found.length === 0 ? 'no-vote' : 'wrong-vote',
+          message: `${describeVotes(type, found, round)}; expected ${allowed.map((vote) => (vote === 'none' ? `no ${type}` : `a ${type} for ${vote}`)).join(' or ')}`,
+          details: {
+            type,
+            value: found[0],
+          },
+        }
+      );
     return checkBroadcast(sentBy(outcomes, self, type, round), testCase);
   });
+}
+
+/** Requires a prevote if the round's propose timeout has fired. Without one, no precommit can follow. */
+function checkProposeTimeout(
+  outcomes: readonly Outcome[],
+  round: number,
+  { self = 'S4', calls }: TestCase,
+): Problem | undefined {
+  const hasTimedOut = calls.flat().some((call) => isEqual(call, timedOut('propose', round)));
+  return hasTimedOut && votesIn(outcomes, self, 'prevote', round).length === 0
+    ? { kind: 'timeout-ignored', message: `it sends no prevote in round ${round}, even after the propose timeout` }
+    : undefined;
 }
 
 /** Requires that a message, if it was sent at all, is signed and goes to every peer. */

@@ -155,7 +155,7 @@ test('removes a server and replies once the change is committed', () =>
       leaderOf()
         .remove('S3')
         .commit()
-        .row('one removal', 'The leader appends the entry at once, and replies when it is committed.'),
+        .row('one removal', 'The leader appends and persists the entry at once, and replies when it is committed.'),
       leaderOf()
         .commands(2)
         .remove('S2')
@@ -215,7 +215,7 @@ test('adds a server only after it has caught up', () =>
         .commit()
         .row(
           'a quick catch-up',
-          'The leader adds a server once it has caught up, and replies when the new configuration is committed.',
+          'The leader replicates to a new server, adds it once it has caught up, and replies when the new configuration is committed.',
         ),
       leaderOf()
         .commands(4)

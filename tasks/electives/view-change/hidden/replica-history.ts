@@ -121,11 +121,11 @@ export class ReplicaHistory {
     return this;
   }
 
-  row(tag: string, name: string, because: string): Row<ViewChangeState> {
+  row(tag: string, name: string, reason: string | Pick<Row, 'because' | 'explains'>): Row<ViewChangeState> {
     const steps = this.#steps.slice(0, this.#stepsMax);
     return {
       name,
-      because,
+      ...(typeof reason === 'string' ? { because: reason } : reason),
       tags: ['history', tag],
       self: this.#self,
       servers: this.#cluster.servers,
@@ -294,5 +294,11 @@ function checkTimer(
   if (hasTimer === (timerMs !== null)) return undefined;
   return hasTimer
     ? { kind: 'timer-stopped', message: 'the timer is not running, but should be' }
-    : { kind: 'timer-running', message: 'the timer is running, but should not be' };
+    : {
+        kind: 'timer-running',
+        message:
+          timerStarts === before.timerStarts
+            ? 'the timer is still running, but should have been stopped'
+            : 'the timer was started, but should not be running',
+      };
 }

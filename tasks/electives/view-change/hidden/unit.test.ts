@@ -20,8 +20,11 @@ const laterState = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };
 const newView = four.newView(2, quorumWith([[], [certificate(0, 1, A)], [certificate(1, 2, B)]]));
 const newViewWithGap = four.newView(2, quorumWith([[], [], [certificate(0, 2, A)]]));
 
-const joinReason =
-  'Any f + 1 replicas include a correct one, so this replica moves to the highest view that all f + 1 have reached.';
+const joinReason = {
+  because:
+    'Any f + 1 replicas include a correct one, so this replica moves to the highest view that all f + 1 have reached.',
+  explains: ['view-too-high', 'view-too-low'],
+};
 
 test('includes its checkpoint and every certificate in a VIEW-CHANGE', () =>
   table({
@@ -129,13 +132,20 @@ test('accepts a NEW-VIEW only if a correct primary could have sent it', async ()
 });
 
 test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
-  const tooFewReason = 'Up to f replicas may be faulty, and must not be able to depose a correct primary.';
+  const tooFewReason = {
+    because: 'Up to f replicas may be faulty, and must not be able to depose a correct primary.',
+    explains: ['view-too-high'],
+  };
   await table({
     rule: viewChangeRules.leaving,
     rows: [
       replica('S3')
         .timeout()
-        .row('timeout', 'a timeout', 'The replica moves to the next view, and waits for a quorum.'),
+        .row(
+          'timeout',
+          'a timeout',
+          'The replica moves to the next view, sends its VIEW-CHANGE, and waits for a quorum without a timer.',
+        ),
       replica('S1')
         .timeout()
         .row('timeout', 'a timeout at the primary', 'The old primary moves to the next view like any other replica.'),
@@ -152,7 +162,10 @@ test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
         .invalidViewChange(1, 'S1', 'signature')
         .invalidViewChange(5, 'S2', 'certificate')
         .viewChanges(1, 'S2')
-        .row('invalid', 'invalid messages', 'An invalid message must not count, and must not replace a valid message.'),
+        .row('invalid', 'invalid messages', {
+          because: 'An invalid message must not count, and must not replace a valid message.',
+          explains: ['view-too-high', 'view-too-low'],
+        }),
       replica('S3', seven)
         .viewChanges(1, 'S4', 'S5', 'S6')
         .row('join', 'three of seven replicas send a VIEW-CHANGE', joinReason),
@@ -184,9 +197,23 @@ test('leaves a view on a timeout or after f + 1 VIEW-CHANGEs', async () => {
 });
 
 test('starts or enters each view once, with 2f + 1 valid VIEW-CHANGEs', async () => {
-  const primaryReason =
-    'The primary starts its view only once. It needs VIEW-CHANGEs for exactly that view from 2f + 1 replicas, including itself.';
-  const backupReason = 'A backup accepts a valid NEW-VIEW for the view that it is changing to, or for a later view.';
+  const primaryReason = {
+    because:
+      'The primary starts its view only once. It needs VIEW-CHANGEs for exactly that view from 2f + 1 replicas, including itself.',
+    explains: [
+      'view-too-high',
+      'view-too-low',
+      'status-normal',
+      'status-changing',
+      'entered-again',
+      'no-new-view',
+      'wrong-quorum',
+    ],
+  };
+  const backupReason = {
+    because: 'A backup accepts a valid NEW-VIEW for the view that it is changing to, or for a later view.',
+    explains: ['view-too-high', 'view-too-low', 'status-normal', 'status-changing', 'entered-again', 'not-entered'],
+  };
   const newViewInSeven = seven.newView(
     2,
     seven.quorumOf(2).map((id) => seven.viewChange(id, 2)),
@@ -203,11 +230,11 @@ test('starts or enters each view once, with 2f + 1 valid VIEW-CHANGEs', async ()
         .row('primary', 'the primary’s own VIEW-CHANGE completes the quorum', primaryReason),
       replica('S2')
         .viewChanges(1, 'S3', 'S4', 'S1')
-        .row(
-          'one-new-view',
-          'another VIEW-CHANGE arrives after the quorum',
-          'The primary must enter its view once, and sign only one NEW-VIEW for it. Otherwise it could propose two requests for one sequence number.',
-        ),
+        .row('one-new-view', 'another VIEW-CHANGE arrives after the quorum', {
+          because:
+            'The primary must enter its view once, and sign only one NEW-VIEW for it. Otherwise it could propose two requests for one sequence number.',
+          explains: ['view-too-high', 'view-too-low', 'status-normal', 'status-changing', 'entered-again'],
+        }),
       replica('S2')
         .timeout()
         .viewChanges(2, 'S3')
@@ -305,11 +332,10 @@ test('starts its timer after 2f + 1 VIEW-CHANGEs and doubles the timeout', () =>
         .timeout()
         .viewChanges(5, 'S2', 'S4')
         .viewChanges(6, 'S2', 'S4')
-        .row(
-          'timer',
-          'several views fail in a row',
-          'The timeout doubles with each view change, so that it eventually exceeds the network’s delays.',
-        ),
+        .row('timer', 'several views fail in a row', {
+          because: 'The timeout doubles with each view change, so that it eventually exceeds the network’s delays.',
+          explains: ['no-backoff'],
+        }),
     ],
   });
 });

@@ -173,13 +173,13 @@ export class ReplicaHistory {
     return this.#record({ call: 'onPeerRestarted', with: peer }, `it learns that ${peer} has restarted`);
   }
 
-  row(tag: string, name: string, because: string): Row<VrState> {
+  row(tag: string, name: string, reason: string | Pick<Row, 'because' | 'explains'>): Row<VrState> {
     const steps = this.#steps.slice(0, this.#stepsMax);
     const start =
       this.#start.status === 'recovering' ? `is recovering with nonce ${NONCE}` : `has ${formatFields(this.#start)}`;
     return {
       name,
-      because,
+      ...(typeof reason === 'string' ? { because: reason } : reason),
       tags: [tag],
       self: this.#self,
       servers: replicasOf(2 * this.#f + 1),

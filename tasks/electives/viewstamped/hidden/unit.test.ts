@@ -9,10 +9,23 @@ const ofFive = (self: NodeId, log: LogShape = [0, 3, 1]): ReplicaHistory => new 
 const recovering = (self: NodeId, f = 1): ReplicaHistory => new ReplicaHistory(f, self, 'recovering');
 
 test('joins a view change and sends its whole log in the DoViewChange', async () => {
-  const moveReason =
-    'A replica that moves to a new view broadcasts a StartViewChange, and keeps its log and lastNormalView.';
-  const doViewChangeReason =
-    'A replica sends its DoViewChange once f other replicas have sent a StartViewChange for this view.';
+  const moveReason = {
+    because: 'A replica that moves to a new view broadcasts a StartViewChange, and keeps its log and lastNormalView.',
+    explains: [
+      'status-normal',
+      'view',
+      'log',
+      'lastNormalView',
+      'missing-StartViewChange',
+      'StartViewChange-view',
+      'DoViewChange-lastNormalView',
+    ],
+  };
+  const doViewChangeReason = {
+    because:
+      'A replica sends its DoViewChange to the new primary once f other replicas have sent a StartViewChange for this view.',
+    explains: ['missing-DoViewChange', 'unexpected-DoViewChange'],
+  };
   await table({
     rule: vrRules.viewChange,
     rows: [
@@ -84,12 +97,19 @@ const overtakenViewChange: Row<VrState> = {
 test('starts the new view with the most recent log', async () => {
   const primaryWithLogs = (own: LogShape, other: LogShape): ReplicaHistory =>
     ofThree('S3', own).startViewChange(2, 'S1').doViewChange(2, 'S1', other);
-  const newerViewReason =
-    'Prefer the log with the higher lastNormalView. That view started with all earlier committed operations, and may have committed more.';
-  const longerLogReason =
-    'Within one view, the longer log contains the shorter, and any of its operations may be committed.';
-  const quorumReason =
-    'The primary starts the view only once. It needs DoViewChanges for that view from f other replicas.';
+  const newerViewReason = {
+    because:
+      'Prefer the log with the higher lastNormalView. That view started with all earlier committed operations, and may have committed more.',
+    explains: ['log', 'StartView-log'],
+  };
+  const longerLogReason = {
+    because: 'Within one view, the longer log contains the shorter, and any of its operations may be committed.',
+    explains: ['log', 'StartView-log'],
+  };
+  const quorumReason = {
+    because: 'The primary starts the view only once. It needs DoViewChanges for that view from f other replicas.',
+    explains: ['status-normal', 'status-view-change', 'missing-StartView', 'unexpected-StartView'],
+  };
   const afterOneDoViewChange = (): ReplicaHistory =>
     ofFive('S2').startViewChange(1, 'S3', 'S4').doViewChange(1, 'S3', [0, 4, 1]);
   await table({
@@ -99,16 +119,14 @@ test('starts the new view with the most recent log', async () => {
       primaryWithLogs([0, 4, 1], [0, 3, 1]).row('same-view', 'the primary’s own log is longer', longerLogReason),
       primaryWithLogs([1, 3, 1], [0, 5, 1]).row('different-views', 'a longer log from an older view', newerViewReason),
       primaryWithLogs([0, 5, 1], [1, 3, 1]).row('different-views', 'a shorter log from a newer view', newerViewReason),
-      primaryWithLogs([0, 4, 0], [0, 2, 2]).row(
-        'commit',
-        'the shorter log has the higher commit number',
-        'The primary takes the highest commit number of all DoViewChanges.',
-      ),
-      primaryWithLogs([0, 2, 2], [0, 4, 0]).row(
-        'commit',
-        'the primary’s own commit number is the highest',
-        'The primary belongs to the majority, so its own commit number counts too.',
-      ),
+      primaryWithLogs([0, 4, 0], [0, 2, 2]).row('commit', 'the shorter log has the higher commit number', {
+        because: 'The primary takes the highest commit number of all DoViewChanges.',
+        explains: ['commitNumber', 'StartView-commitNumber'],
+      }),
+      primaryWithLogs([0, 2, 2], [0, 4, 0]).row('commit', 'the primary’s own commit number is the highest', {
+        because: 'The primary belongs to the majority, so its own commit number counts too.',
+        explains: ['commitNumber', 'StartView-commitNumber'],
+      }),
       primaryWithLogs([0, 0, 0], [0, 0, 0]).row('empty', 'empty logs', quorumReason),
       ofThree('S2')
         .timeout()
@@ -121,7 +139,7 @@ test('starts the new view with the most recent log', async () => {
       primaryWithLogs([0, 3, 1], [0, 3, 1])
         .append()
         .doViewChange(2, 'S2', [0, 5, 1])
-        .row('late', 'a DoViewChange arrives after the view has started', quorumReason),
+        .row('late', 'a DoViewChange arrives after the view has started', quorumReason.because),
       afterOneDoViewChange()
         .doViewChange(1, 'S3', [0, 4, 1])
         .doViewChange(1, 'S4', [0, 2, 1])
@@ -151,9 +169,15 @@ test('starts the new view with the most recent log', async () => {
 });
 
 test('replaces its log only when it enters a later view', async () => {
-  const enterReason = 'Entering a view replaces the log and lastNormalView, and never lowers the commit number.';
-  const keepLogReason =
-    'The replica must keep its log until the StartView arrives. If another view change starts first, the next primary may need a committed operation from this log.';
+  const enterReason = {
+    because: 'Entering a view replaces the log and lastNormalView, and never lowers the commit number.',
+    explains: ['log', 'lastNormalView', 'commitNumber'],
+  };
+  const keepLogReason = {
+    because:
+      'The replica must keep its log until the StartView arrives. If another view change starts first, the next primary may need a committed operation from this log.',
+    explains: ['log', 'lastNormalView'],
+  };
   await table({
     rule: vrRules.startView,
     rows: [
@@ -261,10 +285,14 @@ test('ignores view changes while it is recovering', async () => {
 });
 
 test('needs f + 1 responses to recover, one of them from the latest primary', async () => {
-  const quorumReason =
-    'Recovery needs f + 1 responses, so that at least one comes from a replica that knows the latest view.';
-  const primaryReason =
-    'Only the primary of the latest view is sure to have everything that this replica acknowledged.';
+  const quorumReason = {
+    because: 'Recovery needs f + 1 responses, so that at least one comes from a replica that knows the latest view.',
+    explains: ['status-normal', 'status-recovering'],
+  };
+  const primaryReason = {
+    because: 'Only the primary of the latest view is sure to have everything that this replica acknowledged.',
+    explains: ['status-normal', 'status-recovering', 'view', 'log'],
+  };
   const stale = { nonce: 1, length: 2 };
   await table({
     rule: vrRules.recovery,
