@@ -83,3 +83,16 @@ test('the rows of a step that is not written don’t count against a shared mist
   const result = { ...steppedResult('-'), tests: [race, table(2, 'later')] };
   expect(nameMistakes(result, race, { mistakes: [checkThenAct] })).toMatchObject([{ mistake: 'G-TOCTOU' }]);
 });
+
+test('of two mistakes that fail a table in the same way, names the shown row’s first', () => {
+  const mistakes = [mistake('OTHER', { 'low second': 4 }), mistake('SHOWN', { 'low first': 3 })];
+  expect(named([table(1, 'low first', 'low second')], mistakes)).toEqual(['SHOWN', 'OTHER']);
+});
+
+test('a table’s rule is no evidence if an incidental check fails', () => {
+  const signals: Mistake['signals'] = [{ kind: 'rule', weight: 3, says: '', seen: ({ broke }) => broke('R') }];
+  const failure = { summary: '', rows: [{ name: '' }], rule: { id: 'R', name: '', source: '' } };
+  const namedFor = (more: object) =>
+    named([{ ...table(1), failure: { ...failure, ...more } }], [{ id: 'A', signals } as Mistake]);
+  expect([namedFor({}), namedFor({ purpose: 'Another check.' })]).toEqual([['A'], []]);
+});

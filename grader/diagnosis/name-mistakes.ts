@@ -1,3 +1,4 @@
+import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
 import type { Code } from './code.ts';
@@ -18,7 +19,7 @@ export interface NamingOptions {
 /**
  * Returns the mistakes that explain the counterexample, most likely first. The other failures help to tell similar
  * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown,
- * and any other mistake needs all its evidence from there.
+ * and any other mistake needs all its evidence from there. Of several, those that fit the shown row come first.
  */
 export function nameMistakes(
   result: TaskResult,
@@ -34,17 +35,31 @@ export function nameMistakes(
   );
   const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }), code);
   if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
-  const shown = evidenceOf({ ...withOnlyFailure(result, counterexample), ...(cause && { cause }) });
-  const fits = (mistake: Mistake): boolean => {
-    const evidence = shown(mistake);
-    const { signals = [] } = mistake;
-    return signals.some((signal) => evidence && signal.kind !== 'code' && signal.weight >= 0 && signal.seen(evidence));
-  };
-  const fitting = candidates.filter(fits).map(({ id }) => id);
+  const { rows } = counterexample.failure;
+  const evidenceFrom = (some: Failure['rows']): EvidenceFor =>
+    evidenceOf({ ...withOnlyFailure(result, counterexample, some), ...(cause && { cause }) });
+  const shown = evidenceFrom(rows?.filter((row) => failsAlike(row, rows[0])));
+  const fitting = idsFitting(candidates, shown);
+  const fittingFirstRow = rows ? idsFitting(candidates, evidenceFrom(rows.slice(0, 1))) : [];
   const namedByShownAlone = rankMistakes(candidates, shown, code).map(({ mistake }) => mistake);
   return ranked
     .filter(({ mistake }, i) => (i === 0 ? fitting : namedByShownAlone).includes(mistake))
+    .sort((a, b) => Number(fittingFirstRow.includes(b.mistake)) - Number(fittingFirstRow.includes(a.mistake)))
     .slice(0, DIAGNOSES_MAX);
+}
+
+/** Returns the mistakes that can cause the failures in the evidence. */
+function idsFitting(mistakes: readonly Mistake[], evidenceFor: EvidenceFor): readonly string[] {
+  const fits = (mistake: Mistake): boolean => {
+    const evidence = evidenceFor(mistake);
+    const { signals = [] } = mistake;
+    return signals.some((signal) => evidence && signal.kind !== 'code' && signal.weight >= 0 && signal.seen(evidence));
+  };
+  return mistakes.filter(fits).map(({ id }) => id);
+}
+
+function failsAlike({ mismatch }: FailedRow, other: FailedRow | undefined): boolean {
+  return mismatch?.kind === other?.mismatch?.kind && mismatch?.field === other?.mismatch?.field;
 }
 
 /** Hides the later steps' tests from a mistake's signals, if the mistake has a step and the task has checkpoints. */
@@ -55,11 +70,11 @@ function evidenceOf(result: TaskResult): EvidenceFor {
   return ({ step }) => (step === undefined ? all : soFar);
 }
 
-/** Keeps the passing tests, and of the failures only this test's run, or its rows that fail just as the first does. */
-function withOnlyFailure(result: TaskResult, test: FailedTestResult): TaskResult {
-  const { rows } = test.failure;
-  const first = rows?.[0]?.mismatch;
-  const alike = rows?.filter(({ mismatch }) => mismatch?.kind === first?.kind && mismatch?.field === first?.field);
-  const failure = { ...test.failure, ...(alike && { rows: alike }) };
+/** Keeps the passing tests, and of the failures only this test's run, or the given ones of its rows. */
+function withOnlyFailure(result: TaskResult, test: FailedTestResult, rows: Failure['rows']): TaskResult {
+  const { rule: _, ...withoutRule } = test.failure;
+  // A check that the row's reason doesn't explain is no violation of the table's rule.
+  const isIncidental = test.verdict === 'fail' && test.failure.purpose !== undefined;
+  const failure = { ...(isIncidental ? withoutRule : test.failure), ...(rows && { rows }) };
   return { ...result, tests: [...result.tests.filter(({ verdict }) => verdict === 'pass'), { ...test, failure }] };
 }

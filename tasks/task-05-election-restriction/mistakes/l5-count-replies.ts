@@ -20,6 +20,14 @@ export const mistake: Mistake = {
   signals: [
     {
       kind: 'test',
+      weight: 4,
+      says: 'a candidate without any replies wins its second election, but not its first',
+      seen: ({ rows }) =>
+        rows({ tag: 'second-election', field: 'role' }).some(({ value }) => value === 'leader') &&
+        rows({ tag: 'first-election', field: 'role' }).length === 0,
+    },
+    {
+      kind: 'test',
       weight: 3,
       says: 'a candidate becomes leader by counting duplicate votes, stale votes or rejections',
       seen: ({ rows }) => rows({ test: voteCountTest, tag: 'five-servers', kind: 'leads-without-majority' }).length > 0,
@@ -38,7 +46,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the majority threshold itself is wrong',
-      seen: ({ rows }) => rows({ test: voteCountTest, tag: 'one-vote-short' }).length > 0,
+      seen: ({ rows }) => rows({ test: voteCountTest, tag: 'one-vote-short', withoutTag: 'even-cluster' }).length > 0,
     },
     {
       kind: 'test',

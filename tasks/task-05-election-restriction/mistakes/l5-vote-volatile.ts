@@ -62,7 +62,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'unit tests unrelated to persistence also fail',
-      seen: (evidence) => !votesCorrectly(evidence),
+      seen: (evidence) => !votesCorrectly(evidence) && evidence.rows({ kind: 'own-vote-unwritten' }).length === 0,
     },
     {
       kind: 'trace',

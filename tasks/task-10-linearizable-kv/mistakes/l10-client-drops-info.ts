@@ -1,12 +1,10 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const NO_REPLY_TEST = 'records what nobody answered as unknown';
-
 /** Whether a client recorded an operation as succeeded or failed although no attempt got a reply. */
 const inventsOutcome = ({ clients }: Evidence): boolean =>
   clients.operations.some(
-    ({ test, attempts, outcome }) =>
-      test === NO_REPLY_TEST &&
+    ({ attempts, outcome }) =>
+      attempts.length > 0 &&
       (outcome?.type === 'fail' || outcome?.type === 'ok') &&
       attempts.every(({ reply }) => reply === undefined),
   );

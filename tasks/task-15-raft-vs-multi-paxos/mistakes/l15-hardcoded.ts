@@ -69,7 +69,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the report contains results that come from no lab run',
-      seen: ({ rows }) => rows({ kind: ['no-runs', 'invented-run'] }).length > 0,
+      seen: ({ rows }) => rows({ kind: 'invented-run' }).length > 0,
     },
     {
       kind: 'test',

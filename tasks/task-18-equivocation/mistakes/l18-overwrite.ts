@@ -9,10 +9,9 @@ const forgetsFirstVote = ({ rows }: Evidence): boolean =>
   rows({ tag: 'consecutive', kind: 'no-evidence' }).length === 0 &&
   rows({ test: firstVoteTest, kind: 'no-evidence' }).length > 0;
 
-/** Whether the code misses conflicting votes in several test cases, even when they are consecutive. */
-const missesConsecutiveConflicts = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'consecutive', kind: 'no-evidence' }).length >= 3 &&
-  rows({ test: firstVoteTest, kind: 'no-evidence' }).length >= 3;
+/** Whether the state held the first of two consecutive conflicting votes, and lost it when the second arrived. */
+const replacesFirstVote = ({ rows }: Evidence): boolean =>
+  rows({ tag: 'consecutive', kind: 'no-evidence', details: { dropsFirst: true } }).length > 0;
 
 export const mistake: Mistake = {
   id: 'L18-OVERWRITE',
@@ -38,8 +37,8 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 3,
-      says: 'two conflicting messages from one replica produce no evidence',
-      seen: missesConsecutiveConflicts,
+      says: 'a conflicting vote replaces the stored one, and produces no evidence',
+      seen: replacesFirstVote,
     },
     // A vote stored outside the node's state can already be there when it first arrives, so it looks like a duplicate.
     // That causes the same failures.

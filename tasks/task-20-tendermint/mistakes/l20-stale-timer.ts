@@ -35,7 +35,7 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({
           test: 'goes on to the next round, or to where the others are',
-          kind: ['no-vote', 'round-too-low'],
+          kind: ['no-vote', 'timeout-ignored', 'round-too-low'],
         }).length > 0,
     },
   ],
