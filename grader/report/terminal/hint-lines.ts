@@ -73,7 +73,7 @@ export function unwrittenStepLines(
     return walkthroughLines(result, walkthrough, `Write it, then ${howToRetry(result, isWatchMode)}`, options);
   const { number, title } = walkthrough.step;
   const pointer = [
-    formatHeading(result, `step ${number} is not written yet`, options),
+    formatHeading(result, `step ${number} is not ${result.typeSlips?.length ? 'finished' : 'written'} yet`, options),
     ...paragraphs(
       [...formatTypeErrors(result), `Read “Step ${number}: ${title}” in the lesson:\n${lessonOf(result)}`],
       options,

@@ -13,10 +13,12 @@ const SECTION = 'the code';
 /** Formats the lines that ran. A line's values stand beside it if they fit, and otherwise below it. */
 export function pathBlocks(path: PathView, file: string, layout: Layout): readonly Block[] {
   const { rows, isDeciding } = path;
-  const [best] = rows.toSorted((a, b) => Number(b.isMarked) - Number(a.isMarked) || a.rank - b.rank);
+  const [best] = rows.toSorted((a, b) => a.rank - b.rank);
+  // Any other line in the title would read as an accusation.
+  const line = rows.find(({ isMarked }) => isMarked)?.line ?? rows[0]?.line;
   const isKey = (row: PathRow): boolean => row.isMarked || row.rank < KEY_LINES;
   const titleWith = (name: string): string =>
-    `${path.title}${best && isDeciding ? ` (${name}:${best.line})` : ''}${best ? ':' : '.'}`;
+    `${path.title}${best && isDeciding ? ` (${name}:${line})` : ''}${best ? ':' : '.'}`;
   const text = widthOf(titleWith(file)) + 2 <= layout.width ? titleWith(file) : titleWith(basename(file));
   const title = wrapAfter('  ', text, layout.width).map(layout.paint.strong);
   const heading: Block = {

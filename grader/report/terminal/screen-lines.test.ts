@@ -159,7 +159,7 @@ describe('with a path', () => {
   test('the order is the step, the outcome, the example, the code, the mistake and the rule', () => {
     const text = linesOf(task).join('\n');
     expect(text).toMatch(
-      /Count \(3 of 4 examples pass\)\n✗ .*returned 2[^]*Example[^]*What count did in call 2 \(.*:11\)[^]*it forgets\n +Rule:/,
+      /Count \(3 of 4 examples pass\)\n✗ .*returned 2[^]*Example[^]*What count did in call 2 \(.*:10\)[^]*it forgets\n +Rule:/,
     );
     expect(text).not.toContain('\u001B');
     expect(text).not.toContain('or its helpers');

@@ -30,9 +30,19 @@ export function codeView(result: Pick<TaskResult, 'file' | 'cause'>, failure: Fa
   const deciding = path?.excerpt.findIndex(({ isDeciding }) => isDeciding) ?? 0;
   const excerpt = (path?.excerpt ?? []).map((call, i) => {
     const view = pathView(call, context);
-    return view.number === null && i !== deciding
-      ? { ...view, title: `${view.title} ${i < deciding ? 'earlier' : 'later'}` }
-      : view;
+    if (view.number !== null || call.node !== undefined) return view;
+    // An example in words may check all its calls together, so the title must not suggest that this one is wrong.
+    const which =
+      i === deciding
+        ? (path?.calls.length ?? 0) > 1
+          ? path?.calls.at(-1)?.isDeciding
+            ? ' in the last call'
+            : ' in one call'
+          : ''
+        : i < deciding
+          ? ' earlier'
+          : ' later';
+    return { ...view, title: view.title + which };
   });
   const isElsewhere = location !== undefined && basename(location.file) !== basename(result.file);
   const suffices =

@@ -50,13 +50,18 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
   const digits = Math.max(2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
-    const { line, lastLine, during, repeat, rank = 0 } = one;
-    const isMarked = markedLines.some((marked) => line <= marked && marked <= lastLine);
+    const { line, lastLine, during, begunIn, repeat, rank = 0 } = one;
+    const markedLine = markedLines.find((marked) => line <= marked && marked <= lastLine);
+    const isMarked = markedLine !== undefined;
     const previous = lines[i - 1];
-    const repeatsAlike = previous?.repeat?.join() === repeat?.join();
+    const repeatsAlike = previous?.depth === one.depth && previous.repeat?.join() === repeat?.join();
     const when = [
+      begunIn === undefined || begunIn === previous?.begunIn || begunIn === previous?.during
+        ? ''
+        : `continued from ${timeOf(begunIn) || 'an earlier call'}`,
       during === previous?.during ? '' : timeOf(during ?? path.number),
-      repeat && !repeatsAlike ? `pass ${repeat[0]} of ${repeat[1]}` : '',
+      repeat && !repeatsAlike ? `${ordinal(repeat[0])} of ${repeat[1]} times` : '',
+      isMarked && markedLine !== line ? `the suspect part is on line ${markedLine}` : '',
     ].filter(Boolean);
     return {
       line,
@@ -80,6 +85,11 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
     rows,
     prints: prints.map(escapeText),
   };
+}
+
+function ordinal(n: number): string {
+  const isTeen = Math.floor(n / 10) % 10 === 1;
+  return `${n}${(!isTeen && ['th', 'st', 'nd', 'rd'][n % 10]) || 'th'}`;
 }
 
 export function noteOf({ notes, remark }: PathLine): string {

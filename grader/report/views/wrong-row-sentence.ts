@@ -22,7 +22,7 @@ export function wrongRowSentence(failure: Failure): WrongRowSentence {
   // A long description starts with its summary.
   if (expected === undefined) return { text: toSentence(got.split(/:\s|\n/)[0] ?? '', failure), hasValues: false };
   const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
-  const [actual, wanted] = [got, expected ?? ''].map((text) =>
+  const [actual, wanted] = [got, expected].map((text) =>
     text.startsWith(`${subject} `) && !text.includes('\n') ? text.slice(subject.length + 1) : undefined,
   );
   const hasValues = actual !== undefined && wanted !== undefined && actual.length + wanted.length <= VALUES_LENGTH_MAX;

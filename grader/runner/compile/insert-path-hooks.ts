@@ -118,7 +118,7 @@ class HookInserter {
   #hookFunction(node: AnyNode & FunctionNode): void {
     const { body, params } = node;
     const { values, ...names } = this.#bindings(params);
-    const entry = this.#add(node, params.at(-1), { kind: 'entry', ...names });
+    const entry = this.#add(node, body.type === 'BlockStatement' ? body : params.at(-1), { kind: 'entry', ...names });
     const enter = ` const ${this.#call} = ${this.#hooks}.enter(${entry}, ${values}); `;
     if (body.type === 'BlockStatement') {
       const line = this.#positions.lastLineOf(body) ?? this.statements[entry]?.line ?? 1;

@@ -46,6 +46,8 @@ export interface PathLine {
   readonly repeat?: readonly [nth: number, of: number];
   /** The number of the call or event in which the line ran, if an `await` lies between that and the path's own. */
   readonly during?: number;
+  /** For a line after an `await`: the number of the earlier call or event that began its function. */
+  readonly begunIn?: number;
   /** In an excerpt, 0 for the line that a short window keeps longest. */
   readonly rank?: number;
 }

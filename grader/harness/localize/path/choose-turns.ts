@@ -17,7 +17,7 @@ export interface ChosenTurns {
   readonly listed: readonly number[];
 }
 
-/** Chooses the turns whose paths explain a failure. Returns undefined if the submission never ran. */
+/** Chooses the turns whose paths explain a failure. Returns undefined if the submission never ran, or no turn can be tied to it. */
 export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): ChosenTurns | undefined {
   const { cause, frame, faultyEvent, decidingEvent, keyEvents = [], events } = failure;
   const { turns, outcome } = recorded.rerun;
@@ -59,7 +59,11 @@ export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): Chos
       : [...(outcome.breaksInvariant ? turnsOf(events) : []), ...sending];
     return choose(candidates, [...turnsOf(markedAt), ...others], story);
   }
-  if (outcome.steps.length === 0) return choose(outcome.isError ? [] : ofCause, [], []);
+  if (outcome.steps.length === 0) {
+    // The whole test was repeated. If it explores many runs, its last step need not belong to the one that is shown.
+    if (!failure.rows && !failure.error) return undefined;
+    return choose(outcome.isError ? [] : ofCause, [], []);
+  }
   // In a pair such as saving and restoring, the second call checks the first.
   const checksFirstCall = last === 1 && !cause && recorded.functionsOf(0)[0] !== recorded.functionsOf(1)[0];
   // Calls of pure functions don't affect each other, so one that differs from the reference is the one that was checked.

@@ -1,5 +1,5 @@
 import { isObject, isRecord } from '../../kernel/plain.ts';
-import { copyText, Opaque, PROMISE, type Copy } from './safe-copy.ts';
+import { copyText, OBJECT, Opaque, PROMISE, type Copy } from './safe-copy.ts';
 import { MUTATORS, operandsOf, type Expression, type Statement } from './statements.ts';
 
 /** A longer argument or receiver is shown by its name. */
@@ -75,10 +75,18 @@ class StatementDescriber {
       const step = operator === '++' ? 1 : operator === '--' ? -1 : 0;
       const value = typeof result?.value === 'number' ? result.value + step : result?.value;
       const isEvident = operator === '=' && second?.kind === 'constant' && first.kind === 'name';
-      return isEvident ? facts : [...facts, `${this.#expand(first)} = ${copyText(value, VALUE_LENGTH)}`];
+      return isEvident
+        ? facts
+        : [
+            ...facts,
+            `${this.#expand(first)} ${/^[?|&]{2}=$/.test(operator) ? 'is' : '='} ${copyText(value, VALUE_LENGTH)}`,
+          ];
     }
     if (receiver && MUTATORS.includes(operator) && !isRecord(receiver.value))
-      return [...facts, `${sourceOf(first)} is now ${copyText(receiver.value, VALUE_LENGTH)}`];
+      return [
+        ...facts,
+        `${first.kind === 'assignment' ? 'it' : sourceOf(first)} is now ${copyText(receiver.value, VALUE_LENGTH)}`,
+      ];
     const call = this.#expand(expression);
     return kind === 'call' && call !== sourceOf(expression) ? [...facts, call] : facts;
   }
@@ -112,7 +120,7 @@ class StatementDescriber {
   #ownFact(expression: Expression, isTested: boolean): string | undefined {
     const { kind } = expression;
     const copy = this.#copyOf(expression);
-    if (!copy || (copy.value === PROMISE && !isTested)) return undefined;
+    if (!copy || ((copy.value === PROMISE || copy.value === OBJECT) && !isTested)) return undefined;
     const [collection] = operandsOf(expression);
     if (
       kind === 'size' &&

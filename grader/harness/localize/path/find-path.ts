@@ -3,18 +3,20 @@ import { localNameOf } from '../lines/observation.ts';
 import type { CallPath, FailurePath } from './call-path.ts';
 import { chooseTurns, type ChosenTurns } from './choose-turns.ts';
 import type { ExecutedLine } from './executed-lines.ts';
-import { rankLines, type Clues } from './rank-lines.ts';
+import { nodeNamesIn, rankLines, type Clues } from './rank-lines.ts';
 import type { RecordedCase } from './recorded-case.ts';
 import type { Statement } from './statements.ts';
 
 /** An excerpt's lines from the deciding turn, from a related one, and from earlier writes. */
 const LINES_MAX = { deciding: 8, related: 4, writes: 2 } as const;
+/** If lines with their notes are longer than this on average, fewer are shown, but at least half as many. */
+const LINE_LENGTH = 100;
 /** Earlier writes are shown for the fields that this many of the most relevant lines read. */
 const READERS_MAX = 3;
 /** Nearly every line mentions this field, in which a part keeps its own data. */
 const PRIVATE_FIELDS = '.own';
 
-/** Returns what the submission did in a failure, or undefined if it never ran. */
+/** Returns what the submission did in a failure, if that can be told. */
 export async function findPath(
   first: RecordedCase,
   failure: FailureFacts,
@@ -50,7 +52,7 @@ export async function findPath(
 
 function cluesOf({ frame, cause, got = '', violation = '' }: FailureFacts): Clues {
   return {
-    markedLines: frame?.marks.map(({ line }) => line) ?? [],
+    marks: frame?.marks ?? [],
     words: new Set(
       `${got} ${violation}`
         .replaceAll(/\{.*\}/g, '')
@@ -65,16 +67,24 @@ function cluesOf({ frame, cause, got = '', violation = '' }: FailureFacts): Clue
 function excerptOf(recorded: RecordedCase, { deciding, related }: ChosenTurns, clues: Clues): readonly CallPath[] {
   const rank = (turn: number, words = clues.words): readonly ExecutedLine[] =>
     rankLines(recorded.linesOf(turn), turn, { ...clues, words });
+  const fitting = (lines: readonly ExecutedLine[], countMax: number): readonly ExecutedLine[] => {
+    let room = countMax * LINE_LENGTH;
+    return lines.slice(0, countMax).filter((line, i) => {
+      const { text, notes } = recorded.describe(line, line.turn);
+      room -= text.length + notes.join().length;
+      return room >= 0 || i < countMax / 2;
+    });
+  };
   // Only its arguments tell which of several calls of a pure function this is.
   const isAmbiguous = recorded.nodeOf(deciding) === undefined && recorded.rerun.turns.length > 1;
   const header = isAmbiguous ? recorded.linesOf(deciding).slice(0, 1) : [];
-  const main = [...rank(deciding).slice(0, LINES_MAX.deciding - header.length), ...header];
+  const main = [...fitting(rank(deciding), LINES_MAX.deciding - header.length), ...header];
   const isNew = (line: ExecutedLine): boolean =>
     !main.some(
       (shown) => shown.root === line.root || (shown.line === line.line && shown.notes.join() === line.notes.join()),
     );
   const readFields = new Set(main.flatMap(({ reads }) => [...reads].filter((name) => name.startsWith('.'))));
-  const ofRelated = related === undefined ? [] : rank(related, readFields).filter(isNew).slice(0, LINES_MAX.related);
+  const ofRelated = related === undefined ? [] : fitting(rank(related, readFields).filter(isNew), LINES_MAX.related);
   const writes =
     ofRelated.length > 0 ? [] : earlierWrites(recorded, deciding, main, clues).filter(isNew).slice(0, LINES_MAX.writes);
   const ranked = [
@@ -110,8 +120,12 @@ function earlierWrites(
   const ofNode = recorded.lines.filter(
     ({ turn }) => turn <= deciding && recorded.nodeOf(turn) === recorded.nodeOf(deciding),
   );
+  const nodes = nodeNamesIn(main.flatMap(({ notes }) => notes));
   const lastWrite = (name: string, before: number): readonly ExecutedLine[] => {
-    const line = ofNode.findLast(({ index, changed }) => index < before && changed.has(name));
+    const writes = ofNode.filter(({ index, changed }) => index < before && changed.has(name));
+    // A loop may have written the same field for every server.
+    const latest = writes.filter(({ turn }) => turn === writes.at(-1)?.turn);
+    const line = latest.findLast(({ changed }) => nodes.some((node) => changed.has(node))) ?? latest.at(-1);
     return line && line.turn < deciding && name !== PRIVATE_FIELDS ? [line] : [];
   };
   return [

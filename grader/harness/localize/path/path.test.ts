@@ -130,6 +130,6 @@ test('ranks the iteration that ends a call, and what it reads, before unrelated 
       if (n > limit) return n;`,
     { term: 2 },
   );
-  const ranked = rankLines(executed, 0, { markedLines: [], words: new Set(), function: undefined });
+  const ranked = rankLines(executed, 0, { marks: [], words: new Set(), function: undefined });
   expect(ranked.map(({ notes }) => notes[0])).toEqual(['7 > 3 is true', 'n = 7', '2 + 1 is 3', '2 * 2 is 4']);
 });

@@ -1,3 +1,4 @@
+import type { MarkedLine } from '../findings.ts';
 import type { ExecutedLine } from './executed-lines.ts';
 
 /*
@@ -7,6 +8,7 @@ import type { ExecutedLine } from './executed-lines.ts';
  */
 
 const DISTANCE = {
+  markedExecution: -2,
   evidence: -1,
   ending: 0,
   namedField: 0,
@@ -28,7 +30,7 @@ const LINES_MAX = 1500;
 /** What else is known about the failure. */
 export interface Clues {
   /** The lines that threw, or where a change repairs the failure. */
-  readonly markedLines: readonly number[];
+  readonly marks: readonly Pick<MarkedLine, 'line' | 'notes'>[];
   /** The words of the failure's description, each after a dot like a field's name. */
   readonly words: ReadonlySet<string>;
   /** The function that behaves differently from the reference. */
@@ -66,7 +68,10 @@ export function rankLines(path: readonly ExecutedLine[], turn: number, clues: Cl
       callers.has(line) &&
       !line.outcomes.has('acts') &&
       (line.kind === 'action' || (line.kind === 'return' && line.notes.length <= 1));
-    const isPlumbing = delegates || line.kind === 'subject' || (line.notes.length === 0 && line.kind === 'definition');
+    const isPlumbing =
+      delegates ||
+      line.kind === 'subject' ||
+      (line.notes.length === 0 && line.kind === 'definition' && line.reads.size > 0);
     return distance + (isPlumbing && distance >= 0 ? PLUMBING : 0);
   };
   // Supplied code asks many questions, such as for a server's status, whose answers play no part.
@@ -75,11 +80,24 @@ export function rankLines(path: readonly ExecutedLine[], turn: number, clues: Cl
       .filter((line) => line.outcomes.has('acts') || line.kind === 'condition' || initialDistance(line, clues) < 0)
       .map(({ root }) => root),
   );
+  // Of a loop over the servers, the iteration for one that the failure names is the best.
+  const mentions = ({ notes, times }: ExecutedLine): number =>
+    Number(times > 1 && nodeNamesIn(notes).some((name) => clues.words.has(name)));
   const sorted = lines
     .filter(({ kind, root }) => root === main || (kind !== 'end' && telling.has(root)))
-    .sort((a, b) => scoreOf(a) - scoreOf(b) || b.index - a.index);
+    .sort((a, b) => scoreOf(a) - scoreOf(b) || mentions(b) - mentions(a) || b.index - a.index);
   const seen = new Set<number>();
   return sorted.filter(({ line }) => !seen.has(line) && seen.add(line));
+}
+
+/** Returns the ids of the servers and clients in some notes, each after a dot like a field's name. */
+export function nodeNamesIn(notes: readonly string[]): readonly string[] {
+  return (
+    notes
+      .join()
+      .match(/\b[SC]\d+\b/g)
+      ?.map((id) => `.${id}`) ?? []
+  );
 }
 
 /** An event may call several functions, such as a handler and then a query of the status. */
@@ -101,11 +119,14 @@ function isInQuery({ caller }: ExecutedLine): boolean {
 }
 
 function initialDistance(
-  { line, lastLine, kind, depth, remark, outcomes, writes }: ExecutedLine,
+  { line, lastLine, kind, depth, remark, outcomes, writes, notes }: ExecutedLine,
   clues: Clues,
 ): number {
-  const isMarked = clues.markedLines.some((marked) => line <= marked && marked <= lastLine);
-  if (isMarked || remark !== undefined || outcomes.has('throws')) return DISTANCE.evidence;
+  const mark = clues.marks.find((one) => line <= one.line && one.line <= lastLine);
+  // A marked line may run many times, and the mark has the outcome of the execution that matters.
+  const outcome = mark?.notes.at(-1)?.replace(/^condition/, ' is');
+  if (outcome !== undefined && notes.some((note) => note.endsWith(outcome))) return DISTANCE.markedExecution;
+  if (mark || remark !== undefined || outcomes.has('throws')) return DISTANCE.evidence;
   if ([...writes].some((name) => clues.words.has(name))) return DISTANCE.namedField;
   if (outcomes.has('waits')) return DISTANCE.wait;
   if (outcomes.has('acts')) return DISTANCE.action;
@@ -118,6 +139,7 @@ type Link = readonly [to: ExecutedLine, distance: number];
 function linksOf(lines: readonly ExecutedLine[]): ReadonlyMap<ExecutedLine, readonly Link[]> {
   const links = new Map<ExecutedLine, Link[]>();
   const writers = new Map<string, ExecutedLine>();
+  const definitions = new Map<string, ExecutedLine>();
   const lastConditions = new Map<number, ExecutedLine>();
   const lastOfCalls = new Map<number, ExecutedLine>();
   const link = (to: ExecutedLine | undefined, distance: number): readonly Link[] => (to ? [[to, distance]] : []);
@@ -125,10 +147,13 @@ function linksOf(lines: readonly ExecutedLine[]): ReadonlyMap<ExecutedLine, read
     const keyOf = (name: string): string => (name.startsWith('.') ? name : `${line.function} ${name}`);
     links.set(line, [
       ...[...line.reads].flatMap((name) => link(writers.get(keyOf(name)), LINK.value)),
+      // A counter's first value matters as much as its last step.
+      ...[...line.reads].flatMap((name) => link(definitions.get(keyOf(name)), LINK.value)),
       ...link(lastConditions.get(line.call), LINK.condition),
       ...link(line.caller, LINK.caller),
     ]);
     for (const name of line.writes) writers.set(keyOf(name), line);
+    if (line.kind === 'definition') for (const name of line.writes) definitions.set(keyOf(name), line);
     if (line.kind === 'condition') lastConditions.set(line.call, line);
     lastOfCalls.set(line.call, line);
   }

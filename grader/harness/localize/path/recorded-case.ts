@@ -131,7 +131,13 @@ export class RecordedCase {
   /** Describes a line for the path of `turn`. */
   describe(line: ExecutedLine, turn: number): PathLine {
     const during = line.turn === turn ? undefined : this.#numbers[line.turn];
-    return { ...toPathLine(line, this.#submission.source), ...(during !== undefined && { during }) };
+    const firstTurn = this.lines.find(({ root, kind }) => root === line.root && kind === 'entry')?.turn ?? turn;
+    const begunIn = firstTurn < line.turn && firstTurn !== turn ? this.#numbers[firstTurn] : undefined;
+    return {
+      ...toPathLine(line, this.#submission.source),
+      ...(during !== undefined && { during }),
+      ...(begunIn !== undefined && { begunIn }),
+    };
   }
 }
 

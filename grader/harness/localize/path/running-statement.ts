@@ -32,7 +32,7 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   const meanwhile = firstFew(changesMeanwhile.map(({ text }) => text)).join(', ');
   // A helper's own line says where it waits or throws.
   const error = hasWaited ? 'the wait ends with an error' : 'stops with an error';
-  const ending = result || callsHelper ? undefined : isWaiting ? 'is still waiting at the end' : error;
+  const ending = result || callsHelper ? undefined : isWaiting ? 'never gets past this wait' : error;
   const isUnawaited = hasWaited === true && statement.isInForEach === true;
   const values = describeStatement(statement, running, actions.length > 0);
   const returns = statement.kind === 'return' && result ? values.slice(-1) : [];

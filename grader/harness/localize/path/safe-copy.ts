@@ -17,7 +17,7 @@ export class Opaque {
 export const FUNCTION: Opaque = new Opaque('a function');
 export const PROMISE: Opaque = new Opaque('a promise');
 const GETTER = new Opaque('a getter');
-const OBJECT = new Opaque('an object');
+export const OBJECT: Opaque = new Opaque('an object');
 
 export interface Copy {
   readonly value: unknown;

@@ -122,7 +122,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await grade(page, edited('  void ctx.persist();\n}', `  if (ctx.id === '${MARKUP}') return;\n}`));
     await page.locator('.path-link[title*=onClientCommand]').first().click();
     await page.locator('.cm-path-line', { hasText: 'ctx.log.append' }).waitFor();
-    expect((await page.locator('.cm-path-note').allInnerTexts()).join()).toMatch(/log \[.*\] → \[.*<img src=x/);
+    expect((await page.locator('.cm-path-note').allInnerTexts()).join()).toMatch(/log \[.*\] → \[[^]*<img src=x/);
     expect(await page.locator('#injected').count()).toBe(0);
     expect(await page.locator('.cm-path-skipped').count()).toBeGreaterThan(0);
     await expectAccessible(page);

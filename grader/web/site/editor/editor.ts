@@ -78,7 +78,11 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     getSource: () => view.state.doc.toString(),
     setSource: (text) => view.dispatch(replaceSource(view.state, text)),
     markLines: (marks) => view.dispatch({ effects: setSuspectLines.of(marks) }),
-    showPath: (path) => view.dispatch({ effects: setPath.of(path) }),
+    showPath: (path) => {
+      const middle = path?.rows[Math.floor(path.rows.length / 2)];
+      const scroll = middle ? [EditorView.scrollIntoView(lineAt(view, middle.line).from, { y: 'center' })] : [];
+      view.dispatch({ effects: [setPath.of(path), ...scroll] });
+    },
     goToLine: (number) => {
       const { from, text } = lineAt(view, number);
       const anchor = from + text.length - text.trimStart().length;

@@ -196,8 +196,6 @@ class Workbench {
   #showPath(path: PathView | null, source: string | undefined): void {
     const isCurrent = source === this.#editor.getSource();
     this.#editor.showPath(isCurrent ? path : path && { ...path, title: PATH_OUTDATED, isShortened: false, rows: [] });
-    const line = path?.rows.at(path.rows.length >> 1)?.line;
-    if (isCurrent && line !== undefined) this.#editor.revealLine(line);
   }
 
   #showVersions(): void {
