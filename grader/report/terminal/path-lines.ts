@@ -16,7 +16,7 @@ export function pathBlocks(path: PathView, file: string, layout: Layout): readon
   const [best] = rows.toSorted((a, b) => a.rank - b.rank);
   // Any other line in the title would read as an accusation.
   const line = rows.find(({ isMarked }) => isMarked)?.line ?? rows[0]?.line;
-  const isKey = (row: PathRow): boolean => row.isMarked || row.rank < KEY_LINES;
+  const isKey = (row: PathRow): boolean => row.isMarked || (isDeciding && row.rank < KEY_LINES);
   const titleWith = (name: string): string =>
     `${path.title}${best && isDeciding ? ` (${name}:${line})` : ''}${best ? ':' : '.'}`;
   const text = widthOf(titleWith(file)) + 2 <= layout.width ? titleWith(file) : titleWith(basename(file));

@@ -52,9 +52,10 @@ export interface PathLine {
   readonly rank?: number;
 }
 
-/** Returns the excerpt's lines that have values, the most relevant first. */
+/** Returns the deciding call's lines in the excerpt that have values, the most relevant first. */
 export function rankedLines(path: FailurePath | undefined): readonly PathLine[] {
   return (path?.excerpt ?? [])
+    .filter(({ isDeciding }) => isDeciding)
     .flatMap(({ lines }) =>
       lines.filter(({ notes, remark }) => notes.some((note) => note !== 'returns') || remark !== undefined),
     )

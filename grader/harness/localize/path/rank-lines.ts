@@ -42,7 +42,7 @@ export function rankLines(path: readonly ExecutedLine[], turn: number, clues: Cl
   const lines = path.filter(({ kind }) => kind !== 'entry').slice(-LINES_MAX);
   const inTurn = lines.filter((line) => line.turn === turn);
   const main = mainCallOf(inTurn.length > 0 ? inTurn : lines, clues);
-  const ofMain = lines.filter(({ root, kind }) => root === main && kind !== 'end');
+  const ofMain = lines.filter((line) => line.root === main && !isPlainEnd(line));
   const endings = [
     ofMain.findLast(({ depth }) => depth === 0),
     ofMain.findLast((line) => line.turn === turn && !isInQuery(line)),
@@ -110,6 +110,11 @@ function mainCallOf(lines: readonly ExecutedLine[], clues: Clues): number | unde
   return main?.root;
 }
 
+/** A closing brace says nothing about the outcome, and neither does the `return undefined` that stands for one. */
+function isPlainEnd({ kind, notes }: ExecutedLine): boolean {
+  return kind === 'end' || (kind === 'return' && notes.join() === 'returns undefined');
+}
+
 /** Whether the line is in a helper that computes a value for a condition or a variable. */
 function isInQuery({ caller }: ExecutedLine): boolean {
   return (
@@ -130,7 +135,7 @@ function initialDistance(
   if ([...writes].some((name) => clues.words.has(name))) return DISTANCE.namedField;
   if (outcomes.has('waits')) return DISTANCE.wait;
   if (outcomes.has('acts')) return DISTANCE.action;
-  if (kind === 'end') return DISTANCE.end;
+  if (kind === 'end' || (kind === 'return' && depth === 0)) return DISTANCE.end;
   return depth + (kind === 'condition' ? DISTANCE.condition : DISTANCE.other);
 }
 
