@@ -230,14 +230,12 @@ function quizSection(): readonly string[] {
 function testTimeSection(): readonly string[] {
   return [
     '## The grader’s own tests',
-    'Each command ran once at version 1.0.0, in a fresh clone, on 2 × Intel Xeon at 2 GHz with Node.js 20. Light other work ran beside `.ci/run`.',
+    'Each command ran once, in a fresh clone, on 2 × Intel Xeon at 2 GHz with Node.js 20 and the browsers installed. An empty `npx vitest run` took 1.7 s.',
     table(
       ['Command', 'Minutes'],
       [
-        ['`.ci/run`: first tier 6, second tier 40, proof 23', 71],
-        ['`test:changed` after editing a comment in the command `next`', 2.2],
-        ['`test:changed` after editing a comment in task 19’s reference', 3.9],
-        ['`test:changed` after editing a comment in task 8’s suite, which tasks 10 and 15 also run', 15],
+        ['`npm cit`', 2],
+        ['`.ci/run`, in a rotation with task 10, `whole-raft` and all hostile cases', 27],
       ],
     ),
   ];
