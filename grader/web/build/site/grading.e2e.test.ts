@@ -11,7 +11,9 @@ test.runIf(hasBrowser())('the site grades a draft, and still has it after a relo
   const site = await serveTestSite(await buildTestSite({ tasks: [TASK] }));
   const { page, problems } = await openSitePage(site, `tasks/${TASK}/`);
   await grade(page, DRAFT);
-  expect(await page.locator('.counterexample').innerText()).toMatch(/threw Error: first draft[^]*commitment\.ts:1/);
+  expect(await page.locator('.counterexample').innerText()).toMatch(
+    /threw Error: first draft[^]*> +1 \| export const quorumMatch/,
+  );
   await page.reload();
   expect(await editorText(page)).toBe(DRAFT);
   expect(problems).toEqual([]);
