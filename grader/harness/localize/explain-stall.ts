@@ -14,6 +14,7 @@ import {
   type TimedDelivery,
 } from '../protocol/stall.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
+import { clip } from '../protocol/value-text.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Emission } from '../trace/typed-events.ts';
 import { describeMessage, describeReply, describeRequest } from '../transcript/describe.ts';
@@ -82,7 +83,9 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     );
   return {
     node: node.id,
-    lines: [[...stuck.situation, ...outage].join(' '), ...(values?.split('\n') ?? [])].map(clip),
+    lines: [[...stuck.situation, ...outage].join(' '), ...(values?.split('\n') ?? [])].map((line) =>
+      clip(line, SITUATION_LENGTH_MAX),
+    ),
     evidence: [...new Set(stuck.evidence?.map(({ number }) => number))].sort((a, b) => a - b).slice(-EVIDENCE_MAX),
     // A script's expectation may have nothing to do with the node's last message.
     ...((run.field === undefined || stuck.awaits) && { peers }),
@@ -91,10 +94,6 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     ...(stuck.reliesOnWrite && { reliesOnWrite: true }),
     lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
   };
-}
-
-function clip(text: string): string {
-  return text.length > SITUATION_LENGTH_MAX ? `${text.slice(0, SITUATION_LENGTH_MAX - 1)}…` : text;
 }
 
 /** A node since its last start. */

@@ -49,8 +49,12 @@ export function fittedText(value: unknown, lengthMax: number, abbreviate?: Detai
 /** Formats a value for a sentence or a cell, where a name such as `S1` or `leader` needs no quotes. */
 export function inlineValue(value: unknown): string {
   if (typeof value !== 'object') return short(value);
-  const text = fittedText(value, INLINE_LENGTH_MAX);
-  return text.length > INLINE_LENGTH_MAX ? `${text.slice(0, INLINE_LENGTH_MAX - 1)}…` : text;
+  return clip(fittedText(value, INLINE_LENGTH_MAX), INLINE_LENGTH_MAX);
+}
+
+/** Shortens a text to at most `lengthMax` characters, including the ellipsis. */
+export function clip(text: string, lengthMax: number): string {
+  return text.length > lengthMax ? `${text.slice(0, lengthMax - 1)}…` : text;
 }
 
 function format(value: unknown, detail: Detail): string {

@@ -42,7 +42,7 @@ export function selectChanged(inventory: TestInventory, changed: readonly string
   );
   const taskTests = tasks.length > 0 ? [...inventory.perTask, ...lessonTests] : [];
   return {
-    // A test of each task may itself have changed, and then needs one to run on.
+    // If no task changed, select one anyway, so that a changed per-task test has a task to run on.
     tasks: tasks.length > 0 ? tasks : inventory.tasks.filter((id) => id.startsWith('task-03-')),
     files: [...new Set([...testsBeside(inventory, changed), ...taskTests])],
     hasAllHostileCases: changed.some((path) => SANDBOX_SOURCES.test(path)),

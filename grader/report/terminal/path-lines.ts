@@ -14,7 +14,7 @@ const SECTION = 'the code';
 export function pathBlocks(path: PathView, file: string, layout: Layout): readonly Block[] {
   const { rows, isDeciding } = path;
   const [best] = rows.toSorted((a, b) => a.rank - b.rank);
-  // Any other line in the title would read as an accusation.
+  // Without a marked line, the title names the first one. A learner would take any other line for the faulty one.
   const line = rows.find(({ isMarked }) => isMarked)?.line ?? rows[0]?.line;
   const isKey = (row: PathRow): boolean => row.isMarked || (isDeciding && row.rank < KEY_LINES);
   const titleWith = (name: string): string =>

@@ -31,18 +31,7 @@ export function codeView(result: Pick<TaskResult, 'file' | 'cause'>, failure: Fa
   const excerpt = (path?.excerpt ?? []).map((call, i) => {
     const view = pathView(call, context);
     if (view.number !== null || call.node !== undefined) return view;
-    // An example in words may check all its calls together, so the title must not suggest that this one is wrong.
-    const which =
-      i === deciding
-        ? (path?.calls.length ?? 0) > 1
-          ? path?.calls.at(-1)?.isDeciding
-            ? ' in the last call'
-            : ' in one call'
-          : ''
-        : i < deciding
-          ? ' earlier'
-          : ' later';
-    return { ...view, title: view.title + which };
+    return { ...view, title: view.title + titleSuffix(i - deciding, path?.calls ?? []) };
   });
   const isElsewhere = location !== undefined && basename(location.file) !== basename(result.file);
   const suffices =
@@ -98,4 +87,12 @@ function locationOnly(
     line: cause.line ?? null,
     rows: [],
   };
+}
+
+/** Says which of several unnumbered calls a path belongs to. `offset` is its position relative to the deciding call. */
+function titleSuffix(offset: number, calls: readonly { readonly isDeciding?: boolean }[]): string {
+  if (offset !== 0) return offset < 0 ? ' earlier' : ' later';
+  if (calls.length <= 1) return '';
+  // An example may check all its calls together, so the title must not suggest that this one is wrong.
+  return calls.at(-1)?.isDeciding ? ' in the last call' : ' in one call';
 }

@@ -60,6 +60,6 @@ function differInOneKey(before: object, after: object): boolean {
   return isRecord(before) && isRecord(after) && changedKeys(before, after).length === 1;
 }
 
-function changedKeys(before: StateCopy, after: StateCopy): readonly string[] {
+export function changedKeys(before: StateCopy, after: StateCopy): readonly string[] {
   return Object.keys({ ...before, ...after }).filter((key) => !isEqual(before[key], after[key]));
 }

@@ -52,11 +52,11 @@ export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): Chos
       ...inStory,
       ...ofCause,
     ];
-    const sending = turnsOf(senderOf(outcome.run, recorded.headingOf(candidates.find(hasCode) ?? last).number));
+    const { number } = recorded.headingOf(candidates.find(hasCode) ?? last);
     // Without a known cause, the event that broke the rule or that sent the message says as much as the deciding one.
     const others = cause
       ? turnsOf(cause.eventNumber)
-      : [...(outcome.breaksInvariant ? turnsOf(events) : []), ...sending];
+      : turnsOf(outcome.breaksInvariant ? events : undefined, senderOf(outcome.run, number));
     return choose(candidates, [...turnsOf(markedAt), ...others], story);
   }
   if (outcome.steps.length === 0) {

@@ -91,17 +91,17 @@ class StatementDescriber {
     return kind === 'call' && call !== sourceOf(expression) ? [...facts, call] : facts;
   }
 
-  /** Lists what an expression evaluated, innermost first. A plain name counts only if it `isTested`, or with `hasNames`. */
-  #facts(expression: Expression, isTested: boolean, hasNames = false): readonly string[] {
+  /** Lists what an expression evaluated, innermost first. A variable counts only if it `isTested`, or with `includesVariables`. */
+  #facts(expression: Expression, isTested: boolean, includesVariables = false): readonly string[] {
     const { kind, operator } = expression;
     const inner = operandsOf(expression).flatMap((operand, i) => {
       const decides = kind === 'logic' && (i === 0 || (isTested && operator !== '?' && operator !== '??'));
-      const facts = this.#facts(operand, decides, hasNames);
+      const facts = this.#facts(operand, decides, includesVariables);
       return this.#isEvident(operand, expression)
         ? facts.filter((fact) => fact !== this.#ownFact(operand, decides))
         : facts;
     });
-    const own = this.#ownFact(expression, isTested || (hasNames && this.#fits(expression, OPERAND_LENGTH)));
+    const own = this.#ownFact(expression, isTested || (includesVariables && this.#fits(expression, OPERAND_LENGTH)));
     return own === undefined ? inner : [...inner, own];
   }
 
@@ -113,8 +113,8 @@ class StatementDescriber {
     if (parent.kind === 'lookup' && parent.parts[0] === operand) return true;
     const showsValue =
       isFormula(parent) || parent.kind === 'comparison' || parent.kind === 'call' || parent.kind === 'lookup';
-    const hasNoArguments = operand.kind === 'call' && !isObject(value) && this.#expand(operand) === sourceOf(operand);
-    return showsValue && (isFormula(operand) || hasNoArguments);
+    const isUnexpandedCall = operand.kind === 'call' && !isObject(value) && this.#expand(operand) === sourceOf(operand);
+    return showsValue && (isFormula(operand) || isUnexpandedCall);
   }
 
   #ownFact(expression: Expression, isTested: boolean): string | undefined {

@@ -1,6 +1,6 @@
+import { clip } from '../../protocol/value-text.ts';
 import type { PathLine } from './call-path.ts';
 import type { Execution, Recording } from './recording.ts';
-import { clip } from './safe-copy.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
 const TEXT_LENGTH_MAX = 260;

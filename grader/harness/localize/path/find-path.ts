@@ -16,7 +16,7 @@ const READERS_MAX = 3;
 /** Nearly every line mentions this field, in which a part keeps its own data. */
 const PRIVATE_FIELDS = '.own';
 
-/** Returns what the submission did in a failure, if that can be told. */
+/** Returns what the submission did in a failure, or undefined if the failure has no recorded path. */
 export async function findPath(
   first: RecordedCase,
   failure: FailureFacts,

@@ -2,11 +2,12 @@ import type { Effect } from '../../cluster/hosted-node.ts';
 import { setStepObserver, type ObservedNode, type StepObserver } from '../../cluster/step-observer.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
+import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
 import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan } from './recording.ts';
 import { describeExecution, type RunningStatement } from './running-statement.ts';
-import { clip, safeCopy, type Copy } from './safe-copy.ts';
+import { safeCopy, type Copy } from './safe-copy.ts';
 import { MUTATORS, SET_PATH_HOOKS, type PathHooks, type Statement } from './statements.ts';
 
 const VALUE_ITEMS_MAX = 150;

@@ -74,8 +74,8 @@ export function rankLines(path: readonly ExecutedLine[], turn: number, clues: Cl
       (line.notes.length === 0 && line.kind === 'definition' && line.reads.size > 0);
     return distance + (isPlumbing && distance >= 0 ? PLUMBING : 0);
   };
-  // Supplied code asks many questions, such as for a server's status, whose answers play no part.
-  const telling = new Set(
+  // Leave out calls that only read a value, such as the supplied code's calls for a server's status.
+  const relevantCalls = new Set(
     lines
       .filter((line) => line.outcomes.has('acts') || line.kind === 'condition' || initialDistance(line, clues) < 0)
       .map(({ root }) => root),
@@ -84,7 +84,7 @@ export function rankLines(path: readonly ExecutedLine[], turn: number, clues: Cl
   const mentions = ({ notes, times }: ExecutedLine): number =>
     Number(times > 1 && nodeNamesIn(notes).some((name) => clues.words.has(name)));
   const sorted = lines
-    .filter(({ kind, root }) => root === main || (kind !== 'end' && telling.has(root)))
+    .filter(({ kind, root }) => root === main || (kind !== 'end' && relevantCalls.has(root)))
     .sort((a, b) => scoreOf(a) - scoreOf(b) || mentions(b) - mentions(a) || b.index - a.index);
   const seen = new Set<number>();
   return sorted.filter(({ line }) => !seen.has(line) && seen.add(line));

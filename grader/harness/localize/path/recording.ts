@@ -53,7 +53,7 @@ export interface Execution {
   readonly remark?: string | undefined;
   /** The names of the state's fields that it changed. */
   readonly changed: readonly string[];
-  /** `waits` means that the state changed during its `await`, that the wait never ended well, or that nobody awaits it. */
+  /** `waits` means that the state changed during its `await`, that the promise was rejected or never settled, or that it is in a `forEach` callback. */
   readonly outcome: 'none' | 'acts' | 'waits' | 'throws';
 }
 

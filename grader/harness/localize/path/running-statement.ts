@@ -1,9 +1,10 @@
 import type { Effect } from '../../cluster/hosted-node.ts';
+import { clip } from '../../protocol/value-text.ts';
 import { describeEffects, type StateChange } from './describe-actions.ts';
 import { describeStatement } from './describe-statement.ts';
 import { findPitfall } from './find-pitfall.ts';
 import { NOTE_LENGTH_MAX, type Execution } from './recording.ts';
-import { clip, type Copy } from './safe-copy.ts';
+import type { Copy } from './safe-copy.ts';
 import type { Statement } from './statements.ts';
 
 const ACTIONS_MAX = 4;
@@ -30,8 +31,8 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   const { position, changes, effects, changesMeanwhile, result, isWaiting, hasWaited, callsHelper } = running;
   const actions = [...firstFew(changes.map(({ text }) => text)), ...firstFew(describeEffects(effects))];
   const meanwhile = firstFew(changesMeanwhile.map(({ text }) => text)).join(', ');
-  // A helper's own line says where it waits or throws.
   const error = hasWaited ? 'the wait ends with an error' : 'stops with an error';
+  // If a helper waits or throws, the note goes on the helper's line.
   const ending = result || callsHelper ? undefined : isWaiting ? 'never gets past this wait' : error;
   const isUnawaited = hasWaited === true && statement.isInForEach === true;
   const values = describeStatement(statement, running, actions.length > 0);

@@ -1,5 +1,5 @@
 import { setOwnField } from '../../kernel/plain.ts';
-import { fittedText } from '../../protocol/value-text.ts';
+import { clip, fittedText } from '../../protocol/value-text.ts';
 
 const DEPTH_MAX = 8;
 const STRING_LENGTH_MAX = 120;
@@ -83,8 +83,4 @@ export function copyText(value: unknown, lengthMax: number): string {
   const text = fit(lengthMax);
   // A list of objects without their fields says nothing.
   return clip(text.startsWith('[{…}') ? fit(2 * lengthMax) : text, 2 * lengthMax);
-}
-
-export function clip(text: string, lengthMax: number): string {
-  return text.length > lengthMax ? `${text.slice(0, lengthMax - 1)}…` : text;
 }
