@@ -42,7 +42,7 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
   };
   const hasRun = (error: FoundTypeError, { linesRun, location }: Failure): boolean => {
     const { runsOn } = error;
-    // A line that throws may not reach its probe.
+    // A line that throws may not be recorded.
     if (!runsOn || (location?.file.endsWith(basename(result.file)) && runsOn.includes(location.line))) return true;
     if (linesRun) return runsOn.some((line) => linesRun.includes(line));
     // Some failures can't be rerun, such as a timeout.

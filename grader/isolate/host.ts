@@ -64,7 +64,7 @@ function configure({
   references,
   own,
   isOnTrial = false,
-  hasProbes = false,
+  isInstrumented = false,
 }: Configuration): RealmCodeHost {
   installCompartmentGuard();
   harden(objectsSharedWithSubmission);
@@ -80,7 +80,7 @@ function configure({
   return new RealmCodeHost({
     task,
     isOnTrial,
-    hasProbes,
+    isInstrumented,
     part,
     exports,
     submissionFile: submission.name,

@@ -46,8 +46,8 @@ export interface Configuration {
   readonly references: Readonly<Record<string, string>>;
   /** Lets the task's reference solution handle selected calls, to locate a faulty function. */
   readonly isOnTrial?: boolean;
-  /** Whether the submission is instrumented for the search for the faulty lines. */
-  readonly hasProbes?: boolean;
+  /** Whether the submission is instrumented to record its path. */
+  readonly isInstrumented?: boolean;
 }
 
 /** A script with the name that it has in stack traces. */

@@ -78,7 +78,7 @@ export function createPlayCode(
     findPath: async ({ stage, schedule, event }, onStep) => {
       if (!recordable || !outline) return undefined;
       const instrumented = submissionOf(setup, { ...learnerModules, [task]: recordable }, references);
-      const pathHost = new RealmCodeHost({ ...instrumented, hasProbes: true, isOnTrial: own !== undefined });
+      const pathHost = new RealmCodeHost({ ...instrumented, isInstrumented: true, isOnTrial: own !== undefined });
       const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, stage)).run);
       const nodeHost = new MonitoredCodeHost(own ? new StandInCodeHost(pathHost, own) : pathHost, onStep);
       const recorded = await RecordedCase.open({ host: pathHost, ...outline }, () => rerun(nodeHost), false);

@@ -4,7 +4,7 @@ import { failedTestsOf } from '../results/counterexample.ts';
 import { gradeCode, root, sandbox } from '../testing/grade-code.ts';
 import { referenceIn } from '../workbook/reference-in.ts';
 
-const [LEADER, ELECTION] = ['task-01-log-replication', 'task-05-election-restriction'];
+const ELECTION = 'task-05-election-restriction';
 
 type Edit = readonly [right: string, wrong: string];
 
@@ -19,31 +19,31 @@ function draftOf(task: string, ...edits: readonly Edit[]) {
 
 const wrongTerm: Edit = ['adoptTerm(state, reply.term)', 'adoptTerm(state, request.term)'];
 const strictLength: Edit = ['candidate.lastLogIndex >= voter', 'candidate.lastLogIndex > voter'];
-const lowersMatch: Edit = [
-  'Math.max(matchIndex, request.prevLogIndex + request.entries.length)',
-  'request.prevLogIndex + request.entries.length',
-];
 
-test.each([
-  ['a wrong variable', ELECTION, wrongTerm, /^`request.term` on line \d+ is replaced by `reply.term`$/],
-  ['a wrong operator', ELECTION, strictLength, /on line \d+ uses the operator `>=`$/],
-  ['an index that may fall', LEADER, lowersMatch, /is stored only when it is higher than the old value$/],
-])('marks %s, and says what to change', async (_, task, edit, change) => {
-  const { code, lineOf } = draftOf(task, edit);
-  const { result, failure } = await gradeCode(task, code);
-  expect(result.cause?.lines).toEqual([lineOf(edit[1])]);
-  expect(failure?.frame?.passesIf).toMatch(change);
+function shownLines({ failure }: Awaited<ReturnType<typeof gradeCode>>) {
+  return failure?.path?.excerpt.flatMap(({ lines }) => lines.map(({ line }) => line));
+}
+
+test('marks a wrong operator, and says what to change', async () => {
+  const { code, lineOf } = draftOf(ELECTION, strictLength);
+  const { result, failure } = await gradeCode(ELECTION, code);
+  expect(result.cause?.lines).toEqual([lineOf(strictLength[1])]);
+  expect(failure?.frame?.passesIf).toMatch(/on line \d+ uses the operator `>=`$/);
   expect(failure?.frame?.isHarmless).toBe(true);
-  if (sandbox) expect((await gradeCode(task, code, { host: sandbox })).failure?.frame).toEqual(failure?.frame);
+  if (sandbox) expect((await gradeCode(ELECTION, code, { host: sandbox })).failure?.frame).toEqual(failure?.frame);
 });
 
-test('explains the bug of the earliest step, although its repair leaves other rows of that function failing', async () => {
+test('shows the line with a wrong variable', async () => {
+  const { code, lineOf } = draftOf(ELECTION, wrongTerm);
+  expect(shownLines(await gradeCode(ELECTION, code))).toContain(lineOf(wrongTerm[1]));
+});
+
+test('explains the bug of the earliest step, and suggests no change that leaves other rows of its table failing', async () => {
   const ignoresTerms: Edit = ['candidate.lastLogTerm > voter.lastLogTerm', 'true'];
-  const { code, lineOf } = draftOf(ELECTION, wrongTerm, strictLength, ignoresTerms);
+  const { code } = draftOf(ELECTION, wrongTerm, strictLength, ignoresTerms);
   const { result, failure } = await gradeCode(ELECTION, code);
   expect(result.cause?.function).toBe('isUpToDate');
-  expect([[lineOf(strictLength[1])], [lineOf('voter.lastLogTerm) return true')]]).toContainEqual(result.cause?.lines);
-  expect(failure?.frame?.passesIf).toBeDefined();
+  expect(failure?.frame).toBeUndefined();
 });
 
 test('names an assignment that is missing, and marks no line', async () => {
@@ -61,15 +61,14 @@ test('names a timer that is not reset, and marks no line', async () => {
   expect(failure?.frame).toBeUndefined();
 });
 
-test('marks a change that comes after its write', async () => {
+test('shows a change that comes after its write', async () => {
   const { code, lineOf } = draftOf(
     ELECTION,
     ['state.votedFor = message.candidateId;', 'void ctx.persist();\n    state.votedFor = message.candidateId;'],
     [' || state.votedFor !== before.vote', ' && !voteGranted'],
   );
-  const { result } = await gradeCode(ELECTION, code, { wanted: (name) => /^(keeps its vote|writes|gives)/.test(name) });
-  expect(result.cause?.missing).toBe('call ctx.persist() after it changes votedFor');
-  expect(result.cause?.lines).toEqual([lineOf('state.votedFor = message.candidateId')]);
+  const graded = await gradeCode(ELECTION, code, { wanted: (name) => /^(keeps its vote|writes|gives)/.test(name) });
+  expect(shownLines(graded)).toContain(lineOf('state.votedFor = message.candidateId'));
 });
 
 test('shrinks only the first failing run if a table row is the counterexample', async () => {
@@ -85,7 +84,7 @@ test('shrinks only the first failing run if a table row is the counterexample', 
   expect(await shrunkRuns({ shrinksAll: true })).toBeGreaterThan(1);
 });
 
-test('marks the await that stalls a long run', async () => {
+test('shows the await that stalls a long run', async () => {
   const task = 'task-06-live-commitment';
   const oneAtATime = `const exchange = async (peer) => {
     const request = nextMessageFor(state, peer, ctx, parts);
@@ -98,10 +97,21 @@ test('marks the await that stalls a long run', async () => {
     ['export function replicate', 'export async function replicate'],
     ['for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);', oneAtATime],
   );
-  const { result } = await gradeCode(task, code, {
+  const graded = await gradeCode(task, code, {
     wanted: () => true,
     options: { seeds: 1, firstSeed: 1, explainsOneStep: true },
   });
-  // Only a later step's runs show that the RPC must still be awaited.
-  expect(result.cause?.lines?.[0]).toBe(lineOf('await exchange'));
+  expect(shownLines(graded)).toContain(lineOf('await exchange'));
+});
+
+test('marks the wrong line of a statement that has several', async () => {
+  const task = 'task-03-commitment';
+  const code = `export function quorumMatch({ self, voters, matchIndex, lastDurableSelf }) {
+  return voters
+    .map((id) => (id === self ? lastDurableSelf : (matchIndex[id] ?? 0)))
+    .sort((a, b) => b - a)
+    .at(Math.floor((voters.length - 1) / 2));
+}
+export const nextCommitIndex = (view) => quorumMatch(view);`;
+  expect((await gradeCode(task, code)).result.cause?.lines).toEqual([5]);
 });

@@ -163,7 +163,7 @@ export class LiveNode implements HostedNode {
     if (input.exchange && !this.#isWaiting() && this.#writes.length === 0) this.#state = thawedCopy(this.#snapshot);
     const before = this.#snapshot;
     const { settle, event } = input;
-    stepObserver?.onStep(this, event, this.#state);
+    stepObserver?.onStep(this.id, event, this.#state);
     const isSleepTimer = event.kind === 'timer' && this.#sleepers.has(event.name);
     this.#recorder?.beginStep(isSleepTimer || settle !== undefined);
     if (settle) this.#settle(settle);

@@ -1,17 +1,10 @@
 import type { NodeEvent, NodeId } from '../node/node.ts';
 import type { Effect } from './hosted-node.ts';
 
-export interface ObservedNode {
-  readonly id: NodeId;
-  /** Has a key for each persistent field. */
-  readonly durable: object;
-  persist(): Promise<void>;
-}
-
 /** Observes the steps of all nodes in this realm, so that changes can be attributed to lines of the submission. */
 export interface StepObserver {
   /** `state` is the node's mutable state object. */
-  onStep(node: ObservedNode, event: NodeEvent, state: object): void;
+  onStep(node: NodeId, event: NodeEvent, state: object): void;
   /** Called before a call of a pure function, which runs outside any node. */
   onPureCall?(): void;
   /** Called after a step or a pure call, with what it printed. */

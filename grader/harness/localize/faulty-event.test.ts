@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Run } from '../cluster/simulation.ts';
 import type { NodeEvent } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { findFaultyTurn, numberInFailedRun } from './faulty-event.ts';
+import { findFaultyEvent, numberInFailedRun } from './faulty-event.ts';
 
 const start = { kind: 'start' } as const;
 const heartbeat = { kind: 'timer', name: 'heartbeat' } as const;
@@ -39,7 +39,7 @@ test('finds the event although the trial has skipped others, and gives up if the
 
 test("prefers the event that threw to the cause's event", () => {
   const cause = { function: 'f', node: 'S1', eventNumber: 3 };
-  expect(findFaultyTurn(cause, { run: failed, steps: [] })).toMatchObject({ node: 'S1', turn: 2, faultyEvent: 3 });
+  expect(findFaultyEvent(cause, failed)).toBe(3);
   const threw = runOf(events, { node: 'S2', event: heartbeat });
-  expect(findFaultyTurn(cause, { run: threw, steps: [] })).toMatchObject({ node: 'S2', turn: 2, faultyEvent: 7 });
+  expect(findFaultyEvent(cause, threw)).toBe(7);
 });

@@ -6,7 +6,6 @@ import { eventKeyOf } from '../trace/event-key.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
 import type { Cause } from './findings.ts';
-import type { RerunOutcome } from './cause/trials.ts';
 
 /*
  * The faulty event is decided once, here, and the result stores its number as `failure.faultyEvent`. The terminal
@@ -15,47 +14,19 @@ import type { RerunOutcome } from './cause/trials.ts';
  * (`report/diagram/legacy-faulty-event.ts`).
  */
 
-/** The call of a table row, or the event of one node in a cluster run, during which the submission goes wrong. */
-export interface FaultyTurn {
-  readonly node?: NodeId;
-  /** Counted from 1. A node's start belongs to turn 0. */
-  readonly turn: number;
-  /** In a cluster run, the event number of each of the node's turns. */
-  readonly eventNumbers?: readonly number[];
-  /** The event that all reports mark. Absent for a table row and for a node's first start, which has no number. */
-  readonly faultyEvent?: number;
-}
-
-/** Finds the faulty turn: where the code threw, else where it differs from the reference, if either is known. */
-export function findFaultyTurn(cause: Cause | undefined, outcome: RerunOutcome): FaultyTurn | undefined {
-  const { run } = outcome;
-  if (!run) {
-    const { steps } = outcome;
-    const turn = (
-      steps.findLast((step) => step.event === cause?.event && step.function === cause.function) ??
-      steps.findLast((step) => step.function === cause?.function) ??
-      steps.at(-1)
-    )?.callNumber;
-    return turn === undefined ? undefined : { turn };
-  }
+/** Returns the number of the event at which the code threw, or else differs from the reference, if either is known. */
+export function findFaultyEvent(cause: Cause | undefined, run: Run | undefined): number | undefined {
   // No single event of a storm or livelock is at fault.
-  if (run.ceiling) return undefined;
+  if (!run || run.ceiling) return undefined;
   const events = shownEventsOf(run);
   if (run.error) {
     const { node, event } = run.error;
-    const before = lastTurnOf(events, node);
-    if (event?.kind === 'start' || event?.kind === 'durable') return before;
-    // The event whose handler threw is not in the trace.
-    const number = events.filter(isNumberedEvent).length + 1;
-    const eventNumbers = [...before.eventNumbers, number];
-    // Without `event`, malformed data made a checker throw, and the transcript has no such number.
-    return { node, turn: before.turn + 1, eventNumbers, ...(event && { faultyEvent: number }) };
+    if (event?.kind === 'start' || event?.kind === 'durable') return lastNumberOf(events, node);
+    // The event whose handler threw is not in the trace. Without `event`, malformed data made a checker throw.
+    return event ? events.filter(isNumberedEvent).length + 1 : undefined;
   }
   const event = eventOfCause(events, cause);
-  if (!event || !('node' in event)) return undefined;
-  const turn = turnOf(events, event);
-  const { faultyEvent: _, ...unmarked } = turn;
-  return spansOperation(cause) ? unmarked : turn;
+  return event && 'node' in event && !spansOperation(cause) ? numberOf(events, event) : undefined;
 }
 
 /** Whether the faulty call is a client's whole operation, in which no single event is known to be wrong. */
@@ -71,8 +42,7 @@ export function numberInFailedRun(failed: Run, trial: Run, node: NodeId, stepNum
   const trialSteps = stepsOf(trial.trace.events, node);
   const step = trialSteps[stepNumber - 1];
   // The step is missing if its handler threw.
-  if (!step)
-    return failed.error?.node === node ? findFaultyTurn(undefined, { run: failed, steps: [] })?.faultyEvent : undefined;
+  if (!step) return failed.error?.node === node ? findFaultyEvent(undefined, failed) : undefined;
   const events = shownEventsOf(failed);
   const steps = stepsOf(events, node);
   const isCounterpart = ({ at, event }: StepEvent): boolean =>
@@ -80,7 +50,7 @@ export function numberInFailedRun(failed: Run, trial: Run, node: NodeId, stepNum
   const counterpart =
     steps.filter(isCounterpart)[trialSteps.filter(isCounterpart).indexOf(step)] ??
     onlyOf(steps.filter(({ event }) => isEqual(event, step.event)));
-  return counterpart && turnOf(events, counterpart).faultyEvent;
+  return counterpart && numberOf(events, counterpart);
 }
 
 /** A run may continue after its violation, but reports end there. */
@@ -102,17 +72,12 @@ function eventOfCause(events: readonly TraceEvent[], cause: Cause | undefined): 
     : events.filter(isNumberedEvent)[cause.eventNumber - 1];
 }
 
-function turnOf(events: readonly TraceEvent[], event: TraceEvent & { readonly node: NodeId }): FaultyTurn {
-  return lastTurnOf(events.slice(0, events.indexOf(event) + 1), event.node);
+function numberOf(events: readonly TraceEvent[], event: TraceEvent & { readonly node: NodeId }): number | undefined {
+  return lastNumberOf(events.slice(0, events.indexOf(event) + 1), event.node);
 }
 
 /** Starts and completed writes have no number, so they count as the node's preceding restart or event. */
-function lastTurnOf(
-  events: readonly TraceEvent[],
-  node: NodeId,
-): FaultyTurn & Required<Pick<FaultyTurn, 'eventNumbers'>> {
-  const counted = events.filter(isNumberedEvent);
-  const eventNumbers = counted.flatMap((event, i) => (event.kind === 'step' && event.node === node ? [i + 1] : []));
-  const faultyEvent = counted.findLastIndex((event) => 'node' in event && event.node === node) + 1;
-  return { node, turn: eventNumbers.length, eventNumbers, ...(faultyEvent > 0 && { faultyEvent }) };
+function lastNumberOf(events: readonly TraceEvent[], node: NodeId): number | undefined {
+  const index = events.filter(isNumberedEvent).findLastIndex((event) => 'node' in event && event.node === node);
+  return index < 0 ? undefined : index + 1;
 }

@@ -15,7 +15,7 @@ export interface FailureFacts extends LineFindings {
   readonly location?: SourceLocation;
   readonly rows?: readonly {
     readonly tags?: readonly string[];
-    readonly mismatch?: { readonly kind: string; readonly field?: string };
+    readonly mismatch?: { readonly kind: string; readonly field?: string; readonly details?: object };
   }[];
   readonly example?: readonly unknown[];
   readonly events?: number;
@@ -23,7 +23,7 @@ export interface FailureFacts extends LineFindings {
   readonly culprits?: readonly string[];
 }
 
-/** The fields of a failure that the search for the faulty lines adds or refines. */
+/** The fields of a failure that a rerun of the instrumented submission adds or refines. */
 export interface LineFindings {
   /** The faulty function, if one was identified. */
   readonly cause?: Cause;
@@ -68,13 +68,13 @@ export interface CodeFrame {
   readonly marks: readonly MarkedLine[];
   /** The first of the submission's functions that ran during the faulty call or event. */
   readonly entry?: string;
-  /** The marked lines and their context, in file order. */
+  /** The marked lines, in file order. */
   readonly source: readonly { readonly line: number; readonly text: string }[];
   /** A change with which the failing case passes, such as "`index` on line 7 is one higher". */
   readonly passesIf?: string;
-  /** Set if every passing row, and a run of every passing scenario, still passes with that change. */
+  /** Set if the rows that passed, up to the failing lesson step, were tried with that change and still pass. */
   readonly isHarmless?: true;
-  /** The export that contains or calls the changed code, if the failure's `cause` names another. */
+  /** The export that contains or calls the changed code, unless the failure's `cause` names it. */
   readonly repairedExport?: string;
 }
 

@@ -1,6 +1,6 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
-import type { CaseLog } from '../localize/lines/case-log.ts';
+import type { CaseLog } from '../localize/case-log.ts';
 import type { TestLine } from './outcome.ts';
 import type { SeedVersion } from './seed-version.ts';
 

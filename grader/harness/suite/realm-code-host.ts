@@ -29,8 +29,6 @@ import { isComparableWithReference, nodeFactoryOf, taskOf } from '../protocol/re
 import type { LoadedModule, Parts } from '../protocol/node-factory.ts';
 import { stepObserver } from '../cluster/step-observer.ts';
 import { connectRecorder } from '../localize/path/path-recorder.ts';
-import { SET_PATH_HOOKS } from '../localize/path/statements.ts';
-import { connectProbes } from '../localize/lines/probe-recorder.ts';
 
 /**
  * Returns the tasks whose reference solutions are needed to build a node around `part` (one task's module). The part's
@@ -52,7 +50,7 @@ export interface Submission extends Pick<
   /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
   /** Whether the submission is instrumented, to record its path or to search for repairs. */
-  readonly hasProbes?: boolean;
+  readonly isInstrumented?: boolean;
 }
 
 interface Loaded {
@@ -166,7 +164,7 @@ export class RealmCodeHost implements CodeHost {
   }
 
   async #load(instance: Instance): Promise<LoadFault | undefined> {
-    const { submission, exports, part, own = {}, task, isOnTrial, hasProbes } = this.#submission;
+    const { submission, exports, part, own = {}, task, isOnTrial, isInstrumented } = this.#submission;
     installGuard(this.#learnerFiles);
     resetStepLimits();
     setOutputSource({ owner: {}, now: 0, isMuted: false });
@@ -185,7 +183,7 @@ export class RealmCodeHost implements CodeHost {
     const factory = nodeFactoryOf(part);
     const returnRules = factory.returnRules?.[part] ?? {};
     module = trackAsyncCalls(module, returnRules.declaredSynchronous ?? []);
-    if (hasProbes) module = SET_PATH_HOOKS in module ? connectRecorder(module) : connectProbes(module);
+    if (isInstrumented) module = connectRecorder(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
     module = withCheckedCalls(module, returnRules);
     const parts = await this.#collectParts(module, new Map(others));

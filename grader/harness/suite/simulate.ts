@@ -118,7 +118,6 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
         culprits,
       });
     }
-    if (done === 1) session.localizer.logPassedRun({ events: run.handled, reproduce: simulation.repeatSeed(run.seed) });
     // A repeated run contributes to the test's reproducibility hash.
     if (again) session.record.addHash(checkDeterminism(run, again, scenario));
     session.record.addRun(run.handled, reachOf(run.trace.events));

@@ -277,7 +277,14 @@ function lastHintFor(
       title: 'a change to try',
       text: `This failure disappears if ${frame.passesIf}. Work out why, then change the code to match the rule: that change alone may not be right for every input.`,
     };
-  const [, next] = rankedLines(failure.path);
+  const lines = rankedLines(failure.path);
+  const pitfall = lines.find(({ remark }) => remark !== undefined);
+  if (pitfall)
+    return {
+      title: 'a change to try',
+      text: `Rewrite line ${pitfall.line} before you look for a mistake in the protocol, because JavaScript may not do there what you meant: ${toSentence(pitfall.remark ?? '')}`,
+    };
+  const [, next] = lines;
   const sentences = [
     'The grader has no specific fix for this failure.',
     ...describeStartLine(failure),

@@ -8,7 +8,8 @@ import { isLoopCounter } from './insert-loop-counters.ts';
 import { enclosingFunction, exportSource, isPrint, readSourceMap, type SourcePositions } from './instrumentation.ts';
 import { ExpressionOutliner, UNOBSERVED_NAME } from './outline-expression.ts';
 
-const IDLE_HOOKS = '{ enter() {}, begin() {}, value: (c, v) => v, wait: (c, v) => v, end: (c, v) => v }';
+const IDLE_HOOKS =
+  '{ ran: [], enter() {}, begin(c, id) { this.ran[id] = true; }, value: (c, v) => v, wait: (c, v) => v, end: (c, v) => v }';
 
 export interface RecordableCode extends SourceOutline {
   readonly code: string;
@@ -109,7 +110,7 @@ class HookInserter {
     const setter = freshName(SET_PATH_HOOKS, this.#code);
     return this.#output
       .prepend(
-        `let ${this.#call}, ${this.#hooks}; const ${setter} = (next) => { ${this.#hooks} = next ?? ${IDLE_HOOKS}; }; ${setter}(); `,
+        `let ${this.#call}, ${this.#hooks}; const ${setter} = (next) => { const ran = ${this.#hooks}?.ran; ${this.#hooks} = next ?? ${IDLE_HOOKS}; return ran; }; ${setter}(); `,
       )
       .append(exportSource(setter, SET_PATH_HOOKS, form))
       .toString();
@@ -142,7 +143,7 @@ class HookInserter {
     const outliner = new ExpressionOutliner({
       observe: (operand) => {
         this.#wrap(operand, `${hooks}.value(${call}, (`, `), ${this.#slotCount})`);
-        return this.#slotCount++;
+        return { slot: this.#slotCount++, line: this.#positions.positionOf(operand)?.line };
       },
       observeWait: (argument) => this.#wrap(argument, `${hooks}.wait(${call}, (`, '))'),
       nameOf: (identifier) => this.#nameOf(identifier),

@@ -10,7 +10,7 @@ const LITERAL_LENGTH_MAX = 40;
 /** How expressions are instrumented. */
 export interface ExpressionHooks {
   /** Records the node's value, and returns its slot. Inner nodes must be observed first. */
-  readonly observe: (node: AnyNode) => number;
+  readonly observe: (node: AnyNode) => Pick<Expression, 'slot' | 'line'>;
   readonly observeWait: (argument: AnyNode) => void;
   /** Returns a variable's name in the source. The compiler renames some. */
   readonly nameOf: (identifier: AnyNode) => string;
@@ -33,7 +33,7 @@ export class ExpressionOutliner {
     const isNamed = node.type === 'Identifier' && UNOBSERVED_NAME.test(this.#hooks.nameOf(node));
     const isObserved =
       expression.kind !== 'constant' && !isNamed && node.type !== 'SpreadElement' && !continuesChain(node);
-    return isObserved ? { ...expression, slot: this.#hooks.observe(node) } : expression;
+    return isObserved ? { ...expression, ...this.#hooks.observe(node) } : expression;
   }
 
   /** Outlines the operands, but leaves the node itself unobserved, as a callee or an assignment's target must be. */

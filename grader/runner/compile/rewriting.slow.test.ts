@@ -7,7 +7,6 @@ import { sample } from '../../testing/sample.ts';
 import { toScript, type CompiledScript } from './compile-script.ts';
 import { insertLoopCounters } from './insert-loop-counters.ts';
 import { insertPathHooks } from './insert-path-hooks.ts';
-import { insertProbes } from './insert-probes.ts';
 import { asModule, randomProgram } from './testing/random-program.ts';
 
 const seeds = sample(Array.from({ length: 500 }, (_, seed) => seed));
@@ -59,24 +58,15 @@ test('loop counters preserve results and the order of side effects', async () =>
   for (const { body, expected, counted } of programs) expect(await runModule(counted.code), body).toEqual(expected);
 });
 
-test('probes preserve them', async () => {
-  for (const { body, expected, counted } of programs)
-    expect(await runModule(insertProbes(counted, 'module').code), body).toEqual(expected);
-});
-
 test('the hooks of the path recorder preserve them', async () => {
   for (const { body, expected, counted } of programs)
     expect(await runModule(insertPathHooks(counted, 'module').code), body).toEqual(expected);
 });
 
-test('a script preserves them in a compartment, with and without probes', () => {
+test('a script preserves them in a compartment, with and without hooks', () => {
   const results = runInCompartments(
-    programs.flatMap(({ script }) => [
-      script.code,
-      insertProbes(script, 'script').code,
-      insertPathHooks(script, 'script').code,
-    ]),
+    programs.flatMap(({ script }) => [script.code, insertPathHooks(script, 'script').code]),
   );
   for (const [i, { body, expected }] of programs.entries())
-    expect(results.slice(3 * i, 3 * i + 3), body).toEqual([expected, expected, expected]);
+    expect(results.slice(2 * i, 2 * i + 2), body).toEqual([expected, expected]);
 });

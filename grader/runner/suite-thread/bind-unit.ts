@@ -155,9 +155,6 @@ async function reportFaultyLines(
     steps: unit.steps,
     url: unit.submission,
     openSandbox: sandboxes && ((code) => sandboxes.forInstrumented(unit, code, () => sendHeartbeat(environment))),
-    onFindings: (test, findings) => {
-      cases.recordFindings(findings);
-      send({ kind: 'located', unit: unitIndex, test, findings: shortenTexts(findings) });
-    },
+    onFindings: (test, findings) => send({ kind: 'located', unit: unitIndex, test, findings: shortenTexts(findings) }),
   });
 }

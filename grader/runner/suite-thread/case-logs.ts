@@ -1,6 +1,5 @@
 import { type Priority, simplestFailure } from '../../harness/localize/counterexamples.ts';
-import type { LineFindings } from '../../harness/localize/findings.ts';
-import type { CaseLog, LoggedRow, FailedTest, LoggedRun } from '../../harness/localize/lines/case-log.ts';
+import type { CaseLog, LoggedRow, FailedTest } from '../../harness/localize/case-log.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { hasCheckpoints, firstOpenStep, type EndedTest } from '../../results/current-step.ts';
@@ -18,7 +17,6 @@ const SEPARATE_SUITE = 'exhaustive';
 export class RunningCaseLog implements CaseLog {
   readonly rows: LoggedRow[] = [];
   readonly failedTests: FailedTest[] = [];
-  readonly passedRuns: LoggedRun[] = [];
   readonly isPartial: boolean;
   readonly #unit: JobUnit;
   readonly #explainsLaterSteps: boolean;
@@ -26,8 +24,7 @@ export class RunningCaseLog implements CaseLog {
   readonly #ended: EndedTest[] = [];
   readonly #skippedTables: CollectedTest['body'][] = [];
   #pending: readonly ManifestTest[];
-  /** The last search for faulty lines, with the number of passing cases that it could try its repairs on. */
-  #search: { readonly test: FailedTest; readonly caseCount: number; hasRepair?: boolean } | undefined;
+  #lastSearched: FailedTest | undefined;
 
   constructor(unit: JobUnit, { explainsOneStep }: SuiteOptions, isPartial: boolean) {
     this.#unit = unit;
@@ -62,25 +59,16 @@ export class RunningCaseLog implements CaseLog {
     // Any other failure of a capstone is retried, and may then pass.
     if (Object.keys(own).length === 0 || isOwnFailure(task, line)) this.#ended.push({ ...test, ...line });
     const simplest = simplestFailure(task, this.failedTests);
-    if (!simplest) return false;
-    const isLast = this.#pending.length === 0;
-    const caseCount = this.rows.filter(({ hasPassed }) => hasPassed).length + this.passedRuns.length;
-    // The cases that have passed since an early search may refute its repair.
+    if (!simplest || simplest === this.#lastSearched) return false;
     const isDue =
-      this.#search?.test === simplest
-        ? isLast && this.#search.hasRepair === true && this.#search.caseCount < caseCount
-        : isLast || (this.#searchesEarly && isSettled(task, steps, this.failedTests, this.#pending));
-    if (isDue) this.#search = { test: simplest, caseCount };
+      this.#pending.length === 0 || (this.#searchesEarly && isSettled(task, steps, this.failedTests, this.#pending));
+    if (isDue) this.#lastSearched = simplest;
     return isDue;
-  }
-
-  recordFindings({ frame }: LineFindings): void {
-    if (this.#search) this.#search.hasRepair = frame?.passesIf !== undefined;
   }
 
   /** Adds the rows of unselected tables, so that a replay marks the same lines as a grading. */
   async addSkippedTables(importTables: () => Promise<void>): Promise<void> {
-    if (this.isPartial) return;
+    if (this.isPartial || !simplestFailure(this.#unit.task, this.failedTests)?.failure.rows) return;
     const selectedCount = this.failedTests.length;
     await importTables();
     for (const body of this.#skippedTables.splice(0)) await body().catch(() => undefined);
@@ -89,8 +77,8 @@ export class RunningCaseLog implements CaseLog {
 
   /** Frees the cases, which the loaded suites would otherwise keep alive. */
   clear(): void {
-    for (const list of [this.rows, this.failedTests, this.passedRuns, this.#ended]) list.length = 0;
-    this.#search = undefined;
+    for (const list of [this.rows, this.failedTests, this.#ended]) list.length = 0;
+    this.#lastSearched = undefined;
   }
 }
 

@@ -6,7 +6,7 @@ import { hintsForCounterexample } from '../../report/views/hint-sequence.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
 
-// Forcing the loop's condition to true makes it infinite, which the search has to survive.
+// Changing the loop's condition can make it infinite, which the search has to survive.
 const halfIsEnough = `function isMajority(count, size) {
   return 2 * count >= size;
 }
@@ -32,7 +32,7 @@ test('marks a wrong comparison in a helper, and gives three different hints abou
   expect(failure?.frame?.marks).toContainEqual({
     line: 2,
     function: 'isMajority',
-    notes: ['count = 1', 'size = 2', 'returns true'],
+    notes: ['2 * 1 >= 2 is true', 'returns true'],
   });
   const advice = adviceFor(result);
   if (advice.kind !== 'counterexample') throw new Error(advice.kind);
@@ -52,7 +52,7 @@ test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async ()
 });
 
 test('keeps every verdict if the code hangs only when it is instrumented', async () => {
-  const hanging = `${halfIsEnough}\nif (String(isMajority).includes('probe')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
+  const hanging = `${halfIsEnough}\nif (String(isMajority).includes('$path')) /^(a+)+$/.test('a'.repeat(50) + 'b');`;
   const { result, failure } = await gradeCode('task-03-commitment', hanging, { limits: { heartbeatTimeoutMs: 2000 } });
   const expected = await gradeHalfIsEnough();
   expect(failure?.frame).toBeUndefined();
@@ -118,8 +118,8 @@ test.each([
   const { result, failure } = await gradeCode('task-03-commitment', stuckSearch, request);
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });
-  expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9, 10, 11] });
-  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/^low = \d+,high = \d+,condition true$/);
+  expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9] });
+  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/^\d+ < \d+ is true$/);
   if (!sandbox) return;
   const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
   expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
@@ -132,7 +132,7 @@ test('stops an endless loop that prints by its counter, and shows its first prin
   });
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure?.output).toContainEqual(expect.stringContaining('searching 0 1024'));
-  expect(result.cause?.lines).toContain(11);
+  expect(result.cause?.lines).toEqual([9]);
 });
 
 test('stops a loop that appends to the log, whose iterations get ever slower', async () => {
@@ -142,7 +142,7 @@ test('stops a loop that appends to the log, whose iterations get ever slower', a
     reference.replace('ctx.log.append(', 'while (index > 0) $&'),
   );
   expect(failure?.finding).toBe('ENDLESS-LOOP');
-  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/log \(\d+ items\) → \(\d+ items\)/);
+  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/> 0 is true,.*log/);
 });
 
 test('allows a linear scan of a large input', async () => {

@@ -1,10 +1,8 @@
 import { setStepObserver } from '../../harness/cluster/step-observer.ts';
 import { InvariantError } from '../../harness/kernel/invariant.ts';
-import { isStrict } from '../../harness/localize/attempt.ts';
 import { simplestFailure } from '../../harness/localize/counterexamples.ts';
-import type { CaseLog, FailedTest } from '../../harness/localize/lines/case-log.ts';
-import { locateLines } from '../../harness/localize/lines/locate-lines.ts';
-import { observeFailure } from '../../harness/localize/path/observe-failure.ts';
+import type { CaseLog } from '../../harness/localize/case-log.ts';
+import { observeFailure } from '../../harness/localize/observe-failure.ts';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import { MonitoredCodeHost } from '../../harness/suite/monitored-code-host.ts';
 import type { LineFindings } from '../../harness/suite/outcome.ts';
@@ -15,7 +13,6 @@ import type { TaskStep } from '../../results/model.ts';
 import type { CompiledScript } from '../compile/compile-script.ts';
 import { digestOfExports } from '../compile/digest-of-exports.ts';
 import { insertPathHooks } from '../compile/insert-path-hooks.ts';
-import { insertProbes } from '../compile/insert-probes.ts';
 import { withInlineSourceMap } from '../compile/source-map.ts';
 import type { Sandbox, SuiteEnvironment } from './suite-environment.ts';
 
@@ -45,32 +42,24 @@ export async function searchLines(search: LineSearch): Promise<void> {
   const form = openSandbox ? 'script' : 'module';
 
   const functions = openSandbox ? undefined : steps?.[(simplest.step ?? 0) - 1]?.functions;
-  let findings: LineFindings = functions ? { stepDigest: digestOfExports(compiled.code, functions) } : {};
-  if (isComparableWithReference(part) && !simplest.isExplained) {
-    const { code, probes, source } = insertProbes(compiled, form);
-    const located = await withInstrumented(search, 'probed', code, (host) =>
-      locateLines(simplest, cases, { host, probes, file, source, exports }),
-    ).catch((error: unknown) => {
-      // A changed program can fail in any way, and the path doesn't depend on the search.
-      if (isStrict() && error instanceof InvariantError) throw error;
-    });
-    findings = { ...findings, ...located };
-  }
-  onFindings(simplest.name, findings);
-  if (isReference || options.withoutPaths) return;
-
+  const digest = functions && { stepDigest: digestOfExports(compiled.code, functions) };
+  if (digest) onFindings(simplest.name, digest);
+  // Whether later steps have run yet, and the order of the tests, depend on the command.
+  const rows = cases.rows
+    .filter(({ test }) => (cases.priorityOf(test).step ?? Infinity) <= (simplest.step ?? Infinity))
+    .sort((a, b) => Number(a.test > b.test) - Number(a.test < b.test));
+  const showsPaths = !isReference && !options.withoutPaths;
   const { code, ...outline } = insertPathHooks(compiled, form);
-  const observe = async (host: MonitoredCodeHost, test: FailedTest): Promise<void> => {
-    const known = test === simplest ? findings : {};
-    const failed = { ...test, failure: { ...test.failure, ...known } };
-    const observed = await host.withOutput(() =>
-      observeFailure(failed, { host, file, exports, ...outline }, options.pathAt),
-    );
-    if (observed) onFindings(test.name, { ...known, ...observed });
-  };
-  await withInstrumented(search, 'recorded', code, async (host) => {
+  await withInstrumented(search, code, async (host) => {
     // A replay may show any of its failures.
-    for (const test of options.tell ? cases.failedTests : [simplest]) await observe(host, test);
+    for (const test of options.tell && showsPaths ? cases.failedTests : [simplest]) {
+      const marksFault = test === simplest && isComparableWithReference(part) && !test.isExplained;
+      const observed = await host.withOutput(() =>
+        observeFailure(test, { host, file, exports, ...outline }, { marksFault, rows, requested: options.pathAt }),
+      );
+      const { path, ...findings } = { ...observed, ...(test === simplest && digest) };
+      if (observed) onFindings(test.name, { ...findings, ...(showsPaths && path && { path }) });
+    }
   }).catch((error: unknown) => {
     if (!(error instanceof HostTerminated)) throw new InvariantError(`Recording failed: ${(error as Error).stack}`);
   });
@@ -79,20 +68,19 @@ export async function searchLines(search: LineSearch): Promise<void> {
 /** Loads an instrumented copy of the submission in a host of its own, for the duration of `use`. */
 async function withInstrumented<T>(
   { binding, environment, cases, url, openSandbox }: LineSearch,
-  name: string,
   code: string,
   use: (host: MonitoredCodeHost) => Promise<T>,
 ): Promise<T> {
   const submission: SuiteBinding['submission'] = () => {
     // Two logs may be searched at once, in separate processes.
-    const instrumented = `${url}${cases.isPartial ? '.partial' : ''}.${name}.mjs`;
+    const instrumented = `${url}${cases.isPartial ? '.partial' : ''}.instrumented.mjs`;
     environment.writeModule(instrumented, code);
     return environment.importModule(instrumented);
   };
   const sandbox = openSandbox?.(code);
   try {
     return await use(
-      new MonitoredCodeHost(sandbox ?? new RealmCodeHost({ ...binding, submission, hasProbes: true }), () =>
+      new MonitoredCodeHost(sandbox ?? new RealmCodeHost({ ...binding, submission, isInstrumented: true }), () =>
         binding.onAnswer?.(),
       ),
     );

@@ -42,6 +42,6 @@ export type UnitSandboxes = Readonly<
 export interface Sandboxes {
   /** Returns the sandboxes that all suites of a unit share, closing those of the previous unit. */
   readonly forUnit: (unit: JobUnit, notify: (status: 'heartbeat' | 'loading' | 'loaded') => void) => UnitSandboxes;
-  /** Starts a sandbox for the unit's submission with probes inserted. */
+  /** Starts a sandbox for the unit's instrumented submission. */
   readonly forInstrumented: (unit: JobUnit, code: string, onHeartbeat: () => void) => Sandbox;
 }

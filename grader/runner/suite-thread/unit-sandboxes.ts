@@ -12,7 +12,11 @@ export function sandboxesFor(job: Job, isolation: Isolation): Sandboxes {
     forUnit: (unit, notify) => hostsFor(unit, job, isolation, notify),
     forInstrumented: (unit, code, onHeartbeat) => {
       const original = readSubmissionCode(unit, job.references);
-      const instrumented: HostedCode = { ...original, submission: { ...original.submission, code }, hasProbes: true };
+      const instrumented: HostedCode = {
+        ...original,
+        submission: { ...original.submission, code },
+        isInstrumented: true,
+      };
       return new ChildCodeHost({ ...isolation, code: instrumented, onStatus: onHeartbeat });
     },
   };

@@ -2,7 +2,7 @@ import { formatTrigger } from '../../transcript/narrate.ts';
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
 import { compareTimers } from './compare-timers.ts';
-import { findFaultyTurn } from '../faulty-event.ts';
+import { findFaultyEvent } from '../faulty-event.ts';
 import { findHarmfulWait } from './find-wait.ts';
 import { describeFaultyCall, toCauseFields, type CauseSearchResult } from './describe-cause.ts';
 import {
@@ -44,7 +44,7 @@ export async function findCause(
   const trials = new Trials(host, reproduce);
   const failed = await trials.run({});
   const found = await searchForCause(trials, new Trials(host, reproduce), failed, options);
-  const faultyEvent = found && findFaultyTurn(found.cause, failed.outcome)?.faultyEvent;
+  const faultyEvent = found && findFaultyEvent(found.cause, failed.outcome.run);
   return found && { ...found, ...(faultyEvent !== undefined && { faultyEvent }) };
 }
 
@@ -139,7 +139,9 @@ async function findFaultyCall(
   // The callee may be correct and merely use a format that the reference lacks, so try its callers too.
   const callers = fromSubmission.filter((name) => !suspects.includes(name));
   const found =
-    (await findFixIn(suspects)) ?? (await findFixingFunction(trials, groups, suspects)) ?? (await findFixIn(callers));
+    (await findFixIn(suspects)) ??
+    (await findFixingFunction(trials, failed.outcome, groups, suspects)) ??
+    (await findFixIn(callers));
   const last = failed.outcome.isError
     ? failed.calls.findLast((call) => suspects.includes(call.function))?.function
     : undefined;
@@ -282,12 +284,18 @@ function findFirstDivergentCall(
  */
 async function findFixingFunction(
   trials: Trials,
+  failed: RerunOutcome,
   groups: readonly FunctionGroup[],
   [only, ...rest]: readonly string[],
 ): Promise<CauseSearchResult | undefined> {
   if (only === undefined || rest.length > 0) return undefined;
   const { outcome } = await trials.runWithOnly(groups.filter((group) => !group.includes(only)));
-  return outcome.failure === undefined ? { cause: { function: only } } : undefined;
+  return outcome.failure === undefined && !misreadsData(failed, outcome) ? { cause: { function: only } } : undefined;
+}
+
+/** The reference computes NaN only from data in the submission's own format, which may well be correct. */
+function misreadsData(failed: RerunOutcome, trial: RerunOutcome): boolean {
+  return firstDifference(failed.steps, trial.steps)?.should?.includes('NaN') ?? false;
 }
 
 /** Whether the run is a liveness failure that is too long to rerun for each suspect call within the budget. */
@@ -330,6 +338,7 @@ async function findLastFixingCall(
       ignoreOmissions: outcome.breaksInvariant === true,
     });
     if (!eachFailsAlone && (difference?.otherDoesLess ?? true)) continue;
+    if (misreadsData(outcome, patched)) continue;
     const watched = await trials.run({ watched: call, ...(fromSubmission && { own: fromSubmission }) });
     const replaced = patchedCalls.find(
       ({ incarnation, callIndex }) => incarnation === call.incarnation && callIndex === call.callIndex,

@@ -2,8 +2,8 @@ import type { Run } from '../../cluster/simulation.ts';
 import { attempt } from '../attempt.ts';
 import { Timeline } from '../events/timeline.ts';
 import type { FailureFacts } from '../findings.ts';
-import { localNameOf } from '../lines/observation.ts';
 import type { RecordedCase } from './recorded-case.ts';
+import { localNameOf, spansLine } from './statements.ts';
 
 /** Of a longer example, only the last calls get a path. */
 const CALLS_MAX = 12;
@@ -18,8 +18,12 @@ export interface ChosenTurns {
 }
 
 /** Chooses the turns whose paths explain a failure. Returns undefined if the submission never ran, or no turn can be tied to it. */
-export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): ChosenTurns | undefined {
-  const { cause, frame, faultyEvent, decidingEvent, keyEvents = [], events } = failure;
+export function chooseTurns(
+  recorded: RecordedCase,
+  failure: FailureFacts,
+  markedLine: number | undefined,
+): ChosenTurns | undefined {
+  const { cause, faultyEvent, decidingEvent, keyEvents = [], events } = failure;
   const { turns, outcome } = recorded.rerun;
   const turnsOf = (...numbers: readonly (number | undefined)[]): readonly number[] =>
     numbers.flatMap((number) => recorded.turnNumbered(number) ?? []);
@@ -28,7 +32,6 @@ export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): Chos
   const upToLast = [...turns.keys()].slice(0, last + 1);
   const latestFirst = upToLast.toReversed();
   const ofCause = latestFirst.filter((turn) => recorded.functionsOf(turn).includes(localNameOf(cause?.function) ?? ''));
-  const markedAt = frame?.marks[0]?.at;
   const choose = (
     candidates: readonly number[],
     others: readonly number[],
@@ -57,7 +60,7 @@ export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): Chos
     const others = cause
       ? turnsOf(cause.eventNumber)
       : turnsOf(outcome.breaksInvariant ? events : undefined, senderOf(outcome.run, number));
-    return choose(candidates, [...turnsOf(markedAt), ...others], story);
+    return choose(candidates, others, story);
   }
   if (outcome.steps.length === 0) {
     // The whole test was repeated. If it explores many runs, its last step need not belong to the one that is shown.
@@ -68,9 +71,12 @@ export function chooseTurns(recorded: RecordedCase, failure: FailureFacts): Chos
   const checksFirstCall = last === 1 && !cause && recorded.functionsOf(0)[0] !== recorded.functionsOf(1)[0];
   // Calls of pure functions don't affect each other, so one that differs from the reference is the one that was checked.
   const isPure = recorded.nodeOf(last) === undefined && outcome.checkedCall === undefined && !outcome.isError;
+  const marked = [...turnsOf(cause?.callNumber), ...latestFirst].filter((turn) =>
+    recorded.lines.some((line) => line.turn === turn && spansLine(line, markedLine)),
+  );
   return choose(
     isPure ? turnsOf(cause?.callNumber) : [],
-    turnsOf(markedAt, cause?.callNumber, checksFirstCall ? 1 : undefined),
+    [...marked.slice(0, 1), ...turnsOf(cause?.callNumber, checksFirstCall ? 1 : undefined)],
     upToLast.slice(-CALLS_MAX),
   );
 }

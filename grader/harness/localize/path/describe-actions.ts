@@ -4,7 +4,6 @@ import { isEqual, isRecord } from '../../kernel/plain.ts';
 import { absent, diffValues } from '../../protocol/diff-values.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { describeMessage, formatterOf } from '../../transcript/describe.ts';
-import { changedKeys } from '../lines/describe-values.ts';
 import { copyText, Opaque, safeCopy } from './safe-copy.ts';
 
 const FIELD_ITEMS_MAX = 1500;
@@ -29,7 +28,8 @@ export function copyState(state: object): StateCopy {
 
 /** Describes each field that differs between two results of `copyState`, such as `log [1] → [1 1]`. */
 export function describeStateChanges(before: StateCopy, after: StateCopy): readonly StateChange[] {
-  return changedKeys(before, after).flatMap((field) => {
+  const changed = Object.keys({ ...before, ...after }).filter((field) => !isEqual(before[field], after[field]));
+  return changed.flatMap((field) => {
     const [from, to] = [before, after].map((state) =>
       inProtocolFormat(() => formatterOf(state).value?.(field, state[field])),
     );

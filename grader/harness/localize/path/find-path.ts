@@ -1,11 +1,10 @@
 import type { FailureFacts } from '../findings.ts';
-import { localNameOf } from '../lines/observation.ts';
 import type { CallPath, FailurePath } from './call-path.ts';
 import { chooseTurns, type ChosenTurns } from './choose-turns.ts';
 import type { ExecutedLine } from './executed-lines.ts';
 import { nodeNamesIn, rankLines, type Clues } from './rank-lines.ts';
 import type { RecordedCase } from './recorded-case.ts';
-import type { Statement } from './statements.ts';
+import { localNameOf, type Statement } from './statements.ts';
 
 /** An excerpt's lines from the deciding turn, from a related one, and from earlier writes. */
 const LINES_MAX = { deciding: 8, related: 4, writes: 2 } as const;
@@ -22,8 +21,9 @@ export async function findPath(
   failure: FailureFacts,
   statements: readonly Statement[],
   exports: readonly string[],
+  markedLines: readonly number[],
 ): Promise<FailurePath | undefined> {
-  const chosen = chooseTurns(first, failure);
+  const chosen = chooseTurns(first, failure, markedLines[0]);
   if (!chosen) return undefined;
   const { deciding, related, listed } = chosen;
   const examined = related === undefined ? [deciding] : [deciding, related];
@@ -37,7 +37,7 @@ export async function findPath(
     ...recorded.rerun.executions.flatMap(({ changed }) => changed),
   ];
   return {
-    excerpt: excerptOf(recorded, chosen, cluesOf(failure)),
+    excerpt: excerptOf(recorded, chosen, cluesOf(failure, markedLines)),
     calls: inOrder([...examined, ...listed]).map((turn) => ({
       ...recorded.wholePathOf(turn),
       ...(turn === deciding && { isDeciding: true }),
@@ -50,16 +50,17 @@ export async function findPath(
   };
 }
 
-function cluesOf({ frame, cause, got = '', violation = '' }: FailureFacts): Clues {
+function cluesOf({ cause, rows, got = '', violation = '' }: FailureFacts, markedLines: readonly number[]): Clues {
+  const words = `${got} ${violation}`.replaceAll(/\{.*\}/g, '').match(/\w+/g) ?? [];
+  const { field, details = {} } = rows?.[0]?.mismatch ?? {};
+  // A wrong field of a result is often computed in a variable of the same name.
+  const names = [field, ...Object.values(details)].filter((name): name is string => typeof name === 'string');
   return {
-    marks: frame?.marks ?? [],
-    words: new Set(
-      `${got} ${violation}`
-        .replaceAll(/\{.*\}/g, '')
-        .match(/\w+/g)
-        ?.map((word) => `.${word}`)
-        .filter((name) => name !== PRIVATE_FIELDS),
-    ),
+    markedLines,
+    words: new Set([
+      ...names,
+      ...[...words, ...names].map((word) => `.${word}`).filter((name) => name !== PRIVATE_FIELDS),
+    ]),
     function: localNameOf(cause?.function),
   };
 }

@@ -1,9 +1,10 @@
 import type { Effect } from '../../cluster/hosted-node.ts';
-import { setStepObserver, type ObservedNode, type StepObserver } from '../../cluster/step-observer.ts';
+import { setStepObserver, type StepObserver } from '../../cluster/step-observer.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
+import { APPLY_CHANGE, changingHooks, type Change } from '../repair/changes.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
 import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan } from './recording.ts';
 import { describeExecution, type RunningStatement } from './running-statement.ts';
@@ -40,17 +41,25 @@ interface OpenTurn {
   readonly prints: string[];
 }
 
-/** Adds the `CONTROL_RECORDER` export to an instrumented module. */
+/** Adds the `CONTROL_RECORDER` and `APPLY_CHANGE` exports to an instrumented module. */
 export function connectRecorder(module: LoadedModule): LoadedModule {
+  const setHooks = module[SET_PATH_HOOKS] as (hooks: unknown) => void;
   let recorder: PathRecorder | undefined;
   const control = (plan?: RecordingPlan): Recording | undefined => {
     const finished = recorder;
     recorder = plan && new PathRecorder(plan);
-    (module[SET_PATH_HOOKS] as (hooks: unknown) => void)(recorder?.hooks);
+    setHooks(recorder?.hooks);
     setStepObserver(recorder);
     return finished?.report();
   };
-  return { ...module, [CONTROL_RECORDER]: control };
+  let counter = { statements: 0 };
+  const applyChange = (change?: Change): number => {
+    const { statements } = counter;
+    counter = { statements: 0 };
+    setHooks(change && changingHooks(change, counter));
+    return statements;
+  };
+  return { ...module, [CONTROL_RECORDER]: control, [APPLY_CHANGE]: applyChange };
 }
 
 /** Records one rerun. It runs in the submission's process, and so inside the sandbox if there is one. */
@@ -60,6 +69,7 @@ class PathRecorder implements StepObserver {
   readonly #lastTurnOfNode = new Map<NodeId | undefined, OpenTurn>();
   readonly #executions: RunningStatement[] = [];
   readonly #reached = new Set<number>();
+  readonly #numberSlots = new Set<number>();
   readonly #lostReplies = new Set<number>();
   #failedCall: number | undefined;
   /** Undefined between steps. */
@@ -85,8 +95,8 @@ class PathRecorder implements StepObserver {
     this.#plan = plan;
   }
 
-  onStep({ id }: ObservedNode, { kind }: NodeEvent, state: object): void {
-    this.#beginStep(id, state, this.#plan.isExample ? kind === 'client' : kind !== 'durable');
+  onStep(node: NodeId, { kind }: NodeEvent, state: object): void {
+    this.#beginStep(node, state, this.#plan.isExample ? kind === 'client' : kind !== 'durable');
   }
 
   onPureCall(): void {
@@ -200,6 +210,7 @@ class PathRecorder implements StepObserver {
 
   #noteValue(call: Call, value: unknown, slot: number): void {
     this.#resume(call);
+    if (typeof value === 'number') this.#numberSlots.add(slot);
     if (!call.running) return;
     call.running.slots.set(slot, this.#copy(value));
     const { parts: [receiver] = [], operator = '' } = this.#statementOf(call).expression ?? {};
@@ -262,6 +273,7 @@ class PathRecorder implements StepObserver {
         return describeExecution(running, this.#statementOf(position), times);
       }),
       reached: [...this.#reached],
+      numberSlots: [...this.#numberSlots],
       lostReplies: [...this.#lostReplies],
       failedCall: this.#failedCall,
     };

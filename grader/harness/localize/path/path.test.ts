@@ -21,7 +21,7 @@ async function record(body: string, state: object = {}, helpers = '') {
   const module = connectRecorder((compileFunction(`${code}; return $exports;`) as () => LoadedModule)());
   const control = module[CONTROL_RECORDER] as Callable;
   control({ statements: outline.statements, isExample: true, turns: new Map([[0, 20]]) });
-  stepObserver?.onStep({ id: 'S1' } as never, { kind: 'client', message: {} }, state);
+  stepObserver?.onStep('S1', { kind: 'client', message: {} }, state);
   const ctx = {
     persist: () => stepObserver?.onEffect({ kind: 'persist', contents: {} }),
     slow: () => Promise.resolve().then(() => void Object.assign(state, { term: 9 })),
@@ -130,6 +130,6 @@ test('ranks the iteration that ends a call, and what it reads, before unrelated 
       if (n > limit) return n;`,
     { term: 2 },
   );
-  const ranked = rankLines(executed, 0, { marks: [], words: new Set(), function: undefined });
+  const ranked = rankLines(executed, 0, { markedLines: [], words: new Set(), function: undefined });
   expect(ranked.map(({ notes }) => notes[0])).toEqual(['7 > 3 is true', 'n = 7', '2 + 1 is 3', '2 * 2 is 4']);
 });

@@ -1,4 +1,3 @@
-import type { MarkedLine } from '../findings.ts';
 import type { ExecutedLine } from './executed-lines.ts';
 
 /*
@@ -8,7 +7,6 @@ import type { ExecutedLine } from './executed-lines.ts';
  */
 
 const DISTANCE = {
-  markedExecution: -2,
   evidence: -1,
   ending: 0,
   namedField: 0,
@@ -30,8 +28,8 @@ const LINES_MAX = 1500;
 /** What else is known about the failure. */
 export interface Clues {
   /** The lines that threw, or where a change repairs the failure. */
-  readonly marks: readonly Pick<MarkedLine, 'line' | 'notes'>[];
-  /** The words of the failure's description, each after a dot like a field's name. */
+  readonly markedLines: readonly number[];
+  /** The variables and fields that the failure's description may name. A field's name starts with a dot. */
   readonly words: ReadonlySet<string>;
   /** The function that behaves differently from the reference. */
   readonly function: string | undefined;
@@ -124,14 +122,11 @@ function isInQuery({ caller }: ExecutedLine): boolean {
 }
 
 function initialDistance(
-  { line, lastLine, kind, depth, remark, outcomes, writes, notes }: ExecutedLine,
+  { line, lastLine, kind, depth, remark, outcomes, writes }: ExecutedLine,
   clues: Clues,
 ): number {
-  const mark = clues.marks.find((one) => line <= one.line && one.line <= lastLine);
-  // A marked line may run many times, and the mark has the outcome of the execution that matters.
-  const outcome = mark?.notes.at(-1)?.replace(/^condition/, ' is');
-  if (outcome !== undefined && notes.some((note) => note.endsWith(outcome))) return DISTANCE.markedExecution;
-  if (mark || remark !== undefined || outcomes.has('throws')) return DISTANCE.evidence;
+  const isMarked = clues.markedLines.some((marked) => line <= marked && marked <= lastLine);
+  if (isMarked || remark !== undefined || outcomes.has('throws')) return DISTANCE.evidence;
   if ([...writes].some((name) => clues.words.has(name))) return DISTANCE.namedField;
   if (outcomes.has('waits')) return DISTANCE.wait;
   if (outcomes.has('acts')) return DISTANCE.action;

@@ -21,6 +21,8 @@ export interface Recording {
   readonly executions: readonly Execution[];
   /** The statements that ran in any turn. */
   readonly reached: readonly number[];
+  /** The expressions whose value was a number at some time. */
+  readonly numberSlots: readonly number[];
   /** The statements in which `ctx.reply` had no request to answer. */
   readonly lostReplies: readonly number[];
   /** The statement that began the last `ctx.rpc` or `ctx.execute` that failed, if any. */
@@ -119,6 +121,7 @@ export function isRecording(value: unknown, statementCount: number): value is Re
       }),
     ),
     reached: listOf(statement),
+    numberSlots: listOf(count),
     lostReplies: listOf(statement),
     failedCall: optional(statement),
   })(value);

@@ -39,6 +39,8 @@ export interface Expression {
   readonly parts: readonly (string | Expression)[];
   /** Identifies the recorded value. Absent if observing the value could change the program's meaning. */
   readonly slot?: number;
+  /** The line on which an observed expression starts. */
+  readonly line?: number | undefined;
   /** The value of a constant that is a string or a finite number. */
   readonly literal?: string | number;
   /** The operator, or the name of the field or method. For `other`, the text that stands for the expression. */
@@ -61,7 +63,7 @@ export interface PathHooks<Call> {
   end(call: Call, value?: unknown): unknown;
 }
 
-/** The export through which an instrumented module receives its hooks. */
+/** The export through which an instrumented module receives its hooks. It returns a sparse array that marks the statements that ran without any. */
 export const SET_PATH_HOOKS = '$setPathHooks';
 
 /** The methods that change an array, a Map or a Set. */
@@ -80,6 +82,13 @@ export const MUTATORS: readonly string[] = [
   'clear',
 ];
 
+export function spansLine(
+  { line, lastLine }: Pick<Statement, 'line' | 'lastLine'>,
+  other: number | undefined,
+): boolean {
+  return other !== undefined && line <= other && other <= lastLine;
+}
+
 export function operandsOf({ parts }: Expression): readonly Expression[] {
   return parts.filter((part) => typeof part !== 'string');
 }
@@ -87,4 +96,9 @@ export function operandsOf({ parts }: Expression): readonly Expression[] {
 /** Lists an expression's operands at all depths in the order of their evaluation, and then the expression. */
 export function inEvaluationOrder(expression: Expression): readonly Expression[] {
   return [...operandsOf(expression).flatMap(inEvaluationOrder), expression];
+}
+
+/** Returns the name by which statements know an export: `termAt` for `log.termAt`. */
+export function localNameOf(exportName: string | undefined): string | undefined {
+  return exportName?.split('.').at(-1);
 }

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { Judge } from '../../cluster/judge.ts';
 import type { Run } from '../../cluster/simulation.ts';
-import type { CaseLog } from '../../localize/lines/case-log.ts';
+import type { CaseLog } from '../../localize/case-log.ts';
 import { digestOf } from '../../trace/trace.ts';
 import type { SuiteBinding } from '../binding.ts';
 import type { TestLine } from '../outcome.ts';
@@ -117,7 +117,7 @@ test('emits progress and transcripts', async () => {
 });
 
 test('fails with a fault, and logs the cases for the search', async () => {
-  const cases: CaseLog = { rows: [], passedRuns: [], failedTests: [], priorityOf: vi.fn() };
+  const cases: CaseLog = { rows: [], failedTests: [], priorityOf: vi.fn() };
   const reproduce = async () => ({ steps: [] });
   const lines = await linesOf(
     (session) => {
@@ -132,7 +132,7 @@ test('fails with a fault, and logs the cases for the search', async () => {
     verdict: 'learner-error',
     failure: { summary: 'It threw.', during: 'a row', output: ['printed'] },
   });
-  expect(cases).toMatchObject({ rows: [{ testIndex: 0 }], passedRuns: [{ events: 1 }], failedTests: [{ reproduce }] });
+  expect(cases).toMatchObject({ rows: [{ test: 'a test' }], failedTests: [{ reproduce }] });
 });
 
 test('runs a generated case with its own seed, and then restores the session', async () => {

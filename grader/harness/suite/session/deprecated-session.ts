@@ -2,7 +2,7 @@ import type { CodeHost, Instance } from '../../cluster/code-host.ts';
 import type { Fault } from '../../cluster/code-error.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
-import type { LoggedRow, LoggedRun } from '../../localize/lines/case-log.ts';
+import type { LoggedRow, LoggedRun } from '../../localize/case-log.ts';
 import type { SuiteOptions } from '../binding.ts';
 import type { MonitoredCodeHost } from '../monitored-code-host.ts';
 import type { DeclaredCase, Failure, Reach, RunTranscript, SuiteFault } from '../outcome.ts';
@@ -52,14 +52,12 @@ export abstract class DeprecatedSession {
   }
 
   /** @deprecated Use `localizer.logRow`. */
-  logRow(row: Omit<LoggedRow, 'testIndex'>): void {
+  logRow(row: Omit<LoggedRow, 'test'>): void {
     this.localizer.logRow(row);
   }
 
-  /** @deprecated Use `localizer.logPassedRun`. */
-  logPassedRun(run: LoggedRun): void {
-    this.localizer.logPassedRun(run);
-  }
+  /** @deprecated Has no effect. */
+  logPassedRun(_run: LoggedRun): void {}
 
   /** @deprecated Use `caseRunner.runGenerated`. */
   runCase(seed: number, body: () => Promise<unknown>, overrides: Partial<SuiteOptions> = {}): Promise<void> {

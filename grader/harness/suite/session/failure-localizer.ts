@@ -4,7 +4,7 @@ import { isStrict } from '../../localize/attempt.ts';
 import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
 import { findCause } from '../../localize/cause/find-cause.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
-import type { LoggedRow, LoggedRun } from '../../localize/lines/case-log.ts';
+import type { LoggedRow, LoggedRun } from '../../localize/case-log.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
 import { HostTerminated } from '../test-failure.ts';
 import { withCaveat, withPendingCall, type FailedOutcome } from './failed-outcome.ts';
@@ -12,7 +12,7 @@ import type { FailureTriage } from './failure-triage.ts';
 import type { SessionState } from './session-state.ts';
 import type { TestReporter } from './test-reporter.ts';
 
-/** Finds the function that made a test fail, and logs the cases that the later search for its faulty lines reruns. */
+/** Finds the function that made a test fail, and logs the cases that are later rerun with instrumented code. */
 export class FailureLocalizer {
   readonly #state: SessionState;
   readonly #reporter: TestReporter;
@@ -33,19 +33,17 @@ export class FailureLocalizer {
     this.#state.otherRuns = otherRuns;
   }
 
-  logRow(row: Omit<LoggedRow, 'testIndex'>): void {
-    const { binding, isRerun, testNames, testName } = this.#state;
-    if (!isRerun) binding.cases?.rows.push({ testIndex: testNames.indexOf(testName), ...row });
+  logRow(row: Omit<LoggedRow, 'test'>): void {
+    const { binding, isRerun, testName } = this.#state;
+    if (!isRerun) binding.cases?.rows.push({ test: testName, ...row });
   }
 
-  logPassedRun(run: LoggedRun): void {
-    if (!this.#state.isRerun) this.#state.binding.cases?.passedRuns.push(run);
-  }
+  /** @deprecated Has no effect. */
+  logPassedRun(_run: LoggedRun): void {}
 
   /** Logs the current test's failure and returns it, with its cause if one is found. */
   async localize(thrown: FailedOutcome, rerunTest: Reproducer): Promise<FailedOutcome> {
-    const { binding, host, testName, standIns, otherRuns, reproduce = rerunTest } = this.#state;
-    const unshrunk = thrown.failure.shrunkFrom === undefined ? undefined : otherRuns[0];
+    const { binding, host, testName, standIns, reproduce = rerunTest } = this.#state;
     const failed = withCaveat(withPendingCall(thrown, host), host.caveat);
     // If the function is known to be wrongly async, a search would only mark correct lines.
     const isExplained = host.caveat?.function !== undefined;
@@ -55,7 +53,7 @@ export class FailureLocalizer {
     const failure = { ...failed.failure, ...(!isExplained && (await this.#findCause(failed, reproduce))) };
     const priority = binding.cases?.priorityOf(testName);
     if (isReproducible(failed) && standIns.length === 0)
-      binding.cases?.failedTests.push({ name: testName, failure, reproduce, unshrunk, isExplained, ...priority });
+      binding.cases?.failedTests.push({ name: testName, failure, reproduce, isExplained, ...priority });
     return { verdict: failed.verdict, failure };
   }
 

@@ -32,8 +32,6 @@ export class SessionState {
   trialHost: CodeHost | undefined;
   /** The functions for which the reference runs in place of the submission. */
   standIns: readonly string[] = [];
-  /** The suite's tests, in order of declaration. */
-  readonly testNames: string[] = [];
 
   testName = '';
   record = new TestRecord();

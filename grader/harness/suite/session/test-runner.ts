@@ -32,9 +32,8 @@ export class TestRunner {
   }
 
   register(titleOrName: string, body: TestBody): void {
-    const { binding, testNames } = this.#state;
+    const { binding } = this.#state;
     const name = binding.nameOf?.(titleOrName) ?? titleOrName;
-    testNames.push(name);
     binding.register(
       name,
       () => this.#run(name, () => this.#caseRunner.run(() => this.#runWithLookahead(body))),

@@ -1,13 +1,11 @@
-import type { Reproducer } from '../cause/trials.ts';
-import type { Candidate, Priority } from '../counterexamples.ts';
+import type { Reproducer } from './cause/trials.ts';
+import type { Candidate, Priority } from './counterexamples.ts';
 
-/** The test cases that ran on one submission, saved so that the search for the faulty lines can rerun them. */
+/** The test cases that ran on one submission, saved so that they can be rerun with instrumented code. */
 export interface CaseLog {
   readonly rows: LoggedRow[];
   readonly failedTests: FailedTest[];
-  /** The first run of each scenario, if it passed. */
-  readonly passedRuns: LoggedRun[];
-  /** Set if the log lacks the task's tables and scenarios. */
+  /** Set if the log lacks the task's tables. */
   readonly isPartial?: boolean;
   /** Returns the priority of a test's failure. */
   readonly priorityOf: (test: string) => Priority;
@@ -16,8 +14,7 @@ export interface CaseLog {
 }
 
 export interface LoggedRow {
-  /** The position of the row's test in its suite. Unselected tests add their rows last. */
-  readonly testIndex: number;
+  readonly test: string;
   readonly calls: readonly { readonly call: string }[];
   readonly hasPassed: boolean;
   readonly reproduce: Reproducer;
@@ -33,6 +30,4 @@ export interface FailedTest extends Candidate {
   readonly reproduce: Reproducer;
   /** Set if the fault is known, so that a search for repairs could only mark correct lines. */
   readonly isExplained?: boolean;
-  /** For a shrunk run, the original. */
-  readonly unshrunk?: Reproducer | undefined;
 }

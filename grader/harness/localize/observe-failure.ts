@@ -1,0 +1,128 @@
+import { isEndlessLoop, type SourceLocation } from '../cluster/code-error.ts';
+import type { FailedTest, LoggedRow } from './case-log.ts';
+import { findMissingAction } from './cause/find-missing-action.ts';
+import type { RerunOutcome } from './cause/trials.ts';
+import { storyOf } from './events/key-events.ts';
+import { findFaultyEvent } from './faulty-event.ts';
+import type { CodeFrame, FailureFacts, LineFindings } from './findings.ts';
+import { buildFrame } from './path/build-frame.ts';
+import type { ExecutedLine } from './path/executed-lines.ts';
+import { findPath } from './path/find-path.ts';
+import { pathAt, RecordedCase, type RecordableSubmission } from './path/recorded-case.ts';
+import type { Recording } from './path/recording.ts';
+import { localNameOf, spansLine, type Statement } from './path/statements.ts';
+import { findRepairs, type Repair } from './repair/find-repairs.ts';
+
+const REPLY_CALL = /\breply\s*\(/;
+const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
+
+export interface ObservedSubmission extends RecordableSubmission {
+  readonly file: string;
+  readonly exports: readonly string[];
+}
+
+export interface ObservationOptions {
+  /** Whether to mark a faulty event and lines. */
+  readonly marksFault: boolean;
+  /** The rows on which a repair is tried. */
+  readonly rows: readonly LoggedRow[];
+  /** The number of a further call or event whose path is wanted. */
+  readonly requested: number | undefined;
+}
+
+/** Reruns a failure to see what the submission does. Returns undefined if the failure doesn't recur. */
+export async function observeFailure(
+  test: FailedTest,
+  submission: ObservedSubmission,
+  { marksFault, rows, requested }: ObservationOptions,
+): Promise<LineFindings | undefined> {
+  const { statements, exports, file } = submission;
+  const { failure, reproduce } = test;
+  const recorded = await RecordedCase.open(submission, reproduce, failure.rows !== undefined);
+  if (recorded?.rerun.outcome.failure === undefined) return undefined;
+  const story = marksFault ? storyWithFaultyEvent(failure, recorded.rerun.outcome) : {};
+  const repairs = marksFault ? await findRepairs(test, rows, recorded.rerun, submission) : [];
+  const marked = marksFault ? [...new Set([...repairs.map(({ line }) => line), ...stoppingLine(failure, file)])] : [];
+  const path = await findPath(recorded, { ...failure, ...story }, statements, exports, marked);
+  const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
+  const frame = path && marked.length > 0 ? buildFrame(marked, path, submission) : undefined;
+  return {
+    ...story,
+    ...(marksFault && refineCause(failure, frame, exports)),
+    ...(frame && { frame: { ...frame, ...describeRepair(repairs[0], failure, recorded, exports) } }),
+    ...(path && { path: { ...path, ...(extra && { requested: extra }) } }),
+    ...describeLinesRun(failure, recorded.rerun, submission),
+  };
+}
+
+function storyWithFaultyEvent({ cause }: FailureFacts, { run }: RerunOutcome): LineFindings {
+  const faultyEvent = findFaultyEvent(cause, run);
+  return run && faultyEvent !== undefined ? { faultyEvent, ...storyOf(run, [faultyEvent]) } : {};
+}
+
+/** Returns the line that threw or loops, if any. Another finding is noticed on a later line than the one that causes it. */
+function stoppingLine(failure: FailureFacts, file: string): readonly number[] {
+  const { location, finding } = failure;
+  return location?.file === file && (finding === undefined || isEndlessLoop(failure)) ? [location.line] : [];
+}
+
+/** Blames the function of an endless loop, or adds the missing action if no line is to blame. */
+function refineCause(failure: FailureFacts, frame: CodeFrame | undefined, exports: readonly string[]): LineFindings {
+  if (isEndlessLoop(failure)) {
+    const name = exportNamed(frame?.marks[0]?.function, exports) ?? exportNamed(frame?.entry, exports);
+    return name === undefined ? {} : { cause: { function: name } };
+  }
+  const missing = frame ? undefined : findMissingAction(failure);
+  return failure.cause && missing !== undefined ? { cause: { ...failure.cause, missing } } : {};
+}
+
+function describeRepair(
+  repair: Repair | undefined,
+  { cause }: FailureFacts,
+  { lines }: RecordedCase,
+  exports: readonly string[],
+): Pick<CodeFrame, 'passesIf' | 'isHarmless' | 'repairedExport'> {
+  if (!repair) return {};
+  const exportOf = (line: ExecutedLine | undefined): string | undefined =>
+    line && (exportNamed(line.function, exports) ?? exportOf(line.caller));
+  const callers = lines.filter((line) => spansLine(line, repair.line)).map(exportOf);
+  const repairedExport = callers.includes(cause?.function) ? undefined : callers.at(-1);
+  return { passesIf: repair.description, isHarmless: true, ...(repairedExport !== undefined && { repairedExport }) };
+}
+
+function exportNamed(localName: string | undefined, exports: readonly string[]): string | undefined {
+  return exports.find((name) => localNameOf(name) === localName);
+}
+
+function describeLinesRun(
+  failure: FailureFacts,
+  { reached, lostReplies, failedCall }: Recording,
+  submission: ObservedSubmission,
+): LineFindings {
+  const { statements } = submission;
+  // Supplied code also replies, and those replies are not the submission's.
+  const [lostReply] = lostReplies.flatMap((id) => locate(REPLY_CALL, statements[id], submission) ?? []);
+  // The error of a call that fails later has no line of the submission in its stack.
+  const location =
+    failure.error && !failure.location ? locate(ASYNC_CALL, statements[failedCall ?? -1], submission) : undefined;
+  const linesRun = reached.flatMap((id) => (statements[id]?.kind === 'entry' ? [] : linesOf(statements[id])));
+  return {
+    linesRun: [...new Set(linesRun)].sort((a, b) => a - b),
+    ...(location && { location }),
+    ...(lostReply && { lostReplyLine: lostReply.line }),
+  };
+}
+
+function locate(
+  pattern: RegExp,
+  statement: Statement | undefined,
+  { file, source }: ObservedSubmission,
+): SourceLocation | undefined {
+  return linesOf(statement)
+    .map((line) => ({ file, line, column: (source[line - 1] ?? '').search(pattern) + 1 }))
+    .find(({ column }) => column > 0);
+}
+
+function linesOf(statement: Statement | undefined): readonly number[] {
+  return statement ? Array.from({ length: statement.lastLine - statement.line + 1 }, (_, i) => statement.line + i) : [];
+}
