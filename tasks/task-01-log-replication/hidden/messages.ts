@@ -22,7 +22,7 @@ export function findMessageProblem(
   if (expected === undefined)
     return {
       kind: 'prev-index-outside-log',
-      message: `prevLogIndex ${prevLogIndex}; the log has entries 1 to ${log.length}`,
+      message: `the message has prevLogIndex ${prevLogIndex}, but it should be between 0 and the log’s last index, ${log.length}`,
       details: {
         prevLogIndex,
       },
@@ -30,7 +30,7 @@ export function findMessageProblem(
   if (prevLogTerm !== expected)
     return {
       kind: 'wrong-prev-term',
-      message: `prevLogTerm ${prevLogTerm} with prevLogIndex ${prevLogIndex}; that entry is of term ${expected}`,
+      message: `the message has prevLogTerm ${prevLogTerm}, but the term at its prevLogIndex ${prevLogIndex} is ${expected}`,
     };
   const wrongAt = entries.findIndex((entry: LogEntry, i) => !isSameEntry(entry, log[prevLogIndex + i]));
   if (wrongAt >= 0)

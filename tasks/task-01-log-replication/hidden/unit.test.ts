@@ -119,7 +119,7 @@ const matchIndexIs =
       ? undefined
       : {
           kind: 'match-index',
-          message: `matchIndex[S2] = ${actual}; expected ${index}`,
+          message: `matchIndex[S2] is ${actual}, but it should be ${index}`,
           details: { actual, expected: index },
         };
   };
@@ -139,7 +139,7 @@ const matchIndexStays =
       ? undefined
       : {
           kind: 'match-index-changed',
-          message: `matchIndex[${peer}] ${before} → ${after}; expected no change`,
+          message: `matchIndex[${peer}] changed from ${before} to ${after}, but it should stay the same`,
           details: {
             before,
             after,
@@ -192,11 +192,12 @@ const progressIsReset: Check = (outcomes) => {
     if (match !== 0)
       return {
         kind: 'match-index',
-        message: `matchIndex[${peer}] = ${match}; expected 0`,
+        message: `matchIndex[${peer}] is ${match}, but it should be 0`,
         details: { actual: match, expected: 0 },
       };
     const next = finalNextIndex(outcomes, peer) ?? expected;
-    if (next !== expected) return { kind: 'next-index', message: `nextIndex[${peer}] = ${next}; expected ${expected}` };
+    if (next !== expected)
+      return { kind: 'next-index', message: `nextIndex[${peer}] is ${next}, but it should be ${expected}` };
   }
   return undefined;
 };
@@ -836,7 +837,7 @@ const nextIsAboveMatch: Check = (outcomes) => {
     ? undefined
     : {
         kind: 'next-not-above-match',
-        message: `nextIndex[S2] = ${next} with matchIndex[S2] = ${match}; nextIndex must be greater than matchIndex`,
+        message: `nextIndex[S2] is ${next}, but it must be greater than matchIndex[S2], which is ${match}`,
         details: {
           next,
           match,

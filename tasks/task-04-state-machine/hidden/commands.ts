@@ -34,7 +34,7 @@ export function describeMismatch(
   actual: unknown,
   expectedResult: ExpectedResult,
 ): string {
-  return `result of entry ${index}, ${formatCommand(command)}: ${canonicalText(actual)}; expected ${formatExpected(expectedResult)}`;
+  return `entry ${index}, ${formatCommand(command)}, had the result ${canonicalText(actual)}; expected ${formatExpected(expectedResult)}`;
 }
 
 export type Step = readonly [command: Command, wanted: ExpectedResult];

@@ -258,7 +258,7 @@ const reportsApplied =
     if (indices.join(' ') !== expectedIndices.join(' '))
       return {
         kind: 'applied-indices',
-        message: `reported as applied: ${indices.join(' ') || 'nothing'}; expected ${expectedIndices.join(' ') || 'nothing'}`,
+        message: `it reported the entries [${indices.join(', ')}] as applied, but should report [${expectedIndices.join(', ')}]`,
         details: { actual: indices, expected: expectedIndices },
       };
     for (const [i, [command, expectedResult]] of steps.entries()) {
@@ -508,20 +508,21 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
     calls,
     check: (outcomes) => {
       const digests = outcomes.map(({ result }) => result);
-      const first = digests[digestSteps.indexOf('=')];
+      const firstCall = digestSteps.indexOf('=') + 1;
+      const first = digests[firstCall - 1];
       const at = digestSteps.findIndex(
         (step, i) => typeof step === 'string' && (step === '=') !== (digests[i] === first),
       );
       if (typeof first !== 'string')
         return { kind: 'digest-not-a-string', message: `digest returned ${canonicalText(first)}; expected a string` };
       if (at < 0) return undefined;
-      const problem =
-        digestSteps[at] === '='
-          ? 'different digests where the contents must be the same'
-          : 'the same digest where the contents must differ';
+      const returned = `digest() returned ${canonicalText(first)} in call ${firstCall}`;
       return {
         kind: digestSteps[at] === '=' ? 'digests-differ' : 'digests-collide',
-        message: `${problem}: ${canonicalText(first)} and ${canonicalText(digests[at])}`,
+        message:
+          digestSteps[at] === '='
+            ? `${returned} and ${canonicalText(digests[at])} in call ${at + 1}, although the contents should be the same`
+            : `${returned} and again in call ${at + 1}, although the contents should differ`,
       };
     },
     because,

@@ -632,7 +632,7 @@ function requestToLeaderRow(hasStickiness: boolean): Row {
       const stepsDown = role === 'follower' && currentTerm === 5 && votedFor === null;
       return staysLeader || stepsDown
         ? repliesWithTerm(currentTerm)(outcomes)
-        : `role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}; expected either no change, or a follower in term 5 with votedFor null`;
+        : `the server is a ${role} in term ${currentTerm} with votedFor ${votedFor}; expected either no change, or a follower in term 5 with votedFor null`;
     },
     because:
       'With leader stickiness, a leader may reject the request and change nothing. If it adopts term 5, it must become a follower and clear votedFor.',

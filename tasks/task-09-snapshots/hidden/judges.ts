@@ -55,7 +55,7 @@ export const appliedUpTo =
     if (!indices.includes(lastApplied))
       return {
         kind: 'last-applied',
-        message: `lastApplied ${lastApplied}; expected ${indices.join(' or ')}`,
+        message: `lastApplied is ${lastApplied}; expected ${indices.join(' or ')}`,
         details: {
           index: lastApplied,
         },
@@ -87,7 +87,7 @@ export const commitIndexIs =
       ? undefined
       : {
           kind: 'commit-index',
-          message: `commitIndex ${commitIndex}; expected ${index}`,
+          message: `commitIndex is ${commitIndex}; expected ${index}`,
           details: { index: commitIndex },
         };
   };
@@ -155,7 +155,7 @@ export const trimsTo =
     if (isCorrect) return undefined;
     return {
       kind: 'wrong-trim',
-      message: `result of trim: prevLogIndex ${actual?.prevLogIndex}, prevLogTerm ${actual?.prevLogTerm}, entries ${listTerms(Array.isArray(actual?.entries) ? actual.entries : [])}, leaderCommit ${actual?.leaderCommit}, term ${actual?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
+      message: `trim returned prevLogIndex ${actual?.prevLogIndex}, prevLogTerm ${actual?.prevLogTerm}, entries ${listTerms(Array.isArray(actual?.entries) ? actual.entries : [])}, leaderCommit ${actual?.leaderCommit}, term ${actual?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
       details: { prevLogIndex: actual?.prevLogIndex },
     };
   };
@@ -165,7 +165,7 @@ export const roleIs =
   (outcomes) => {
     const { state } = last(outcomes);
     if (state.role === role && state.currentTerm === currentTerm && state.votedFor === votedFor) return undefined;
-    return `role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
+    return `the server has role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
   };
 
 export const snapshotIs =

@@ -121,7 +121,7 @@ function accessorRow(
   const check: Check = (outcomes) =>
     last(outcomes).result === undefined
       ? undefined
-      : `result of ${call}: ${stringify(last(outcomes).result)}; expected undefined`;
+      : `${call} returned ${stringify(last(outcomes).result)}; expected undefined`;
   return {
     name,
     state,
@@ -335,7 +335,7 @@ const termsAt =
       const { result, state } = termAtCalls[i] as CallOutcome;
       const isDiscarded = result === undefined && index <= state.lastDiscardedIndex;
       if (result !== termOf(index) && !isDiscarded)
-        return `termAt ${index}: ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
+        return `termAt(${index}) returned ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
     }
     return undefined;
   };
@@ -384,7 +384,7 @@ const machineAsAfterCall =
     if (lastApplied !== index)
       return {
         kind: 'last-applied',
-        message: `lastApplied ${lastApplied}; expected ${index}`,
+        message: `lastApplied is ${lastApplied}; expected ${index}`,
         details: { index: lastApplied },
       };
     return isEqual(machine, outcomes[callIndex]?.state.machine)
@@ -700,7 +700,7 @@ const sendsSnapshot: Check = (outcomes) => {
   if (message === undefined || message === null)
     return {
       kind: 'no-snapshot-sent',
-      message: `result of makeInstallSnapshot: ${String(message)}; expected an InstallSnapshot message`,
+      message: `makeInstallSnapshot returned ${String(message)}; expected an InstallSnapshot message`,
     };
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const actual = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
@@ -717,7 +717,7 @@ const sendsSnapshot: Check = (outcomes) => {
 const sendsNothing: Check = (outcomes) =>
   last(outcomes).result === undefined
     ? undefined
-    : `result of makeInstallSnapshot: ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`;
+    : `makeInstallSnapshot returned ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`;
 
 /** Builds a row in which the leader has entries 25 and 26 in its log, and all earlier entries in its snapshot. */
 const sendRow = (name: string, nextIndex: Index, check: Check, because: string): Row => ({
@@ -996,7 +996,7 @@ function installRow({
     const { result } = last(outcomes);
     const actual = (result as { term?: unknown } | undefined)?.term;
     if (actual !== replyTerm)
-      return `result of onInstallSnapshot: ${stringify(result)}; expected a reply with term ${replyTerm}`;
+      return `onInstallSnapshot returned ${stringify(result)}; expected a reply with term ${replyTerm}`;
     // A snapshot sent in chunks is not installed after the first one.
     const { done } = outcomes[2]?.result as InstallSnapshot;
     return roleCheck?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
@@ -1286,7 +1286,7 @@ const acceptedRow = (name: string, leader: Partial<RaftState>, reply: InstallSna
     const [match, next] = done ? [24, 25] : [0, nextIndex['S2']];
     return matchIndex['S2'] === match && nextIndex['S2'] === next
       ? undefined
-      : `matchIndex[S2] ${matchIndex['S2']}, nextIndex[S2] ${nextIndex['S2']}; expected ${done ? 'matchIndex 24, nextIndex 25' : 'matchIndex 0 until the last chunk is acknowledged'}`;
+      : `matchIndex[S2] is ${matchIndex['S2']} and nextIndex[S2] is ${nextIndex['S2']}; expected ${done ? 'matchIndex 24, nextIndex 25' : 'matchIndex 0 until the last chunk is acknowledged'}`;
   },
   because,
 });
