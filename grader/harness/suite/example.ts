@@ -1,16 +1,26 @@
 import { isEqual, isRecord } from '../kernel/plain.ts';
 import type { Call } from './fixture.ts';
 import type { ExampleLine } from './outcome.ts';
+import type { Problem } from './problem.ts';
 import { rowLines, type CallOutcome, type Row } from './row.ts';
 import type { WrongStep } from './steps.ts';
+
+/** The part of a row that its failure is about. */
+export interface Focus extends Pick<Problem, 'callNumber' | 'shown'> {
+  readonly wrongStep?: WrongStep;
+}
 
 /**
  * Describes a failing row for the short report. It leaves out the calls after the failure, and fields that add nothing.
  * `outcomes` are those of the calls that finished.
  */
-export function exampleOf(row: Row, outcomes: readonly CallOutcome[], wrongStep?: WrongStep): readonly ExampleLine[] {
-  if (row.shown) return linesThrough(row.shown, wrongStep).map((text) => ({ text }));
-  const lastCall = wrongStep?.lastCall ?? outcomes.length + 1;
+export function exampleOf(
+  row: Row,
+  outcomes: readonly CallOutcome[],
+  { callNumber, shown = row.shown, wrongStep }: Focus = {},
+): readonly ExampleLine[] {
+  if (shown) return linesThrough(shown, wrongStep).map((text) => ({ text }));
+  const lastCall = callNumber ?? outcomes.length + 1;
   const calls = row.calls.map((call, i) =>
     withoutImpliedType(withoutUnchangedFields(call, outcomes[i - 1]?.state ?? row.state)),
   );

@@ -9,6 +9,10 @@ export interface Problem {
   readonly kind: string;
   readonly message: string;
   readonly details?: Facts;
+  /** The call whose outcome is wrong, from 1, if a row's `check` covers several. The example ends there, and shows its path. */
+  readonly callNumber?: number;
+  /** Replaces the example in the short report, if only part of a long input matters to this problem of a row's `check`. */
+  readonly shown?: readonly string[];
 }
 
 /** A check returns undefined to pass. It may fail with a bare message if no signal needs a kind. */

@@ -5,7 +5,7 @@ import { TestFailure } from './test-failure.ts';
 import { describeCall, type CallOutcome, type Row } from './row.ts';
 import type { StepRecord } from '../localize/cause/step-record.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
-import type { WrongStep } from './steps.ts';
+import type { Focus } from './example.ts';
 import { isRecord } from '../kernel/plain.ts';
 
 /**
@@ -38,7 +38,7 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
             },
           ]
         : [];
-      const checkedCall = (thrown as { readonly wrongStep?: WrongStep }).wrongStep?.lastCall;
+      const checkedCall = (thrown as { readonly focus?: Focus }).focus?.callNumber;
       return { steps: [...recordsOf(row, calls), ...last], failure, isError, checkedCall };
     }
   };

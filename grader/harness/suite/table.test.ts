@@ -856,3 +856,17 @@ describe('a table in which a row reaches a stub', () => {
     expect(failure).toMatchObject({ finding: 'NOT-WRITTEN', passedCalls: ['add'] });
   });
 });
+
+test.each([
+  [{ callNumber: 2 }, ['add(a 1, b 0)', 'add(a 2, b 0)']],
+  [{ shown: ['the second sum'] }, ['the second sum']],
+])('shortens the example for a problem with %j, and keeps the whole row for the details', async (focus, expected) => {
+  const calls = [1, 2, 3].map((a) => ({ call: 'add', with: { a, b: 0 } }));
+  const check = () => ({ kind: 'wrong-sum', message: 'it is wrong', ...focus });
+  const { failure } = await runTable(
+    withAdd(({ a }) => a),
+    [{ ...sum, calls, check }],
+  );
+  expect(failure?.example?.map(({ text }) => text)).toEqual(expected);
+  expect(failure?.schedule).toHaveLength(3);
+});

@@ -6,7 +6,7 @@ import { valueText } from '../protocol/value-text.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { NodeFixture, type Call } from './fixture.ts';
-import { exampleOf } from './example.ts';
+import { exampleOf, type Focus } from './example.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
@@ -20,7 +20,7 @@ import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { runCheckOrJudge } from './mismatch.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch } from './problem.ts';
-import { locateWrongStep, type WrongStep } from './steps.ts';
+import { locateWrongStep } from './steps.ts';
 import { summarizeUnexplained } from './unexplained.ts';
 
 /** A table-driven test of one rule. Each row is a test case: an initial state, calls and expectations. */
@@ -51,15 +51,15 @@ export function defineTable(session: Session) {
     const first = await runRows(session, host, 0, rows, rule, outcomes);
     const withExample = (failed: TestFailure): Failure => {
       const row = rows[first.indexOf(failed)] as Row;
-      const wrongStep = failed instanceof RowFailure ? failed.wrongStep : undefined;
+      const focus = failed instanceof RowFailure ? failed.focus : undefined;
       const isUnchecked = !(failed instanceof RowFailure) && failed.failure.finding !== 'NOT-WRITTEN';
       const summary =
         failed instanceof RowFailure
-          ? summarizeUnexplained({ row, mismatch: failed.mismatch, wrongStep, rows, outcomes })
+          ? summarizeUnexplained({ row, mismatch: failed.mismatch, callNumber: focus?.callNumber, rows, outcomes })
           : undefined;
       return {
         ...failed.failure,
-        example: exampleOf(row, outcomes.get(row) ?? [], wrongStep),
+        example: exampleOf(row, outcomes.get(row) ?? [], focus),
         ...(summary !== undefined && { summary }),
         ...((isUnchecked || summary !== undefined) && { purpose: row.because }),
       };
@@ -185,17 +185,17 @@ function describePasses(first: unknown, second: unknown): Pick<Failure, 'got' | 
 class RowFailure extends TestFailure {
   readonly mismatch: Mismatch | undefined;
   readonly difference: FailedRow['difference'];
-  readonly wrongStep: WrongStep | undefined;
+  readonly focus: Focus | undefined;
 
-  constructor({ mismatch, difference, wrongStep, ...failure }: Failure & Difference) {
+  constructor({ mismatch, difference, focus, ...failure }: Failure & Difference) {
     super('fail', failure);
     this.mismatch = mismatch;
     this.difference = difference;
-    this.wrongStep = wrongStep;
+    this.focus = focus;
   }
 }
 
-type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> & { readonly wrongStep?: WrongStep };
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> & { readonly focus?: Focus };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
   const failed = rows.flatMap(({ tags, inputs }, i) => {
@@ -366,9 +366,10 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
 function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
   try {
     const problem = runCheckOrJudge(row, calls);
-    if (problem !== undefined) return splitProblem(problem);
+    if (problem !== undefined)
+      return { ...splitProblem(problem), ...(typeof problem === 'object' && { focus: problem }) };
     const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);
-    return wrongStep && { ...splitProblem(wrongStep.problem), wrongStep };
+    return wrongStep && { ...splitProblem(wrongStep.problem), focus: { wrongStep, callNumber: wrongStep.lastCall } };
   } catch (error) {
     throw error instanceof TestFailure ? error : new RowCheckError(row.name, error);
   }

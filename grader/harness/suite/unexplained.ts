@@ -1,13 +1,13 @@
 import { isRecord } from '../kernel/plain.ts';
 import type { Mismatch } from './problem.ts';
 import type { CallOutcome, Row } from './row.ts';
-import type { WrongStep } from './steps.ts';
 
 /** A row whose outcome is wrong, and its table. */
 export interface WrongRowInTable {
   readonly row: Row;
   readonly mismatch: Mismatch | undefined;
-  readonly wrongStep: WrongStep | undefined;
+  /** The call that the failed check faults, if it names one. */
+  readonly callNumber: number | undefined;
   readonly rows: readonly Row[];
   /** The outcomes of each failing row's calls. */
   readonly outcomes: ReadonlyMap<Row, readonly CallOutcome[]>;
@@ -20,9 +20,9 @@ export const NEUTRAL_SUMMARY = 'The code does not behave as this example require
  * leave out the table's rule too.
  */
 export function summarizeUnexplained(wrong: WrongRowInTable): string | undefined {
-  const { row, mismatch, wrongStep, outcomes } = wrong;
+  const { row, mismatch, callNumber, outcomes } = wrong;
   if (neverReturnsResult(wrong)) return `${row.calls.at(-1)?.call} returns nothing where a result is required.`;
-  const stringified = describeStringifiedNumber(row, outcomes.get(row)?.slice(0, wrongStep?.lastCall) ?? []);
+  const stringified = describeStringifiedNumber(row, outcomes.get(row)?.slice(0, callNumber) ?? []);
   if (stringified !== undefined) return stringified;
   const { kind = '', field, details = {} } = mismatch ?? {};
   const names = [kind, field?.split('.')[0], ...Object.values(details)];

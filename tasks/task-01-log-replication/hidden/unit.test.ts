@@ -98,10 +98,11 @@ function row({
 }
 
 const wellFormed: Check = (outcomes) => {
-  for (const outcome of outcomes) {
+  for (const [i, outcome] of outcomes.entries()) {
     for (const message of messagesOf(outcome)) {
       const problem = findMessageProblem(message, outcome.state);
-      if (problem !== undefined) return problem;
+      if (typeof problem === 'string') return { kind: 'malformed-message', message: problem, callNumber: i + 1 };
+      if (problem) return { ...problem, callNumber: i + 1 };
     }
   }
   return undefined;

@@ -43,7 +43,14 @@ const commandsRow = ({ name, steps, because }: Example): Row => ({
   check: (outcomes) => {
     const at = steps.findIndex(([, expectedResult], i) => !matchesExpected(outcomes[i]?.result, expectedResult));
     const [command, expectedResult] = steps[at] ?? [];
-    return command && expectedResult && describeMismatch(at + 1, command, outcomes[at]?.result, expectedResult);
+    return (
+      command &&
+      expectedResult && {
+        kind: 'command-result',
+        message: describeMismatch(at + 1, command, outcomes[at]?.result, expectedResult),
+        callNumber: at + 1,
+      }
+    );
   },
   because,
 });
@@ -263,13 +270,19 @@ const reportsApplied =
       };
     for (const [i, [command, expectedResult]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
+      const callNumber = outcomes.findIndex((outcome) => appliedIn([outcome]).some(({ index }) => index === i + 1)) + 1;
       if (canonicalText(entry) !== canonicalText({ term: 1, command }))
         return {
           kind: 'wrong-entry-reported',
           message: `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
+          callNumber,
         };
       if (!matchesExpected(result, expectedResult))
-        return { kind: 'wrong-result-reported', message: describeMismatch(i + 1, command, result, expectedResult) };
+        return {
+          kind: 'wrong-result-reported',
+          message: describeMismatch(i + 1, command, result, expectedResult),
+          callNumber,
+        };
     }
     return undefined;
   };
@@ -354,7 +367,11 @@ const outOfOrderRow = (name: string, index: Index, command: Command, because: st
   ],
   check: ([, , before, , after, third]) => {
     if (!isSameDigest(before, after))
-      return `the digest changed from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`;
+      return {
+        kind: 'refused-entry-applied',
+        message: `entry ${index} is out of order, but it changed the digest from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`,
+        callNumber: 4,
+      };
     return matchesExpected(third?.result, found(1))
       ? undefined
       : describeMismatch(3, get('k'), third?.result, found(1));
@@ -514,7 +531,11 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
         (step, i) => typeof step === 'string' && (step === '=') !== (digests[i] === first),
       );
       if (typeof first !== 'string')
-        return { kind: 'digest-not-a-string', message: `digest returned ${canonicalText(first)}; expected a string` };
+        return {
+          kind: 'digest-not-a-string',
+          message: `digest returned ${canonicalText(first)}; expected a string`,
+          callNumber: firstCall,
+        };
       if (at < 0) return undefined;
       const returned = `digest() returned ${canonicalText(first)} in call ${firstCall}`;
       return {
@@ -523,6 +544,7 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
           digestSteps[at] === '='
             ? `${returned} and ${canonicalText(digests[at])} in call ${at + 1}, although the contents should be the same`
             : `${returned} and again in call ${at + 1}, although the contents should differ`,
+        callNumber: at + 1,
       };
     },
     because,
@@ -733,7 +755,11 @@ const mutatedResultRow = (name: string, commands: readonly Command[], value: Pla
   leaves: { log: logWith(commands) },
   check: ([, before, , after]) => {
     if (!matchesExpected(before?.result, found(value)))
-      return describeMismatch(commands.length + 1, get('k'), before?.result, found(value));
+      return {
+        kind: 'command-result',
+        message: describeMismatch(commands.length + 1, get('k'), before?.result, found(value)),
+        callNumber: 2,
+      };
     return matchesExpected(after?.result, found(value))
       ? undefined
       : {

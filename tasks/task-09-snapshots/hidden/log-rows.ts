@@ -30,7 +30,11 @@ const returnsAt =
   (outcomes) =>
     isEqual(outcomes[callIndex]?.result, expected)
       ? undefined
-      : `${description}: ${describeDifferences('result', outcomes[callIndex]?.result, expected)}`;
+      : {
+          kind: 'accessor-result',
+          message: `${description}: ${describeDifferences('result', outcomes[callIndex]?.result, expected)}`,
+          callNumber: callIndex + 1,
+        };
 
 /**
  * Builds a row that appends to and truncates a log, and compares the results of the log's accessors with a plain array.

@@ -41,6 +41,7 @@ export function uniqueBallotsRow(seenBallots: readonly (Ballot | null)[], propos
           return {
             kind: 'ballot-collision',
             message: `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`,
+            callNumber: i + 1,
           };
         owners.set(canonicalText(result), id);
       }

@@ -68,6 +68,7 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
         kind: 'wrong-order',
         message: `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[wrong]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
         details: { areEqual: order === 0 },
+        callNumber: wrong + 1,
       };
     },
     because:
@@ -100,15 +101,22 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
       calls: proposers.map((id) => callNextBallot(highest, id)),
     })
   ).map(({ result }) => result as Ballot);
+  // The row repeats the call that created a ballot that is too low, so that the report can show its path.
+  const tooLow = ballots.findIndex((ballot) => orderOf(ballot, highest) <= 0);
+  const repeated = proposers.filter((_, i) => i === tooLow).map((id) => callNextBallot(highest, id));
   return {
     name: `several proposers create a ballot after seeing ${ballotText(highest)}`,
     state: { lastBallot: highest },
-    calls: ballots.map((ballot) => ({ call: 'compareBallots', on: 'lastBallot', args: [ballot] })),
+    calls: [...ballots.map((ballot) => ({ call: 'compareBallots', on: 'lastBallot', args: [ballot] })), ...repeated],
     check: (outcomes) => {
       const wrong = ballots.findIndex((_, i) => !((outcomes[i]?.result as number) < 0));
       return wrong < 0
         ? undefined
-        : `nextBallot(${ballotText(highest)}, ${proposers[wrong] ?? ''}) is ${ballotText(ballots[wrong])}, which is not above ${ballotText(highest)} by compareBallots`;
+        : {
+            kind: 'next-ballot-not-above',
+            message: `nextBallot(${ballotText(highest)}, ${proposers[wrong] ?? ''}) returned ${ballotText(ballots[wrong])}, which is not above ${ballotText(highest)} by compareBallots`,
+            callNumber: (wrong === tooLow ? ballots.length : wrong) + 1,
+          };
     },
     shown: [],
     because:

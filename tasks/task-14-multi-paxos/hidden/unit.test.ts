@@ -522,6 +522,9 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
           return {
             kind: 'wrong-proposal',
             message: `it has proposed ${canonicalText(other.message.v)} in slot ${slot}; expected ${canonicalText(v)}`,
+            callNumber:
+              outcomes.findIndex((outcome) => acceptsOf([outcome]).some(({ message }) => message === other.message)) +
+              1,
           };
       }
       const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));

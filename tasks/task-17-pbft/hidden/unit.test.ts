@@ -551,6 +551,8 @@ function isPreparedRow(
       return {
         kind: 'unexpected-commit',
         message: `it sends a commit for sequence number ${seq}, although that request is not prepared`,
+        callNumber:
+          outcomes.findIndex((outcome) => sentBy([outcome], 'commit').some((sent) => commits.includes(sent))) + 1,
       };
     const wrong = commits.find(
       ({ message }) =>
@@ -1577,6 +1579,7 @@ function clientRow(
         return {
           kind: 'wrong-result',
           message: `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
+          callNumber: results.indexOf(early) + 1,
         };
       if (expected === undefined)
         return actual === undefined

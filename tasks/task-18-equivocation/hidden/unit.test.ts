@@ -74,7 +74,13 @@ const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId,
 const noEvidenceRow = (name: string, received: readonly unknown[], because: string): ReplicaRow =>
   row(name, received.map(observeCall), because, (outcomes) => {
     const found = resultsOf(outcomes).find((result) => result !== null && result !== undefined) as Evidence | undefined;
-    return found && { kind: 'false-accusation', message: `it returned ${canonicalText(found)}; expected no evidence` };
+    return (
+      found && {
+        kind: 'false-accusation',
+        message: `it returned ${canonicalText(found)}; expected no evidence`,
+        callNumber: resultsOf(outcomes).indexOf(found) + 1,
+      }
+    );
   });
 
 /** Requires the final report to contain evidence against each culprit. */
