@@ -514,7 +514,15 @@ test('applies only committed entries, in log order', () =>
 /** A command to apply, or a digest check: `=` must equal the digest at the first `=`, and `≠` must differ from it. */
 type DigestStep = Command | '=' | '≠';
 
-function digestRow(name: string, digestSteps: readonly DigestStep[], because: string): Row {
+const equalDigests = ['digests-differ'];
+const distinctDigests = ['digests-collide'];
+
+function digestRow(
+  name: string,
+  digestSteps: readonly DigestStep[],
+  because: string,
+  explains = [...equalDigests, ...distinctDigests],
+): Row {
   let index = 0;
   const calls = digestSteps.map((step): Call =>
     typeof step === 'string' ? { call: 'digest', on: 'machine' } : apply(++index, step),
@@ -548,6 +556,7 @@ function digestRow(name: string, digestSteps: readonly DigestStep[], because: st
       };
     },
     because,
+    explains,
   };
 }
 
@@ -651,6 +660,7 @@ test('computes the digest from the contents, ignoring key order', async () =>
               '=',
             ],
             'The same keys and values must give the same digest, regardless of insertion order.',
+            equalDigests,
           ),
         ),
       ),
@@ -668,6 +678,7 @@ test('computes the digest from the contents, ignoring key order', async () =>
           'a value is changed and then restored',
           [set('k', 1), '=', set('k', 2), '≠', set('k', 1), '=', noop, '=', get('k'), '=', cas('k', 5, 6), '='],
           'The digest depends only on the current contents, not on earlier writes, reads or failed commands.',
+          equalDigests,
         ),
       ),
       digestRow(
@@ -730,6 +741,7 @@ test('computes the digest from the contents, ignoring key order', async () =>
           `the same key holds ${canonicalText(one)}, and then ${canonicalText(other)}`,
           [set('k', one), '=', set('k', other), '≠', set('k', one), '='],
           'The contents differ, so the digests must differ too. Otherwise the digest can’t detect replicas that have diverged.',
+          distinctDigests,
         ),
       ),
     ],
@@ -768,6 +780,7 @@ const mutatedResultRow = (name: string, commands: readonly Command[], value: Pla
         };
   },
   because: 'The caller mutated a result in place. That must not change the state machine or the log.',
+  explains: ['machine-value-changed', 'state'],
 });
 
 test('shares no mutable objects between the store, the log and callers', () =>

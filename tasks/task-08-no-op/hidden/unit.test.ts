@@ -86,6 +86,7 @@ test("appends and persists one entry with the leader's current term", () =>
         calls: [callOnElected, { call: 'onElected', sets: newLeaderState(6, logOf(1, 2, 4)) }],
         check: appendsOneEntry(6, logOf(1, 2, 4)),
         because: 'A server must append one no-op every time it wins an election.',
+        explains: ['no-entry', 'several-entries'],
       },
       {
         name: 'S1 wins term 3, and immediately steps down in term 4',
@@ -118,6 +119,7 @@ test("appends and persists one entry with the leader's current term", () =>
         calls: [callOnElected],
         check: both(appendsOneEntry(2, logOf(1)), persistsState),
         because: 'A single-server cluster also needs a no-op to commit entries from earlier terms.',
+        explains: ['no-entry'],
       },
     ],
   }));
@@ -131,6 +133,7 @@ test('appends a no-op that changes no key and opens no session', () =>
       calls: [callOnElected],
       check: appendsNoop(log),
       because: 'The no-op’s command has op "noop". It changes no key and opens no session.',
+      explains: ['not-a-no-op'],
     })),
   }));
 
@@ -144,6 +147,7 @@ test('appends only one no-op per term when more votes arrive', () =>
         calls: [callOnElected, callOnElected, callOnElected],
         check: appendsOneEntry(3, logOf(1, 2, 2)),
         because: 'A leader must append exactly one no-op per term, however many votes arrive.',
+        explains: ['no-entry', 'several-entries'],
       },
       {
         name: 'the log is empty, and two more votes arrive after the win',
@@ -151,6 +155,7 @@ test('appends only one no-op per term when more votes arrive', () =>
         calls: [callOnElected, callOnElected, callOnElected],
         check: appendsOneEntry(1, []),
         because: 'A leader must append exactly one no-op per term, however many votes arrive.',
+        explains: ['no-entry', 'several-entries'],
       },
       {
         name: 'another vote arrives after the no-op is committed',
@@ -159,6 +164,7 @@ test('appends only one no-op per term when more votes arrive', () =>
         check: appendsOneEntry(3, logOf(1, 2, 2)),
         because:
           'A leader must append exactly one no-op per term, even if a vote arrives after that no-op is committed.',
+        explains: ['no-entry', 'several-entries'],
       },
       {
         name: 'another vote arrives after a client’s command was appended after the no-op',
@@ -173,6 +179,7 @@ test('appends only one no-op per term when more votes arrive', () =>
         check: appendsOneEntry(3, [...logOf(1, 2), noopOf(3)]),
         because:
           'The no-op of term 3 is no longer the last entry, but it is still in the log. Don’t append a second no-op.',
+        explains: ['several-entries'],
       },
     ],
   }));

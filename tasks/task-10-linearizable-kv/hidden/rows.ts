@@ -104,9 +104,10 @@ interface RequestExample {
   readonly requests: readonly KvRequest[];
   readonly check: Check;
   readonly because: string;
+  readonly explains?: readonly string[];
 }
 
-export const requestRow = ({ name, state, requests, check, because }: RequestExample): Row => ({
+export const requestRow = ({ name, state, requests, check, because, explains }: RequestExample): Row => ({
   name,
   state,
   servers: threeServers,
@@ -116,6 +117,7 @@ export const requestRow = ({ name, state, requests, check, because }: RequestExa
   ],
   check,
   because,
+  ...(explains && { explains }),
 });
 
 /** Also the good case of tests that a store could pass by doing nothing. */

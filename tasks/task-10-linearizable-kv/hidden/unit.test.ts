@@ -47,6 +47,7 @@ test('appends each write and cas with its clientId and seq', async () => {
         requests: [fromClient('C1', 7, write('__proto__', 0))],
         check: allOf(appends({ op: 'put', key: '__proto__', value: 0, clientId: 'C1', seq: 7 }), noEarlyResult),
         because: 'Keys and values can be any JSON value, including 0.',
+        explains: ['wrong-commands'],
       }),
       requestRow({
         name: 'a write of the value that the key already holds',
@@ -54,6 +55,7 @@ test('appends each write and cas with its clientId and seq', async () => {
         requests: [fromClient('C1', 4, write('k1', storedValue))],
         check: allOf(appends({ op: 'put', key: 'k1', value: storedValue, clientId: 'C1', seq: 4 }), noEarlyResult),
         because: 'Every write must be proposed, even if it seems to change nothing.',
+        explains: ['wrong-commands'],
       }),
     ],
   });

@@ -345,13 +345,15 @@ function rejectionRow(
     ...threeServerDefaults,
     ...rest,
     leaves: { promised, accepted: kept },
+    explains: ['state', 'not-rejected'],
     check: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: Ballot; readonly promised?: Ballot }
         | null
         | undefined;
       if (result === undefined) return undefined;
-      if (result?.type !== 'nack') return `it replied ${canonicalText(result)}; expected a nack or no reply`;
+      if (result?.type !== 'nack')
+        return { kind: 'not-rejected', message: `it replied ${canonicalText(result)}; expected a nack or no reply` };
       return canonicalText([result.n, result.promised]) === canonicalText([n, promised])
         ? undefined
         : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;

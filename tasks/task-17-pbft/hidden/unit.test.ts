@@ -138,7 +138,7 @@ function assignmentRow(
   example: Example,
   assigned: readonly { readonly view?: number; readonly seq: number; readonly request: Signed<PbftRequest> }[],
 ): ReplicaRow {
-  return replicaRow({ self: 'S1', ...example }, (outcomes) => {
+  return replicaRow({ self: 'S1', explains: ['no-pre-prepare', 'extra-pre-prepare'], ...example }, (outcomes) => {
     const self = example.self ?? 'S1';
     const sent = sentBy(outcomes, 'pre-prepare');
     for (const { view = 0, seq, request } of assigned) {
@@ -158,14 +158,19 @@ function assignmentRow(
         };
         const required = { view, digest: digest(request), request };
         if (canonicalText(actual) !== canonicalText(required))
-          return `the pre-prepare for number ${seq} must have view ${view}, and request ${request.timestamp} of ${request.client} unchanged with its digest:\n${describeDifferences('message', actual, required)}`;
+          return {
+            kind: actual.view === view ? 'pre-prepare-request' : 'pre-prepare-view',
+            message: `the pre-prepare for number ${seq} must have view ${view}, and request ${request.timestamp} of ${request.client} unchanged with its digest:\n${describeDifferences('message', actual, required)}`,
+          };
         if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has no valid signature from ${self}`;
       }
     }
     const unexpected = sent.find(({ message }) => !assigned.some(({ seq }) => seq === message.seq));
     return (
-      unexpected &&
-      `it assigned sequence number ${unexpected.message.seq} to ${canonicalText((unexpected.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`
+      unexpected && {
+        kind: 'extra-pre-prepare',
+        message: `it assigned sequence number ${unexpected.message.seq} to ${canonicalText((unexpected.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`,
+      }
     );
   });
 }
@@ -212,6 +217,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
           state: { view: 1 },
           calls: [deliverRequest(requestA)],
           because: 'The pre-prepare must carry the primary’s current view, which is view 1.',
+          explains: ['pre-prepare-view'],
         },
         [{ view: 1, seq: 1, request: requestA }],
       ),
@@ -1339,6 +1345,7 @@ test('executes requests in sequence number order', async () => {
             name: 'sequence numbers 1 and 2 are committed',
             calls: [...commitCalls(requestA, 1), ...commitCalls(requestB, 2)],
             because: 'lastExecuted is the sequence number up to which everything has been executed.',
+            explains: ['state'],
           },
           [...executedAtSeq1, { seq: 2, request: requestB }],
         ),
@@ -1398,7 +1405,7 @@ const repliesIn = (
 const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const found = repliesIn(outcomes).filter(({ to }) => to === 'C1');
   const [first] = found;
-  if (!first) return 'it sent no reply to C1';
+  if (!first) return { kind: 'client-reply', message: 'it sent no reply to C1' };
   const expected = {
     type: 'reply',
     view: outcomes[0]?.state.view,
@@ -1416,10 +1423,12 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
   );
   if (!wrong) return undefined;
   const fields = Object.keys(expected).map((field) => [field, wrong.message[field as keyof PbftReply]]);
-  return (
-    describeDifferences('reply', Object.fromEntries(fields), expected) ||
-    'its reply to C1 has no valid signature from S2'
-  );
+  return {
+    kind: 'client-reply',
+    message:
+      describeDifferences('reply', Object.fromEntries(fields), expected) ||
+      'its reply to C1 has no valid signature from S2',
+  };
 };
 
 test('executes each request once and replies to its client', async () => {
@@ -1431,6 +1440,7 @@ test('executes each request once and replies to its client', async () => {
           name: 'one committed request',
           calls: commitCalls(requestA, 1),
           because: 'The client gets the result, signed by this replica.',
+          explains: ['client-reply'],
         },
         executedAtSeq1,
         checkReply,
@@ -1441,6 +1451,7 @@ test('executes each request once and replies to its client', async () => {
           state: { machine: { x: 'before' } },
           calls: commitCalls(requestA, 1),
           because: 'The reply must carry the result of executing the request.',
+          explains: ['client-reply'],
         },
         executedAtSeq1,
         checkReply,
@@ -1451,6 +1462,7 @@ test('executes each request once and replies to its client', async () => {
           state: { machine: { x: 0 } },
           calls: commitCalls(requestA, 1),
           because: 'The reply must carry the result of executing the request.',
+          explains: ['client-reply'],
         },
         executedAtSeq1,
         checkReply,

@@ -649,8 +649,8 @@ interface CertificateExample {
 const certificateRow = (
   expected: boolean,
   { name, before = [], phase = 'committed', votes, servers, because }: CertificateExample,
-): ReplicaRow =>
-  row(
+): ReplicaRow => ({
+  ...row(
     name,
     [...before, { call: 'isCertified', with: { phase, view: 0, seq: 1, digest: a.digest, votes } satisfies Candidate }],
     because,
@@ -666,7 +666,9 @@ const certificateRow = (
           : `isCertified returned ${canonicalText(actual)}; expected ${expected}`;
     },
     servers,
-  );
+  ),
+  explains: ['certificate-missed', 'false-certificate'],
+});
 
 const commits = (factory: typeof a, ...replicas: readonly NodeId[]): readonly Ballot[] =>
   replicas.map((id) => factory.commit(id));

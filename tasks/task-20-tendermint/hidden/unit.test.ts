@@ -138,7 +138,7 @@ interface ExpectedVote {
 /** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
 function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
-  return validatorRow({ ...testCase, explains: ['no-vote', 'wrong-vote', 'state'] }, (outcomes) => {
+  return validatorRow({ explains: ['no-vote', 'wrong-vote', 'state'], ...testCase }, (outcomes) => {
     const found = votesIn(outcomes, self, type, round);
     if (found.length > 1 || !allowed.includes(found[0] ?? 'none'))
       return (
@@ -371,6 +371,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
         name: 'an invalid value',
         calls: [proposal('invalid', 0)],
         because: 'A validator must never vote for or decide an invalid value.',
+        explains: ['wrong-vote'],
       }),
       prevotesIn(
         0,
@@ -387,6 +388,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
         name: 'a second proposal',
         calls: [proposal('A', 0), proposal('B', 0)],
         because: 'A validator prevotes only once per round.',
+        explains: ['wrong-vote'],
       }),
       prevotesIn(
         0,
@@ -411,6 +413,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
         name: 'a valid proposal follows an invalid one',
         calls: [proposal('invalid', 0), proposal('A', 0)],
         because: 'A validator prevotes only once per round, even if that prevote was for nil.',
+        explains: ['wrong-vote'],
       }),
       prevotesIn(
         0,
@@ -468,6 +471,7 @@ test('prevotes for its locked value, and for no new value', () =>
           calls: [lockedOnA, proposal('B', 1)],
           because:
             'The validator must lock A in round 0, and must keep that lock in round 1, because A may have been decided.',
+          explains: ['wrong-vote'],
         }),
       ),
       nilPrevotesKeepLockRow,
@@ -489,6 +493,7 @@ test('prevotes for its locked value, and for no new value', () =>
           name: 'a prevote quorum for A in round 0, timeouts in round 1, then a new value in round 2',
           calls: [lockedOnA, timeOutVotes(1), endRound(1), proposal('B', 2)],
           because: 'A timeout must not release a lock, because A may have been decided.',
+          explains: ['wrong-vote'],
         }),
       ),
       tagged(
@@ -501,6 +506,7 @@ test('prevotes for its locked value, and for no new value', () =>
           name: 'a prevote quorum for A in round 0, then a skip to round 2 and a new value',
           calls: [locks('A', 0), precommits(null, 2, 'S1', 'S2', 'S3'), proposal('B', 2)],
           because: 'Skipping rounds must not release a lock, because A may have been decided.',
+          explains: ['wrong-vote'],
         }),
       ),
       prevotesIn(
@@ -1224,6 +1230,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
         name: 'the proposal arrives after the timeout',
         calls: [timedOut('propose', 0), proposal('A', 0)],
         because: 'A validator prevotes only once per round.',
+        explains: ['wrong-vote'],
       }),
     ],
   });
@@ -1264,6 +1271,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
           prevotes('A', 0, 'S3'),
         ],
         because: 'A validator precommits only once per round.',
+        explains: ['wrong-vote'],
       }),
     ],
   });
@@ -1507,6 +1515,7 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
         name: 'the propose timeout fires after a valid proposal has arrived',
         calls: [proposal('A', 0), timedOut('propose', 0)],
         because: 'A validator prevotes only once per round.',
+        explains: ['wrong-vote'],
       }),
       precommitsIn(
         1,
@@ -1523,11 +1532,13 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
         name: 'the prevote timeout fires after a prevote quorum for A',
         calls: [locks('A', 0), timedOut('prevote', 0)],
         because: 'A validator precommits only once per round.',
+        explains: ['wrong-vote'],
       }),
       inRound(1, {
         name: 'the precommit timeout of round 0 fires in round 1',
         calls: [timeOutVotes(0), endRound(0), timedOut('precommit', 0)],
         because: 'A timeout from round 0 must not end round 1.',
+        explains: ['round-too-high'],
       }),
       inRound(0, {
         name: 'the precommit timeout of height 1 fires at height 2',
