@@ -42,6 +42,7 @@ export function wireRows(
       shown: describeFrames(messages, frames),
       name: 'no bit is flipped',
       because: 'Each intact message must be delivered exactly once.',
+      explains: ['wrong-delivery'],
       check: (outcomes) => checkIntactDelivery(messages, deliveredIn(outcomes)) ?? checkSender(peer, outcomes),
     }),
     // If no frames were sent, only the row above fails.
@@ -99,10 +100,13 @@ function deliveredIn(outcomes: readonly CallOutcome[], field: 'message' | 'from'
     : [];
 }
 
-function checkIntactDelivery(messages: readonly Message[], delivered: readonly unknown[]): string | undefined {
+function checkIntactDelivery(messages: readonly Message[], delivered: readonly unknown[]): CheckResult {
   return canonicalText(delivered) === canonicalText(messages)
     ? undefined
-    : `it delivered ${canonicalText(delivered)}; expected ${canonicalText(messages)}`;
+    : {
+        kind: 'wrong-delivery',
+        message: `it delivered ${canonicalText(delivered)}; expected ${canonicalText(messages)}`,
+      };
 }
 
 function checkSender(peer: NodeId, outcomes: readonly CallOutcome[]): string | undefined {

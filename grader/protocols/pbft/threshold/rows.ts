@@ -122,13 +122,20 @@ export function verdictsRow({
         [looksAt === 'safe' ? 'unsafe' : 'not live']: sizesWronglyClaimed(false),
       };
       const problems = describeMisjudgments(wrongClaims);
+      const callNumber = quorums.findIndex((quorum, i) => claimAt(i) !== hasProperty({ n, f, quorum })) + 1;
       if (problems.length > 0)
-        return { kind: 'misjudged-quorums', message: `it ${problems.join(', and ')}`, details: wrongClaims };
+        return {
+          kind: 'misjudged-quorums',
+          message: `it ${problems.join(', and ')}`,
+          details: wrongClaims,
+          callNumber,
+        };
       return quorums
         .map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
         .find((text) => text !== undefined);
     },
     because,
+    explains: ['misjudged-quorums'],
   });
 }
 
