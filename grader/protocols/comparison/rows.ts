@@ -3,9 +3,8 @@ import { errorsProducing } from './lab/counting-errors.ts';
 import { formatMetric, isClose } from './lab/numbers.ts';
 import { metricOf } from './lab/recount.ts';
 import { parseLabTrace } from './lab/parse-trace.ts';
-import { describeMessage, describeReply } from '../../harness/transcript/describe.ts';
-import type { Message } from '../../harness/node/node.ts';
-import type { LabEvent, RunTrace, Sent } from './lab.ts';
+import { traceLines, traceLinesFor } from './lab/trace-lines.ts';
+import type { RunTrace, Sent } from './lab.ts';
 import type { Carried } from './replicated-log.ts';
 import type { MetricName } from './report.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
@@ -30,10 +29,7 @@ export function measureRow({
   return withJudge({
     name,
     because,
-    shown: [
-      `    0 ms  roundTripMs is ${trace.roundTripMs}`,
-      ...trace.events.map((event) => `${String(event.at).padStart(5)} ms  ${eventText(event)}`),
-    ],
+    shown: traceLines(trace),
     calls: [{ call: 'measure', with: trace }],
     check: (outcomes) => {
       const measured = outcomes.at(-1)?.result;
@@ -43,11 +39,17 @@ export function measureRow({
         const phaseMetrics = isRecord(measured) ? measured[phase] : undefined;
         const got = isRecord(phaseMetrics) ? phaseMetrics[field] : undefined;
         const expected = metricOf(parsed, metric);
-        if (typeof got !== 'number') return `${metric} is ${canonicalText(got)}; expected ${formatMetric(expected)}`;
+        if (typeof got !== 'number')
+          return {
+            kind: 'metric-not-a-number',
+            message: `${metric} is ${canonicalText(got)}, but it should be ${formatMetric(expected)}`,
+            shown: traceLinesFor(metric, parsed),
+          };
         if (!isClose(got, expected))
           return {
             kind: 'wrong-metric',
-            message: `${metric} is ${formatMetric(got)}; expected ${formatMetric(expected)}`,
+            message: `${metric} is ${formatMetric(got)}, but it should be ${formatMetric(expected)}`,
+            shown: traceLinesFor(metric, parsed),
             details: {
               metric,
               isTooLow: got < expected,
@@ -94,26 +96,4 @@ export function entriesRow({
 
 function sortedTexts(items: readonly unknown[]): readonly string[] {
   return items.map(canonicalText).sort();
-}
-
-/** Formats an event, such as `S1 ──AppendEntries(…)──▶ S2, 150 bytes`. */
-function eventText(event: LabEvent): string {
-  switch (event.kind) {
-    case 'asked':
-      return `client submits entry ${event.entry}${event.commands === 1 ? '' : ` (${event.commands} commands)`} to ${event.node}`;
-    case 'answered':
-      return `${event.node} replies for entry ${event.entry}: ${event.ok ? 'ok' : 'not ok'}`;
-    case 'sent': {
-      const { from, to, message, request, bytes } = event;
-      return `${from} ──${request ? describeReply(request, message) : describeMessage(message as Message)}──▶ ${to}, ${bytes} bytes`;
-    }
-    case 'handled':
-      return `${event.node} handles the ${event.what} ${event.name}`;
-    case 'elected':
-      return `${event.node} becomes leader`;
-    case 'deafened':
-      return `${event.node} stops receiving messages`;
-    case 'crashed':
-      return `${event.node} crashes`;
-  }
 }
