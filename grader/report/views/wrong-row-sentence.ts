@@ -3,6 +3,8 @@ import { describeDifference } from './difference.ts';
 
 /** Longer values are easier to compare one above the other. */
 const VALUES_LENGTH_MAX = 70;
+/** A check's own descriptions of both values may fill two lines. */
+const DESCRIPTIONS_LENGTH_MAX = 140;
 
 export interface WrongRowSentence {
   readonly text: string;
@@ -20,7 +22,7 @@ export function wrongRowSentence(failure: Failure): WrongRowSentence {
   if (expected === undefined && !got.includes('\n'))
     return { text: toSentence(got.replace(/^it /, `${call ?? 'your code'} `), failure), hasValues: true };
   // A long description starts with its summary.
-  if (expected === undefined) return { text: toSentence(got.split(/:\s|\n/)[0] ?? '', failure), hasValues: false };
+  if (expected === undefined) return { text: toSentence(got.split(/:?\n/)[0] ?? '', failure), hasValues: false };
   const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
   const [actual, wanted] = [got, expected].map((text) =>
     text.startsWith(`${subject} `) && !text.includes('\n') ? text.slice(subject.length + 1) : undefined,
@@ -31,10 +33,23 @@ export function wrongRowSentence(failure: Failure): WrongRowSentence {
       text: `${call ? `After ${call}` : 'At the end'}, ${field} is ${hasValues ? `${actual}, but it should be ${wanted}` : 'wrong'}.`,
       hasValues,
     };
-  if (kind !== 'result') return { text: 'The outcome of this example is wrong.', hasValues: false };
+  if (kind !== 'result') return describedSentence(failure, got, expected);
   const outcome =
     field === '' ? `${actual}, but should return ${wanted}` : `${field} ${actual}, but it should be ${wanted}`;
   return { text: `${call ?? 'The last call'} returned ${hasValues ? outcome : 'a wrong result'}.`, hasValues };
+}
+
+/** For a check that describes both values itself. Its row may name a part of the result, such as a report's metric. */
+function describedSentence({ rows, during }: Failure, got: string, expected: string): WrongRowSentence {
+  const part = rows?.[0]?.name;
+  // Only results saved by older versions have a table row without a mismatch.
+  if (part === undefined || part === during) return { text: 'Your code gave a wrong result.', hasValues: false };
+  const values = got + expected;
+  const hasValues = values.length <= DESCRIPTIONS_LENGTH_MAX && !values.includes('\n');
+  return {
+    text: `For the ${part}, your code gave ${hasValues ? `${got}; expected ${expected}` : 'a wrong result'}.`,
+    hasValues,
+  };
 }
 
 /** A name from code keeps its case. */

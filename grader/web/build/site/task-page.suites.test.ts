@@ -265,7 +265,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await write(page, hanging.replace('[peer, 0]', '[peer, 1]'));
     await page.keyboard.press('Control+Enter');
     await page.locator('.result[data-state=running] .first-failure').waitFor();
-    expect(await text(page, '.first-failure')).toContain('matchIndex[S2] = 1; expected 0');
+    expect(await text(page, '.first-failure')).toContain('matchIndex[S2] is 1, but it should be 0');
     await page.keyboard.type('// still responsive');
     expect(await text(page, '.cm-content')).toContain('// still responsive');
     await click(page, 'Stop');
