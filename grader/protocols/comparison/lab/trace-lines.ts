@@ -1,6 +1,6 @@
 import type { Message } from '../../../harness/node/node.ts';
 import { describeMessage, describeReply } from '../../../harness/transcript/describe.ts';
-import type { LabEvent, RunTrace } from '../lab.ts';
+import type { LabEvent, RunTrace, Sent } from '../lab.ts';
 import type { MetricName } from '../report.ts';
 import type { ParsedMessage, ParsedTrace } from './parse-trace.ts';
 import { sumOver } from './recount.ts';
@@ -54,7 +54,7 @@ function describeGroup(metric: MetricName, group: readonly ParsedMessage[]): rea
     case 'change.electionsTried':
       return group.filter(({ kind, sent }) => kind === 'election' && !sent.request).map(({ sent }) => eventText(sent));
     case 'change.entriesRestamped':
-      return group.filter(({ carried }) => carried.length > 0).map(({ sent }) => eventText(sent));
+      return [...new Set(group.filter(({ carried }) => carried.length > 0).map(({ sent }) => messageText(sent)))];
   }
 }
 
@@ -70,8 +70,8 @@ function eventText(event: LabEvent): string {
     case 'answered':
       return `${event.node} replies for entry ${event.entry}: ${event.ok ? 'ok' : 'not ok'}`;
     case 'sent': {
-      const { from, to, message, request, bytes } = event;
-      return `${from} ──${request ? describeReply(request, message) : describeMessage(message as Message)}──▶ ${to}, ${bytes} bytes`;
+      const { from, to, bytes } = event;
+      return `${from} ──${messageText(event)}──▶ ${to}, ${bytes} bytes`;
     }
     case 'handled':
       return `${event.node} handles the ${event.what} ${event.name}`;
@@ -82,4 +82,8 @@ function eventText(event: LabEvent): string {
     case 'crashed':
       return `${event.node} crashes`;
   }
+}
+
+function messageText({ message, request }: Sent): string {
+  return request ? describeReply(request, message) : describeMessage(message as Message);
 }
