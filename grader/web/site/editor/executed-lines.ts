@@ -1,7 +1,8 @@
 import { StateEffect, StateField, type Extension, type Text } from '@codemirror/state';
-import { Decoration, EditorView, showPanel, WidgetType, type DecorationSet, type Panel } from '@codemirror/view';
+import { Decoration, EditorView, showPanel, type DecorationSet, type Panel } from '@codemirror/view';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { html } from '../../viewer/elements.ts';
+import { NoteWidget } from './note-widget.ts';
 
 /** A line that ran repeatedly shows its last few executions. */
 const NOTES_PER_LINE_MAX = 3;
@@ -17,21 +18,8 @@ const shownPath = StateField.define<PathView | null>({
   },
 });
 
-class NoteWidget extends WidgetType {
-  readonly text: string;
-
-  constructor(text: string) {
-    super();
-    this.text = text;
-  }
-
-  override eq(other: NoteWidget): boolean {
-    return other.text === this.text;
-  }
-
-  override toDOM(): HTMLElement {
-    return html('span', { class: 'cm-path-note' }, this.text);
-  }
+function renderValues(text: string): HTMLElement {
+  return html('span', { class: 'cm-path-note' }, text);
 }
 
 const dimmed = Decoration.line({ class: 'cm-path-skipped' });
@@ -43,7 +31,7 @@ function decorate({ rows }: PathView, doc: Text): DecorationSet {
     const notes = new Set(
       rows.flatMap(({ lastLine, note }) => (lastLine === number && note !== '' ? [`← ${note}`] : [])),
     );
-    const widget = new NoteWidget([...notes].slice(-NOTES_PER_LINE_MAX).join('\n'));
+    const widget = new NoteWidget([...notes].slice(-NOTES_PER_LINE_MAX).join('\n'), renderValues);
     return [executed.range(from), ...(notes.size > 0 ? [Decoration.widget({ widget, side: 1 }).range(to)] : [])];
   });
   return Decoration.set(ranges, true);

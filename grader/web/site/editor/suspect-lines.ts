@@ -1,7 +1,8 @@
 import { RangeSet, StateEffect, StateField, type Extension, type Text, type Transaction } from '@codemirror/state';
-import { Decoration, EditorView, gutter, GutterMarker, WidgetType, type DecorationSet } from '@codemirror/view';
+import { Decoration, EditorView, gutter, GutterMarker, type DecorationSet } from '@codemirror/view';
 import { html } from '../../viewer/elements.ts';
 import { withCodeSpans } from '../code-spans.ts';
+import { NoteWidget } from './note-widget.ts';
 
 export interface LineMark {
   /** 1-based. */
@@ -29,21 +30,8 @@ function followEdit(mark: LineMark, { startState, newDoc, changes }: Transaction
   return moved.text.trim() === text.trim() && !isDeleted ? [{ ...mark, line: moved.number }] : [];
 }
 
-class MessageWidget extends WidgetType {
-  readonly message: string;
-
-  constructor(message: string) {
-    super();
-    this.message = message;
-  }
-
-  override eq(other: MessageWidget): boolean {
-    return other.message === this.message;
-  }
-
-  override toDOM(): HTMLElement {
-    return html('div', { class: 'cm-suspect-message' }, withCodeSpans(this.message));
-  }
+function renderMessage(message: string): HTMLElement {
+  return html('div', { class: 'cm-suspect-message' }, withCodeSpans(message));
 }
 
 class SuspectMarker extends GutterMarker {
@@ -58,7 +46,7 @@ const highlight = Decoration.line({ class: 'cm-suspect-line' });
 function decorate(marks: readonly LineMark[], doc: Text): DecorationSet {
   const ranges = marks.flatMap(({ line, message }) => {
     const { from, to } = doc.line(line);
-    const note = Decoration.widget({ widget: new MessageWidget(message), block: true, side: 1 });
+    const note = Decoration.widget({ widget: new NoteWidget(message, renderMessage), block: true, side: 1 });
     return message === '' ? [highlight.range(from)] : [highlight.range(from), note.range(to)];
   });
   return Decoration.set(ranges, true);
