@@ -70,6 +70,11 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(interview.page, '.drill')).toMatch(/mistake in your task-01 code[^]*persist an entry/);
     await interview.page.close();
     await expectHeadlineInView(page);
+    for (const selector of ['.suspicion', '.cm-path-note']) {
+      const { y, height } = (await page.locator(selector).first().boundingBox()) ?? expect.fail();
+      expect(y, selector).toBeGreaterThan(0);
+      expect(Math.floor(y + height), selector).toBeLessThanOrEqual(viewport.height);
+    }
     expect(await text(page, '#requirement')).toMatch(/^Step 5: .*\s+Your code must set .* written it to disk\.$/);
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);

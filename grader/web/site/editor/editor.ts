@@ -42,8 +42,8 @@ export interface Editor {
   readonly setSource: (source: string) => void;
   /** Replaces the marks of suspect lines. A mark disappears when its line is edited. */
   readonly markLines: (marks: readonly LineMark[]) => void;
-  /** Shows the lines that ran, with their values, until the next edit. */
-  readonly showPath: (path: PathView | null) => void;
+  /** Shows the lines that ran, with their values, until the next edit. Scrolls to `line`, or else to their middle. */
+  readonly showPath: (path: PathView | null, line?: number) => void;
   /** Puts the cursor on a line, scrolls to it and focuses the editor. */
   readonly goToLine: (line: number) => void;
   /** Scrolls the editor to a line that is out of view. The page, the cursor and the focus stay where they are. */
@@ -78,9 +78,8 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     getSource: () => view.state.doc.toString(),
     setSource: (text) => view.dispatch(replaceSource(view.state, text)),
     markLines: (marks) => view.dispatch({ effects: setSuspectLines.of(marks) }),
-    showPath: (path) => {
-      const middle = path?.rows[Math.floor(path.rows.length / 2)];
-      const scroll = middle ? [EditorView.scrollIntoView(lineAt(view, middle.line).from, { y: 'center' })] : [];
+    showPath: (path, line = path?.rows[Math.floor(path.rows.length / 2)]?.line) => {
+      const scroll = line === undefined ? [] : [EditorView.scrollIntoView(lineAt(view, line).from, { y: 'center' })];
       view.dispatch({ effects: [setPath.of(path), ...scroll] });
     },
     goToLine: (number) => {

@@ -75,8 +75,8 @@ export class ResultPanel {
     this.#outdated.hidden = !isOutdated;
   }
 
-  startRun(stop: () => void): RunStatus {
-    const status = new RunStatus(this.#task, stop);
+  startRun(stop: () => void, onFailure: (view: ResultView) => void): RunStatus {
+    const status = new RunStatus(this.#task, stop, onFailure);
     this.#enter('running', 'Grading.', status.element);
     return status;
   }

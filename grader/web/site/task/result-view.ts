@@ -1,6 +1,7 @@
 import { playableTasks } from '../../../harness/protocol/registry.ts';
 import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
+import type { PathView } from '../../../report/views/path-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
 import type { StepsView } from '../../../report/views/steps-view.ts';
 import { relevantTypeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
@@ -40,6 +41,8 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   /** The failing run that the button above the result shows. */
   readonly run: ListedTest | null;
   readonly marks: readonly LineMark[];
+  /** The path that the editor shows after a grading, and its most relevant line. */
+  readonly editorPath: { readonly path: PathView; readonly line: number } | null;
 }
 
 export interface ListedTest extends TestView {
@@ -94,6 +97,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     results,
     run: offeredRun(view, results),
     marks,
+    editorPath: view.planned ? null : editorPathOf(view),
     mistake,
   };
   return { ...page, announcement: announcementOf(page) };
@@ -154,6 +158,20 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   const line = result.cause?.lines || failure.location ? (counterexample.frame?.line ?? null) : null;
   const typeError = result.typeSlips?.find((error) => error.isCause && error.line === line);
   return line === null ? [] : [{ line, message: typeError ? escapeText(typeError.message) : headline }];
+}
+
+function editorPathOf({ counterexample }: TaskView): ResultView['editorPath'] {
+  const excerpts = counterexample?.excerpt.filter(({ rows }) => rows.length > 0) ?? [];
+  const excerpt = excerpts.find(({ isDeciding }) => isDeciding) ?? excerpts.at(-1);
+  const [best] = excerpt?.rows.toSorted((a, b) => Number(b.isMarked) - Number(a.isMarked) || a.rank - b.rank) ?? [];
+  if (!excerpt || !best) return null;
+  // The editor dims the lines that a path lacks, so an excerpt would suggest that they did not run.
+  const whole = counterexample?.paths.find(
+    ({ number, isDeciding, rows }) =>
+      (excerpt.isDeciding ? isDeciding : number !== null && number === excerpt.number) &&
+      rows.some(({ line }) => line === best.line),
+  );
+  return { path: { ...(whole ?? excerpt), title: excerpt.title }, line: best.lastLine };
 }
 
 function announcementOf(view: Omit<ResultView, 'announcement'>): string {

@@ -6,7 +6,7 @@ import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { render } from './render.ts';
 import { showRequirement } from './requirement.ts';
-import { resultView } from './result-view.ts';
+import { resultView, type ResultView } from './result-view.ts';
 import { stepLinks } from './step-marks.ts';
 
 const SLOW_START_MS = 15_000;
@@ -17,6 +17,7 @@ const SLOW_START =
 export class RunStatus {
   readonly element = html('div', { class: 'run-status' });
   readonly #task: Task;
+  readonly #onFailure: (view: ResultView) => void;
   readonly #heading = html('h2', {}, 'Grading');
   readonly #activity = html('p', {}, 'Starting the tests…');
   readonly #stop = html('button', { type: 'button' }, 'Stop');
@@ -27,9 +28,10 @@ export class RunStatus {
   readonly #slowStartTimer = setTimeout(() => this.element.append(this.#slowStart), SLOW_START_MS);
   #currentTest: string | undefined;
 
-  constructor(task: Task, stop: () => void) {
+  constructor(task: Task, stop: () => void, onFailure: (view: ResultView) => void) {
     this.#stop.addEventListener('click', stop);
     this.#task = task;
+    this.#onFailure = onFailure;
     this.#bar = html('progress', { 'max': task.manifest.tests.length, 'aria-label': 'Tests done' });
     this.element.append(html('div', { class: 'score' }, [this.#heading, this.#activity, this.#stop]), this.#bar);
   }
@@ -51,6 +53,7 @@ export class RunStatus {
     render(element, 'explanation', view);
     showRequirement(view.lessonStep?.url);
     this.element.append(element);
+    this.#onFailure(view);
   }
 
   showDiagnosing(): void {

@@ -16,7 +16,7 @@ import { gradeAndDiagnose } from './grade-and-diagnose.ts';
 import { showHints, stepWithWalkthrough } from './hints.ts';
 import type { Panes } from './panes.ts';
 import { ResultPanel } from './result-panel.ts';
-import { resultView } from './result-view.ts';
+import { resultView, type ResultView } from './result-view.ts';
 import { retryNotice } from './retry-notice.ts';
 import { solvedLinks } from './solved-links.ts';
 import { stepLinks } from './step-marks.ts';
@@ -198,6 +198,13 @@ class Workbench {
     this.#editor.showPath(isCurrent ? path : path && { ...path, title: PATH_OUTDATED, isShortened: false, rows: [] });
   }
 
+  /** Scrolls the editor to a failure's path or marked line, if it still has the `source` that ran. */
+  #revealFailure({ editorPath, marks: [mark] }: ResultView, source: string): void {
+    if (source !== this.#editor.getSource()) return;
+    if (editorPath) this.#editor.showPath(editorPath.path, editorPath.line);
+    else if (mark) this.#editor.revealLine(mark.line);
+  }
+
   #showVersions(): void {
     this.#versions ??= createDialog('versions', 'Versions', [createHistoryPanel(this.#workspace, this.#task)]);
     this.#versions.showModal();
@@ -219,7 +226,10 @@ class Workbench {
     this.#currentRun?.abort();
     const run = (this.#currentRun = new AbortController());
     const source = this.#editor.getSource();
-    const status = this.#panel.startRun(() => run.abort());
+    const status = this.#panel.startRun(
+      () => run.abort(),
+      (view) => this.#revealFailure(view, source),
+    );
     // Only the start of a grading switches panes. The learner may be reading or typing when it ends.
     this.#panes.show('result');
     this.#panes.setResultBadge('…');
@@ -232,11 +242,10 @@ class Workbench {
       if (!finished) return this.#panel.stopRun(status);
       const grading = { source, result: withPlannedFailure(finished.result, stored, digestOf(source)) };
       void this.#workspace.recordGrading(tasksOf(this.#book), grading);
-      this.#show(grading, finished.graderError);
+      const view = this.#show(grading, finished.graderError);
       this.#panel.endRun();
       this.#cluster.followGrading(grading);
-      const [mark] = source === this.#editor.getSource() ? (this.#shown?.marks ?? []) : [];
-      if (mark) this.#editor.revealLine(mark.line);
+      this.#revealFailure(view, source);
     } catch (error) {
       if (run !== this.#currentRun) return;
       const message = `Your code was not graded. ${messageOf(error)}`;
@@ -259,7 +268,7 @@ class Workbench {
     this.#compareWithResult();
   }
 
-  #show({ source, result }: Grading, graderError?: string): void {
+  #show({ source, result }: Grading, graderError?: string): ResultView {
     const task = this.#task;
     const view = resultView(result, {
       task,
@@ -273,6 +282,7 @@ class Workbench {
     this.#editor.showPath(null);
     this.#editor.markLines([]);
     this.#compareWithResult();
+    return view;
   }
 
   #showPoints(): void {
