@@ -18,6 +18,7 @@ const kindsByImportance = [
   'keys',
   'mark',
   'location',
+  'deciding-event',
   'step',
   'diagnosis',
   'difference',

@@ -71,20 +71,26 @@ function stepBlocks(
   const numberWidth = Math.max(0, ...steps.map(({ number }) => number.length));
   const prefixOf = (marker: string, number: string): string =>
     `  ${marker} ${numberWidth === 0 ? '' : `${number.padStart(numberWidth)} `}`;
-  return steps.map(({ number, text, details, isFaulty, isCited }, i) => {
+  const deciding = steps.find(({ isCited }) => isCited) ?? steps.find(({ isFaulty }) => isFaulty) ?? steps.at(-1);
+  return steps.flatMap((step, i) => {
+    const { number, text, details, isFaulty, isCited } = step;
     const prefix = prefixOf(isFaulty ? '▶' : ' ', number);
     const indent = ' '.repeat(widthOf(prefix) + 2);
-    const lines = [
-      ...wrapAfter(prefix, text, width, isExample || numberWidth === 0 ? indent : undefined),
-      ...details.flatMap((line) => wrapAfter(indent, line, width, `${indent}  `)),
-    ];
+    const sentence = wrapAfter(prefix, text, width, isExample || numberWidth === 0 ? indent : undefined);
+    const lines = [...sentence, ...details.flatMap((line) => wrapAfter(indent, line, width, `${indent}  `))];
     const isOuter = i === 0 || i === steps.length - 1;
-    return {
+    const block: Block = {
       ...place,
       kind: isFaulty || isCited || (isExample && isOuter) ? 'faulty-event' : isOuter ? 'outer-event' : 'middle-event',
       lines: isFaulty ? lines.map(paint.strong) : lines,
       gap: paint.dim(`${prefixOf(' ', '')}…`),
     };
+    if (isExample || step !== deciding) return [block];
+    // A short window may have room for the deciding event, but not for its details.
+    const event: Block = { ...block, kind: 'deciding-event', lines: block.lines.slice(0, sentence.length) };
+    return details.length > 0
+      ? [event, { ...block, needs: event, lines: block.lines.slice(sentence.length) }]
+      : [event];
   });
 }
 

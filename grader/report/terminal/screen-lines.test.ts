@@ -177,6 +177,22 @@ describe('with a path', () => {
     expect(text).toMatch(/Step 1 of 1[^]*count\(2\)[^]*rank0[^]*rank1[^]*it forgets/);
     expect(text).not.toMatch(/Rule:|rank7/);
   });
+
+  test('a short window keeps the deciding event of a run, even if its details don’t fit', () => {
+    const more = Array.from({ length: 6 }, (_, i) => `effect ${i}`);
+    const keyEvents = [1, 2, 3].map((number) => ({ number, at: 0, nodes: ['S1'], text: `vote ${number}`, more }));
+    const onNode = [{ ...deciding, node: 'S1' }];
+    const failure = { ...run, summary: 'Two leaders.', keyEvents, path: { ...path, excerpt: onNode, calls: onNode } };
+    const view = taskView({ ...task, tests: [{ ...failing('run', failure), step: 1 }] }, options.root);
+    const pages = pagesOf(screenBlocks(view, { ...options, width: 120 }, true), { columns: 120, rows: 13 }, plain);
+    expect(pages[0]?.join('\n')).toMatch(/Step 1 of 1[^]*#2 vote 2\n +…[^]*rank0[^]*it forgets/);
+    expect(
+      pages
+        .slice(1)
+        .flat()
+        .filter((line) => line.includes('effect 5')),
+    ).toHaveLength(3);
+  });
 });
 
 describe('in a short window', () => {
