@@ -23,7 +23,8 @@ export interface EarlyFailureOptions {
   readonly worker: DiagnosisWorker | undefined;
   /** The hashes of the graded files, if they are the learner's own. */
   readonly hashes: ByTask<string> | undefined;
-  readonly show: (report: readonly Block[]) => void;
+  /** `report` formats the failure for the terminal's current width. */
+  readonly show: (report: () => readonly Block[]) => void;
 }
 
 export function createEarlyFailure(session: Session, options: EarlyFailureOptions): EarlyFailure {
@@ -52,7 +53,7 @@ async function explain(session: Session, run: RunResult, { worker, hashes, show 
     reply && 'diagnosed' in reply ? reply.diagnosed : { ...run, tasks: [await diagnoseWithoutCompiler(root, failed)] };
   const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
   if (hashes && mayYetBePlanned(result, (await readProgress(root))[result.task])) return;
-  show(screenBlocks(taskView(result, root), reportOptions(root, terminal), true));
+  show(() => screenBlocks(taskView(result, root), reportOptions(root, terminal), true));
 }
 
 async function diagnoseWithoutCompiler(root: string, result: TaskResult): Promise<TaskResult> {

@@ -23,7 +23,7 @@ export async function runAndDiagnose(
   const prepareDiagnosis = worker?.listener(tasks);
   const status = createRunStatus(terminal, tasks);
   const early = terminal.hasStatusLine
-    ? createEarlyFailure(session, { worker, hashes, show: status.showAbove })
+    ? createEarlyFailure(session, { worker, hashes, show: (report) => status.showAbove(report()) })
     : undefined;
   try {
     const result = await interruptible((signal) =>

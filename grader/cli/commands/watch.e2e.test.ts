@@ -365,5 +365,9 @@ test('explains the current step’s failure while a later step’s test is still
   await expect
     .poll(aboveStatus)
     .toMatch(/counting the points[^]*Step 1 of 3[^]*> +\d+ \|[^]*Most likely: exactly half/);
+  resize({ columns: 60, rows: 10 });
+  await expect.poll(() => aboveStatus().split('\n').length).toBeLessThan(10);
+  expect(aboveStatus()).toContain('✗');
+  expect(aboveStatus()).not.toMatch(/.{61}/);
   expect(screen()).not.toContain('graded in');
 });

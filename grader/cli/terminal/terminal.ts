@@ -102,14 +102,16 @@ function listenTo({ stdin, stdout }: NodeJS.Process, onKey: (key: string) => voi
     if (!text.startsWith('\u001b')) for (const key of text) onKey(key);
   };
   const leaveRawMode = (): void => void stdin.setRawMode(false);
+  // Node.js updates the size of stderr, which has the status line, after that of stdout.
+  const afterResize = (): void => queueMicrotask(onResize);
   stdin.setRawMode(true);
   stdin.setEncoding('utf8').on('data', onData).resume();
-  stdout.on('resize', onResize);
+  stdout.on('resize', afterResize);
   process.once('exit', leaveRawMode);
   return {
     close: () => {
       process.off('exit', leaveRawMode);
-      stdout.off('resize', onResize);
+      stdout.off('resize', afterResize);
       stdin.off('data', onData).pause();
       leaveRawMode();
     },

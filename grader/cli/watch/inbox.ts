@@ -4,17 +4,21 @@ export interface Inbox<T> {
   /** Removes and returns the first matching item, waiting for one if necessary. */
   readonly take: <S extends T>(matches: (item: T) => item is S) => Promise<S>;
   readonly drop: (matches: (item: T) => boolean) => void;
-  /** Runs `work` and aborts its signal as soon as the queue has an urgent item. The item stays queued. */
-  readonly runUntil: <R>(isUrgent: (item: T) => boolean, work: (signal: AbortSignal) => Promise<R>) => Promise<R>;
+  /** Runs `work` and aborts its signal as soon as the queue has an urgent item. `onItem` sees each new item. All stay queued. */
+  readonly runUntil: <R>(
+    isUrgent: (item: T) => boolean,
+    work: (signal: AbortSignal) => Promise<R>,
+    onItem?: (item: T) => void,
+  ) => Promise<R>;
 }
 
 export function createInbox<T>(): Inbox<T> {
   const queue: T[] = [];
-  let onPut: () => void = () => undefined;
+  let onPut: (item?: T) => void = () => undefined;
   return {
     put: (item) => {
       queue.push(item);
-      onPut();
+      onPut(item);
     },
     take: (matches) =>
       new Promise((resolve) => {
@@ -30,9 +34,10 @@ export function createInbox<T>(): Inbox<T> {
     drop: (matches) => {
       queue.splice(0, queue.length, ...queue.filter((item) => !matches(item)));
     },
-    runUntil: async (isUrgent, work) => {
+    runUntil: async (isUrgent, work, onItem) => {
       const abort = new AbortController();
-      onPut = (): void => {
+      onPut = (item): void => {
+        if (item !== undefined) onItem?.(item);
         if (queue.some(isUrgent)) abort.abort();
       };
       onPut();

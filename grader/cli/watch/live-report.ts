@@ -25,6 +25,8 @@ export interface LiveReportOptions extends Pick<EarlyFailureOptions, 'worker' | 
 export interface LiveReport {
   readonly onTest: (line: TestLine) => void;
   readonly early?: EarlyFailure;
+  /** Fits the explained failure, if there is one yet, to the window's new size. */
+  readonly onResize?: () => void;
 }
 
 /**
@@ -41,6 +43,7 @@ export function createLiveReport(
   const header = triggerLine(task, trigger, null);
   let hasFailure = false;
   let hasPrinted = false;
+  let shown: (() => readonly Block[]) | undefined;
   const clear = (): void => {
     terminal.clear();
     onReplace();
@@ -57,12 +60,14 @@ export function createLiveReport(
     hasPrinted = true;
     status.redraw();
   };
-  const show = (report: readonly Block[]): void => {
+  const show = (report: () => readonly Block[]): void => {
+    shown = report;
     clear();
-    status.showAbove([{ kind: 'trigger', lines: [header] }, blankLine(), ...report]);
+    status.showAbove([{ kind: 'trigger', lines: [header] }, blankLine(), ...report()]);
   };
   return {
     early: createEarlyFailure(session, { worker, hashes, show }),
+    onResize: () => shown && show(shown),
     onTest: (line) => {
       if (line.kind === 'end') hasFailure ||= line.verdict !== 'pass';
       if (line.kind === 'end' && !hasFailure) printPass(line.test);

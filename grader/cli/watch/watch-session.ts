@@ -128,15 +128,20 @@ export async function openWatchSession(
       const [text, hashes] = await Promise.all([read(), hashSubmissions([task])]);
       const preloadTimer = setTimeout(() => void runner.preload().catch(() => undefined), LONG_RUN_MS);
       const prepareDiagnosis = diagnosisWorker?.listener([task]);
-      const running = inbox.runUntil(isUrgent, (signal) =>
-        runner.grade({
-          signal,
-          onCounterexample: (partial) => live.early?.offer(partial),
-          onTest: (one, line) => {
-            live.onTest(line);
-            prepareDiagnosis?.(one, line);
-          },
-        }),
+      const running = inbox.runUntil(
+        isUrgent,
+        (signal) =>
+          runner.grade({
+            signal,
+            onCounterexample: (partial) => live.early?.offer(partial),
+            onTest: (one, line) => {
+              live.onTest(line);
+              prepareDiagnosis?.(one, line);
+            },
+          }),
+        (event) => {
+          if (event.kind === 'resized') live.onResize?.();
+        },
       );
       // Compute the diff while the child processes are already running.
       const trigger = triggerOf(kind, text);
