@@ -33,6 +33,7 @@ export const GUARD_TESTS: readonly string[] = [
   'grader/runner/{released-seeds,seed-versions}.e2e.test.ts',
   'grader/workbook/released-starters.e2e.test.ts',
   // Withheld material.
+  'grader/class/output/withheld-paths.e2e.test.ts',
   'grader/authoring/hand-out.e2e.test.ts',
   'grader/cli/commands/{no-walkthroughs,site}.suites.test.ts',
 ];
