@@ -15,7 +15,11 @@ export interface FailureFacts extends LineFindings {
   readonly location?: SourceLocation;
   readonly rows?: readonly {
     readonly tags?: readonly string[];
-    readonly mismatch?: { readonly kind: string; readonly field?: string; readonly details?: object };
+    readonly mismatch?: {
+      readonly kind: string;
+      readonly field?: string;
+      readonly details?: Readonly<Record<string, unknown>>;
+    };
   }[];
   readonly example?: readonly unknown[];
   readonly events?: number;

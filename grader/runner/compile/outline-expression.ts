@@ -106,6 +106,8 @@ export class ExpressionOutliner {
       case 'ArrayExpression':
         return node.elements.length === 0 ? constant('[]') : other('[…]', node.elements);
       case 'ObjectExpression':
+        for (const one of node.properties)
+          if (one.type === 'Property' && one.key.type === 'Identifier') this.writes.add(`${one.key.name}:`);
         return {
           kind: 'other',
           operator: '{…}',

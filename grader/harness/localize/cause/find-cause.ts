@@ -139,9 +139,7 @@ async function findFaultyCall(
   // The callee may be correct and merely use a format that the reference lacks, so try its callers too.
   const callers = fromSubmission.filter((name) => !suspects.includes(name));
   const found =
-    (await findFixIn(suspects)) ??
-    (await findFixingFunction(trials, failed.outcome, groups, suspects)) ??
-    (await findFixIn(callers));
+    (await findFixIn(suspects)) ?? (await findFixingFunction(trials, groups, suspects)) ?? (await findFixIn(callers));
   const last = failed.outcome.isError
     ? failed.calls.findLast((call) => suspects.includes(call.function))?.function
     : undefined;
@@ -284,13 +282,12 @@ function findFirstDivergentCall(
  */
 async function findFixingFunction(
   trials: Trials,
-  failed: RerunOutcome,
   groups: readonly FunctionGroup[],
   [only, ...rest]: readonly string[],
 ): Promise<CauseSearchResult | undefined> {
   if (only === undefined || rest.length > 0) return undefined;
   const { outcome } = await trials.runWithOnly(groups.filter((group) => !group.includes(only)));
-  return outcome.failure === undefined && !misreadsData(failed, outcome) ? { cause: { function: only } } : undefined;
+  return outcome.failure === undefined ? { cause: { function: only } } : undefined;
 }
 
 /** The reference computes NaN only from data in the submission's own format, which may well be correct. */

@@ -53,14 +53,13 @@ export async function findPath(
 function cluesOf({ cause, rows, got = '', violation = '' }: FailureFacts, markedLines: readonly number[]): Clues {
   const words = `${got} ${violation}`.replaceAll(/\{.*\}/g, '').match(/\w+/g) ?? [];
   const { field, details = {} } = rows?.[0]?.mismatch ?? {};
-  // A wrong field of a result is often computed in a variable of the same name.
-  const names = [field, ...Object.values(details)].filter((name): name is string => typeof name === 'string');
+  const wrongFields = [field, ...Object.values(details)].flatMap((path) =>
+    typeof path === 'string' ? path.split('.').slice(-1) : [],
+  );
+  const names = [...words.map((word) => `.${word}`), ...wrongFields.flatMap((name) => [name, `.${name}`, `${name}:`])];
   return {
     markedLines,
-    words: new Set([
-      ...names,
-      ...[...words, ...names].map((word) => `.${word}`).filter((name) => name !== PRIVATE_FIELDS),
-    ]),
+    words: new Set(names.filter((name) => name !== PRIVATE_FIELDS)),
     function: localNameOf(cause?.function),
   };
 }

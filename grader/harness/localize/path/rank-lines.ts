@@ -29,7 +29,7 @@ const LINES_MAX = 1500;
 export interface Clues {
   /** The lines that threw, or where a change repairs the failure. */
   readonly markedLines: readonly number[];
-  /** The variables and fields that the failure's description may name. A field's name starts with a dot. */
+  /** The names in the failure's description, written like those of `Statement.writes`. */
   readonly words: ReadonlySet<string>;
   /** The function that behaves differently from the reference. */
   readonly function: string | undefined;

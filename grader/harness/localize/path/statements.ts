@@ -12,7 +12,7 @@ export interface Statement {
   readonly expression?: Expression;
   /** The variables that receive the value, each of them whole. */
   readonly variables?: readonly string[];
-  /** The names that it mentions, and those that it assigns. A field's name starts with a dot. */
+  /** The names that it mentions, and those that it assigns. A field is written `.name`, and a key of an object literal `name:`. */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
   /** Whether it contains a call or an assignment. */

@@ -68,6 +68,8 @@ export class FailureLocalizer {
       if (!found || standIns.includes(found.cause.function)) return undefined;
       // If the test is built from the submission's results, the function that produced them may be at fault instead.
       const { isAlone, ...cause } = found.cause;
+      // The reference may also pass such a test merely because it ignores results in another format.
+      if (record.usesSubmissionResults && !isAlone && cause.did === undefined && !failure.error) return undefined;
       return { ...found, cause: { ...cause, ...(!record.usesSubmissionResults && isAlone && { isAlone }) } };
     } catch (error) {
       if (isStrict() && error instanceof InvariantError) throw error;
