@@ -35,7 +35,7 @@ const ReturnsArgument = function (object: object): object {
  */
 class FrozenMark extends ReturnsArgument {
   /** One field for all that is cached, because each private field slows every copy. */
-  #cache: { text?: string; fields?: readonly unknown[] } | undefined = undefined;
+  #cache: { text?: string; fields?: readonly unknown[]; items?: readonly unknown[] } | undefined = undefined;
 
   static isOn(value: object): boolean {
     return #cache in value;
@@ -49,6 +49,12 @@ class FrozenMark extends ReturnsArgument {
   /** Caches a marked item's `flattenFields`, because each step compares every log entry with its copy. */
   static fieldsOf(value: object): readonly unknown[] {
     return #cache in value ? ((value.#cache ??= {}).fields ??= flattenFields(value)) : [];
+  }
+
+  /** Returns a marked array's items in an ordinary array, which V8 reads several times faster than a frozen one. */
+  static itemsOf(list: readonly unknown[]): readonly unknown[] {
+    const value: object = list;
+    return #cache in value ? ((value.#cache ??= {}).items ??= [...list]) : list;
   }
 }
 
@@ -176,11 +182,30 @@ function isSame(a: unknown, b: unknown): boolean {
 /** Sentinel for "no difference found yet". The first differing child is saved so that it is not copied twice. */
 const noDifference = Symbol('nothing that differs');
 
+const LONG_LIST = 6;
+
+/**
+ * Counts the leading objects that are surely unchanged. This loop sees only lists such as logs, so V8 compiles its
+ * comparison to one instruction.
+ */
+function countUnchangedObjects(live: readonly unknown[], before: readonly unknown[], length: number): number {
+  if (!isObject(before[0])) return 0;
+  const items = FrozenMark.itemsOf(before);
+  let count = 0;
+  for (; count < length; count++) {
+    const item = live[count];
+    const old = items[count];
+    if (!isObject(item) || !isObject(old) || (item !== old && !hasFields(item, FrozenMark.fieldsOf(old)))) break;
+  }
+  return count;
+}
+
 function copyItems(live: readonly unknown[], before: readonly unknown[] | undefined, depth: number): unknown {
   let equalCount = 0;
   let firstChanged: unknown = noDifference;
   if (before) {
     const shared = Math.min(live.length, before.length);
+    if (shared >= LONG_LIST) equalCount = countUnchangedObjects(live, before, shared);
     while (equalCount < shared && firstChanged === noDifference) {
       const old: unknown = before[equalCount];
       const item = isSurelyUnchanged(live[equalCount], old) ? old : copyAny(live[equalCount], old, depth);

@@ -28,7 +28,11 @@ export const accuracy = defineChecker<PbftTypes, CheckerState>({
     if (faulty.includes(node) || reported === before['reported']) return faulty;
     if (!Array.isArray(reported))
       return createViolation(node, 'reports a value that is not a list of evidence', typeof reported);
-    for (const evidence of reported as readonly unknown[]) {
+    const checked: readonly unknown[] = Array.isArray(before['reported']) ? before['reported'] : [];
+    for (let i = 0; i < reported.length; i++) {
+      const evidence: unknown = reported[i];
+      // Code that never drops duplicates reports thousands of items in every step.
+      if (i < checked.length && evidence === checked[i]) continue;
       if (!isEvidence(evidence))
         return createViolation(
           node,
