@@ -40,6 +40,12 @@ export interface Fault {
   readonly location?: SourceLocation;
 }
 
+/** Thrown if the submission returns, sends or stores a value of the wrong type. */
+export class ContractError extends Error {
+  static readonly NAME = 'ContractError';
+  override readonly name = ContractError.NAME;
+}
+
 /** Whether the code was stopped in an endless loop. Such a fault is expensive to reproduce. */
 export function isEndlessLoop(fault: Pick<Fault, 'finding'> | undefined): boolean {
   return fault?.finding === 'ENDLESS-LOOP';
@@ -99,6 +105,8 @@ function classify(thrown: unknown): Fault {
     return { verdict: 'fail', summary: thrown.message, finding: 'NOT-WRITTEN', unwritten: clipName(thrown.part) };
   if (thrown instanceof NondeterminismError)
     return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
+  if (thrown instanceof ContractError)
+    return { verdict: 'learner-error', summary: thrown.message, finding: 'G-SHAPE', error: identifyError(thrown) };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
   if (thrown instanceof StepLimitError) return { verdict: 'timeout', summary: thrown.message, finding: 'ENDLESS-LOOP' };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };

@@ -403,8 +403,8 @@ function isRpcTimeout(thrown: unknown): boolean {
 /** An unhandled rejection is a fault, because it would terminate a real Node.js process. */
 function unhandledRejectionFault(error: unknown, files: readonly string[]): Fault {
   const fault = faultOf(error, files);
-  // Awaiting the code that threw would not make the value plain.
-  if (fault.finding === 'G-NOT-PLAIN') return fault;
+  // Awaiting the code that threw would not change the value.
+  if (fault.finding === 'G-NOT-PLAIN' || fault.finding === 'G-SHAPE') return fault;
   if (!isRpcTimeout(error))
     return {
       ...fault,

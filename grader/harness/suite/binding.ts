@@ -1,5 +1,6 @@
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
+import type { Contract } from './contract/shapes.ts';
 import type { CaseLog } from '../localize/case-log.ts';
 import type { TestLine } from './outcome.ts';
 import type { SeedVersion } from './seed-version.ts';
@@ -46,6 +47,8 @@ export interface SuiteBinding {
   readonly references: Readonly<Record<string, () => Promise<LoadedModule>>>;
   /** Collects the test cases for the search for the faulty lines, if that is enabled. */
   readonly cases?: CaseLog;
+  /** The types of the submission's outputs, if they are known. */
+  readonly contract?: Contract | undefined;
   /** The limit on messages in one simulated run. */
   readonly messagesMax?: number | undefined;
   /** The seeds that this process checks in a search by `grade fuzz`. */

@@ -15,6 +15,8 @@ import type { Behaviour } from '../node/behaviour.ts';
 import type { NodeProgram } from '../node/node.ts';
 import { learnerFilesOf, type SuiteBinding } from './binding.ts';
 import { withCheckedCalls, withCheckedTimers } from './contract-checks.ts';
+import { CHECK_OUTPUTS, withCheckedOutputs } from './contract/check-outputs.ts';
+import type { Contract } from './contract/shapes.ts';
 import { bindExport } from './fixture-program.ts';
 import {
   swappableTasks,
@@ -73,6 +75,8 @@ export class RealmCodeHost implements CodeHost {
   readonly #nodes = new Map<string, NodeProgram<object>>();
   readonly #swapped = new Map<string, Promise<NodeProgram<object>>>();
   readonly #learnerFiles: readonly string[];
+  /** Set while the submission's outputs are checked. */
+  #contract: Contract | undefined;
   readonly swappable: readonly string[];
 
   constructor(submission: Submission) {
@@ -115,6 +119,10 @@ export class RealmCodeHost implements CodeHost {
   }
 
   callPure(instance: Instance, { call, args, made, trial, hasLargeInput, isMuted }: PureCall): PureOutcome {
+    if (call === CHECK_OUTPUTS) {
+      this.#contract = args[0] as Contract | undefined;
+      return { result: undefined, output: [] };
+    }
     const { module } = this.#get(instance);
     const implementation = bindExport(module, call);
     beginStep();
@@ -185,7 +193,7 @@ export class RealmCodeHost implements CodeHost {
     module = trackAsyncCalls(module, returnRules.declaredSynchronous ?? []);
     if (isInstrumented) module = connectRecorder(module);
     if (isOnTrial) module = trialModule(module, await this.#reference(task));
-    module = withCheckedCalls(module, returnRules);
+    module = withCheckedOutputs(withCheckedCalls(module, returnRules), exports, () => this.#contract);
     const parts = await this.#collectParts(module, new Map(others));
     // Fixtures use references for the other parts. A table-test row may start from any state, which only the part under
     // test must support.

@@ -8,6 +8,7 @@ import { loadersOf } from '../compile/import-compiled.ts';
 import type { Job, JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { locateSuiteError } from './suite-error.ts';
+import { contracts, shapes } from '../../protocols/contracts.generated.ts';
 import '../../protocols/index.ts';
 import { nameOfTest } from '../../results/test-title.ts';
 import { TABLE_SUITE } from './test-order.ts';
@@ -94,10 +95,12 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     writeTestLine(deferredEnd);
     deferredEnd = undefined;
   };
+  const contract = contracts[unit.task];
   const binding: SuiteBinding = {
     task: unit.task,
     part: unit.part,
     exports: unit.exports,
+    contract: contract && { ...contract, shapes },
     messagesMax: unit.messagesMax,
     submissionFile: unit.submissionFile,
     isReference: unit.isReference,

@@ -1,10 +1,11 @@
 import type { SuiteOptions } from '../binding.ts';
 import type { PaceChooser } from '../pace.ts';
 import { catchFailure, type TestFailure } from '../test-failure.ts';
+import { blamingMalformedOutput } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
 import type { SeedVersion } from '../seed-version.ts';
 
-/** Runs the body of a test or of a generated case, and repeats it if its rows may have failed because of the pace. */
+/** Runs the body of a test or of a generated case, and repeats it if it may have failed because of the pace or a malformed output. */
 export class CaseRunner {
   readonly #state: SessionState;
   readonly #paceChooser: PaceChooser;
@@ -14,7 +15,11 @@ export class CaseRunner {
     this.#paceChooser = paceChooser;
   }
 
-  async run(body: () => Promise<unknown>): Promise<void> {
+  run(body: () => Promise<unknown>): Promise<void> {
+    return blamingMalformedOutput(this.#state, () => this.#runAtFittingPace(body));
+  }
+
+  async #runAtFittingPace(body: () => Promise<unknown>): Promise<void> {
     const state = this.#state;
     const loggedRows = state.binding.cases?.rows ?? [];
     const before = { rowCount: loggedRows.length, record: state.record.copy(), printed: state.host.printed };

@@ -17,7 +17,10 @@ export interface SessionHosts {
 }
 
 type StateOverrides = Partial<
-  Pick<SessionState, 'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed' | 'lookahead' | 'listedScenarios'>
+  Pick<
+    SessionState,
+    'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed' | 'lookahead' | 'listedScenarios' | 'reproduce' | 'otherRuns'
+  >
 >;
 
 /**

@@ -39,14 +39,14 @@ export function readAttack(claim: unknown, { n, f }: Sizes): Attack | string {
     return 'its attack on progress uses a faulty primary, which proves nothing: without view changes, a faulty primary can stop progress with any quorum size';
   if (!Array.isArray(steps) || steps.length > STEPS_MAX)
     return `its attack has ${Array.isArray(steps) ? `more than ${STEPS_MAX} steps` : `the steps ${canonicalText(steps)}`}; expected a list of at most ${STEPS_MAX} steps`;
-  const invalidStep = (steps as readonly unknown[]).find(
+  const invalidIndex = (steps as readonly unknown[]).findIndex(
     (step) =>
       !isRecord(step) ||
       !kinds.includes(step['says']) ||
       (step['request'] !== 'x' && step['request'] !== 'y') ||
       !isReplicaList(step['to']),
   );
-  if (invalidStep !== undefined) return `its attack has an invalid step: ${canonicalText(invalidStep)}`;
+  if (invalidIndex >= 0) return `its attack has an invalid step: ${canonicalText(steps[invalidIndex])}`;
   const stepByCorrectNode = (steps as readonly AttackStep[]).find(({ liar }) => !faultyIds.includes(liar));
   if (stepByCorrectNode)
     return `a step of its attack has \`liar\` ${canonicalText(stepByCorrectNode.liar)}, which is not one of the faulty replicas (${faultyIds.join(', ')})`;

@@ -1,0 +1,70 @@
+import { ContractError } from '../../cluster/code-error.ts';
+import type { CodeHost } from '../../cluster/code-host.ts';
+import { CHECK_OUTPUTS } from '../contract/check-outputs.ts';
+import type { Contract } from '../contract/shapes.ts';
+import type { Failure } from '../outcome.ts';
+import { catchFailure, HostTerminated, TestFailure } from '../test-failure.ts';
+import type { SessionState } from './session-state.ts';
+
+/*
+ * Checks, checkers and supplied code rely on the contract's types, so a malformed output makes them throw, often long
+ * after it was made. The test is then repeated with every output checked, which makes it fail at the function that
+ * produced the value. Outputs are not checked otherwise: that would be slow, and a harmless deviation would cost points.
+ * If the suite threw although all outputs fit, the error remains the grader's.
+ */
+
+/** Runs a test's body, and replaces a crash that a malformed output caused with a failure at that output. */
+export async function blamingMalformedOutput(state: SessionState, body: () => Promise<void>): Promise<void> {
+  const { binding, host, testName, isRerun } = state;
+  const before = { record: state.record.copy(), printed: host.printed };
+  try {
+    await body();
+  } catch (thrown) {
+    if (!binding.contract || !deservesCheck(thrown, state)) throw thrown;
+    const runChecked = (): Promise<void> => checkingOutputs(state.host, binding.contract, body);
+    const silently = {
+      binding: { ...binding, options: { ...binding.options, untilFailure: true } },
+      record: before.record.copy(),
+      isRerun: true,
+      reproduce: undefined,
+      otherRuns: [],
+    } as const;
+    const checked = await state.withOverrides(silently, () => catchFailure(runChecked)).catch(() => undefined);
+    if (!checked || (thrown instanceof TestFailure && !breaksContract(checked.failure))) throw thrown;
+    // Starting again discards the transcripts so far.
+    if (binding.options.tell && !isRerun) binding.emit({ kind: 'start', test: testName });
+    state.record = before.record;
+    state.reproduce = undefined;
+    host.printed = before.printed;
+    // Code with hidden state may pass this time.
+    throw (await catchFailure(runChecked)) ?? checked;
+  }
+}
+
+function deservesCheck(thrown: unknown, { binding, host, testName, caseSeed }: SessionState): boolean {
+  // A search checks each generated case by itself.
+  if (thrown instanceof HostTerminated || (binding.options.search && caseSeed === undefined)) return false;
+  if (!(thrown instanceof TestFailure)) return true;
+  const { failure } = thrown;
+  const isExplained = breaksContract(failure) || failure.atLoad || host.caveat?.function !== undefined;
+  if (isExplained || binding.options.untilFailure || binding.cases?.needsOnlyVerdict?.(testName)) return false;
+  return failure.finding === 'G-SHAPE' || failure.error?.name === 'TypeError';
+}
+
+export function breaksContract({ error }: Failure): boolean {
+  return error?.name === ContractError.NAME;
+}
+
+/** Checks the outputs of the host's submission while `run` executes. */
+export async function checkingOutputs<T>(
+  host: CodeHost,
+  contract: Contract | undefined,
+  run: () => Promise<T>,
+): Promise<T> {
+  await host.callPure(0, { call: CHECK_OUTPUTS, args: [contract], made: [] });
+  try {
+    return await run();
+  } finally {
+    await host.callPure(0, { call: CHECK_OUTPUTS, args: [], made: [] });
+  }
+}
