@@ -1,69 +1,168 @@
-import type { AnyNode, Program } from 'acorn';
-import { full } from 'acorn-walk';
+import type { AnyNode, CallExpression, MemberExpression, Program } from 'acorn';
+import { fullAncestor } from 'acorn-walk';
+import { groupBy } from '../../support/group-by.ts';
+import { contentsOf, nameOf, readConstants, type Value } from './module-constants.ts';
 
-const MUTATING_METHOD = /^(push|pop|shift|unshift|splice|sort|reverse|fill|add|delete|clear)$/;
+/** These reach an object without naming it. */
+const INDIRECT_NAMES = ['globalThis', 'eval', 'Function'];
+const INDIRECT_TYPES: ReadonlySet<AnyNode['type']> = new Set(['ThisExpression', 'Super']);
+
+/** Built-in methods that change nothing, and return a primitive. */
+const QUERY_METHOD = /^(?:has|includes|indexOf|lastIndexOf|join)$/;
+/** Built-in methods that pass each element to a callback, and return only what that returns, or a primitive. */
+const VISITING_METHOD = /^(?:some|every|map|flatMap|forEach|findIndex|findLastIndex)$/;
+/** Other built-in methods that only call their first argument. */
+const CALLBACK_METHOD = /^(?:filter|find|findLast|reduce|sort|toSorted|then|catch)$/;
+
+/** A value that passes through more names than this is not followed. */
+const ALIASES_MAX = 2;
 
 /**
- * Whether a module has only functions and constants, so that concurrent runs can share it. False when in doubt. A change
- * to an object through another name goes unnoticed, so this protects results from accidents only.
+ * Whether a compiled module has only functions and constants, so that concurrent runs in the sandbox can share it. Every
+ * use of a top-level object must be one that is known to leave it unchanged. Any other, such as passing it to a function
+ * or returning it, counts as state, which costs only speed.
  */
 export function isStateless(program: Program | null): boolean {
-  if (!program?.body.every(isConstant)) return false;
-  const assigned = new Set<string>();
-  full(program, (node) => {
-    if (node.type === 'AssignmentExpression') addTargets(node.left, assigned);
-    if (node.type === 'UpdateExpression') addTargets(node.argument, assigned);
-    if (node.type === 'MemberExpression' && MUTATING_METHOD.test(nameOf(node.property))) addTargets(node, assigned);
-  });
-  const declared = new Set<string>();
-  for (const statement of program.body) {
-    if (statement.type === 'FunctionDeclaration') declared.add(statement.id.name);
-    if (statement.type === 'VariableDeclaration') for (const { id } of statement.declarations) addTargets(id, declared);
+  try {
+    return program !== null && hasOnlyReads(program);
+  } catch (error) {
+    // The parser reads a chain such as `a.b.c` in a loop, so the tree may be too deep to walk.
+    if (error instanceof RangeError) return false;
+    throw error;
   }
-  return ![...declared].some((name) => assigned.has(name));
 }
 
-function nameOf(node: AnyNode): string {
-  return node.type === 'Identifier' ? node.name : '';
+function hasOnlyReads(program: Program): boolean {
+  const constants = readConstants(program);
+  if (!constants) return false;
+  const uses = new Uses(program);
+  return (
+    !uses.hasIndirectAccess() &&
+    [...constants.values].every(([name, value]) =>
+      uses.of(name).every((use) => constants.definitions.has(use) || uses.isReadOnly(use, value, 0)),
+    )
+  );
 }
 
-function addTargets(target: AnyNode, names: Set<string>): void {
-  if (target.type === 'MemberExpression') addTargets(target.object, names);
-  else if (target.type === 'Identifier' || target.type.endsWith('Pattern'))
-    full(target, (node) => node.type === 'Identifier' && names.add(node.name));
+/** Follows values by name, regardless of scope, so it may find too many uses, but never too few. */
+class Uses {
+  readonly #parents = new Map<AnyNode, AnyNode | undefined>();
+  readonly #byName: ReadonlyMap<string, readonly AnyNode[]>;
+  /** A method with one of these names may be the module's own. */
+  readonly #ownKeys = new Set<string>();
+
+  constructor(program: Program) {
+    fullAncestor(program, (node, _state, ancestors) => {
+      this.#parents.set(node, ancestors.at(-2));
+      if ('key' in node) this.#ownKeys.add(nameOf(node.key));
+    });
+    this.#byName = groupBy([...this.#parents.keys()], (node) => (node.type === 'Identifier' ? [node.name] : []));
+  }
+
+  of(name: string): readonly AnyNode[] {
+    return this.#byName.get(name) ?? [];
+  }
+
+  hasIndirectAccess(): boolean {
+    return (
+      INDIRECT_NAMES.some((name) => this.#byName.has(name)) ||
+      [...this.#parents.keys()].some(({ type }) => INDIRECT_TYPES.has(type))
+    );
+  }
+
+  /** Whether `node` is not assigned to, and its value is neither changed nor passed to code that might change it. */
+  isReadOnly(node: AnyNode, value: Value, aliases: number): boolean {
+    const parent = this.#parents.get(node);
+    if (!parent || isWrittenBy(parent, node)) return false;
+    if (parent.type === 'ChainExpression') return this.isReadOnly(parent, value, aliases);
+    if (value.length === 0) return true;
+    switch (parent.type) {
+      case 'UnaryExpression':
+      case 'IfStatement':
+        return true;
+      case 'BinaryExpression':
+        return parent.operator !== 'instanceof';
+      case 'MemberExpression':
+        return parent.object === node && this.#isMemberReadOnly(parent, value, aliases);
+      case 'CallExpression':
+        return parent.callee === node || (parent.arguments[0] === node && this.#onlyReadsArgument(parent, value));
+      case 'ConditionalExpression':
+      case 'LogicalExpression':
+        return this.isReadOnly(parent, value, aliases);
+      case 'ArrayExpression':
+        return this.isReadOnly(parent, [{ kind: 'built-in', contents: value }], aliases);
+      case 'SpreadElement':
+        return contentsOf(value).length === 0;
+      case 'VariableDeclarator':
+        return this.#isAliasReadOnly(parent.id, value, aliases);
+      case 'ForOfStatement':
+        return (
+          parent.left.type === 'VariableDeclaration' &&
+          parent.left.declarations.every(({ id }) => this.#isAliasReadOnly(id, contentsOf(value), aliases))
+        );
+      default:
+        return false;
+    }
+  }
+
+  #isMemberReadOnly(member: MemberExpression, owner: Value, aliases: number): boolean {
+    const name = propertyOf(member);
+    // `valueOf` returns its object, and a function's `prototype` is an object of its own.
+    if (name in Object.prototype || owner.some(({ kind }) => kind === 'function')) return false;
+    const call = this.#parents.get(member);
+    if (call?.type !== 'CallExpression' || call.callee !== member)
+      return this.isReadOnly(member, contentsOf(owner), aliases);
+    // Without `this`, a method can't reach its record.
+    if (owner.every(({ kind }) => kind === 'record') || QUERY_METHOD.test(name)) return true;
+    const [callback] = call.arguments;
+    // A third parameter would receive the collection itself.
+    return (
+      VISITING_METHOD.test(name) &&
+      callback?.type === 'ArrowFunctionExpression' &&
+      callback.params.length < 3 &&
+      callback.params.every(
+        (one) => one.type !== 'RestElement' && this.#isAliasReadOnly(one, contentsOf(owner), aliases),
+      )
+    );
+  }
+
+  #onlyReadsArgument({ callee }: CallExpression, value: Value): boolean {
+    if (callee.type !== 'MemberExpression') return false;
+    const method = propertyOf(callee);
+    if (this.#ownKeys.has(method)) return false;
+    if (/^Object\.(?:keys|values|entries)$/.test(nameOf(callee))) return contentsOf(value).length === 0;
+    return (
+      value.every(({ kind }) => kind === 'function') && (VISITING_METHOD.test(method) || CALLBACK_METHOD.test(method))
+    );
+  }
+
+  #isAliasReadOnly(alias: AnyNode, value: Value, aliases: number): boolean {
+    if (value.length === 0) return true;
+    if (alias.type !== 'Identifier')
+      return value.every(({ kind, contents }) => kind !== 'function' && contents.length === 0);
+    return (
+      aliases < ALIASES_MAX &&
+      this.of(alias.name).every((use) => use === alias || this.isReadOnly(use, value, aliases + 1))
+    );
+  }
 }
 
-function isConstant(node: AnyNode | null | undefined): boolean {
-  switch (node?.type) {
-    case 'VariableDeclaration':
-      return node.declarations.every(({ init }) => isConstant(init));
-    case 'ExpressionStatement':
-      return isConstant(node.expression);
-    case 'ExportNamedDeclaration':
-      return !node.declaration;
-    case 'ObjectExpression':
-      return node.properties.length > 0 && node.properties.every((one) => 'value' in one && isConstant(one.value));
-    case 'ArrayExpression':
-      return node.elements.length > 0 && node.elements.every(isConstant);
-    case 'NewExpression':
-      return nameOf(node.callee) === 'Set' && isConstant(node.arguments[0]);
-    case 'CallExpression':
-      return node.callee.type === 'MemberExpression' && nameOf(node.callee.object) === 'Math';
-    case 'MemberExpression':
-      return isConstant(node.object);
-    case 'Literal':
-      return !node.regex;
+function propertyOf({ computed, property }: MemberExpression): string {
+  return computed ? '' : nameOf(property);
+}
+
+function isWrittenBy(parent: AnyNode, node: AnyNode): boolean {
+  switch (parent.type) {
+    case 'AssignmentExpression':
+    case 'AssignmentPattern':
+    case 'ForInStatement':
+    case 'ForOfStatement':
+      return parent.left === node;
+    case 'VariableDeclarator':
+      return parent.id === node;
+    case 'UnaryExpression':
+      return parent.operator === 'delete';
     default:
-      return CONSTANT_TYPES.has(node?.type);
+      return ['UpdateExpression', 'ArrayPattern', 'ObjectPattern', 'RestElement'].includes(parent.type);
   }
 }
-
-const CONSTANT_TYPES = new Set<AnyNode['type'] | undefined>([
-  'FunctionDeclaration',
-  'FunctionExpression',
-  'ArrowFunctionExpression',
-  'Identifier',
-  'TemplateLiteral',
-  'UnaryExpression',
-  'BinaryExpression',
-]);
