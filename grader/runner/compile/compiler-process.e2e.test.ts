@@ -16,9 +16,10 @@ writeFileSync(
      const does = {
        deep: () => { console.error('runtime: goroutine stack exceeds 1000000000-byte limit'); process.exitCode = 2; process.disconnect(); },
        die: () => process.exit(1),
+       killed: () => process.kill(process.pid, 'SIGKILL'),
        hang: () => { for (;;); },
        full: () => process.send({ error: 'ENOSPC' }),
-     }[task.handedIn.source] ?? (() => process.send({ problem: null }));
+     }[process.env.ALWAYS ?? task.handedIn.source] ?? (() => process.send({ problem: null }));
      does();
    });
    setTimeout(() => process.send('ready'), Number(process.env.START_MS ?? 0));`,
@@ -41,11 +42,17 @@ test('reports a file that crashes the compiler and still compiles the others', a
       value: { problem: { kind: 'syntax', message: expect.stringContaining(message) as string } },
     });
   expect(deep).toEqual(syntaxProblem("part.ts can't be compiled: it nests too deeply"));
-  // A crash or a full disk need not be the submission's fault.
-  expect(die).toMatchObject({
-    reason: { message: expect.stringMatching(/^The compiler crashed on .*part\.ts/) as string },
-  });
+  expect(die).toEqual(syntaxProblem('it crashes the compiler every time'));
+  // A full disk is not the submission's fault.
   expect(full).toMatchObject({ status: 'rejected', reason: new Error('ENOSPC') });
+  compiler.close();
+});
+
+test('blames no file if the compiler is killed, or crashes on every file', async () => {
+  const compiler = openCompiler(file);
+  await expect(compile('killed', compiler)).rejects.toThrow('The compiler was killed');
+  vi.stubEnv('ALWAYS', 'die');
+  await expect(compile('good', compiler)).rejects.toThrow('The compiler crashed');
   compiler.close();
 });
 

@@ -19,11 +19,14 @@ export interface CompilerLimits {
 
 const defaultCompilerLimits: CompilerLimits = { startMsMax: 60_000, compileMsMax: 15_000 };
 
-type Failure = 'too deep' | 'too slow' | 'died' | 'not started';
+type Failure = 'too deep' | 'too slow' | 'crashed' | 'killed' | 'not started';
+
+/** Signals that come from outside, such as from a kernel that is short of memory. */
+const KILL_SIGNAL = /^SIG(?:KILL|TERM|INT|HUP)$/;
 
 /** Compiles untrusted submissions. */
 export interface Compiler {
-  /** Rejects if the compiler crashes or runs out of time, which says nothing certain about the file. */
+  /** Rejects if the compiler is killed, runs out of time or works for no file, which says nothing certain about this one. */
   readonly compile: (target: SubmissionTarget) => Promise<CompileResult>;
   readonly close: () => void;
 }
@@ -53,7 +56,7 @@ export function openCompiler(file: string, limits = defaultCompilerLimits): Comp
     task: { own: _earlierTasks, ...task },
     ...settings
   }: SubmissionTarget): Promise<CompileResult> => {
-    let failure: Exclude<Failure, 'too deep'> = 'not started';
+    const failures: Exclude<Failure, 'too deep'>[] = [];
     for (let i = 0; i < ATTEMPTS_MAX && isOpen; i++) {
       const result = await attempt({ ...settings, task });
       if (typeof result !== 'string') {
@@ -62,9 +65,16 @@ export function openCompiler(file: string, limits = defaultCompilerLimits): Comp
       }
       stopProcess();
       if (result === 'too deep') return tooDeepResult(settings.root, task);
-      failure = result;
+      failures.push(result);
     }
-    throw new Error(describeFailure(failure, pathIn(settings.root, task.submission), limits));
+    const path = pathIn(settings.root, task.submission);
+    if (isOpen && failures.every((failure) => failure === 'crashed')) {
+      // The file is to blame only if the compiler works without it.
+      const control = await attempt({ ...settings, task: { ...task, handedIn: { source: '', ignored: [] } } });
+      if (typeof control !== 'string' && !('error' in control)) return crashResult(path);
+      stopProcess();
+    }
+    throw new Error(describeFailure(failures.at(-1) ?? 'not started', path, limits));
   };
 
   return {
@@ -95,16 +105,25 @@ function nextMessage(child: ChildProcess, msMax: number): Promise<CompilerMessag
     };
     const timer = setTimeout(() => finish('too slow'), msMax);
     child.once('message', (message) => finish(message as CompilerMessage));
-    child.once('error', () => finish('died'));
-    child.once('close', () => finish(/stack (?:overflow|exceeds)/.test(stderr) ? 'too deep' : 'died'));
+    child.once('error', () => finish('killed'));
+    child.once('close', (_code, signal) => {
+      if (/stack (?:overflow|exceeds)/.test(stderr)) finish('too deep');
+      else finish(KILL_SIGNAL.test(signal ?? '') ? 'killed' : 'crashed');
+    });
   });
+}
+
+function crashResult(file: string): CompileResult {
+  const message = `${file} can't be compiled: it crashes the compiler every time. Remove any very long or deeply nested expression.`;
+  return { problem: { kind: 'syntax', message } };
 }
 
 function describeFailure(failure: Exclude<Failure, 'too deep'>, file: string, limits: CompilerLimits): string {
   const event = {
     'not started': 'did not start',
     'too slow': `did not finish ${file} in ${limits.compileMsMax / 1000} seconds`,
-    'died': `crashed on ${file}`,
+    'crashed': `crashed on ${file}`,
+    'killed': `was killed while it compiled ${file}`,
   }[failure];
   return `The compiler ${event}, in ${ATTEMPTS_MAX} attempts. The machine may be busy or short of memory: close other programs, then grade again.`;
 }
