@@ -144,6 +144,11 @@ test("escapes GitHub Actions workflow commands in text from the learner's code",
   expect(out).not.toMatch(/^\s*::/m);
 });
 
+test('reports a mistyped option with a hyphen once', async () => {
+  const { err } = await grade('class', 'x', '--out', 'y', '--late-penality', '10%');
+  expect(err.match(/no option `.*?`/g)).toEqual(['no option `--late-penality`']);
+});
+
 test.each([
   [['comit'], 'no task `comit`'],
   [['1', '--jsn'], 'Did you mean `--json`?'],

@@ -115,7 +115,10 @@ function explainParseError(message: string, knownOptions: readonly string[], arg
   const words = unknown.split(', ');
   const surplus = words.find((word) => argv.includes(word));
   if (surplus !== undefined) return explainExtraArgument(surplus, knownOptions, argv);
+  // yargs also lists `--late-penality` as `latePenality`.
+  const aliases = words.filter((word) => /-[^-]/.test(word)).map((word) => word.replaceAll('-', '').toLowerCase());
   return words
+    .filter((word) => !aliases.includes(word.toLowerCase()))
     .map((word) => `There is no option \`--${word}\`. ${formatSuggestion(word, knownOptions, argv)}`)
     .join('\n');
 }
