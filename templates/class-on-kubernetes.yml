@@ -89,12 +89,15 @@ spec:
             requests:
               cpu: '2'
               memory: 4Gi
+            # The grader starts only as many workers as fit into this memory.
             limits:
+              cpu: '4'
               memory: 8Gi
           securityContext:
             runAsNonRoot: true
             runAsUser: 1000
             # The sandbox needs user namespaces, which the default profiles forbid.
+            # The namespace must therefore allow the Privileged level of the Pod Security Standards.
             # Ubuntu 24.04 nodes also need `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`.
             seccompProfile:
               type: Unconfined

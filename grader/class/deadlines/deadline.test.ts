@@ -37,7 +37,7 @@ test('the penalty applies per started day, to the tasks that were late', async (
     '0 of 20',
   ]);
   expect(readOutputFiles(out)['students/W3_ada/report.html']).toContain(
-    'Your mark is 27.5 points: 35 before the late penalty.',
+    'Your mark is 27.5 points. The tests gave 35, and the late penalty leaves 27.5.',
   );
 });
 

@@ -1,7 +1,7 @@
 import { DateTime, Duration } from 'luxon';
 import { plural } from '../../support/plural.ts';
 import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
-import type { Attempt, Entrant } from '../uploads/download.ts';
+import { isFromCanvas, type Attempt, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
 import { looksLikeDate } from './unread-dates.ts';
 
@@ -59,7 +59,9 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
   const unreadCells = context.unreadCells.filter(mayMatter);
   const timed = entrant.attempts.map((attempt) => {
     const withTime = withTiming(withSettledTime(attempt, entrant, own), own);
-    const doubt = withTime.timing ? dayHold(withTime, own) : untimedHold(attempt, entrant, { ...context, unreadCells });
+    const doubt = withTime.timing
+      ? (dayHold(withTime, own) ?? contradictionHold(withTime, entrant, deadline))
+      : untimedHold(attempt, entrant, { ...context, unreadCells });
     const hold = isTimeRelevant && doubt;
     return { ...withTime, ...(hold && { hold }) };
   });
@@ -79,7 +81,7 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
     notes: [
       ...(entrant.notes ?? []),
       ...describeOwnDeadline(own, deadline),
-      ...describeAttempts(timed, attempts),
+      ...describeAttempts(timed, attempts, entrant),
       ...describeSettledTime(timed),
       ...(attempts.some((one) => isInGracePeriod(one, own)) ? ['Submitted within the grace period.'] : []),
     ],
@@ -103,13 +105,15 @@ function isDateUpTo({ text, readings }: RosterCell, { due, zone }: Deadline): bo
 /** If all readings of an unclear time give the same mark, replaces it with the one closest to the due time. */
 function withSettledTime(attempt: Attempt, { attempts }: Entrant, deadline: Deadline): Attempt {
   // Beside attempts with other times, the reading could also decide which is the last.
-  if (!attempt.unclearTime?.readings || attempts.some(({ time }) => time !== attempt.time)) return attempt;
+  if (!attempt.unclearTime?.readings || attempts.some(({ time }) => time !== null && time !== attempt.time))
+    return attempt;
   const timed = attempt.unclearTime.readings.map((time) => withTiming({ ...attempt, time }, deadline));
   const outcomes = new Set(timed.map(({ timing }) => (timing?.secondsLate ? timing.penaltyPercent : 'punctual')));
   return (outcomes.size === 1 && timed.at(outcomes.has('punctual') ? -1 : 0)) || attempt;
 }
 
-function describeSettledTime([first]: readonly Attempt[]): readonly string[] {
+function describeSettledTime(attempts: readonly Attempt[]): readonly string[] {
+  const first = attempts.find(({ time }) => time !== null);
   if (!first?.unclearTime || !first.timing || first.hold) return [];
   const { text, readings = [] } = first.unclearTime;
   return [`The submission time \`${text}\` can mean ${readings.join(' or ')}, which give the same mark.`];
@@ -125,15 +129,21 @@ function dayHold(attempt: Attempt, deadline: Deadline): Hold | undefined {
   return isSame ? undefined : holds.dayWithoutTime(time);
 }
 
+/** Canvas may know of neither an extension nor the grace period, so its LATE is compared with the class's due time. */
+function contradictionHold({ time, timing, isLate }: Attempt, entrant: Entrant, { due }: Deadline): Hold | undefined {
+  if (time === null || !timing || !isFromCanvas(entrant)) return undefined;
+  if (isLate) return Date.parse(timing.submitted) <= Date.parse(due) ? holds.timeContradictsLate(time) : undefined;
+  return timing.secondsLate ? holds.timeContradictsPunctual(time) : undefined;
+}
+
 function untimedHold(
   { time, unclearTime, isLate }: Attempt,
-  { senders }: Entrant,
+  entrant: Entrant,
   { unreadCells, expectsTime }: TimeContext,
 ): Hold | undefined {
   if (unclearTime) return holds.unclearTime(unclearTime);
   if (time !== null) return holds.unreadableTime(time);
-  // Canvas gives no times, but marks late work.
-  if (!isLate && senders.some(({ system }) => system === 'canvas')) return undefined;
+  if (!isLate && isFromCanvas(entrant)) return undefined;
   if (expectsTime) return holds.missingTime();
   const date = unreadCells.find(({ text }) => looksLikeDate(text));
   return date && holds.possibleTime(date);
@@ -146,7 +156,7 @@ function describeOwnDeadline(own: Deadline, deadline: Deadline): readonly string
   ];
 }
 
-function describeAttempts(all: readonly Attempt[], counted: readonly Attempt[]): readonly string[] {
+function describeAttempts(all: readonly Attempt[], counted: readonly Attempt[], entrant: Entrant): readonly string[] {
   const leftOut = counted.length > 0 ? all.filter((one) => !counted.includes(one)) : [];
   // Some systems list each file of an attempt separately.
   const count = new Set(leftOut.map(({ timing }) => timing?.submitted)).size;
@@ -155,7 +165,7 @@ function describeAttempts(all: readonly Attempt[], counted: readonly Attempt[]):
   const untimed = counted.filter(({ timing, hold }) => !timing && !hold);
   if (untimed.some(({ isLate }) => isLate))
     return [...notes, 'Marked as late by the course system, which gives no time: no penalty was applied here.'];
-  return untimed.length > 0 ? [...notes, 'The submission time is unknown.'] : notes;
+  return untimed.length > 0 && !isFromCanvas(entrant) ? [...notes, 'The submission time is unknown.'] : notes;
 }
 
 function isInGracePeriod({ timing }: Attempt, { due }: Deadline): boolean {

@@ -19,7 +19,7 @@ const settings: ClassSettings = {
   firstSeed: 1,
   seeds: 1,
   tasks: [],
-  shard: null,
+  shard: { index: 1, of: 2 },
   submissions: [],
   refused: [],
   deadline,

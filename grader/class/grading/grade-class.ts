@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { diagnose } from '../../diagnosis/diagnose.ts';
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
@@ -11,9 +10,11 @@ import { currentGrader, type GraderVersion } from '../storage/grader-version.ts'
 import { readAllStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from '../storage/stored.ts';
 import { createSearchScope, readSubmission } from '../uploads/read-submission.ts';
 import type { SearchScope } from '../uploads/find-copies.ts';
-import { settleSubmission, type Outcomes } from './settle-submission.ts';
+import { settleSubmission, settleUntested, type Outcomes } from './settle-submission.ts';
 import type { Entrant } from '../uploads/download.ts';
 import { Stopwatch } from './stopwatch.ts';
+import { countWorkers } from './worker-count.ts';
+import { holds } from '../marking/holds.ts';
 
 export interface ClassRequest {
   /** The workbook's folder. */
@@ -38,7 +39,9 @@ export interface ClassRequest {
   readonly readEarlier?: (id: string) => Promise<readonly StoredSubmission[]>;
   /** Returns another grader's suite fingerprints. A result that has them is kept, unless some of the code is new. */
   readonly keptFingerprints?: ((earlier: StoredSubmission) => Promise<ReadonlyMap<string, string>>) | undefined;
-  /** How many batches are graded at once. Defaults to the number of cores. */
+  /** Whether an author's mark was set by hand. The submission is then stored even if its tests can't be run. */
+  readonly hasManualMark?: (id: string) => boolean;
+  /** How many batches are graded at once. Defaults to what the cores and the memory allow. */
   readonly concurrency?: number;
 }
 
@@ -75,6 +78,7 @@ interface PendingSubmission {
   readonly id: string;
   /** Returns its result, or else null after adding the jobs that it needs next. */
   readonly settle: () => StoredSubmission | null;
+  readonly settleWithoutTests: () => StoredSubmission;
 }
 
 /** A submission that has no result because of a grader error. */
@@ -89,7 +93,7 @@ export async function gradeClass(
   { signal: interrupt, onDone }: ClassListener,
 ): Promise<readonly GradingFailure[]> {
   const { root, out, entrants } = request;
-  const concurrency = request.concurrency ?? availableParallelism();
+  const concurrency = request.concurrency ?? countWorkers();
   const failedJobs = new Map<Job, string>();
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
@@ -168,10 +172,11 @@ export async function gradeClass(
     );
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   }
-  const graderErrors = new Map([...failedJobs].flatMap(([{ owners }, why]) => [...owners].map(({ id }) => [id, why])));
+  const graderErrors = new Map([...failedJobs].flatMap(([{ owners }, why]) => [...owners].map((one) => [one, why])));
   // A result from an earlier run may be for a file that has since been replaced.
-  for (const id of graderErrors.keys()) await removeStored(out, id);
-  return [...graderErrors].map(([id, why]) => ({ id, why }));
+  for (const { id, settleWithoutTests } of graderErrors.keys())
+    await (request.hasManualMark?.(id) ? writeStored(root, out, settleWithoutTests()) : removeStored(out, id));
+  return [...graderErrors].map(([{ id }, why]) => ({ id, why }));
 }
 
 /** Returns the ids of the submissions whose code `gradeClass` would run. Writes nothing. */
@@ -219,16 +224,20 @@ async function openSubmission(
     const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf });
     return settled && { ...(gradedBy && { gradedBy }), ...settled };
   };
+  const settleWithoutTests = (): StoredSubmission => ({
+    gradedBy: currentGrader,
+    ...settleUntested(entrant, submission, chosen, holds.untested()),
+  });
   for (const stored of earlier) {
     const kept = keptFingerprints && settleWith(await keptFingerprints(stored), stored.gradedBy);
-    if (kept) return { id, settle: () => kept };
+    if (kept) return { id, settle: () => kept, settleWithoutTests };
   }
   const addJob = (task: Task, print: string): void => {
     const job = jobs.get(print) ?? { task, print, owners: new Set() };
     jobs.set(print, job);
     job.owners.add(pending);
   };
-  const pending = { id, settle: () => settleWith(suiteFingerprints, currentGrader, addJob) };
+  const pending = { id, settle: () => settleWith(suiteFingerprints, currentGrader, addJob), settleWithoutTests };
   return pending;
 }
 

@@ -2,7 +2,14 @@ import { UsageError } from '../../support/usage-error.ts';
 import { assignSubmissions, type Warning } from '../roster/assign.ts';
 import { compareTimes, tryParseTime } from '../deadlines/dates.ts';
 import { applyDeadline, type Deadline } from '../deadlines/deadline.ts';
-import { mayContainWork, type Attempt, type Download, type Entrant, type RefusedEntry } from '../uploads/download.ts';
+import {
+  isFromCanvas,
+  mayContainWork,
+  type Attempt,
+  type Download,
+  type Entrant,
+  type RefusedEntry,
+} from '../uploads/download.ts';
 import { extendsName } from '../file-name-key.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { groupBy } from '../../support/group-by.ts';
@@ -56,7 +63,7 @@ export function planClass(
       expectsTime,
     });
   });
-  const isCanvas = entrants.some(({ senders }) => senders.some(({ system }) => system === 'canvas'));
+  const isCanvas = entrants.some(isFromCanvas);
   const warnings = [
     ...(matched.warnings ?? []),
     ...[...(deadline?.extensions ?? []), ...(deadline?.penalties ?? []), ...choices]
@@ -144,7 +151,10 @@ function withAuthors(entrant: Entrant, authors: readonly Person[], zone: string 
     zone,
   );
   const inRoster = cell ? (onlyReadingOf(cell) ?? cell.text) : null;
+  const hasLateAttempt = entrant.attempts.some(({ isLate }) => isLate);
   const attempts = entrant.attempts.map((attempt): Attempt => {
+    // The roster has only the time of the last attempt.
+    if (hasLateAttempt && !attempt.isLate) return attempt;
     const time = chooseTime(attempt.time, inRoster, zone);
     return { ...attempt, time, ...(cell?.readings && time === cell.text && { unclearTime: cell }) };
   });

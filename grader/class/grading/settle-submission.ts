@@ -6,6 +6,7 @@ import { chooseVersion, type Choice, type GradedVersion } from './choose-version
 import type { Entrant } from '../uploads/download.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { outweighsUnsearched } from './harmless-doubts.ts';
+import type { Hold } from '../marking/holds.ts';
 import type { Submission, SubmittedTask } from '../uploads/read-submission.ts';
 import type { ComparedVersion, StoredSubmission, StoredTask } from '../storage/stored.ts';
 
@@ -69,6 +70,16 @@ export function settleSubmission(
   };
 }
 
+/** Records a submission without test results, so that a mark set by hand gets feedback and can be merged. */
+export function settleUntested(
+  entrant: Entrant,
+  submission: Submission,
+  assigned: readonly string[],
+  hold: Hold,
+): StoredSubmission {
+  return { ...metadataOf(entrant, submission, [], [], assigned), holds: [hold], problem: hold.why, tasks: [] };
+}
+
 function describeOnlyVersion(
   { task, versions: [only, another], isChosenByInstructor }: SubmittedTask,
   showPath: (path: string) => string,
@@ -129,7 +140,7 @@ function metadataOf(
     ...(holds.length > 0 && { holds }),
     ...(warnings.length > 0 && { warnings }),
     uploads: uploads.map(({ name }) => name),
-    ...(attempts.some(({ isLate }) => isLate) && { isMarkedLate: true }),
+    ...(attempts.some(({ isLate, timing }) => isLate && timing?.secondsLate == null) && { isMarkedLate: true }),
     // Lets a later run detect that the names, attempts or deadline have changed.
     entrantPrint: fingerprintEntrant(entrant, assigned),
     problem: submission.problem,

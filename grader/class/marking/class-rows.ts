@@ -13,7 +13,7 @@ export interface ClassRow {
   readonly label: string;
   readonly member?: Member | undefined;
   readonly submission?: StoredSubmission;
-  /** The submission is still waiting to be graded. */
+  /** The mark is still waiting for the submission to be graded. */
   readonly isPending: boolean;
   readonly decision: Decision;
 }
@@ -26,18 +26,16 @@ export function classRows(
   cellOf: ((member: Member) => GradebookCell) | undefined,
   total: number,
 ): readonly ClassRow[] {
-  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total' | 'cell' | 'manual'>): ClassRow => ({
-    label,
-    member: facts.member,
-    isPending: facts.submission === 'pending',
-    decision: decide({
-      ...facts,
-      deadline,
-      total,
-      cell: facts.member && cellOf?.(facts.member),
-      manual: findManualMark(manualMarks, members, facts.member, facts.member ? facts.member.submission : label),
-    }),
-  });
+  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total' | 'cell' | 'manual'>): ClassRow => {
+    const { member } = facts;
+    const manual = findManualMark(manualMarks, members, member, member ? member.submission : label);
+    return {
+      label,
+      member,
+      isPending: facts.submission === 'pending' && !manual,
+      decision: decide({ ...facts, deadline, total, cell: member && cellOf?.(member), manual }),
+    };
+  };
   const authors = groupBy(members, ({ submission }) => [submission ?? '']);
   const authorsOf = (id: string): readonly (Member | undefined)[] => authors.get(id) ?? [undefined];
   const rows = [

@@ -60,9 +60,12 @@ export function decide({
   manual,
   total,
 }: StudentFacts): Decision {
+  if (manual) {
+    const isGraded = submission !== 'pending' && !('absence' in submission);
+    return decideByHand(manual, isGraded ? markOf(submission).rawPoints : 0, cell, total);
+  }
   if (submission === 'pending') return { kind: 'held', holds: [holds.pending()] };
   const isAbsent = 'absence' in submission;
-  if (manual) return decideByHand(manual, isAbsent ? 0 : markOf(submission).rawPoints, cell, total);
   const own = isAbsent ? [] : [...(submission.holds ?? []), ...findMachineDoubts(submission)];
   const doubts = withoutDuplicates([...others, ...(member?.holds ?? []), ...own]);
   if (doubts.length > 0) return { kind: 'held', holds: doubts };
@@ -86,11 +89,11 @@ export function decide({
   return { kind: 'marked', ...mark, ...(entry && { entry }), basis };
 }
 
-/** The mark keeps its share of the maximum if that has changed. */
+/** The mark keeps its share of the maximum if that has changed. Without a maximum, it stands but is not uploaded. */
 function decideByHand(manual: ManualMark, rawPoints: number, cell: GradebookCell | undefined, total: number): Decision {
-  if (cell?.maximum === null) return { kind: 'held', holds: [holds.unreadableMaximum()] };
   const share = manual.mark / (manual.maximum ?? total);
-  const entry = cell && { ...cell, maximum: cell.maximum, mark: roundPoints(share * cell.maximum) };
+  const entry = cell &&
+    cell.maximum !== null && { ...cell, maximum: cell.maximum, mark: roundPoints(share * cell.maximum) };
   return {
     kind: 'marked',
     points: roundPoints(share * total),

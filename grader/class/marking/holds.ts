@@ -104,6 +104,16 @@ export const holds = {
     remedy: ENTER_TIME,
   }),
   missingTime: (): Hold => ({ why: 'The submission time is missing.', remedy: ENTER_TIME }),
+  timeContradictsLate: (text: string): Hold => ({
+    why: `Canvas marks the work as LATE, but the submission time \`${text}\` is not after the deadline.`,
+    remedy:
+      'Correct --due or the roster’s column "Submission Time", or waive the penalty with --only and --late-penalty 0.',
+  }),
+  timeContradictsPunctual: (text: string): Hold => ({
+    why: `The submission time \`${text}\` is late, but Canvas marks no file as LATE.`,
+    remedy:
+      'If the work is punctual, clear that time or enter the extension. If not, download it again, or add LATE to its name, as in ada_LATE_1_2_file.ts.',
+  }),
   possibleTime: ({ heading }: RosterCell): Hold => ({
     why: `The submission time is unknown, but may be in the column "${heading}".`,
     remedy: 'If it is, call that column "Submission Time". Otherwise delete the column.',
@@ -128,6 +138,10 @@ export const holds = {
   stoppedProcess: (task: string): Hold => ({
     why: `A test of ${task} ran out of time or lost its process, which a slow or overloaded machine can cause.`,
     remedy: `Repeat it as for an appeal, in a new folder on a quiet machine, and ${SET_MARK}`,
+  }),
+  untested: (): Hold => ({
+    why: 'The tests could not be run.',
+    remedy: `Run the command again in the sandbox, or ${SET_MARK}`,
   }),
   pending: (): Hold => ({
     why: 'Not graded yet.',

@@ -40,6 +40,15 @@ test('a mark settles a hold, and is in points without a gradebook', async () => 
   expect(held).toMatch(/^ben: .*$/);
 });
 
+test('a mark stands without test results, and without the gradebook’s maximum', async () => {
+  const manualMarks = set('ada', '9.5');
+  for (const [submitted, people] of [
+    [{ 'red/one.ts': 'spoils the judge' }, canvas(10)],
+    [files, canvas(10).replace(',10', ',')],
+  ] as const)
+    expect((await runClass(submitted, { people, manualMarks })).marks).toEqual(['Ada King=19', 'Ben Okri=', 'Cem Öz=']);
+});
+
 test('a mark is listed for checking if the tests give more, or if its student is gone', async () => {
   const manualMarks = set('ada', '1');
   expect((await runClass(files, { people: canvas(10), manualMarks })).warnings).toContain('The tests give more');

@@ -1,6 +1,6 @@
 import { plural } from '../../support/plural.ts';
 import { fileNameKey } from '../file-name-key.ts';
-import type { ManualMark, Member } from '../storage/settings.ts';
+import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
 
 /** Lists a member's identifiers, starting with the one that is least likely to change. */
 export function identifiersOf({ id, login, email, name }: Member): readonly string[] {
@@ -28,6 +28,15 @@ export function findManualMark(
     (mark) =>
       isOwnedBy(mark, member, submission) && !members.some((other) => other !== member && isOwnedBy(mark, other, null)),
   );
+}
+
+/** Returns each author's manual mark, if any. A submission that belongs to nobody on the roster has one author. */
+export function manualMarksOf(
+  { manualMarks = [], members = [] }: ClassSettings,
+  id: string,
+): readonly (ManualMark | undefined)[] {
+  const authors = members.filter(({ submission }) => submission === id);
+  return (authors.length > 0 ? authors : [undefined]).map((member) => findManualMark(manualMarks, members, member, id));
 }
 
 export function formatManualMark({ mark, maximum }: Pick<ManualMark, 'mark' | 'maximum'>): string {

@@ -40,7 +40,7 @@ function describeRoster({ table: { header }, teams }: Roster, size: number): str
 }
 
 /** Whether the class was assigned anything but the default, which is all numbered tasks. */
-export function hasTaskSelection({ tasks }: ClassSettings, workbookTasks: readonly Task[]): boolean {
+export function hasTaskSelection({ tasks }: Pick<ClassSettings, 'tasks'>, workbookTasks: readonly Task[]): boolean {
   return tasks.some(isElective) || tasks.length < withoutElectives(workbookTasks).length;
 }
 

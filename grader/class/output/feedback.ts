@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Zip, ZipDeflate, zipSync } from 'fflate';
 import { formats, type Format } from '../../report/formats/formats.ts';
 import { escapeText } from '../../support/escape.ts';
+import { plural } from '../../support/plural.ts';
 import { renderFeedback, type Addressee, type PageFormat } from '../../report/html/page.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { toRunResults, type ClassResults } from '../marking/class-results.ts';
@@ -94,8 +95,8 @@ function addresseeOf(submission: StoredSubmission, rows: readonly ClassRow[]): A
   const lines = [
     ...rows.flatMap((row) => describeManualMark(row, rows.length > 1)),
     ...(byTests.length > 0 && byTests.length < rows.length ? ['For the other authors:'] : []),
-    ...(byTests.length > 0 ? [...describeDecisions(submission, byTests), ...latenessNotes(submission)] : []),
-    ...notes,
+    ...(byTests.length > 0 ? [...describeDecisions(submission, byTests), ...latenessNotes(submission), ...notes] : []),
+    ...(byTests.length === 0 && submission.tasks.length > 0 ? ['That mark replaces the tests’ points below.'] : []),
   ];
   return { name: escapeText(name), notes: lines.map(escapeText) };
 }
@@ -124,16 +125,14 @@ function describeDecisions({ tooLate }: StoredSubmission, rows: readonly ClassRo
 }
 
 function describeMark({ points, rawPoints, entry }: MarkedDecision): readonly string[] {
+  const penalty = points === rawPoints ? '' : `, and the late penalty leaves ${points}`;
   if (!entry)
-    return points === rawPoints ? [] : [`Your mark is ${points} points: ${rawPoints} before the late penalty.`];
+    return [`Your mark is ${plural(points, 'point')}.${penalty && ` The tests gave ${rawPoints}${penalty}.`}`];
   if (entry.isExcusedOrLocked)
     return ['This result was not entered in the gradebook, where you are excused or your mark is locked.'];
-  const steps = [
-    `The tests gave ${rawPoints} of ${entry.total} points`,
-    ...(points === rawPoints ? [] : [`the late penalty leaves ${points}`]),
-    ...(entry.total === entry.maximum ? [] : [`the gradebook scales that to ${entry.maximum}`]),
-  ];
-  return [`Your mark is ${entry.mark} of ${entry.maximum}.${steps.length > 1 ? ` ${steps.join('; ')}.` : ''}`];
+  const mark = `${entry.mark} of ${entry.maximum}`;
+  const steps = penalty + (entry.total === entry.maximum ? '' : `, which is ${mark} in the gradebook`);
+  return [`Your mark is ${mark}.${steps && ` The tests gave ${rawPoints} of ${entry.total} points${steps}.`}`];
 }
 
 /** A sentence for each task that was graded although it was late. */

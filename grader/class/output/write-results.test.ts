@@ -34,7 +34,9 @@ test('a Canvas upload has scaled marks, and leaves out other columns and excused
   );
   expect(scores[0]).toMatchObject({ lateness: 'late', group: 'A', 'gradebook mark': '37.5', 'previous mark': '1.00' });
   const reports = readOutputFiles(join(out, 'students'));
-  expect(reports['kingada_1/report.html']).toContain('Your mark is 37.5 of 50.');
+  expect(reports['kingada_1/report.html']).toContain(
+    'Your mark is 37.5 of 50. The tests gave 15 of 20 points, which is 37.5 of 50 in the gradebook.',
+  );
   expect(reports['okriben_2/report.html']).toContain('was not entered in the gradebook');
   expect(uploads(out)).toEqual([
     ['kingada_1_91_feedback.md', 'Ada King'],
@@ -142,4 +144,18 @@ test('a remark says which file was graded, unless that is obvious', async () => 
     'task-01: final.ts was graded.',
     'task-01: tasks/task-01-one/one.ts (7 points) counts; there is also old.ts (1 point).',
   ]);
+});
+
+test('a punctual Canvas file that counts gets no remark about its time', async () => {
+  const { out, scores, warnings } = await runClass(
+    { 'ada_1_8_one.ts': 19, 'ada_LATE_1_9_one-1.ts': 20 },
+    {
+      people: 'Name,ID,Submission Time\nAda,1,2026-12-23 12:00',
+      due: '2026-12-20',
+      latePenalty: '10',
+      takesBest: true,
+    },
+  );
+  expect([scores, warnings]).toMatchObject([[{ points: '19', lateness: '' }], '']);
+  expect(readOutputFiles(out)['students/ada_1/report.html']).not.toContain('time is unknown');
 });

@@ -64,7 +64,7 @@ test('refuses missing, duplicate, unfinished or mismatched shards and explains w
   expect(await problemOf([one, other({ deadline })])).toContain('have different deadlines');
   const roster = { table: { header: ['Name'], rows: [['Ada']], firstRow: 2 }, teams: false, column: null };
   expect(await problemOf([one, other({ roster })])).toContain('graded with different --people');
-  expect(await problemOf([one, other({ shard: null })])).toBe('other already contains the whole class.');
+  expect(await problemOf([one, other({ shard: null })])).toContain('other already contains the whole class.');
   expect(await problemOf([one, two, { ...three, out: scratchFolder() }])).toContain(
     'part-3 is not finished: cem has no result',
   );
@@ -72,6 +72,16 @@ test('refuses missing, duplicate, unfinished or mismatched shards and explains w
     'part-1 was graded by another version of the workbook (ada, dan), or on another major version of Node.js',
   );
 });
+
+test.each([null, two.settings.shard])(
+  'gives no advice about seeds for another assignment with the shard %j',
+  async (shard) => {
+    const settings = { ...whole, shard, firstSeed: 8, tasks: ['task-02-two'] };
+    const problem = await problemOf([one, { ...two, settings }]);
+    expect(problem).toContain('different assignments: part-2 grades task-02 instead of task-01');
+    expect(problem).not.toContain('--seed');
+  },
+);
 
 test('parses only valid shard specifications', () => {
   expect(['1/4', '4/4', '0/4', '5/4', '1', '1/0', '-1/4', '1/99999'].map(parseShard)).toEqual([

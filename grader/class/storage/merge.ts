@@ -1,5 +1,6 @@
 import { plural } from '../../support/plural.ts';
 import type { FingerprintsFor } from './earlier-results.ts';
+import { compareAssignments, signsOfOtherAssignment } from './other-assignment.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from '../grading/shard.ts';
 import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
@@ -18,6 +19,8 @@ interface Merged {
 }
 
 const LISTED_IDS_MAX = 5;
+const ONLY_SHARDS =
+  '`merge` combines only the parts of one assignment that were graded with --shard. For a term’s marks, use each folder’s scores.csv or your gradebook.';
 
 /**
  * Combines the shards of a class. Returns problems instead if any are missing, unfinished or graded with different
@@ -30,7 +33,7 @@ export async function mergeShards(
   const [first] = shardFolders;
   if (!first) return { problems: ['There is nothing to merge.'] };
   const disagreements = shardFolders.slice(1).flatMap((shardFolder) => compareSettings(first, shardFolder));
-  if (disagreements.length > 0) return { problems: disagreements };
+  if (disagreements.length > 0) return { problems: [...new Set(disagreements)] };
   const coverageProblems = shardProblems(shardFolders);
   if (coverageProblems.length > 0) return { problems: coverageProblems };
   const problems: string[] = [];
@@ -60,6 +63,16 @@ export async function mergeShards(
 function compareSettings(first: ShardFolder, other: ShardFolder): readonly string[] {
   const differs = (key: keyof ClassSettings): boolean =>
     JSON.stringify(first.settings[key]) !== JSON.stringify(other.settings[key]);
+  const whole = [first, other].find(({ settings }) => settings.shard === null);
+  // Between shards with one seed, a single difference is more likely a mistyped option.
+  const compare = whole || differs('firstSeed') ? compareAssignments : signsOfOtherAssignment;
+  const signs = compare(first.settings, other.settings);
+  if (signs.length > 0)
+    return [
+      `${first.name} and ${other.name} are different assignments: ${other.name} ${signs.join(', and ')}.`,
+      ONLY_SHARDS,
+    ];
+  if (whole) return [`${whole.name} already contains the whole class.`, ONLY_SHARDS];
   if (differs('firstSeed'))
     return [
       `${first.name} was graded from seed ${first.settings.firstSeed}, ${other.name} from seed ${other.settings.firstSeed}. Give all parts one --seed.`,
@@ -84,9 +97,8 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
 
 function shardProblems(shardFolders: readonly ShardFolder[]): readonly string[] {
   const [{ settings: { shard = null } = {} } = {}] = shardFolders as readonly Partial<ShardFolder>[];
-  const whole = shardFolders.find(({ settings }) => settings.shard === null);
-  if (whole) return shardFolders.length === 1 ? [] : [`${whole.name} already contains the whole class.`];
-  const shardCount = shard?.of ?? 1;
+  if (!shard) return [];
+  const shardCount = shard.of;
   const wrong = shardFolders.filter(({ settings }) => settings.shard?.of !== shardCount);
   if (wrong.length > 0)
     return [

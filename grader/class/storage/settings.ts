@@ -29,6 +29,8 @@ export interface ClassSettings {
   readonly seeds: number | null;
   /** Ids of the tasks to grade. */
   readonly tasks: readonly string[];
+  /** `tasks` were the workbook's numbered tasks, and no selection among them. */
+  readonly hasAllTasks?: true;
   /** The subset of the class that is graded into this folder; null for the whole class. */
   readonly shard: Shard | null;
   /** Ids of all submissions of the class. */
@@ -111,6 +113,7 @@ export async function writeSettings(out: string, settings: ClassSettings): Promi
     firstSeed: settings.firstSeed,
     seeds: settings.seeds,
     tasks: settings.tasks,
+    hasAllTasks: settings.hasAllTasks,
     shard: settings.shard,
     submissions: settings.submissions,
     refused: settings.refused,

@@ -19,7 +19,7 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> 
   readonly entrantPrint?: string;
   /** Absent in the results of earlier releases. */
   readonly gradedBy?: GraderVersion;
-  /** The course system has marked one of its attempts as late. */
+  /** The course system has marked one of its attempts as late, and it is unknown by how much. */
   readonly isMarkedLate?: boolean;
   /** The names of the attempts that the graded files come from. */
   readonly uploads?: readonly string[];

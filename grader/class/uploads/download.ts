@@ -167,6 +167,11 @@ function kindOf(name: string, isFolder: boolean): Attempt['kind'] {
   return isFolder ? 'folder' : /\.zip$/i.test(name) ? 'zip' : 'file';
 }
 
+/** Canvas gives no times, but marks late work. */
+export function isFromCanvas({ senders }: Entrant): boolean {
+  return senders.some(({ system }) => system === 'canvas');
+}
+
 /** Returns a file's name without its extension. */
 export function stemOf(name: string): string {
   return name.replace(/(?:\.tar)?\.\w{2,4}$/, '');
@@ -243,6 +248,7 @@ function groupAttempts(entries: readonly Entry[], refused: readonly RefusedEntry
 function compareEntries(a: Entry, b: Entry): number {
   return (
     compareTimes(a.attempt.time, b.attempt.time) ||
+    Number(a.attempt.isLate) - Number(b.attempt.isLate) ||
     (a.systemName?.order ?? 0) - (b.systemName?.order ?? 0) ||
     compareTexts(a.attempt.name, b.attempt.name)
   );

@@ -9,10 +9,12 @@ import {
 import { fingerprintSuites } from '../../../class/storage/fingerprint.ts';
 import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grading/grade-class.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
+import { manualMarksOf } from '../../../class/marking/manual-marks.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
 import { nextMergeBase, writeMergeBase } from '../../../class/storage/merge-base.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
 import { readSettings, formatSeedOptions, writeSettings } from '../../../class/storage/settings.ts';
+import { readStored } from '../../../class/storage/stored.ts';
 import { mergeTimes } from '../../../class/grading/stopwatch.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -53,12 +55,13 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     createEarlierReader(settings.shard && !isAppeal ? [out, source] : [out], settings.submissions),
   ]);
   const fingerprintsFor = createFingerprintsFor(root, tasks);
+  const hasManualMark = (id: string): boolean => manualMarksOf(settings, id).some(Boolean);
   const request: ClassRequest = {
     root,
     out,
     run: (submitted, listener) =>
       lacksSandbox
-        ? Promise.reject(host)
+        ? Promise.resolve({ ...options, tasks: [], graderError: 'There is no sandbox here.' })
         : run({ root, tasks: submitted, options, toolkit, host, children: 1, ...listener }),
     entrants,
     tasks,
@@ -69,15 +72,20 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     options,
     mistakes,
     readEarlier,
+    hasManualMark,
     ...(lacksSandbox && { keptFingerprints: fingerprintsFor }),
     ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(fingerprintsFor, tasks) }),
   };
   const toGrade = request.keptFingerprints ? await findUngraded(request) : entrants.map(({ id }) => id);
-  if (lacksSandbox && toGrade.length > 0) {
+  const mustRun: string[] = [];
+  // A manual mark needs no tests, but a stored report is given up only to set one.
+  for (const id of lacksSandbox ? toGrade : [])
+    if (!hasManualMark(id) || (args.mark === undefined && (await readStored(out, id))?.tasks.length)) mustRun.push(id);
+  if (lacksSandbox && mustRun.length > 0) {
     if (await readSettings(out))
       terminal.note(
         escapeText(
-          `Some code of ${sortAndTruncate(toGrade).join(', ')} has no report from this workbook’s tests, so it has to run.`,
+          `Some code of ${sortAndTruncate(mustRun).join(', ')} has no report from this workbook’s tests, so it has to run.`,
         ),
       );
     throw host;
@@ -120,9 +128,18 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   });
   if (args.settings !== undefined && args.only !== undefined)
     await reportChangedCode(session, args.settings, out, entrants);
-  if (graderErrors.length === 0) return exitCodes.passed;
+  const isSettled = (id: string): boolean => lacksSandbox || manualMarksOf(settings, id).every(Boolean);
   for (const { id, why } of graderErrors)
-    terminal.note(escapeText(`Internal grader error: ${id} has no result. ${why}`));
-  terminal.note('Run the same command again to retry. The other results are saved.');
+    terminal.note(
+      escapeText(
+        isSettled(id)
+          ? `The mark that you set counts, although ${id} has no test results. ${why}`
+          : `Internal grader error: ${id} has no result. ${why}`,
+      ),
+    );
+  if (graderErrors.every(({ id }) => isSettled(id))) return exitCodes.passed;
+  terminal.note(
+    'Run the same command again to retry, or set the mark with --only, --mark and --reason. The other results are saved.',
+  );
   return exitCodes.graderError;
 }

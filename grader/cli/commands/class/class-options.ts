@@ -22,7 +22,7 @@ export const classOptions = {
   tasks: {
     type: 'string',
     requiresArg: true,
-    describe: 'Grade these tasks only, such as 3,4; electives count only if named',
+    describe: 'Grade these tasks only, such as 3,4, also in later runs; electives count only if named',
   },
   people: {
     type: 'string',

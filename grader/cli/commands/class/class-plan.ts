@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { assignedPoints } from '../../../class/marking/class-results.ts';
 import { followRenames } from '../../../class/deadlines/deadline.ts';
+import { hasTaskSelection } from '../../../class/output/describe-settings.ts';
 import { readDownload, type Download, type Entrant } from '../../../class/uploads/download.ts';
 import { readMergeBase } from '../../../class/storage/merge-base.ts';
 import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignment.ts';
@@ -9,7 +10,7 @@ import { findRescaledTask, hasOtherResults } from '../../../class/grading/partia
 import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
 import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
 import type { Task } from '../../../results/model.ts';
-import { isElective, shortId } from '../../../workbook/task-id.ts';
+import { shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import { readAttemptedTasks, requireSameAssignment, requireSameDownload } from './class-assignment.ts';
@@ -52,9 +53,8 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
       `${args.out} belongs to another assignment or class than ${args.settings}. Nothing was changed. Choose a new folder with --out.`,
     );
   const shard = resolveShard(args, earlier);
-  const defaultTasks = (args.only === undefined ? copied : stored)?.tasks ?? ['all'];
-  const chosen = (await resolveTasks(session, args.tasks?.split(',') ?? defaultTasks)).map(({ id }) => id);
-  if (earlier && args.tasks === undefined) noteChangedTasks(session, earlier.tasks, chosen);
+  const assigned = await resolveAssignedTasks(session, args, stored);
+  const chosen = assigned.tasks;
   const roster = await resolveRoster(session.cwd, args, stored?.roster);
   const download = await requireSubmissions(folder, args.folder, tasks, roster);
 
@@ -88,6 +88,7 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
   const settings = {
     ...seeds,
     ...rules,
+    ...assigned,
     shard,
     choices,
     ...(marks.length > 0 && { manualMarks: marks }),
@@ -112,12 +113,20 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
   };
 }
 
-function noteChangedTasks({ terminal }: Session, earlier: readonly string[], chosen: readonly string[]): void {
-  const dropsElective = earlier.some((id) => isElective(id) && !chosen.includes(id));
-  if (earlier.length < chosen.length || dropsElective)
-    terminal.note(
-      `Without --tasks, all tasks are graded${dropsElective ? ', but no electives' : ''}. The last run had --tasks ${earlier.map(shortId).join(',')}.`,
-    );
+/** Without `--tasks`, the stored tasks apply. If those were all tasks, a rerun of the whole class includes new ones. */
+async function resolveAssignedTasks(
+  session: Session,
+  args: ClassArguments,
+  stored: ClassSettings | null,
+): Promise<Pick<ClassSettings, 'tasks' | 'hasAllTasks'>> {
+  const remembered = args.tasks === undefined ? stored : null;
+  const followsWorkbook = remembered?.hasAllTasks && args.only === undefined && args.settings === undefined;
+  const selectors = remembered && !followsWorkbook ? remembered.tasks : (args.tasks ?? 'all').split(',');
+  const tasks = (await resolveTasks(session, selectors)).map(({ id }) => id);
+  if (remembered?.hasAllTasks || !hasTaskSelection({ tasks }, (await session.loadTasks()).tasks))
+    return { tasks, hasAllTasks: true };
+  if (remembered) session.terminal.note(`Using the stored --tasks ${tasks.map(shortId).join(',')}.`);
+  return { tasks };
 }
 
 async function requireSamePoints(out: string, earlier: ClassSettings, tasks: readonly Task[]): Promise<void> {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { readOutputFiles, readScores } from '../../../class/testing/fake-class.ts';
 import { scratchFolder } from '../../../testing/scratch.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
@@ -62,4 +62,40 @@ test('a mark that the sandbox may have lowered is held, until the instructor set
   );
   expect(feedback.join()).toMatch(/9\.5 of 10\. Reason: It passes at home\.[^]*\n```.*\ntask-21 .* 0 of 20 points/);
   expect(await markAfter('--only', 'ada', '--mark', 'none')).toEqual(['held']);
+});
+
+test('a rerun keeps the tasks, and with them the gradebook', async () => {
+  const [folder, out] = [download('one'), scratchFolder()];
+  await gradeClass(folder, out, ...firstWeek);
+  const before = readOutputFiles(out);
+  expect(before).toHaveProperty(['upload/gradebook.csv']);
+  expect((await gradeClass(folder, out)).code).toBe(0);
+  expect(readOutputFiles(out)).toEqual(before);
+});
+
+test('a class without --tasks keeps its scale when the workbook gains a task', async () => {
+  const [folder, out, people] = [download('one'), scratchFolder(), join(scratchFolder(), 'class.csv')];
+  writeFileSync(people, readFileSync(roster, 'utf8').replace('10,10', '20,20'));
+  await gradeClass(folder, out, '--seeds', '1', '--people', people, '--column', 'Week 1');
+  await grade('dev', 'new', 'four');
+  expect((await gradeClass(folder, out)).code).toBe(0);
+  expect(readScores(out)).toMatchObject([{ 'gradebook mark': '20' }]);
+});
+
+test('a manual mark settles a grader error, also in reruns and merges, and without a sandbox', async () => {
+  book.write('tasks/task-23-three/hidden/unit.test.ts', "throw new Error('A broken suite.');");
+  const [folder, out, merged] = [download('three'), scratchFolder(), scratchFolder()];
+  const outcomeOf = ({ code }: { code: number | null }, results = out) => [
+    code,
+    readScores(results)[0]?.['gradebook mark'],
+  ];
+  const mark = ['--only', 'ada', '--mark', '8', '--reason', 'Read by hand.'];
+  expect(outcomeOf(await gradeClass(folder, out, ...firstWeek.with(1, '23')))).toEqual([3, '']);
+  expect(outcomeOf(await gradeClass(folder, out, ...mark))).toEqual([0, '8']);
+  expect(outcomeOf(await gradeClass(folder, out))).toEqual([0, '8']);
+  expect(outcomeOf(await grade('class', 'merge', out, '--out', merged), merged)).toEqual([0, '8']);
+  expect(readOutputFiles(merged)['students/kingada_41000/report.html']).toContain('set your mark to 8 of 10');
+  expect(outcomeOf(await gradeClass(folder, out, '--only', 'ada', '--mark', 'none'))).toEqual([3, '']);
+  vi.stubEnv('PATH', scratchFolder());
+  expect(outcomeOf(await grade('class', folder, '--out', out, ...mark))).toEqual([0, '8']);
 });
