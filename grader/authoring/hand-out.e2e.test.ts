@@ -91,6 +91,24 @@ test('leaks no solution, hidden test, mistake or private note', async () => {
   }
 });
 
+test('runs the grader’s own Byzantine wrapper, but has it in no readable source', () => {
+  const sources = handoutFiles.filter((path) => path.startsWith('grader/'));
+  expect(sources.filter((path) => /case 'equivocate':[^]*lies\.contradict/.test(read(path)))).toEqual([]);
+  const root = scratchFolder();
+  cpSync(out, root, { recursive: true });
+  learner(root);
+  writeFileSync(join(root, file), reference);
+  const grade = (...args: string[]) =>
+    spawnSync(process.execPath, ['grader/bin/grade.js', ...args], { cwd: root, encoding: 'utf8' });
+  expect(grade('task-16', '--reference', '--seeds', '1')).toMatchObject({ status: 0 });
+  expect(grade('play', 'task-03')).toMatchObject({ status: 0 });
+  // The packed files' declarations are generated without a type check.
+  expect(spawnSync('npm', ['run', '-s', 'types'], { cwd: root, encoding: 'utf8' })).toMatchObject({
+    stdout: '',
+    status: 0,
+  });
+}, 300_000);
+
 test('has no dead links and mentions no command that the edition lacks', async () => {
   expect(await deadLinksIn(out)).toEqual([]);
   expect(read('README.md')).toContain('](tasks/task-20-tendermint/README.md)');

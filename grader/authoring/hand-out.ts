@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isInstalledPackage } from '../bin/locate.js';
+import { PACKED_SOURCES } from '../bin/packed-sources.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
 import { publicSuitesOf } from '../workbook/manifest.ts';
 import type { Task } from '../results/model.ts';
@@ -26,6 +27,7 @@ import {
 } from './edition-commands.ts';
 import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
+import { packSource } from './pack-source.ts';
 import { buildArchive } from './build-archive.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
@@ -170,6 +172,7 @@ async function collectPlainFiles(
   );
   const edit = async (path: string, change: (text: string) => string): Promise<unknown> =>
     files.set(path, change(await readFile(join(root, path), 'utf8')));
+  for (const path of PACKED_SOURCES) files.set(path, await packSource(await readFile(join(root, path), 'utf8')));
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { basename, join, relative, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { packedSources } from './packed-sources.js';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
 const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'picocolors', 'ses', 'valibot']);
@@ -78,7 +79,7 @@ async function build(grader, cache, folder) {
     platform: 'node',
     target: 'node20',
     logLevel: 'silent',
-    plugins: [packagesByUrl],
+    plugins: [packagesByUrl, packedSources],
   };
   try {
     // The host is bundled into a single file, because a sandbox contains no other files.

@@ -8,7 +8,7 @@ import type { MessageForger } from './forger.ts';
  * `hears` reacts to an incoming message with extra messages (`says`) or a forged reply (`grants`). `lies` holds the
  * protocol's forging functions. `delay` only affects timing, so the wrapper around the server implements it.
  */
-export const defaultByzantineStrategy = {
+export const defaultByzantineStrategy: ShellPart = {
   sends: (behaviour, { to, message }, context) => {
     switch (behaviour.do) {
       case 'silent':
@@ -48,7 +48,7 @@ export const defaultByzantineStrategy = {
     says: forgeMessages(behaviour, received, context),
     grants: forgeReply(behaviour, received, context),
   }),
-} satisfies ShellPart;
+};
 
 function forgeMessages(
   { do: kind }: Behaviour,

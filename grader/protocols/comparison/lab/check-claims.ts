@@ -5,7 +5,8 @@ import { formatMetric, isClose } from './numbers.ts';
 import type { Problem } from './report-problem.ts';
 
 /** Checks that the claims cover both phases and follow from the samples. */
-export function checkClaims({ stacks: byStack, claims }: Report): readonly Problem[] {
+export function checkClaims(report: Report): readonly Problem[] {
+  const { stacks: byStack, claims } = report;
   const problems: Problem[] = [];
   const add = (name: string, got: RowProblem | string, expected: string, because: string): void =>
     void problems.push({ aspect: 'claims', name, ...splitProblem(got), expected, because });

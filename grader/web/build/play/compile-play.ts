@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';
+import { packedSources } from '../../../bin/packed-sources.js';
 import { referencesFor } from '../../../harness/suite/realm-code-host.ts';
 import type { LoadProblem, Task } from '../../../results/model.ts';
 import { referencesIn } from '../../../workbook/reference-in.ts';
@@ -87,7 +88,7 @@ async function bundleForBrowser(root: string, lines: readonly string[]): Promise
     legalComments: 'none',
     logLevel: 'silent',
     ...JSX_OPTIONS,
-    plugins: [browserAliases(root), archivePlugin(root)],
+    plugins: [browserAliases(root), archivePlugin(root), packedSources],
   });
   return outputFiles[0]?.text.trim() ?? '';
 }
