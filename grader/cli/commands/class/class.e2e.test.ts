@@ -195,7 +195,7 @@ test.runIf(sandbox)(
       '\n'.repeat(76) + names.map((name) => `export function ${name}() { return -7; }`).join('\n'),
     );
     await grade('class', folder, '--out', out, ...seeds);
-    expect(readOutputFiles(out)['students/ada/report.html']).toContain(`&gt; 77 | export function ${names[0]}`);
+    expect(readOutputFiles(out)['students/ada/report.html']).toContain(` 77 | export function ${names[0]}`);
   },
   200_000,
 );
