@@ -12,7 +12,7 @@ export interface TendermintContext extends SigningContext {
    * & Milosevic 2018, §3.1.
    */
   proposer(height: number, round: number): NodeId;
-  /** Returns a new value to propose in the current height and round. */
+  /** Returns a value to propose. It is the same throughout the current height and round, even after a restart. */
   getValue(): Plain;
   /** Whether a value may be decided. The result depends only on the value. */
   isValid(value: Plain): boolean;

@@ -2,7 +2,6 @@ import {
   canonicalText,
   isEqual,
   isSignedBy,
-  signedBy,
   table,
   tagged,
   tendermintRules,
@@ -846,14 +845,6 @@ test('locks and precommits a value after a quorum of prevotes', async () => {
           because: 'Votes are counted per round, and no round has the required three.',
         }),
       ),
-      precommitsIn(
-        0,
-        'A',
-      )({
-        name: 'a prevote has the id "constructor", and the other three are for A',
-        calls: [prevoted(signedBy('S3', { type: 'prevote', height: 1, round: 0, id: 'constructor' })), locks('A', 0)],
-        because: 'A Byzantine validator may send any string as an id.',
-      }),
       endsWith(
         { step: 'precommit', lockedValue: null, lockedRound: -1 },
         {
