@@ -26,7 +26,7 @@ jobs:
         node: [24]
         parts: >-
           ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
-          && '["first checks grading references", "samples sandbox", "fuzz evidence",
+          && '["first checks grading references", "samples sandbox", "fuzz evidence", "released=1/2", "released=2/2",
           "second=1/4", "second=2/4", "second=3/4", "second=4/4", "proof=1/4", "proof=2/4", "proof=3/4", "proof=4/4"]'
           || '["first checks grading references", "rotation"]') }}
         include:
