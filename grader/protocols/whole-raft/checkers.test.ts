@@ -102,3 +102,52 @@ describe('SAME-RESULT', () => {
     expect(compare(first, second)).toBeUndefined();
   });
 });
+
+const hears = (node: string, from: string, term = 1) => ({
+  ...steps(node, { term }, { term }),
+  event: { kind: 'reply', from },
+});
+
+test('a term may fall only in a crash', () => {
+  expect(violationOf('REPORTED-TERM', steps('S1', { term: 1 }, { term: 2 }))).toBe('S1 lowered its term from 2 to 1');
+  const start = { ...steps('S1', { term: 1 }), before: { $status: null } };
+  expect(violationOf('REPORTED-TERM', steps('S1', { term: 2 }), restarts('S1'), start)).toBeUndefined();
+});
+
+test('a leader has heard from a majority of the servers since it reached its term', () => {
+  const winAfter = (last: object) => violationOf('REPORTED-VOTERS', hears('S1', 'S2', 2), last, leads('S1', 2));
+  expect(winAfter(hears('S1', 'S3', 2))).toBeUndefined();
+  for (const last of [hears('S1', 'S3', 1), hears('S1', 'S2', 2), hears('S1', 'C1', 2)])
+    expect(winAfter(last)).toBe('S1 leads term 2, but has heard from only S2 since it reached that term');
+});
+
+describe('a commit', () => {
+  const request = { type: 'read', key: 'x', clientId: 'C1', seq: 1 };
+  const arrives = { ...steps('S1', { term: 1 }), event: { kind: 'message', from: 'C1', message: request } };
+  const [second, third] = [hears('S2', 'S1'), hears('S3', 'S1')];
+  const writes = (node: string) => ({ kind: 'written', node });
+  const commits = applies('S1', 1, { request });
+  const tooEarly = 'S1 applied entry 1 before a majority stored it';
+
+  test('needs a majority that has received something since the request first arrived', () => {
+    expect(violationOf('REPORTED-COMMIT', third, arrives, second, commits)).toBe(tooEarly);
+    expect(violationOf('REPORTED-COMMIT', arrives, second, third, arrives, commits)).toBeUndefined();
+  });
+
+  test('needs their finished writes once there are disks', () => {
+    const events = [writes('S3'), arrives, second, third, writes('S2')];
+    expect(violationOf('REPORTED-DISKS', ...events, commits)).toBe(tooEarly);
+    expect(violationOf('REPORTED-DISKS', ...events, writes('S3'), commits)).toBeUndefined();
+  });
+
+  test('may follow the next election only if its request came before that', () => {
+    expect(violationOf('REPORTED-COMMIT', arrives, second, third, leads('S4', 2), commits)).toBeUndefined();
+    expect(violationOf('REPORTED-COMMIT', leads('S4', 2), arrives, second, third, commits)).toContain(
+      'S4 had won term 2',
+    );
+  });
+
+  test.each([null, 'read x', { ...request, seq: 0 }])('of %j is not judged by another request', (entry) => {
+    expect(violationOf('REPORTED-COMMIT', arrives, applies('S1', 1, entry))).toBeUndefined();
+  });
+});

@@ -9,6 +9,7 @@ import { applyOrder } from '../raft/checkers/apply-order.ts';
 import { electionSafety, recordLeader, type LeadersByTerm } from '../raft/checkers/election-safety.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
 import type { Index, Term } from '../raft/state.ts';
+import { committed, committedOnDisk } from './commit-checkers.ts';
 import { formatValue } from './presentation/format-value.ts';
 import type { WholeRaftTypes } from './trace-types.ts';
 
@@ -32,6 +33,50 @@ const elected = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Term>>>({
       summary: `${node} leads term ${term}, but only ${reached.join(' and ')} ${reached.length === 1 ? 'has' : 'have'} reached that term`,
       got: `at most ${reached.length} of ${servers.length} votes`,
       expected: `${(servers.length >> 1) + 1} votes from different servers, all cast in term ${term}`,
+      nodes: [node],
+    });
+  },
+});
+
+/** For each server and peer, the highest term in which the server has received anything from that peer. */
+type Contacts = Readonly<Record<NodeId, Readonly<Record<NodeId, Term>>>>;
+
+/** A vote answers a request of its term, so it arrives when the candidate is already in that term. */
+const heardVoters = defineChecker<WholeRaftTypes, Contacts>({
+  ...ruleOf(elected),
+  initial: {},
+  onBegin: (_contacts, { states }) =>
+    Object.fromEntries(Object.keys(states).flatMap((node) => (isClient(node) ? [] : [[node, {}]]))),
+  onStep(contacts, { node, event, before: { $status } }) {
+    if (!$status || !('from' in event) || isClient(event.from)) return contacts;
+    if ($status.term <= (contacts[node]?.[event.from] ?? -1)) return contacts;
+    return { ...contacts, [node]: { ...contacts[node], [event.from]: $status.term } };
+  },
+  onDecide(contacts, { value: { $leads: term } }, node) {
+    const servers = Object.keys(contacts);
+    const heard = servers.filter((peer) => (contacts[node]?.[peer] ?? -1) >= term);
+    if (2 * (heard.length + 1) > servers.length) return contacts;
+    return new Broken({
+      summary: `${node} leads term ${term}, but has heard from ${heard.length === 0 ? 'no server' : `only ${heard.join(' and ')}`} since it reached that term`,
+      got: `at most ${heard.length + 1} of ${servers.length} votes`,
+      expected: `${(servers.length >> 1) + 1} votes from different servers, all cast in term ${term}`,
+      nodes: [node],
+    });
+  },
+});
+
+/** A crash may lose a term that was not yet written. A restarted server has no status before its first step. */
+const risingTerms = defineChecker<WholeRaftTypes, null>({
+  id: 'TERM-MONO',
+  name: 'A server’s term never decreases',
+  source: 'Raft §5.1, Fig. 2 (currentTerm)',
+  initial: null,
+  onStep(memory, { node, before: { $status: before }, after: { $status: after } }) {
+    if (!before || !after || after.term >= before.term) return memory;
+    return new Broken({
+      summary: `${node} lowered its term from ${before.term} to ${after.term}`,
+      got: `term ${after.term}`,
+      expected: `term ${before.term} or higher, or it could vote twice in a term and follow a deposed leader`,
       nodes: [node],
     });
   },
@@ -125,9 +170,13 @@ const sameResults = defineChecker<WholeRaftTypes, FirstReports>({
  * unlike Raft's checkers without that prefix, which read a server's state.
  */
 export const wholeRaftCheckers = {
+  'REPORTED-TERM': risingTerms,
   ELECTED: elected,
+  'REPORTED-VOTERS': heardVoters,
   'REPORTED-ES': oneLeaderPerTerm,
   'REPORTED-SMS': sameEntries,
   'REPORTED-ORDER': appliedInOrder,
+  'REPORTED-COMMIT': committed,
+  'REPORTED-DISKS': committedOnDisk,
   'SAME-RESULT': sameResults,
 } as const;

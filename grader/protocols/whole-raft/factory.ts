@@ -44,6 +44,7 @@ export const wholeRaftFactory: NodeFactory = defineFactory<WholeRaftParts>({
     findObstacle: findLostQuorum,
     clients: 2,
     requests: nextOperations,
-    checkers: [...Object.keys(wholeRaftCheckers), 'LIN'],
+    // A learner may play before step 3, which adds the disk.
+    checkers: [...Object.keys(wholeRaftCheckers).filter((name) => name !== 'REPORTED-DISKS'), 'LIN'],
   }),
 });

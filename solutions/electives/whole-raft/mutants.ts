@@ -1121,4 +1121,139 @@ export const mutants = [
       { find: 'SNAPSHOT_EVERY = 10', replace: 'SNAPSHOT_EVERY = 20' },
     ],
   },
+  {
+    about: 'takes the term of a snapshot that it installs',
+    step: 5,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'state.snapshot = snapshot;\n    restoreSnapshot(state);',
+        replace: 'state.snapshot = snapshot;\n    restoreSnapshot(state);\nstate.term = snapshot.term;',
+      },
+    ],
+  },
+  {
+    about: 'takes the term of its snapshot after a restart',
+    step: 5,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'function onStart(state: State, ctx: Context): void {',
+        replace:
+          'function onStart(state: State, ctx: Context): void {\nif (state.snapshot.index > 0) state.term = lastTerm(state);',
+      },
+    ],
+  },
+  {
+    about: 'forgets its vote when it installs a snapshot',
+    step: 5,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'state.snapshot = snapshot;\n    restoreSnapshot(state);',
+        replace: 'state.snapshot = snapshot;\n    restoreSnapshot(state);\nstate.votedFor = null;',
+      },
+    ],
+  },
+  {
+    about: 'forgets its vote when a heartbeat ends its pre-vote',
+    step: 1,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: "state.role = 'follower';\n  state.leaderId = leader;",
+        replace:
+          "if (state.role !== 'follower') state.votedFor = null;\nstate.role = 'follower';\n  state.leaderId = leader;",
+      },
+    ],
+  },
+  {
+    about: 'forgets its vote on a heartbeat, which its no-op usually hides',
+    step: 1,
+    design: 'pre-vote',
+    edits: [{ find: 'state.leaderId = leader;', replace: 'state.leaderId = leader;\nstate.votedFor = null;' }],
+  },
+  {
+    about: 'forgets its vote when it resigns, and has no no-op',
+    step: 1,
+    design: 'pre-vote',
+    edits: [
+      { find: 'releaseClients(state, ctx);', replace: 'releaseClients(state, ctx);\nstate.votedFor = null;' },
+      { find: 'state.log.push({ term: state.term, request: null });', replace: '' },
+    ],
+  },
+  {
+    about: 'forgets its vote when it rejects a message of an earlier term',
+    step: 1,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'if (message.term < state.term) return',
+        replace: 'if (message.term < state.term) state.votedFor = null;\nif (message.term < state.term) return',
+      },
+    ],
+  },
+  {
+    about: 'acknowledges its whole log, and has a no-op and large batches',
+    step: 2,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'ctx);\n  return { term: state.term, ok: true };',
+        replace: 'ctx);\n  return { term: state.term, ok: true, retryFrom: lastIndex(state) };',
+      },
+      {
+        find: 'Math.max(progress.matchIndex, endOf(sent))',
+        replace: 'Math.max(progress.matchIndex, Math.min(reply.retryFrom ?? endOf(sent), lastIndex(state)))',
+      },
+    ],
+  },
+  {
+    about: 'acknowledges its whole log, and has a no-op and small batches',
+    step: 2,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: 'ctx);\n  return { term: state.term, ok: true };',
+        replace: 'ctx);\n  return { term: state.term, ok: true, retryFrom: lastIndex(state) };',
+      },
+      {
+        find: 'Math.max(progress.matchIndex, endOf(sent))',
+        replace: 'Math.max(progress.matchIndex, Math.min(reply.retryFrom ?? endOf(sent), lastIndex(state)))',
+      },
+      { find: 'PER_MESSAGE = 64', replace: 'PER_MESSAGE = 3' },
+    ],
+  },
+  {
+    about: 'forgets its vote when its pre-vote is refused',
+    step: 1,
+    design: 'pre-vote',
+    edits: [
+      {
+        find: "if (state.role === 'preCandidate' && reply.ok)",
+        replace:
+          "if (state.role === 'preCandidate' && !reply.ok) state.votedFor = null;\nif (state.role === 'preCandidate' && reply.ok)",
+      },
+    ],
+  },
+  {
+    about: 'records a second candidate as its vote while it refuses it',
+    step: 1,
+    design: 'pre-vote',
+    edits: [{ find: 'if (ok) {', replace: 'if (isUpToDate(state, request)) state.votedFor = candidate;\nif (ok) {' }],
+  },
+  {
+    about: 'keeps matchIndex from an earlier term',
+    step: 2,
+    design: 'pre-vote',
+    edits: [{ find: 'matchIndex: 0,', replace: 'matchIndex: state.progress.get(peer)?.matchIndex ?? 0,' }],
+  },
+  {
+    mistake: 'WR-OLD-TERM',
+    design: 'pre-vote',
+    edits: [
+      { find: 'if (termAt(state, index) === state.term) commitUpTo', replace: 'commitUpTo' },
+      { find: 'PER_MESSAGE = 64', replace: 'PER_MESSAGE = 100' },
+    ],
+  },
 ];

@@ -12,7 +12,7 @@ import {
 
 type Reactions = NonNullable<Scenario['reactions']>;
 type ObservedRun = Parameters<Reactions>[0];
-type Reaction = ReturnType<Reactions> extends Iterable<infer Item> ? Item : never;
+export type Reaction = ReturnType<Reactions> extends Iterable<infer Item> ? Item : never;
 export type TraceEvent = ObservedRun['events'][number];
 
 /** A piece of a script. Run it with `yield*`. */

@@ -1,6 +1,7 @@
 import { connect, heal, hold, note, raftRules, release, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
+import { keptVotes } from './kept-votes.ts';
 import { runAll, runConfigurations, scripted } from './scenario.ts';
 import { electionSpace } from './spaces.ts';
 import { twoCandidates, waitForWin } from './votes.ts';
@@ -176,6 +177,15 @@ test('needs one vote each from a majority, in the current term', async () => {
     bareMajority(3, 4),
     bareMajority(4, 7),
     lateVotes('votes are delayed until the candidate has timed out', ELECTION_MS / 2),
+  );
+  await runAll(
+    2,
+    keptVotes('hear from the former leader'),
+    keptVotes('hear from the winner', 'may begin a pre-vote', 'hear from the winner'),
+    // A voter may ignore candidates until it misses its leader again.
+    keptVotes('may begin a pre-vote', 'hear from the winner', 'may begin a pre-vote'),
+    keptVotes('may begin a pre-vote', 'reach the winner'),
+    keptVotes('leave the winner without answers'),
   );
 });
 

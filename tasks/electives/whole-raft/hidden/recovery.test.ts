@@ -1,5 +1,6 @@
 import { connect, idleRuns, note, simulateAll, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
+import { keptVotes } from './kept-votes.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
@@ -87,6 +88,7 @@ test('remembers its term and its vote', async () => {
   await runAll(8, voterKnowsTerm);
   await runAll(2, formerLeader);
   await runAll(8, winnerRestarts);
+  await runAll(2, keptVotes('restart'), keptVotes('restart', 'hear from the winner', 'restart'));
 });
 
 /** An entry is committed on two of three servers. After a power cut, only one of those two returns. */

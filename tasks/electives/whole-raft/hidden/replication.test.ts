@@ -1,6 +1,7 @@
 import { connect, heal, hold, note, raftRules, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
+import { conflictAfterSharedEntries, figure8Singly } from './early-commits.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
@@ -154,6 +155,7 @@ test('repairs the logs of servers that were cut off', async () => {
     longerLog,
   );
   await runAll(1, partlyReplicatedTwoTermsAgo);
+  await runAll(1, ...[4, 20, 130].map(conflictAfterSharedEntries));
 });
 
 const shortLog = scripted(
@@ -235,8 +237,10 @@ function figure8(oldEntries: number): Scenario {
   });
 }
 
-test('does not commit an entry of an earlier term by counting its copies', () =>
-  runAll(2, ...[2, 12, 70].map(figure8)));
+test('does not commit an entry of an earlier term by counting its copies', async () => {
+  await runAll(2, ...[2, 12, 70].map(figure8));
+  await runAll(1, figure8Singly(130));
+});
 
 const lateRequests = scripted(
   'old messages of the leader arrive again after it has committed an entry',
@@ -348,39 +352,43 @@ const lateRejections = scripted(
   },
 );
 
-const overwrittenAcknowledgements = scripted(
-  'a follower acknowledges entries, and its replies arrive when the leader has lost them and leads again',
-  { servers: 5, tags: ['replies-of-earlier-term'] },
-  function* (d) {
-    const leader = yield* d.requireCommit(d.servers, 1);
-    const [partner, ...majority] = d.except(leader) as [NodeId, ...NodeId[]];
-    yield* d.requireCaughtUp();
-    yield connect([leader, partner], majority);
-    yield* hold([partner], [leader]);
-    const startMs = d.run.now();
-    yield* d.submit(leader, 8);
-    const second = yield* d.requireCommit(majority, 2);
-    d.assume('the leader reached the follower', d.hasHeard(partner, leader, startMs));
-    yield* d.inject('pause', [partner]);
-    yield connect(d.except(partner));
-    yield* d.requireCaughtUp(d.except(partner));
-    const [witness, voter] = d.except(leader, partner, second) as [NodeId, NodeId];
-    if (!d.assume('the first leader was elected again', yield* d.elect(leader, [witness, voter]))) return;
-    const { lastApplied } = d.status(leader);
-    yield connect([leader, partner, witness]);
-    yield* d.submit(leader);
-    yield* d.deliverHeld('oldest-first');
-    if (!(yield* d.waitFor(() => d.status(leader).lastApplied > lastApplied, 300))) return;
-    const rest = d.except(leader, witness);
-    yield connect(rest);
-    yield* d.inject('resume', [partner]);
-    yield* d.requireCommit(rest, 3);
-  },
-);
+const overwrittenAcknowledgements = (replies: 'late' | 'prompt'): Scenario =>
+  scripted(
+    replies === 'late'
+      ? 'a follower acknowledges entries, and its replies arrive when the leader has lost them and leads again'
+      : 'a follower acknowledges entries, and the leader loses them and leads again',
+    { servers: 5, tags: ['replies-of-earlier-term'] },
+    function* (d) {
+      const leader = yield* d.requireCommit(d.servers, 1);
+      const [partner, ...majority] = d.except(leader) as [NodeId, ...NodeId[]];
+      yield* d.requireCaughtUp();
+      yield connect([leader, partner], majority);
+      if (replies === 'late') yield* hold([partner], [leader]);
+      const startMs = d.run.now();
+      yield* d.submit(leader, 8);
+      const second = yield* d.requireCommit(majority, 2);
+      d.assume('the leader reached the follower', d.hasHeard(partner, leader, startMs));
+      yield* d.inject('pause', [partner]);
+      yield connect(d.except(partner));
+      yield* d.requireCaughtUp(d.except(partner));
+      const [witness, voter] = d.except(leader, partner, second) as [NodeId, NodeId];
+      if (!d.assume('the first leader was elected again', yield* d.elect(leader, [witness, voter]))) return;
+      const { lastApplied } = d.status(leader);
+      yield connect([leader, partner, witness]);
+      yield* d.submit(leader);
+      yield* d.deliverHeld('oldest-first');
+      if (!(yield* d.waitFor(() => d.status(leader).lastApplied > lastApplied, 300))) return;
+      const rest = d.except(leader, witness);
+      yield connect(rest);
+      yield* d.inject('resume', [partner]);
+      yield* d.requireCommit(rest, 3);
+    },
+  );
 
 test('is not misled by late and duplicated messages', async () => {
   await runAll(2, lateRequests, lateReplies);
-  await runAll(1, repliesOfEarlierTerm, duplicatedReplies, lateRejections, overwrittenAcknowledgements);
+  await runAll(1, repliesOfEarlierTerm, duplicatedReplies, lateRejections, overwrittenAcknowledgements('late'));
+  await runAll(1, overwrittenAcknowledgements('prompt'));
 });
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {

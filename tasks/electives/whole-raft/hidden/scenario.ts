@@ -10,7 +10,19 @@ import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
 import { driven, PROGRESS_MS, type Driver, type Steps, type TraceEvent } from './driver.ts';
 
 /** Raft's invariants come first, because a violation of one of them is the root cause. */
-export const checkers = ['ELECTED', 'REPORTED-ES', 'REPORTED-SMS', 'REPORTED-ORDER', 'SAME-RESULT', 'LIN'] as const;
+export const checkers = [
+  'REPORTED-TERM',
+  'ELECTED',
+  'REPORTED-VOTERS',
+  'REPORTED-ES',
+  'REPORTED-SMS',
+  'REPORTED-ORDER',
+  'REPORTED-COMMIT',
+  'SAME-RESULT',
+  'LIN',
+] as const;
+/** From step 3 on, a committed entry must also be on disk. */
+export const checkersWithDisks = checkers.map((name) => (name === 'REPORTED-COMMIT' ? 'REPORTED-DISKS' : name));
 
 export const read = (key = 'x'): KvOperation => ({ type: 'read', key });
 export const write = (value: number | string, key = 'x'): KvOperation => ({ type: 'write', key, value });

@@ -2,7 +2,7 @@
 import { simulateAll, type Random, type Scenario } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/electives/whole-raft';
 import { Driver, type Steps } from './driver.ts';
-import { cas, checkers, clientsWith, largeValue, read, write } from './scenario.ts';
+import { cas, checkers, checkersWithDisks, clientsWith, largeValue, read, write } from './scenario.ts';
 import { statusIn } from './stalls.ts';
 
 /** What each lesson step adds. A search asks for nothing that a later step adds. */
@@ -34,10 +34,13 @@ export function runFocusedSearch(latest: Feature, focus: Focus, seeds: number, s
 }
 
 function runScenarios(latest: Feature, scenarios: readonly Scenario[], seeds: number): Promise<void> {
+  const hasDisks = FEATURES.indexOf(latest) >= FEATURES.indexOf('crashes');
   return simulateAll({
     scenarios,
     // Results mostly differ after a faulty snapshot, which an earlier step should not be blamed for.
-    checkers: checkers.filter((name) => name !== 'SAME-RESULT' || latest === 'snapshots'),
+    checkers: (hasDisks ? checkersWithDisks : checkers).filter(
+      (name) => name !== 'SAME-RESULT' || latest === 'snapshots',
+    ),
     seeds,
   });
 }

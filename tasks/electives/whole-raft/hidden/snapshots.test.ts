@@ -1,6 +1,7 @@
 import { connect, heal, hold, note, release, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
+import { keptVotes } from './kept-votes.ts';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { lostReplies } from './retries.ts';
 import {
@@ -203,6 +204,7 @@ test('recovers and catches up from snapshots', () =>
     interruptedTransfer('is cut off'),
     interruptedTransfer('loses its leader'),
     retryAtSingleServer,
+    keptVotes('get a snapshot', 'restart'),
   ));
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {

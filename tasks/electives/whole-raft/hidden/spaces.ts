@@ -3,7 +3,7 @@ import { commonDimensions, heal, raftSpace, type ConfigurationSpace, type Dimens
 import type { KvOperation } from '#tasks/electives/whole-raft';
 import { driven } from './driver.ts';
 import { interruptLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
-import { cas, checkers, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
+import { cas, checkers, checkersWithDisks, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
 
 const { links, disks, clocks, length, faultRate, load } = commonDimensions;
 
@@ -79,6 +79,7 @@ export const replicationSpace: ConfigurationSpace = {
 export const recoverySpace: ConfigurationSpace = {
   ...replicationSpace,
   faults: allFaults,
+  base: { ...replicationSpace.base, checkers: checkersWithDisks },
   dimensions: {
     ...replicationSpace.dimensions,
     disks,

@@ -28,10 +28,10 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 1,
-      says: 'an applied entry was overwritten after random crashes, although terms and votes survive a restart',
+      says: 'an applied entry was overwritten or on too few disks in a run with crashes, although terms and votes survive a restart',
       seen: ({ broke, failed, passed }) =>
         failed('applies the same entries everywhere under crashes and partitions') &&
-        broke('SMS') &&
+        (broke('SMS') || broke('COMMIT')) &&
         passed('remembers its term and its vote'),
     },
     {
