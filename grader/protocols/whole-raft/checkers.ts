@@ -69,7 +69,7 @@ const heardVoters = defineChecker<WholeRaftTypes, Contacts>({
 const risingTerms = defineChecker<WholeRaftTypes, null>({
   id: 'TERM-MONO',
   name: 'A server’s term never decreases',
-  source: 'Raft §5.1, Fig. 2 (currentTerm)',
+  source: 'Raft §5.1, Fig. 2',
   initial: null,
   onStep(memory, { node, before: { $status: before }, after: { $status: after } }) {
     if (!before || !after || after.term >= before.term) return memory;

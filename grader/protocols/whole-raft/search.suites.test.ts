@@ -53,7 +53,6 @@ test('a stall is shrunk by removing phases', async () => {
 test.each([
   ['starting a pre-vote clears the vote', 'ES'],
   ['a voter compares the logs, waits for its disk', 'SMS'],
-  ['while it campaigns, returns to an old leader', 'SMS'],
 ])('the server that two majorities share shows this bug: %s', async (about, rule) => {
   const code = await realBugThat(about);
   const wanted = (name: string) => name === (rule === 'ES' ? WITH_ELECTIONS : WITH_PARTITIONS);
@@ -63,6 +62,13 @@ test.each([
   });
   expect(failure?.rule?.id).toBe(rule);
   expect(failure?.during).toContain('through the same server');
+});
+
+test('a term that falls is reported before it does harm', async () => {
+  const code = await realBugThat('while it campaigns, returns to an old leader');
+  const options = { firstSeed: 1, seeds: 5, seedVersion: 3, untilFailure: true } as const;
+  const { failure } = await grade(code, WITH_PARTITIONS, options);
+  expect(failure?.rule?.id).toBe('TERM-MONO');
 });
 
 test('a candidate whose election was lost must rejoin the others', async () => {

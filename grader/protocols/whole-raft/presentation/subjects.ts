@@ -23,6 +23,8 @@ export function subjectsOf(trace: readonly TraceEvent[], isStall: boolean): read
   const [last] = appliesIn(events.slice(-1));
   const first = last && appliesIn(events).find(({ index }) => index === last.index);
   if (!last || !first) return [];
+  // Nobody has applied this index before, so what matters is who stores the entry.
+  if (first.event === last.event) return [namedEntry(last, events)];
   if (!isEqual(first.entry, last.entry)) return conflictingEntries(events, first, last);
   // The entries are equal, so the state machines differ: in the request's key, or in its client's session.
   const request = requestIn(last.entry);

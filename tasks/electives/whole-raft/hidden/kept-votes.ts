@@ -115,8 +115,12 @@ export function keptVotes(...events: readonly (keyof typeof interludes)[]): Scen
       d.servers.filter((server) => !d.status(server).isLeader),
     );
     yield* d.keepDuplicates([rival]);
+    // A rival that counts ticks still has its timeout ahead, and the voters must not use up theirs meanwhile.
+    const running = events.includes('leave the winner without answers') ? [] : VOTERS;
+    yield* d.inject('pause', running);
     yield* d.inject('resume', [rival]);
     d.assume('the rival reached that term', yield* d.waitFor(() => d.status(rival).term === term, TIMEOUT_MS));
+    yield* d.inject('resume', running);
     yield wait(2 * ANSWER_MS);
     yield* d.deliverHeld('oldest-first');
     yield wait(ANSWER_MS);
