@@ -37,8 +37,8 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: 0,
-      says: 'an applied entry was overwritten after a restart',
-      seen: ({ broke, failed }) => failed('recovers its data after a restart') && broke('SMS'),
+      says: 'an applied entry was on too few disks, or was overwritten after a restart',
+      seen: ({ broke, failed }) => failed('recovers its data after a restart') && (broke('SMS') || broke('COMMIT')),
     },
   ],
 };
