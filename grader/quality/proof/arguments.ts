@@ -4,8 +4,10 @@ import type { Sample } from './diagnoses.ts';
 
 /** The steps that run if none is named. */
 const DEFAULT_STEPS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'fuzz', 'speed'] as const;
-/** `scripts` takes hours, `search` and `real-bugs` repeat one-time measurements, `diagnoses` only prints a listing, and `page` only regenerates PROOF.md. */
-const STEPS = [...DEFAULT_STEPS, 'scripts', 'search', 'real-bugs', 'diagnoses', 'page'] as const;
+/** The steps that only print a listing. */
+export const LISTINGS = ['diagnoses', 'late-failures'] as const;
+/** `scripts` takes hours, `search` and `real-bugs` repeat one-time measurements, and `page` only regenerates PROOF.md. */
+const STEPS = [...DEFAULT_STEPS, 'scripts', 'search', 'real-bugs', ...LISTINGS, 'page'] as const;
 const DEPRECATED_NAMES = new Map([['slips', 'semantic-mutations']]);
 
 export type Step = (typeof STEPS)[number];

@@ -290,6 +290,10 @@ function commandSection(): readonly string[] {
           'the commands; add `failures`, `kernel`, `linearizability`, `explore`, `site`, `cluster` or `quiz` for another benchmark',
         ],
         ['`diagnoses`', 'nothing; lists the diagnoses of generated mutants for review (`--seed 7 --limit 100`)'],
+        [
+          '`late-failures`',
+          'nothing; lists the checkpoints’ mutants that pass their step but fail a later one (`--seed 1 --limit 20` for each task)',
+        ],
         ['`page`', 'nothing; regenerates this page from [tallies.json](../quality/proof/tallies.json)'],
       ],
       '---',

@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import type { Task } from '../../results/model.ts';
 import { discover } from '../../workbook/discover.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { parseArguments, type Step } from './arguments.ts';
+import { LISTINGS, parseArguments, type Step } from './arguments.ts';
 import { listDiagnoses } from './diagnoses.ts';
 import { findStaleExemptions } from './exemptions.ts';
+import { findLateFailures } from './late-failures.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 import { measurements, type Measurement } from './measurements.ts';
 import { QUALITY_PAGE, renderQualityPage } from './page.ts';
@@ -21,6 +22,7 @@ import { readTallies, recordTallies, sumTallies } from './tallies.ts';
  *   npm run proof -- suites task-03         measures the named tasks in depth, and only prints the result
  *   npm run proof -- speed kernel           prints a benchmark
  *   npm run proof -- diagnoses task-03 [--seed 7] [--limit 100]
+ *   npm run proof -- late-failures [task-03] [--seed 7] [--limit 100]
  *   npm run proof -- page
  */
 
@@ -38,6 +40,8 @@ async function main(root: string, args: readonly string[]): Promise<void> {
 
   if (steps.includes('diagnoses'))
     for (const { id } of selected) console.log((await listDiagnoses(root, id, sample)).join('\n'));
+  if (steps.includes('late-failures'))
+    for (const task of selected) printTally(shortId(task.id), await findLateFailures(root, task, sample));
 
   for (const [name, { step, sampleTasks, measure }] of Object.entries<Measurement>(measurements)) {
     if (!steps.includes(step) || selected.length === 0) continue;
@@ -67,7 +71,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
     }
   }
 
-  if (!isSample || steps.every((step) => step === 'diagnoses')) return;
+  if (!isSample || steps.every((step) => LISTINGS.some((listing) => listing === step))) return;
   writeFileSync(join(root, QUALITY_PAGE), renderQualityPage(readTallies(root)));
   console.log(`Wrote ${QUALITY_PAGE}.`);
 }

@@ -14,6 +14,8 @@ export interface Variant {
   /** The task id. */
   readonly task: string;
   readonly code: string;
+  /** The names of the tests to run. Defaults to all. */
+  readonly selectedTests?: readonly string[];
 }
 
 /** The result of grading variants. Their files stay on disk until `cleanUp` is called. */
@@ -39,14 +41,14 @@ export async function runVariants(
 ): Promise<VariantRun> {
   const folder = mkdtempSync(join(tmpdir(), 'variants-'));
   const { tasks } = await discover(root);
-  const submissions = variants.map(({ task: id, code }, i): Task => {
+  const submissions = variants.map(({ task: id, code, selectedTests }, i): Task => {
     const found = tasks.find((one) => one.id === id);
     if (!found) throw new Error(`There is no task ${id}.`);
     // Drop `own`, the learner's solutions to earlier tasks, so that the reference solutions are used instead.
     const { own: _own, ...task } = found;
     const submission = join(folder, `${i + 1}.ts`);
     writeFileSync(submission, code);
-    return { ...task, submission };
+    return { ...task, submission, ...(selectedTests && { selectedTests }) };
   });
   const { findBundle } = (await import(pathToFileURL(join(root, 'grader/bin/bundle.js')).href)) as {
     findBundle: (root: string) => Promise<string>;
