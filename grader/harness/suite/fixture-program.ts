@@ -6,6 +6,7 @@ import { sendRepliesAsMessages } from '../node/replies-as-messages.ts';
 import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
+import { dropStrayProperties } from './stray-properties.ts';
 
 type Handler = (...args: unknown[]) => unknown;
 
@@ -45,6 +46,7 @@ export function fixtureProgram<State extends object>(
       }
       if (event.kind !== 'client') return undefined;
       const { sets, ...call } = event.message as Call;
+      dropStrayProperties(state);
       Object.assign(state, thawedCopy(sets));
       if (isMessage) sendRepliesAsMessages(context, senderOf(call.with), isMessage);
       return perform(call, state, contextOf(state, context), module, parts);

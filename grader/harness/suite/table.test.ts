@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { bindTo, type HiddenTestResult } from '../../testing/harness/fake-binding.ts';
 import { referenceParts } from '../../testing/harness/reference-parts.ts';
+import { frozenCopy } from '../kernel/plain.ts';
 import { notWritten } from '../node/node.ts';
 import type { RaftContext } from '../../protocols/raft/parts.ts';
 import type { RaftState } from '../../protocols/raft/state.ts';
@@ -39,6 +40,32 @@ const handlerRow = (more: Partial<Row>): Row => ({
   calls: [{ call: 'onEvent', with: { type: 'Test' } }],
   because: 'It must.',
   ...more,
+});
+
+describe('a row copies data as a cluster does', () => {
+  const twice = (input: unknown, returns: unknown): Row[] => [
+    handlerRow({ calls: [1, 2].map(() => ({ call: 'onEvent', with: input })), returns }),
+  ];
+
+  test('a repeated message is another object', async () => {
+    const countObjects = withHandler(({ own }, message) => {
+      const seen = (own['seen'] ??= []) as unknown[];
+      return seen.includes(message) ? seen.length : seen.push(message);
+    });
+    expect(await runTable(countObjects, twice(frozenCopy({ type: 'Test' }), 2), 'onEvent')).toMatchObject({
+      verdict: 'pass',
+    });
+  });
+
+  test('a Map loses its properties, which fails only a row that needs them', async () => {
+    const countInMap = withHandler(({ own }) => {
+      const counts = (own['counts'] ??= new Map()) as unknown as Record<string, number>;
+      return (counts['C1'] = (counts['C1'] ?? 0) + 1);
+    });
+    const { failure } = await runTable(countInMap, twice({}, 2), 'onEvent');
+    expect(failure?.summary).toContain('stored “C1” as a property of a Map');
+    expect(await runTable(countInMap, twice({}, 1), 'onEvent')).toMatchObject({ verdict: 'pass' });
+  });
 });
 
 describe('a reply delivered by a row', () => {

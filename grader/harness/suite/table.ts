@@ -1,5 +1,5 @@
 import { isEndlessLoop } from '../cluster/code-error.ts';
-import { canonicalText, frozenCopy, isEqual, isRecord } from '../kernel/plain.ts';
+import { canonicalText, frozenCopy, isEqual, isRecord, thawedCopy } from '../kernel/plain.ts';
 import { nodeFactoryOf } from '../protocol/registry.ts';
 import { differingParts } from '../protocol/value-differences.ts';
 import { valueText } from '../protocol/value-text.ts';
@@ -307,7 +307,15 @@ async function openFixture(
       session.paceChooser.matters = true;
     },
   });
-  return { initialState: node.born, perform: (call: Call) => fixture.perform(frozenCopy(call, undefined, 'the call')) };
+  return { initialState: node.born, perform: (call: Call) => fixture.perform(freshCopy(call, 'the call')) };
+}
+
+/**
+ * Returns a frozen copy that shares no object with an earlier input or result, like a message from a network.
+ * `frozenCopy` alone reuses the parts that it has copied before, so comparing them with `===` would work by accident.
+ */
+function freshCopy<T>(input: T, name?: string): T {
+  return frozenCopy(thawedCopy(frozenCopy(input, undefined, name)));
 }
 
 const emptyState: StateCopy = frozenCopy({});
@@ -329,7 +337,7 @@ function toPureCall({ call, with: input, args = [input], hasLargeInput }: Call):
   });
   return {
     call,
-    args: frozenCopy(args.map(withoutPlaceholders)),
+    args: freshCopy(args.map(withoutPlaceholders)),
     made: specs,
     ...(hasLargeInput && { hasLargeInput }),
   };
