@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import type { Progress, TaskResult, TaskProgress } from '../results/model.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
 import { withGraded } from './scores.ts';
-import { withPlannedFailure, mayYetBePlanned } from './step-arrival.ts';
+import { withStepHistory, mayYetBePlanned } from './step-arrival.ts';
 
 /** Grades the files in order, and says of each whether its failure was planned. */
 function plannedIn(gradings: readonly (readonly [source: string, TaskResult])[], progress: Progress = {}) {
   return gradings.map(([source, graded]) => {
-    const result = withPlannedFailure(graded, progress[graded.task], source);
+    const result = withStepHistory(graded, progress[graded.task], source);
     progress = withGraded(progress, [result], { [result.task]: source });
     return result.isPlannedFailure === true;
   });
@@ -97,7 +97,22 @@ test('breaking a solved task is not planned, also with progress from before step
 
 test('a partial result waits for the other tests if they could show that its step is not begun', () => {
   const partial: TaskResult = { ...steppedResult('+ +-'), isPartial: true };
-  const waitsAfter = (stored?: TaskProgress) => mayYetBePlanned(withPlannedFailure(partial, stored, 'a'), stored);
+  const waitsAfter = (stored?: TaskProgress) => mayYetBePlanned(withStepHistory(partial, stored, 'a'), stored);
   const at = (number: number) => ({ best: 1, last: 1, step: { number } });
   expect([undefined, at(1), at(2)].map(waitsAfter)).toEqual([true, false, false]);
+});
+
+test.each([
+  ['until the learner is back there', ['a + + . -', 'b - - . -', 'c + - . -', 'd + + - -'], [0, 3, 3, 0]],
+  ['unless the file is unchanged', ['a + + . -', 'a - + . -'], [0, 0]],
+  ['unless the file was reset', ['a + + . -', 'b . . . .', 'c - - . -'], [0, 0, 0]],
+])('a step that fails anew remembers the step that was reached, %s', (_, gradings, expected) => {
+  let progress: Progress = {};
+  const reached = gradings.map((grading) => {
+    const [source, graded] = [grading.slice(0, 1), steppedResult(grading.slice(2))];
+    const result = withStepHistory(graded, progress[graded.task], source);
+    progress = withGraded(progress, [result], { [result.task]: source });
+    return result.reachedStep ?? 0;
+  });
+  expect(reached).toEqual(expected);
 });

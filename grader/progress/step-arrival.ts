@@ -5,27 +5,38 @@ import type { TaskProgress, TaskResult } from '../results/model.ts';
 import { hasPlannedMistake, mayBePlannedFailure, trapQuestionOf } from '../results/planned-failure.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 
+/** Adds what only the previous grading can tell: whether the current step used to pass, or is not begun. */
+export function withStepHistory(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
+  // The same file fails an earlier step only with other seeds or tests, which is not the effect of an edit.
+  const reachedStep = stored?.step?.reached ?? (stored?.sourceHash === sourceHash ? 0 : (stored?.step?.number ?? 0));
+  // A step that stops at a stub was reset, and the learner starts it again.
+  return reachedStep > stepOf(result) && counterexampleOf(result)
+    ? { ...result, reachedStep }
+    : withPlannedFailure(result, stored, sourceHash);
+}
+
 /**
  * Test results alone can't distinguish a step that is not begun from one that is wrong. A failure therefore counts as
  * planned from the first grading that reaches its step until the learner works on that step.
  */
-export function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
+function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   if (!mayBePlannedFailure(result)) return result;
   const isUnchanged = keysOf(result, sourceHash).some((key) => key === stored?.step?.plannedFailure);
   return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
 }
 
-/** Whether the remaining tests of a partial result may still make `withPlannedFailure` call its failure planned. */
+/** Whether the remaining tests of a partial result may still make `withStepHistory` call its failure planned. */
 export function mayYetBePlanned(result: TaskResult, stored: TaskProgress | undefined): boolean {
   if (!result.isPartial || result.isPlannedFailure) return false;
   return mayBePlannedFailure(result) && (stored?.step?.number ?? 0) < stepOf(result);
 }
 
-/** Returns what the next call of `withPlannedFailure` needs. A file that doesn't load says nothing about its steps. */
+/** Returns what the next call of `withStepHistory` needs. A file that doesn't load says nothing about its steps. */
 export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProgress, 'step'> {
   if (result.problem || !hasCheckpoints(result.steps)) return {};
   const planned = result.isPlannedFailure && { plannedFailure: keysOf(result, sourceHash)[0] };
-  return { step: { number: stepOf(result), ...planned } };
+  const setback = result.reachedStep !== undefined && { reached: result.reachedStep };
+  return { step: { number: stepOf(result), ...planned, ...setback } };
 }
 
 function hasArrived(result: TaskResult, stored: TaskProgress | undefined): boolean {

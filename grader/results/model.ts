@@ -199,6 +199,8 @@ export interface TaskResult {
   readonly counterexample?: string;
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
   readonly isPlannedFailure?: true;
+  /** For a learner's own reports, if an edit has broken a step that passed: the step that was current before. */
+  readonly reachedStep?: number;
   /** For a learner's own reports: the line of the lesson at which the current step begins. */
   readonly lessonLine?: number;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
@@ -290,9 +292,9 @@ export interface TaskProgress {
   readonly sourceHash?: string;
   /**
    * The current step after the last run; one more than the last step if all pass. `plannedFailure` is set while the
-   * step is not begun, and identifies its failure.
+   * step is not begun, and identifies its failure. `reached` is the result's `reachedStep`.
    */
-  readonly step?: { readonly number: number; readonly plannedFailure?: string };
+  readonly step?: { readonly number: number; readonly plannedFailure?: string; readonly reached?: number };
   /** Marks the learner's current task. */
   readonly here?: true;
 }

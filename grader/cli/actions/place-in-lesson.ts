@@ -1,12 +1,12 @@
 import { readProgress } from '../../progress/progress.ts';
-import { withPlannedFailure } from '../../progress/step-arrival.ts';
+import { withStepHistory } from '../../progress/step-arrival.ts';
 import type { ByTask } from '../../progress/task-records.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { Results, RunResult, TaskResult } from '../../results/model.ts';
 import type { Session } from '../session.ts';
 import { readLesson } from './read-walkthrough.ts';
 
-/** Adds `isPlannedFailure` and `lessonLine`. Call it before saving the result, because it reads the stored progress. */
+/** Adds `isPlannedFailure`, `reachedStep` and `lessonLine`. Call it before saving the result, because it reads the stored progress. */
 export async function withPlaceInLesson(
   { root, loadTasks }: Session,
   run: RunResult,
@@ -22,12 +22,17 @@ export async function withPlaceInLesson(
       readLesson(task)
         .split('\n')
         .findIndex((line) => heading.test(line)) + 1;
-    return { ...withPlannedFailure(result, progress[task.id], hashes[task.id]), ...(lessonLine > 0 && { lessonLine }) };
+    return { ...withStepHistory(result, progress[task.id], hashes[task.id]), ...(lessonLine > 0 && { lessonLine }) };
   };
   return { ...run, tasks: run.tasks.map(place) };
 }
 
-/** Removes both fields, because result formats must not depend on earlier gradings or hide a diagnosis. */
+/** Removes those fields, because result formats must not depend on earlier gradings or hide a diagnosis. */
 export function withoutPlaceInLesson<Run extends Results>(run: Run): Run {
-  return { ...run, tasks: run.tasks.map(({ isPlannedFailure: _planned, lessonLine: _line, ...result }) => result) };
+  return {
+    ...run,
+    tasks: run.tasks.map(
+      ({ isPlannedFailure: _planned, reachedStep: _reached, lessonLine: _line, ...result }) => result,
+    ),
+  };
 }

@@ -30,9 +30,14 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
   return [
     score,
     { kind: 'step', section: 'the step', lines: steps ? stepSummaryLines(steps, options) : [] },
+    ...setbackBlocks(task, options),
     ...explanationBlocks(task, options),
     ...reportParagraphs(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
   ];
+}
+
+function setbackBlocks({ setback }: TaskView, { width }: ReportOptions): readonly Block[] {
+  return setback === '' ? [] : [{ kind: 'setting', section: 'what changed', lines: wrapAfter('  ', setback, width) }];
 }
 
 /** Formats the report of a step that the learner has just reached. A trap asks the lesson's question before the code. */

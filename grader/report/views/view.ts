@@ -15,6 +15,7 @@ import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
+import { describeSetback } from './setback-text.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { queryFor, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
@@ -74,6 +75,8 @@ export interface TaskView {
   /** Those of `typeSlips` whose code ran in the counterexample. */
   readonly relevantTypeErrors: readonly string[];
   readonly steps: StepsView | null;
+  /** Explains why the learner is back at a step that used to pass, or is empty. */
+  readonly setback: string;
   readonly planned: PlannedView | null;
   readonly results: readonly TestView[];
   /** The function at fault, if identified. */
@@ -197,6 +200,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     typeSlips: hasResults ? formatTypeErrors(task) : [],
     relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
     steps: hasResults ? stepsView(task) : null,
+    setback: describeSetback(task),
     planned,
     results: hasResults ? resultsOf(task, root, planned?.question === '' ? [] : testsSoFar(task)) : [],
     cause: hasResults && cause ? causeView(cause) : null,

@@ -24,7 +24,7 @@ import { storedGradeOf, type StoredGrade } from './stored-grade.ts';
 import { Toolbar } from './toolbar.ts';
 import { messageOf } from '../../../support/message-of.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
-import { withPlannedFailure } from '../../../progress/step-arrival.ts';
+import { withStepHistory } from '../../../progress/step-arrival.ts';
 
 const CRASHED =
   'Your last grading did not finish, because this tab crashed or the browser was forced to quit. A tab usually crashes when code runs out of memory. Before you grade again, look for a very large array or string, or one that grows without end. Your code and points are unchanged.';
@@ -240,7 +240,7 @@ class Workbench {
       const finished = await gradeAndDiagnose(this.#grader, this.#task, request, status);
       if (run !== this.#currentRun) return;
       if (!finished) return this.#panel.stopRun(status);
-      const grading = { source, result: withPlannedFailure(finished.result, stored, digestOf(source)) };
+      const grading = { source, result: withStepHistory(finished.result, stored, digestOf(source)) };
       void this.#workspace.recordGrading(tasksOf(this.#book), grading);
       const view = this.#show(grading, finished.graderError);
       this.#panel.endRun();
