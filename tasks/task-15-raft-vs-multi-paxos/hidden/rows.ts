@@ -1,5 +1,6 @@
 import { canonicalText, measureRow, type Row } from '#harness/suite';
 import type { MessageKind, MetricName, Plain, Sent } from '#tasks/task-15-raft-vs-multi-paxos';
+import { assertPossibleRun } from './possible-run.ts';
 
 export type Fields = Readonly<Record<string, Plain>>;
 
@@ -70,6 +71,7 @@ export function metricsRow({
   explains,
   ...example
 }: Parameters<typeof measureRow>[0] & { readonly explains?: readonly MetricName[] }): Row {
+  assertPossibleRun(example.name, example.trace);
   return { ...measureRow(example), ...(explains && { explains }) };
 }
 

@@ -25,21 +25,18 @@ const vote = (term: number, overrides: Fields = {}): Sent =>
     lastLogTerm: 1,
     ...overrides,
   });
-const append = (term: number, prevLogIndex: number, entries: readonly Plain[], to = 'S2'): Sent =>
-  sentRequest(
-    'S1',
-    to,
-    {
-      type: 'AppendEntries',
-      term,
-      leaderId: 'S1',
-      prevLogIndex: prevLogIndex,
-      prevLogTerm: 1,
-      entries,
-      leaderCommit: 0,
-    },
-    100 + 50 * entries.length,
-  );
+/** S1 leads term 1, and S2 the later terms. */
+function append(
+  term: number,
+  prevLogIndex: number,
+  entries: readonly Plain[],
+  to?: string,
+  prevLogTerm = Math.min(1, prevLogIndex),
+): Sent {
+  const [leaderId, follower] = term === 1 ? ['S1', 'S2'] : ['S2', 'S3'];
+  const message = { type: 'AppendEntries', term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit: 0 };
+  return sentRequest(leaderId, to ?? follower, message, 100 + 50 * entries.length);
+}
 const entry = (term: number, number: number): Plain => ({ term, command: command(number) });
 const snapshot = sentRequest('S1', 'S2', {
   type: 'InstallSnapshot',
@@ -60,7 +57,7 @@ const accept = (n: Plain, slot: number, v: Plain, to = 'S3', from = 'S2'): Sent 
 const decide = (n: Plain, overrides: Fields, to = 'S3', from = 'S2'): Sent =>
   sentRequest(from, to, { type: 'decide', n, ...overrides }, 60);
 const heartbeat = (n: Plain, to = 'S3', from = 'S2'): Sent =>
-  sentRequest(from, to, { type: 'heartbeat', n, knownUpTo: 2 }, 50);
+  sentRequest(from, to, { type: 'heartbeat', n, knownUpTo: 1 }, 50);
 const catchUp = sentRequest('S3', 'S2', { type: 'catchUp', n: n2, fromSlot: 2 });
 
 // Classifying messages.
@@ -451,24 +448,46 @@ function traceOf(stack: Stack, events: readonly LabEvent[], batch = 1): RunTrace
 const exchangesWithPeers = (buildRequest: (to: string) => Sent, reply: Fields): readonly Sent[] =>
   ['S2', 'S3'].flatMap((to) => [buildRequest(to), sentReply(buildRequest(to), reply)]);
 
-const raftStartup = at(
-  1,
-  vote(1),
-  sentReply(vote(1), { term: 1, voteGranted: true }),
-  elected('S1'),
-  ...exchangesWithPeers((to) => append(1, 0, [{ term: 1, command: noop }], to), success),
-);
+/** Moves a client's request or reply to the new leader. */
+const atS2 = (event: LabEvent): LabEvent => ('node' in event ? { ...event, node: 'S2' } : event);
+
+/** The candidate's log has only entries from term 1. */
+function winsElection(candidateId: string, term: number, lastLogIndex: number, voters = ['S3']): readonly LabEvent[] {
+  const message = { type: 'RequestVote', term, candidateId, lastLogIndex, lastLogTerm: Math.min(1, lastLogIndex) };
+  const requests = voters.map((voter) => sentRequest(candidateId, voter, message));
+  return [...requests, ...requests.map((one) => sentReply(one, { term, voteGranted: true })), elected(candidateId)];
+}
+
+function winsBallot(from: string, n: Plain, fromSlot: number, accepted: readonly Plain[] = []): readonly LabEvent[] {
+  const request = sentRequest(from, 'S3', { type: 'prepare', n, fromSlot });
+  return [request, sentReply(request, { type: 'promise', n, accepted }), elected(from)];
+}
+
+/** Returns an AppendEntries or accept request, followed by its positive reply. */
+function acknowledged(request: Sent): readonly Sent[] {
+  const { type, term, n, slot } = request.message as Fields;
+  return [request, sentReply(request, type === 'accept' ? { type: 'accepted', n, slot } : { term, success: true })];
+}
+
+/** S2 commits a client's entry in 20 ms, with these requests. */
+const commitAtS2 = (number: number, ms: number, requests: readonly Sent[], batch = 1): readonly LabEvent[] => [
+  atS2(clientRequest(number, ms, batch)),
+  ...at(ms, ...requests.flatMap(acknowledged)),
+  atS2(clientReply(number, ms + 20)),
+];
+
+const firstNoop = exchangesWithPeers((to) => append(1, 0, [{ term: 1, command: noop }], to), success);
+const raftStartup = at(1, ...winsElection('S1', 1, 0), ...firstNoop);
+const paxosStartup = at(1, ...winsBallot('S1', n1, 1));
 /**
  * Returns the leader change that ends a Raft trace. As in real traces, entries are numbered without gaps and each has
  * `batch` commands, because solutions may rely on that.
  */
-const raftEnding = (nextEntry: number, batch = 1): readonly LabEvent[] => [
+const raftEnding = (nextEntry: number, batch = 1, lastIndex = nextEntry): readonly LabEvent[] => [
   ...at(900, deafened),
   ...at(950, crashed),
-  ...at(990, elected('S2')),
-  clientRequest(nextEntry, 1000, batch),
-  ...at(1000, append(2, nextEntry, [entry(2, nextEntry)])),
-  clientReply(nextEntry, 1016),
+  ...at(990, ...winsElection('S2', 2, lastIndex)),
+  ...commitAtS2(nextEntry, 1000, [append(2, lastIndex, [entry(2, nextEntry)])], batch),
 ];
 
 const oneEntry = [
@@ -491,7 +510,13 @@ test('measures the cost of replication in the steady phase', async () => {
       }),
       metricsRow({
         name: 'one entry, and heartbeats',
-        trace: traceOf('raft', [...raftStartup, ...oneEntry, ...heartbeatRound, ...heartbeatRound, ...raftEnding(2)]),
+        trace: traceOf('raft', [
+          ...raftStartup,
+          ...oneEntry,
+          ...heartbeatRound,
+          ...at(200, ...heartbeatRound),
+          ...raftEnding(2),
+        ]),
         metrics: steadyMetrics,
         because: 'Heartbeats and their replies are counted separately from replication.',
         explains: perCommandMetrics,
@@ -551,8 +576,8 @@ test('measures the cost of replication in the steady phase', async () => {
           ...oneEntry,
           ...at(
             150,
-            vote(2, { preVote: true }),
-            sentReply(vote(2, { preVote: true }), { term: 1, voteGranted: false }),
+            vote(2, { preVote: true, lastLogIndex: 2 }),
+            sentReply(vote(2, { preVote: true, lastLogIndex: 2 }), { term: 1, voteGranted: false }),
           ),
           ...raftEnding(2),
         ]),
@@ -567,7 +592,7 @@ test('measures the cost of replication in the steady phase', async () => {
           ...oneEntry,
           clientRequest(2, 200),
           clientReply(2, 201, false),
-          ...raftEnding(3),
+          ...raftEnding(3, 1, 2),
         ]),
         metrics: steadyMetrics,
         because: 'Divide the number of messages by the number of committed commands. Ignore uncommitted commands.',
@@ -578,7 +603,7 @@ test('measures the cost of replication in the steady phase', async () => {
         trace: traceOf('raft', [
           ...raftStartup,
           clientRequest(1, 90),
-          ...at(90, append(1, 1, [entry(1, 1)])),
+          ...at(90, append(1, 1, [entry(1, 1)]), append(1, 1, [entry(1, 1)], 'S3')),
           clientRequest(2, 100),
           ...at(100, ...exchangesWithPeers((to) => append(1, 2, [entry(1, 2)], to), success)),
           clientReply(2, 132),
@@ -590,7 +615,12 @@ test('measures the cost of replication in the steady phase', async () => {
       }),
       metricsRow({
         name: 'messages before the first request',
-        trace: traceOf('raft', [...raftStartup, ...heartbeatRound, ...oneEntry, ...raftEnding(2)]),
+        trace: traceOf('raft', [
+          ...raftStartup,
+          ...at(50, ...exchangesWithPeers((to) => append(1, 1, [], to), success)),
+          ...oneEntry,
+          ...raftEnding(2),
+        ]),
         metrics: steadyMetrics,
         because: 'The steady phase starts at the first client request.',
       }),
@@ -629,7 +659,7 @@ test('measures the cost of replication in the steady phase', async () => {
       metricsRow({
         name: 'Multi-Paxos, with both kinds of decide message and a heartbeat',
         trace: traceOf('multi-paxos', [
-          ...at(1, prepare(n1), elected('S1')),
+          ...paxosStartup,
           clientRequest(1, 100),
           ...at(
             100,
@@ -645,9 +675,8 @@ test('measures the cost of replication in the steady phase', async () => {
           ),
           ...at(140, deafened),
           ...at(150, crashed),
-          ...at(155, elected('S2')),
-          clientRequest(2, 160),
-          clientReply(2, 170),
+          ...at(155, ...winsBallot('S2', n2, 2)),
+          ...commitAtS2(2, 160, [accept(n2, 2, command(2))]),
         ]),
         metrics: steadyMetrics,
         because:
@@ -668,24 +697,20 @@ const raftUntilCrash = [
   ...at(201, append(1, 2, [entry(1, 2)]), append(1, 2, [entry(1, 2), entry(1, 3)])),
   ...at(300, crashed),
 ];
-const raftElection = at(450, vote(2), sentReply(vote(2), { term: 2, voteGranted: true }), elected('S2'));
-const raftNewEntry = [
-  clientRequest(4, 480),
-  ...at(480, append(2, 5, [entry(2, 4)], 'S3'), sentReply(append(2, 5, [entry(2, 4)], 'S3'), success)),
-  clientReply(4, 500),
-];
-const catchUpMessages = at(
-  460,
-  append(2, 2, [entry(1, 2), entry(1, 3), { term: 2, command: noop }], 'S3'),
-  sentReply(append(2, 2, [entry(1, 2), entry(1, 3), { term: 2, command: noop }], 'S3'), success),
-);
-const afterChange = at(510, append(2, 6, [entry(2, 4)], 'S3'), sentReply(append(2, 6, [entry(2, 4)], 'S3'), success));
+const raftElection = at(450, ...winsElection('S2', 2, 4));
+const catchUpIn = (term: number): readonly LabEvent[] =>
+  at(460, ...acknowledged(append(term, 2, [entry(1, 2), entry(1, 3), { term, command: noop }])));
+const newEntryIn = (term: number, number = 4): readonly LabEvent[] =>
+  commitAtS2(number, 480, [append(term, 5, [entry(term, number)], 'S3', term)]);
+const [catchUpMessages, raftNewEntry] = [catchUpIn(2), newEntryIn(2)];
+const afterChange = at(510, ...acknowledged(append(2, 5, [entry(2, 4)], 'S3', 2)));
 
 const raftChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
   traceOf('raft', [...raftStartup, ...oneEntry, ...raftUntilCrash, ...events.flat()]);
 
 /** S1 commits slot 1, stops receiving messages, proposes slots 2 and 3, and crashes before it can commit them. */
 const paxosUntilCrash = [
+  ...paxosStartup,
   clientRequest(1, 100),
   ...at(100, ...exchangesWithPeers((to) => accept(n1, 1, command(1), to, 'S1'), { type: 'accepted', n: n1, slot: 1 })),
   clientReply(1, 116),
@@ -700,12 +725,8 @@ const paxosUntilCrash = [
   ),
   ...at(300, crashed),
 ];
-const promiseWithValue = sentReply(prepare(n2), {
-  type: 'promise',
-  n: n2,
-  accepted: [{ slot: 3, n: n1, v: command(3) }],
-});
-const paxosElection = at(450, prepare(n2), promiseWithValue, elected('S2'));
+const paxosElection = at(450, ...winsBallot('S2', n2, 2, [{ slot: 3, n: n1, v: command(3) }]));
+const n3 = ballot(3, 'S2');
 const reproposals = at(
   460,
   accept(n2, 2, command(2)),
@@ -713,11 +734,13 @@ const reproposals = at(
   accept(n2, 3, command(3)),
   sentReply(accept(n2, 3, command(3)), { type: 'accepted', n: n2, slot: 3 }),
 );
-const paxosNewEntry = [
-  clientRequest(4, 480),
-  ...at(480, accept(n2, 4, command(4)), sentReply(accept(n2, 4, command(4)), { type: 'accepted', n: n2, slot: 4 })),
-  clientReply(4, 500),
-];
+const newSlotUnder = (n: Plain): readonly LabEvent[] => commitAtS2(4, 480, [accept(n, 4, command(4))]);
+const paxosNewEntry = newSlotUnder(n2);
+
+function learnsSlot1(leader: string, n: Plain, v: Plain): readonly Sent[] {
+  const request = sentRequest('S3', leader, { type: 'catchUp', n, fromSlot: 1 });
+  return [request, sentReply(request, { type: 'known', n, values: [{ slot: 1, v }] })];
+}
 
 const paxosChangeTrace = (...events: readonly (readonly LabEvent[])[]): RunTrace =>
   traceOf('multi-paxos', [...paxosUntilCrash, ...events.flat()]);
@@ -727,16 +750,19 @@ function largeBacklogTrace(): RunTrace {
   const backlog = [2, 3, 4, 5, 6, 7, 8];
   const entries = backlog.map((number) => entry(1, number));
   const trace = traceOf('raft', [
-    ...raftStartup,
+    ...at(1, ...winsElection('S1', 1, 0, ['S2', 'S3']), ...firstNoop),
     ...oneEntry,
+    ...at(150, ...['S4', 'S5'].map((to) => append(1, 0, [{ term: 1, command: noop }, entry(1, 1)], to))),
     ...at(200, deafened),
     ...backlog.map((number) => clientRequest(number, 200)),
     ...at(201, append(1, 2, entries)),
     ...at(300, crashed),
-    ...raftElection,
-    clientRequest(9, 480),
-    ...at(480, ...['S3', 'S4', 'S5'].map((to) => ({ ...append(2, 2, [...entries, entry(2, 9)], to), from: 'S2' }))),
-    clientReply(9, 500),
+    ...at(450, ...winsElection('S2', 2, 9, ['S3', 'S4'])),
+    ...commitAtS2(
+      9,
+      480,
+      ['S3', 'S4', 'S5'].map((to) => append(2, 2, [...entries, entry(2, 9)], to)),
+    ),
   ]);
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
   return {
@@ -771,7 +797,7 @@ test('measures a leader change until the first new entry is committed', async ()
         name: 'Raft, with heartbeats in between',
         trace: raftChangeTrace(
           raftElection,
-          at(455, append(2, 5, [], 'S3'), sentReply(append(2, 5, [], 'S3'), success)),
+          at(455, ...acknowledged(append(2, 2, []))),
           catchUpMessages,
           raftNewEntry,
           afterChange,
@@ -790,14 +816,14 @@ test('measures a leader change until the first new entry is committed', async ()
               type: 'RequestVote',
               term: 2,
               candidateId: 'S3',
-              lastLogIndex: 3,
+              lastLogIndex: 2,
               lastLogTerm: 1,
             }),
             vote(3),
           ),
-          at(450, vote(4), vote(4), elected('S2')),
-          catchUpMessages,
-          raftNewEntry,
+          at(450, vote(4), ...winsElection('S2', 4, 4)),
+          catchUpIn(4),
+          newEntryIn(4),
         ),
         metrics: changeMetrics,
         because: 'Each pair of server and term is one attempt, however many messages the server sends.',
@@ -805,17 +831,29 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       metricsRow({
         name: 'Raft, with a reply after the crash for an entry requested before it',
-        trace: raftChangeTrace(raftElection, catchUpMessages, at(470, clientReply(2, 470)), raftNewEntry),
+        trace: traceOf('raft', [
+          ...raftStartup,
+          ...oneEntry,
+          ...at(200, deafened),
+          clientRequest(2, 200),
+          ...at(201, append(1, 2, [entry(1, 2)])),
+          // S2 keeps this request until there is a new leader.
+          atS2(clientRequest(3, 290)),
+          ...at(300, crashed),
+          ...at(450, ...winsElection('S2', 2, 3), ...acknowledged(append(2, 2, [entry(1, 2), entry(2, 3)]))),
+          atS2(clientReply(3, 470)),
+          ...commitAtS2(4, 480, [append(2, 4, [entry(2, 4)], 'S3', 2)]),
+        ]),
         metrics: changeMetrics,
         because: 'The leader change ends with the first commit of an entry that was requested after the crash.',
       }),
       metricsRow({
         name: 'Raft, where the first request after the crash is rejected',
         trace: raftChangeTrace(
-          at(440, clientRequest(4, 440), clientReply(4, 440, false)),
+          [clientRequest(4, 440), clientReply(4, 440, false)].map(atS2),
           raftElection,
           catchUpMessages,
-          [clientRequest(5, 480), ...at(480, append(2, 5, [entry(2, 5)], 'S3')), clientReply(5, 500)],
+          newEntryIn(2, 5),
         ),
         metrics: changeMetrics,
         because: 'A rejected request is not a commit, so it doesn’t end the leader change.',
@@ -838,7 +876,7 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       metricsRow({
         name: 'Raft, where the new leader sends entries from an earlier term',
-        trace: raftChangeTrace(raftElection, at(460, append(2, 2, [entry(1, 2)], 'S3')), raftNewEntry),
+        trace: raftChangeTrace(raftElection, at(455, append(2, 2, [entry(1, 2)])), catchUpMessages, raftNewEntry),
         metrics: changeMetrics,
         because: 'A Raft entry keeps its term under a new leader, so no entry is re-stamped.',
         explains: ['change.entriesRestamped'],
@@ -863,8 +901,8 @@ test('measures a leader change until the first new entry is committed', async ()
         trace: paxosChangeTrace(
           paxosElection,
           reproposals,
-          at(470, accept(ballot(3, 'S2'), 3, command(3))),
-          paxosNewEntry,
+          at(470, ...winsBallot('S2', n3, 3, [{ slot: 3, n: n2, v: command(3) }]), accept(n3, 3, command(3))),
+          newSlotUnder(n3),
         ),
         metrics: changeMetrics,
         because: 'A slot counts once, even if it gets two new ballots.',
@@ -874,10 +912,11 @@ test('measures a leader change until the first new entry is committed', async ()
         name: 'Multi-Paxos, where a value was sent under two ballots before the crash',
         trace: traceOf('multi-paxos', [
           ...paxosUntilCrash.slice(0, -1),
-          ...at(250, accept(n2, 3, command(3))),
+          ...at(250, ...winsBallot('S2', n2, 2, [{ slot: 3, n: n1, v: command(3) }]), accept(n2, 3, command(3))),
           ...at(300, crashed),
-          ...paxosElection,
-          ...paxosNewEntry,
+          // That accept request was lost, and S2 tries a higher ballot.
+          ...at(450, ...winsBallot('S2', n3, 2, [{ slot: 3, n: n1, v: command(3) }])),
+          ...newSlotUnder(n3),
         ]),
         metrics: changeMetrics,
         because:
@@ -894,11 +933,7 @@ test('measures a leader change until the first new entry is committed', async ()
       }),
       metricsRow({
         name: 'Multi-Paxos, where a server catches up on chosen values',
-        trace: paxosChangeTrace(
-          paxosElection,
-          at(470, catchUp, sentReply(catchUp, { type: 'known', n: n2, values: [{ slot: 1, v: command(1) }] })),
-          paxosNewEntry,
-        ),
+        trace: paxosChangeTrace(paxosElection, at(470, ...learnsSlot1('S2', n2, command(1))), paxosNewEntry),
         metrics: changeMetrics,
         because: 'Sending entries in a catch-up reply does not re-stamp them.',
         explains: ['change.entriesRestamped'],
@@ -906,15 +941,20 @@ test('measures a leader change until the first new entry is committed', async ()
       metricsRow({
         name: 'Multi-Paxos, where a value was sent without a ballot before the crash',
         trace: traceOf('multi-paxos', [
-          ...paxosUntilCrash.slice(0, -1),
-          ...at(250, catchUp, sentReply(catchUp, { type: 'known', n: n1, values: [{ slot: 7, v: command(7) }] })),
+          // Slot 1 was chosen before this trace begins.
+          ...at(1, ...winsBallot('S1', n1, 2)),
+          ...at(50, ...learnsSlot1('S1', n1, noop)),
+          clientRequest(1, 100),
+          ...at(100, ...acknowledged(accept(n1, 2, command(1), 'S2', 'S1'))),
+          clientReply(1, 116),
+          ...at(200, deafened),
           ...at(300, crashed),
-          ...paxosElection,
-          ...at(460, accept(n2, 7, command(7))),
-          ...paxosNewEntry,
+          ...at(450, ...winsBallot('S2', n2, 1)),
+          ...at(460, accept(n2, 1, noop)),
+          ...commitAtS2(2, 480, [accept(n2, 3, command(2))]),
         ]),
         metrics: changeMetrics,
-        because: 'The value had no stamp before the crash, so it does not count as re-stamped.',
+        because: 'No message before the crash carries slot 1 with a stamp, so it does not count as re-stamped.',
         explains: ['change.entriesRestamped'],
       }),
       metricsRow({
@@ -982,10 +1022,8 @@ test('measures a leader change until the first new entry is committed', async ()
           ...oneEntry,
           ...at(200, deafened),
           ...at(300, crashed),
-          ...raftElection,
-          clientRequest(2, 480),
-          ...at(480, append(2, 2, [entry(2, 2)], 'S3')),
-          clientReply(2, 500),
+          ...at(450, ...winsElection('S2', 2, 2)),
+          ...commitAtS2(2, 480, [append(2, 2, [entry(2, 2)])]),
         ]),
         metrics: changeMetrics,
         because: 'A leader change has a cost even if no entry was in flight.',
