@@ -1123,4 +1123,15 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'resets its followers’ progress only after a write',
+    step: 1,
+    edits: [
+      {
+        find: 'export function becomeLeader(state: RaftState, ctx: RaftContext): void {',
+        replace:
+          'export async function becomeLeader(state: RaftState, ctx: RaftContext): Promise<void> { await ctx.persist();',
+      },
+    ],
+  },
 ];

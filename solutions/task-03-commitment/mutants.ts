@@ -500,4 +500,9 @@ function copiesByIndex(`,
       },
     ],
   },
+  {
+    about: 'compares the majority’s index and commitIndex as text',
+    step: 2,
+    edits: [{ find: 'quorumIndex <= commitIndex', replace: 'String(quorumIndex) <= String(commitIndex)' }],
+  },
 ];

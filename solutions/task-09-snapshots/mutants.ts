@@ -1022,4 +1022,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'counts unapplied entries towards the threshold, and so writes for ever',
+    step: 3,
+    edits: [
+      {
+        find: 'state.lastApplied - state.lastDiscardedIndex < snapshotThreshold',
+        replace: 'state.log.length < snapshotThreshold',
+      },
+    ],
+  },
 ];

@@ -685,4 +685,14 @@ export const mutants = [
     design: 'timed-audit',
     edits: [{ find: '.splice(0)', replace: '' }],
   },
+  {
+    about: 'has no report before the first message',
+    step: 2,
+    edits: [
+      {
+        find: 'Object.values(storeOf(state).found ?? {})',
+        replace: 'storeOf(state).heard && Object.values(storeOf(state).found ?? {})',
+      },
+    ],
+  },
 ];

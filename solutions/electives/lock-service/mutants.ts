@@ -276,4 +276,15 @@ export const mutants = [
       { find: '(deadlines(state)[lock] ??= ctx.now() + lease.ttlMs)', replace: 'deadlines(state)[lock] ?? Infinity' },
     ],
   },
+  {
+    about: 'stores sessions as properties of a Map',
+    step: 2,
+    edits: [
+      { find: 'sessions.get(command.client)', replace: 'sessions[command.client]' },
+      {
+        find: 'sessions.set(command.client, { seq: command.seq, result });',
+        replace: 'sessions[command.client] = { seq: command.seq, result };',
+      },
+    ],
+  },
 ];

@@ -4,6 +4,7 @@ import {
   findWrongField,
   logOf,
   raftRules,
+  results,
   table,
   tagged,
   test,
@@ -263,6 +264,18 @@ test('resets nextIndex and matchIndex after every election', () =>
         because:
           'A committed entry is on a majority, but not necessarily on every follower, so matchIndex still starts at 0.',
       }),
+      {
+        ...row({
+          name: 'this server was the leader in an earlier term, and its disk is slow',
+          log: logOf(1, 1, 2),
+          term: 5,
+          extraState: { nextIndex: { S2: 3, S3: 2 }, matchIndex: { S2: 2, S3: 1 } },
+          calls: [],
+          checks: [progressIsReset],
+          because: 'A new leader uses nextIndex and matchIndex at once, so reset them without waiting for a write.',
+        }),
+        calls: [{ ...becomeLeader, mayWait: true, defersWrites: true }],
+      },
     ],
   }));
 
@@ -407,9 +420,31 @@ const leaderCommitIs =
     return actual === index ? undefined : `it sent leaderCommit ${actual}; expected ${index}`;
   };
 
+/**
+ * A finished solution may send missing entries from its reply handler, and step 4 tests that. Until that handler is
+ * written, only the heartbeat can follow nextIndex, unless the solution keeps its guess in `state.own`.
+ */
+async function checkFollowsNextIndex(): Promise<void> {
+  const rule = raftRules.previousEntry;
+  const log = logOf(1, 1, 2);
+  const example = row({
+    name: 'the log has three entries, and S2 seems to lack the last two',
+    log,
+    term: 3,
+    calls: [{ ...heartbeat, sets: { nextIndex: { S2: 2, S3: 4 } } }],
+    checks: [
+      (outcomes) =>
+        Object.keys(outcomes.at(-1)?.state.own ?? {}).length > 0 ? undefined : probesBetween(0, 1, 1)(outcomes),
+    ],
+    because: 'nextIndex[S2] is 2, so the message must offer the log from entry 2 on, and name the entry before that.',
+  });
+  const calls = [becomeLeader, heartbeat, replyTo(appendEntries(3, log, 3), true)];
+  await results({ rule, state: example.state ?? {}, calls }).catch(() => table({ rule, rows: [example] }));
+}
+
 // A correct heartbeat may be empty, so only rows with replies can require that an entry is sent.
-test("builds AppendEntries from the follower's nextIndex", () =>
-  table({
+test("builds AppendEntries from the follower's nextIndex", async () => {
+  await table({
     rule: raftRules.previousEntry,
     rows: [
       tagged(
@@ -474,7 +509,9 @@ test("builds AppendEntries from the follower's nextIndex", () =>
         shown: ['S1 leads term 2 with 130 entries, and nextIndex[S2] is 1', 'makeAppendEntries("S2")'],
       },
     ],
-  }));
+  });
+  await checkFollowsNextIndex();
+});
 
 /**
  * Checks the heartbeats in reverse order, because the last one starts at the same index with every backtracking

@@ -253,6 +253,12 @@ test('advances commitIndex, and never lowers it', () =>
         2,
         'commitIndex never decreases, even if the followers’ matchIndex values are below commitIndex.',
       ),
+      commitRow(
+        'commitIndex is 9, and entry 10 is on a majority',
+        { log: Array<Term>(10).fill(2), currentTerm: 2, commitIndex: 9, quorum: quorumView(10, 10, 9) },
+        10,
+        'Two of the three servers hold entry 10, so it is committed.',
+      ),
       tagged(
         'majority-below-commit',
         commitRow(

@@ -503,7 +503,7 @@ function lengthRow(candidate: Log, voter: Log, currentTerm: Term, term: Term): R
       initialState: { currentTerm, log: [...voter] },
       message: voteRequest('S1', term, candidate),
       voteGranted: candidate.length >= voter.length,
-      because: `This server has not voted in term ${term}, so the logs decide. The candidate ${candidate.length >= voter.length ? 'has every entry' : 'lacks an entry'} that the voter has.`,
+      because: `This server has not voted in term ${term}, so the logs decide. The candidate ${candidate.length >= voter.length ? 'has every entry' : 'lacks an entry'} that the voter has. The voter’s log ends at ${formatLogEnd(logEndOf(voter))}.`,
     }),
     inputs: logDifference(logEndOf(candidate), logEndOf(voter)),
   };
@@ -734,8 +734,8 @@ const replyTermRows: readonly Row[] = [
   },
   {
     name: 'S3 led term 3; a reply carries term 7',
-    state: followerOfS3,
-    calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, commonLog), atMs: AFTER_STICKINESS_MS }],
+    state: { ...followerOfS3, log: logOf(1) },
+    calls: [{ ...deliverReply('S2', 2, { term: 7, voteGranted: false }, logOf(1)), atMs: AFTER_STICKINESS_MS }],
     check: clearsOldLeader,
     because: 'S3 led term 3, and the leader of term 7 is unknown, so leaderId must be cleared.',
   },

@@ -7,6 +7,7 @@ import {
   note,
   put,
   raftRules,
+  results,
   sample,
   simulate,
   simulateAll,
@@ -217,6 +218,7 @@ test('commits an entry when a majority has stored it, and not before', async () 
   ])
     await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
   await simulate({ scenario: twoServers, checkers: safetyCheckers, seeds: 1 });
+  await table({ rule: raftRules.commitment, rows: [await writesAsFollowerInStep3()] });
 });
 
 /**
@@ -651,6 +653,15 @@ const writesAsFollower: Row = {
   because:
     'S2, S3 and S4 confirmed entry 3 of term 2. Those confirmations don’t count for entry 3 of term 5. Only the current leader, S5, can commit the new entry.',
 };
+
+/** Calls step 4's `onSteppedDown` only if it is written. A solution may rely on it to stop committing. */
+async function writesAsFollowerInStep3(): Promise<Row> {
+  const { state = {}, calls } = writesAsFollower;
+  return results({ rule: raftRules.commitment, state, calls: calls.slice(0, 2) }).then(
+    () => writesAsFollower,
+    () => ({ ...writesAsFollower, calls: [...calls.slice(0, 1), { ...calls[1], call: 'onDurable' }] }),
+  );
+}
 
 test('ignores old replies and stops acting as leader after it steps down', async () => {
   const checkers = [...safetyCheckers, 'LAO', 'ES'] as const;

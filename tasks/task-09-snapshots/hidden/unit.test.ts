@@ -618,6 +618,23 @@ const restartAfterCompactRows: readonly Row[] = [
   },
 ];
 
+/** Makes a call for each applied entry and three more, because a solution may discard one entry at a time. */
+function stopsWritingRow(lastApplied: Index): Row {
+  const length = lastApplied + RETAINED_MAX;
+  return {
+    name: `${lastApplied} of ${length} entries are applied, and nothing changes between the calls`,
+    state: stateAfterApplying(lastApplied, { length }),
+    calls: Array.from({ length: lastApplied + 3 }, () => ({ call: 'compact' })),
+    check: (outcomes) =>
+      outcomes.every(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
+        ? { kind: 'endless-writes', message: 'every call writes to disk, although no further entry is applied' }
+        : undefined,
+    because:
+      'A finished write is an event, so it causes another call of compact. If that call has nothing to discard and still writes, the server writes for ever.',
+    explains: ['endless-writes'],
+  };
+}
+
 test('replaces applied entries with a snapshot, and loses none in a crash', async () => {
   await table({
     rule: raftRules.compaction,
@@ -680,6 +697,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
   });
   await table({ rule: raftRules.logWithOffset, rows: [termAfterCompactRow] });
   await table({ rule: raftRules.snapshotContents, rows: restartAfterCompactRows });
+  await table({ rule: raftRules.compaction, rows: [1, 6].map(stopsWritingRow) });
   await sample(anyCompaction, 5);
   await simulate({ scenario: compactsAlone, checkers: ['SNAPSHOT', 'APPLY-ORDER', 'REPLICAS'], seeds: 2 });
 });
@@ -1105,6 +1123,25 @@ test("installs a snapshot unless the leader's term is stale", async () => {
         because:
           'Installing a snapshot must not drop waiting clients. After the server steps down, task 7 replies that their outcome is unknown.',
       }),
+      {
+        name: 'a snapshot from term 4 arrives; before any write has finished, this server votes in term 5',
+        state: stateAfterApplying(24, leaderFields),
+        calls: [
+          ...buildMessageCalls,
+          {
+            call: 'onInstallSnapshot',
+            resultOf: 2,
+            with: { term: 4, leaderId: 'S2' },
+            sets: followerState(stateAfterApplying(2)),
+            mayWait: true,
+            defersWrites: true,
+          },
+          { call: 'compact', sets: { currentTerm: 5, votedFor: 'S3' }, mayWait: true },
+        ],
+        check: roleIs('follower', 5, 'S3'),
+        because:
+          'A term never decreases. Other messages are handled during an await, so compare the terms and adopt the higher one together.',
+      },
     ],
   });
   await sample(anyReply, 2);

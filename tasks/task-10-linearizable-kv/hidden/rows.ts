@@ -1,4 +1,4 @@
-import { allOf, canonicalText, logOf, type CallOutcome, type Row } from '#harness/suite';
+import { allOf, canonicalText, isEqual, logOf, type CallOutcome, type Row } from '#harness/suite';
 import type {
   Command,
   KvOperation,
@@ -24,7 +24,7 @@ const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) 
 export const stringify = (value: unknown): string => canonicalText(value);
 
 /** Returns `result` as a reply if it is an object with a `type`. */
-function asReply(result: unknown): KvReply | undefined {
+export function asReply(result: unknown): KvReply | undefined {
   return typeof result === 'object' && result !== null && 'type' in result ? (result as KvReply) : undefined;
 }
 
@@ -139,6 +139,25 @@ export const readsStoredValue: Check = (outcomes) => {
     ? `it replied ${stringify(reply)}, but the key holds ${stringify(storedValue)}`
     : undefined;
 };
+
+/** A solution may collect requests for this long before it acts on them. */
+const BATCHING_MS = 1000;
+
+/** Builds a row that fails only if the request leaves no trace: a solution may answer, propose, forward or queue it. */
+export const notDroppedRow = (name: string, state: Partial<RaftState>, request: KvRequest, because: string): Row => ({
+  name,
+  state,
+  servers: threeServers,
+  calls: [
+    { call: 'parts.machine.applyCommitted' },
+    { call: 'onRequest', with: request, atMs: LATE_MS, thenMs: BATCHING_MS, mayWait: true },
+  ],
+  check: ([before, after]) =>
+    after?.effects.length === 0 && isEqual(after.state, before?.state)
+      ? { kind: 'dropped-request', message: 'it neither returned a reply nor proposed the request' }
+      : undefined,
+  because,
+});
 
 // Replies to clients.
 

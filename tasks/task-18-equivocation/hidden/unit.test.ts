@@ -188,7 +188,7 @@ async function spreadingRows(): Promise<readonly ReplicaRow[]> {
         ...conflict.map(deliver),
         ...copies.map((message) => ({ call: 'onMessage', with: message, mayWait: true as const, timers: 0 })),
       ],
-      'If each copy of a notice causes new ones, the notices circulate forever.',
+      'If each copy of a notice causes new ones, the notices circulate forever. Copies have equal contents, but are different objects.',
       (outcomes) =>
         copies.length > 0 && outcomes.slice(conflict.length).every((outcome) => hasSentEvidence('S1', 'S6', [outcome]))
           ? 'it sends the evidence again for every copy that arrives'
@@ -210,6 +210,12 @@ test('reports evidence and passes it on to all peers', async () => {
           ['S6'],
           'onMessage must observe each ballot, and report must return the evidence.',
         ),
+      ),
+      reportRow(
+        'no message has arrived yet',
+        [],
+        [],
+        'The node calls report after every event, also before the first call of onMessage.',
       ),
       reportRow(
         'no replica equivocates',
