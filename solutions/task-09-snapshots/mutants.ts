@@ -743,7 +743,7 @@ export const mutants = [
   },
   {
     about: 'compares an InstallSnapshot’s term before a write, and adopts it afterwards',
-    step: 7,
+    step: 6,
     edits: [
       { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
       { find: 'adoptTerm(state, message.term);', replace: 'await ctx.persist(); adoptTerm(state, message.term);' },

@@ -9,6 +9,7 @@ import { rankedLines, type PathLine } from '../../harness/localize/path/call-pat
 import { pathContextOf } from './code-view.ts';
 import { noteOf } from './path-view.ts';
 import { describeDifference } from './difference.ts';
+import { withoutUndoingRepair } from './setback.ts';
 import { withLine } from './with-line.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
 import { titleNamed, titleOf } from '../../results/test-title.ts';
@@ -62,14 +63,18 @@ const TYPE_ERROR_HINTS: Readonly<
 
 /** Chooses the hints for a failed result. Returns undefined if `loadMistakes` lacks the diagnosed mistake. */
 export async function hintsFor(
-  result: TaskResult,
+  graded: TaskResult,
   advice: MistakeAdvice | CounterexampleAdvice,
   loadMistakes: () => Promise<readonly Omit<Mistake, 'signals'>[]>,
   pointersFor?: PointersFor,
 ): Promise<HintSequence | undefined> {
+  const result = withoutUndoingRepair(graded);
   const forTypeError = hintsForTypeError(result);
   if (forTypeError) return forTypeError;
-  if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, pointersFor);
+  if (advice.kind === 'counterexample') {
+    const test = result === graded ? advice.test : (counterexampleOf(result) ?? advice.test);
+    return hintsForCounterexample({ ...advice, test }, result, pointersFor);
+  }
   const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
   return mistake && hintsForMistake(mistake, advice, result);
 }
