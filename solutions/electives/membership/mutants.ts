@@ -372,4 +372,14 @@ export const mutants = [
     design: 'all-rounds',
     edits: [{ find: 'ctx.now() < round.slowAtMs', replace: 'true' }],
   },
+  {
+    about: 'compares the configuration’s index and commitIndex as text',
+    step: 3,
+    edits: [
+      {
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace: 'if (String(state.configuration.index) > String(state.commitIndex)) return;',
+      },
+    ],
+  },
 ];

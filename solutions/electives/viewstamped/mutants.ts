@@ -246,4 +246,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'compares a StartView’s view as text',
+    step: 3,
+    edits: [
+      {
+        find: "if (message.view > state.view || state.status === 'view-change') enterView",
+        replace: "if (String(message.view) > String(state.view) || state.status === 'view-change') enterView",
+      },
+    ],
+  },
 ];

@@ -199,6 +199,16 @@ test('removes a server and replies once the change is committed', () =>
         .commit()
         .row('requests that change nothing', 'These requests are invalid, and must not start a change.'),
       leaderOf(ids(1)).remove('S1').row('the last member', 'A cluster without members could never commit again.'),
+      leaderOf()
+        .commands(6)
+        .commit()
+        .remove('S3')
+        .commands(4)
+        .commit()
+        .row(
+          'a removal is committed together with later entries',
+          'The removal is committed once commitIndex has reached or passed its index.',
+        ),
     ],
   }));
 

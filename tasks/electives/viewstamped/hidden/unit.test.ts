@@ -190,6 +190,10 @@ test('replaces its log only when it enters a later view', async () => {
         .row('enter', 'a shorter log and a lower commit number', enterReason),
       ofThree('S3').timeout().startView([4, 3, 1]).row('enter', 'a StartView for an even later view', enterReason),
       ofThree('S3')
+        .startView([9, 3, 1])
+        .startView([10, 4, 2])
+        .row('enter', 'a StartView for view 9, and then one for view 10', enterReason),
+      ofThree('S3')
         .startView([1, 3, 1])
         .append()
         .startView([1, 3, 1])
