@@ -149,11 +149,9 @@ function* planSeeds(
       const start: PlannedSeed['start'] = async (createOpener) => {
         const options = { seed, ...optionsOf(simulated, binding) };
         const opener = createOpener();
-        const [run, again] = await Promise.all([
-          runScenario({ ...options, open: (init) => opener.openNode(0, init) }),
-          hasRepetition ? runScenario({ ...options, ...repetitionOn(createOpener()) }) : undefined,
-        ]);
-        return { run, ...(again && { again }) };
+        const run = await runScenario({ ...options, open: (init) => opener.openNode(0, init) });
+        if (!hasRepetition || hasFailed(run)) return { run };
+        return { run, again: await runScenario({ ...options, ...repetitionOf(run, createOpener(), options) }) };
       };
       yield { scenarioName: simulated.scenario.name, seed, start };
     }
@@ -161,10 +159,15 @@ function* planSeeds(
 
 /**
  * Rotates module instances across servers and incarnations, so that code that relies on module-level state behaves
- * differently.
+ * differently. A repetition that outlasts the run differs from it already, so it is stopped before it can flood.
  */
-function repetitionOn(host: NodeOpener): Pick<SimulationOptions, 'open' | 'exchangeStates'> {
+function repetitionOf(
+  run: Run,
+  host: NodeOpener,
+  { ceilings }: ScenarioOptions,
+): Pick<SimulationOptions, 'open' | 'exchangeStates' | 'ceilings'> {
   return {
+    ceilings: { ...ceilings, events: run.handled },
     open: (init) => host.openNode(((Number(init.node.slice(1)) + init.life) % 3) as Instance, init),
     exchangeStates: true,
   };
@@ -208,7 +211,7 @@ class ScenarioRunner {
   async run(seed: number, hasRepetition: boolean): Promise<SeedResult> {
     const run = await this.#simulate(seed);
     if (!hasRepetition || hasFailed(run)) return { run };
-    return { run, again: await this.#simulate(seed, repetitionOn(this.host)) };
+    return { run, again: await this.#simulate(seed, repetitionOf(run, this.host, this.#options)) };
   }
 
   /** Minimizes a failing run, or returns null if that is not possible. */

@@ -233,7 +233,8 @@ export async function runRow(
   calls: CallOutcome[] = [],
   pace: Pace = session.paceChooser.pace,
 ): Promise<RowOutcome> {
-  const details = { during: row.name, rule, schedule: describeRow(row) };
+  // Describing a row costs about as much as running it, and most rows pass.
+  const details = (): Partial<Failure> => ({ during: row.name, rule, schedule: describeRow(row) });
   const isPure = row.state === undefined;
   const { initialState, perform } = isPure
     ? { initialState: emptyState, perform: (call: Call) => performPure(host, instance, call) }
@@ -242,10 +243,10 @@ export async function runRow(
   for (const call of row.calls) {
     const performed = await perform(resolveResultOf(call, calls, row, details));
     output.push(...performed.output);
-    if (performed.fault) failWithFault(performed.fault, details, output);
+    if (performed.fault) failWithFault(performed.fault, details(), output);
     if (performed.isPending && !call.mayWait) {
       throw new TestFailure('learner-error', {
-        ...details,
+        ...details(),
         summary: `${call.call} never finished: its promise is still pending, and no event is left that could resolve it.`,
       });
     }
@@ -259,7 +260,7 @@ function resolveResultOf(
   { resultOf, ...call }: Call,
   earlier: readonly CallOutcome[],
   row: Row,
-  details: Partial<Failure>,
+  details: () => Partial<Failure>,
 ): Call {
   if (resultOf === undefined) return call;
   const input = call.with as object | undefined;
@@ -268,7 +269,7 @@ function resolveResultOf(
     if (isRecord(found)) return found;
     const producer = row.calls[index]?.call ?? '?';
     throw new RowFailure({
-      ...details,
+      ...details(),
       summary: row.because,
       got: `result of ${producer}: ${canonicalText(found)}`,
       expected: `a valid input for ${call.call}`,
@@ -287,7 +288,7 @@ async function openFixture(
   instance: Instance,
   row: Row,
   pace: Pace,
-  details: Partial<Failure>,
+  details: () => Partial<Failure>,
 ) {
   const contents = frozenCopy({ ...row.state }, undefined, 'the row') as unknown as StateCopy;
   const init = {
@@ -299,7 +300,7 @@ async function openFixture(
     contents,
   };
   const node = await host.openBench(instance, init);
-  if (node.fault) failWithFault(node.fault, details);
+  if (node.fault) failWithFault(node.fault, details());
   const fixture = new NodeFixture(node, {
     pace,
     isNodeTimer: (name) => nodeFactoryOf(session.binding.part).isNodeTimer?.(name, init.node) ?? false,

@@ -161,12 +161,9 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
     // Prints must not push events out of the summary.
     lines += eventLines.length - (event.kind === 'step' ? Math.min(event.output.length, PRINTED_LINES + 1) : 0);
   }
-  const earlier = events
-    .slice(0, i + 1)
-    .filter(isTurningPoint)
-    .map((event) => narrateWithTime(event));
+  const earlier = events.slice(0, i + 1).filter(isTurningPoint);
   const skipped = earlier.length > TURNING_POINTS ? [omissionLine('earlier events')] : [];
-  const points = earlier.slice(-TURNING_POINTS).flat();
+  const points = earlier.slice(-TURNING_POINTS).flatMap((event) => narrateWithTime(event));
   return [
     ...skipped,
     ...points,

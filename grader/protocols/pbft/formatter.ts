@@ -79,13 +79,9 @@ function describeChanges({ node, before, after, changed }: StepEvent): string[] 
   if (changed.includes('lastExecuted'))
     lines.push(`  ${node} lastExecuted ${String(before['lastExecuted'])} → ${String(after['lastExecuted'])}`);
   if (changed.includes('view')) lines.push(`  ${node} view ${String(before['view'])} → ${String(after['view'])}`);
-  if (changed.includes('reported'))
-    lines.push(
-      ...describeAccusations(after)
-        .filter((one) => !describeAccusations(before).includes(one))
-        .map((one) => `  ${node} accuses ${one}`),
-    );
-  return lines;
+  if (!changed.includes('reported')) return lines;
+  const known = new Set(describeAccusations(before));
+  return [...lines, ...describeAccusations(after).flatMap((one) => (known.has(one) ? [] : `  ${node} accuses ${one}`))];
 }
 
 function coverageLabels({ event, changed }: StepEvent): string[] {
