@@ -720,14 +720,4 @@ export const mutants = [
     step: 1,
     edits: [{ find: 'Object.hasOwn(bFields, name) && ', replace: '' }],
   },
-  {
-    about: 'drops the requests that reach a follower',
-    step: 2,
-    edits: [
-      {
-        find: 'await ctx.propose(request, commandOf(request));',
-        replace: "if (arguments[0].role === 'leader') await ctx.propose(request, commandOf(request));",
-      },
-    ],
-  },
 ];

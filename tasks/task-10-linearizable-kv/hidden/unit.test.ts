@@ -16,7 +16,6 @@ import {
   leaderState,
   noEarlyResult,
   notDroppedRow,
-  notLeader,
   notLeaderRow,
   ok,
   read,
@@ -32,41 +31,25 @@ import {
   writeAtLeaderRow,
 } from './rows.ts';
 
-const followerReason =
-  'A follower proposes a request too. ctx.propose then rejects it, so the client can try the leader.';
-
-/** Requests that may be answered at once, each with the outcome that `toReply` then gets. */
-const immediateRequests = [
-  {
-    name: 'a read at the leader must get a reply',
-    state: leaderState,
-    request: fromClient('C1', 1, read('k1')),
-    outcome: ok(storedValue),
-    because: 'The client gets a reply only if onRequest returns one, or passes the request to ctx.propose.',
-  },
-  ...[write('x', 1), cas('x', 1, 2), read('k1')].map((operation) => ({
-    name: `a ${operation.type} at a follower must get a reply`,
-    state: followerState,
-    request: fromClient('C1', 1, operation),
-    outcome: notLeader('S2'),
-    because: followerReason,
-  })),
-];
-
-/** Leaves out the rows in which step 3's `toReply` may be at fault, because it throws or returns no reply. */
+/**
+ * Returns no row if step 3's `toReply` may be at fault, because it throws or returns no reply. Only a leader is asked:
+ * a follower that stays silent is slow but correct, because the client times out and tries another server.
+ */
 async function notDroppedRows(): Promise<readonly Row[]> {
   const attempt = ({ state = {}, servers, calls }: Pick<Row, 'state' | 'servers' | 'calls'>) =>
     results({ rule: raftRules.requests, state, calls, ...(servers && { servers }) }).catch(() => undefined);
-  const rows: Row[] = [];
-  for (const { name, state, request, outcome, because } of immediateRequests) {
-    const row = notDroppedRow(name, state, request, because);
-    const converted = await attempt({
-      state: { own: { request } },
-      calls: [{ call: 'toReply', on: 'own.request', with: outcome }],
-    });
-    if (converted ? asReply(converted[0]?.result) : await attempt(row)) rows.push(row);
-  }
-  return rows;
+  const request = fromClient('C1', 1, read('k1'));
+  const row = notDroppedRow(
+    'a read at the leader must get a reply',
+    leaderState,
+    request,
+    'The client gets a reply only if onRequest returns one, or passes the request to ctx.propose.',
+  );
+  const converted = await attempt({
+    state: { own: { request } },
+    calls: [{ call: 'toReply', on: 'own.request', with: ok(storedValue) }],
+  });
+  return (converted ? asReply(converted[0]?.result) : await attempt(row)) ? [row] : [];
 }
 
 test('appends each write and cas with its clientId and seq', async () => {
