@@ -1,4 +1,5 @@
 import { decode } from '../harness/kernel/codec.ts';
+import { attempt } from '../harness/localize/attempt.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
 import { isTail } from '../harness/transcript/trace-tail.ts';
@@ -83,7 +84,12 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
   });
   const observations = protocols.map(({ presentation }) => {
     const endings = stored.filter(([, events]) => presentationOfTrace(events) === presentation);
-    return presentation?.observe?.({ traces: endings.filter(([, events]) => !isTail(events)), endings, rows });
+    const traces = endings.filter(([, events]) => !isTail(events));
+    // Observers rely on the contract's types, so malformed data leaves them with nothing to report.
+    return (
+      attempt(() => presentation?.observe?.({ traces, endings, rows })) ??
+      presentation?.observe?.({ traces: [], endings: [], rows: [] })
+    );
   });
   return {
     ...(Object.assign({}, ...observations) as Observations),

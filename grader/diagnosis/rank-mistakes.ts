@@ -1,3 +1,4 @@
+import { attempt } from '../harness/localize/attempt.ts';
 import type { Diagnosis, MatchedSignal } from '../results/model.ts';
 import type { Code } from './code.ts';
 import type { Evidence } from './evidence.ts';
@@ -45,7 +46,7 @@ function matchSignals(
   if (!evidence) return [];
   return signals.flatMap((signal): WeightedSignal[] => {
     const { kind, weight, says } = signal;
-    if (signal.kind !== 'code') return signal.seen(evidence) ? [{ kind, weight, says }] : [];
+    if (signal.kind !== 'code') return attempt(() => signal.seen(evidence)) ? [{ kind, weight, says }] : [];
     // oxlint-disable-next-line typescript/no-deprecated
     const location = code && signal.find(code);
     return location ? [{ kind, weight, says, line: location.line }] : [];
