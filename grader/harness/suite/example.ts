@@ -5,6 +5,9 @@ import type { Problem } from './problem.ts';
 import { rowLines, type CallOutcome, type Row } from './row.ts';
 import type { WrongStep } from './steps.ts';
 
+/** A longer call is spelled out only once if it is repeated. */
+const REPEATED_LENGTH_MAX = 140;
+
 /** The part of a row that its failure is about. */
 export interface Focus extends Pick<Problem, 'callNumber' | 'shown'> {
   readonly wrongStep?: WrongStep;
@@ -24,7 +27,11 @@ export function exampleOf(
   const calls = row.calls.map((call, i) =>
     withoutImpliedType(withoutUnchangedFields(call, outcomes[i - 1]?.state ?? row.state)),
   );
-  return rowLines({ ...row, calls }, lastCall);
+  return rowLines({ ...row, calls }, lastCall).map((line, i, lines) =>
+    line.call !== undefined && line.text.length > REPEATED_LENGTH_MAX && line.text === lines[i - 1]?.text
+      ? { call: line.call, text: 'the same call again' }
+      : line,
+  );
 }
 
 /** In `shown`, the line that starts with `3. ` describes step 3. */

@@ -897,3 +897,12 @@ test.each([
   expect(failure?.example?.map(({ text }) => text)).toEqual(expected);
   expect(failure?.schedule).toHaveLength(3);
 });
+
+test('spells out a long call once if it is repeated', async () => {
+  const call = { call: 'add', with: Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`field${i}`, i])) };
+  const { failure } = await runTable(
+    withAdd(() => 0),
+    [{ ...sum, calls: [call, call] }],
+  );
+  expect(failure?.example?.map(({ text }) => text)).toEqual([expect.stringContaining('field0'), 'the same call again']);
+});
