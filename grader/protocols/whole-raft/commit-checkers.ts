@@ -55,6 +55,8 @@ function withArrival(memory: Memory, message: unknown): Memory {
 function recordStep(memory: Memory, { node, event, after }: StepEvent<WholeRaftTypes>): Memory {
   if (isClient(node)) return memory;
   let next = withServer(memory, node, 'highestTerm', after.$status?.term ?? 0);
+  // Until `durableFields` is written, no write is expected. The first restart then says what to write next.
+  if (after.$durable?.length === 0) next = withServer(next, node, 'wrote', Infinity);
   if (event.kind === 'client' || (event.kind === 'message' && isClient(event.from)))
     next = withArrival(next, event.message);
   return event.kind === 'client' || 'from' in event ? withServer(next, node, 'received', next.arrivalCount) : next;
