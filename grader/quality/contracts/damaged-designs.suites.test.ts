@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { diagnose } from '../../diagnosis/diagnose.ts';
 import { loadMistakes } from '../../diagnosis/load-mistakes.ts';
 import { renderHtmlPage } from '../../report/html/page.ts';
@@ -12,8 +12,8 @@ import { discover } from '../../workbook/discover.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { damagedDesigns } from './damaged-designs.ts';
 
-// Narration is allowed to give up on malformed data.
-vi.stubEnv('GRADE_STRICT', undefined);
+// Narration and diagnosis are allowed to give up on malformed data.
+beforeEach(() => void vi.stubEnv('GRADE_STRICT', undefined));
 const { tasks } = await discover(root);
 const mistakes = await loadMistakes(root);
 const [count, seed] = [Number(process.env['DAMAGE_COUNT'] ?? 3), Number(process.env['DAMAGE_SEED'] ?? 3)];

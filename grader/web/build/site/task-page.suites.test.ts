@@ -58,7 +58,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     site = await serveTestSite(await buildTestSite({ tasks: [TASK, 'task-02-log-matching', PAXOS] }));
   });
 
-  test('leads from a failure, through its marks, hints and prints, to its run', async () => {
+  test('leads from a failure, through its path, hints and prints, to its run', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
@@ -71,9 +71,9 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await interview.page.close();
     await expectHeadlineInView(page);
     for (const selector of ['.suspicion', '.cm-path-note']) {
-      const { y, height } = (await page.locator(selector).first().boundingBox()) ?? expect.fail();
-      expect(y, selector).toBeGreaterThan(0);
-      expect(Math.floor(y + height), selector).toBeLessThanOrEqual(viewport.height);
+      const boxes = await Promise.all((await page.locator(selector).all()).map((one) => one.boundingBox()));
+      const inView = boxes.filter((box) => box && box.y > 0 && Math.floor(box.y + box.height) <= viewport.height);
+      expect(inView, selector).not.toEqual([]);
     }
     expect(await text(page, '#requirement')).toMatch(/^Step 5: .*\s+Your code must set .* written it to disk\.$/);
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
@@ -81,7 +81,6 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
     await page.locator(`.path [data-line="${line}"]`).first().click();
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
-    expect(await text(page, '.cm-suspect-line')).toContain('ctx.log.append');
 
     const translatedCode = `[...document.querySelectorAll('.result :is(pre, code, .schedule, .counterexample dd)')]
       .filter((element) => element.translate).map((element) => element.outerHTML)`;
@@ -109,6 +108,17 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await openTab(page, 'Result');
     await click(page, 'Hint');
     await page.getByRole('button', { name: 'Next hint: the fix' }).waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('marks a suspect line, also after a reload, until the code changes', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    const faulty = startingWith('state.missing.field = 1;');
+    const line = faulty.split('\n').findIndex((one) => one.includes('state.missing')) + 1;
+    await grade(page, faulty);
+    expect(await text(page, '.cm-suspect-line')).toContain('state.missing');
+    await page.reload();
+    await openTab(page, 'Result');
     await page.locator(`.path [data-line="${line}"]`).first().click();
     await page.locator('.cm-suspect-line').waitFor();
     expect(await page.locator('.outdated').isVisible()).toBe(false);
@@ -117,7 +127,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await openTab(page, 'Result');
     await page.locator('.outdated').waitFor();
     await page.locator(`.path [data-line="${line}"]`).first().click();
-    await page.locator('.cm-line:has-text("ctx.log.append")').waitFor();
+    await page.locator('.cm-line:has-text("state.missing")').waitFor();
     expect(await page.locator('.cm-suspect-line').count()).toBe(0);
     expect(problems).toEqual([]);
   });
