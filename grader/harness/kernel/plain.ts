@@ -51,7 +51,7 @@ class FrozenMark extends ReturnsArgument {
     return #cache in value ? ((value.#cache ??= {}).fields ??= flattenFields(value)) : [];
   }
 
-  /** Returns a marked array's items in an ordinary array, which V8 reads several times faster than a frozen one. */
+  /** Returns a marked array's items in an ordinary array, because V8 is slower to read a frozen one. */
   static itemsOf(list: readonly unknown[]): readonly unknown[] {
     const value: object = list;
     return #cache in value ? ((value.#cache ??= {}).items ??= [...list]) : list;
@@ -185,8 +185,8 @@ const noDifference = Symbol('nothing that differs');
 const LONG_LIST = 6;
 
 /**
- * Counts the leading objects that are surely unchanged. This loop sees only lists such as logs, so V8 compiles its
- * comparison to one instruction.
+ * Counts the leading objects that are surely unchanged. This loop sees only lists such as logs, so V8 can specialize its
+ * comparison for objects.
  */
 function countUnchangedObjects(live: readonly unknown[], before: readonly unknown[], length: number): number {
   if (!isObject(before[0])) return 0;

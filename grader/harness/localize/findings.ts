@@ -76,7 +76,7 @@ export interface CodeFrame {
   readonly source: readonly { readonly line: number; readonly text: string }[];
   /** A change with which the failing case passes, such as "`index` on line 7 is one higher". */
   readonly passesIf?: string;
-  /** Set if the rows that passed, up to the failing lesson step, were tried with that change and still pass. */
+  /** Set if that change breaks none of the sampled passing rows, up to the failing lesson step. */
   readonly isHarmless?: true;
   /** The export that contains or calls the changed code, unless the failure's `cause` names it. */
   readonly repairedExport?: string;

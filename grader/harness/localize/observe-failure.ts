@@ -60,7 +60,7 @@ function storyWithFaultyEvent({ cause }: FailureFacts, { run }: RerunOutcome): L
   return run && faultyEvent !== undefined ? { faultyEvent, ...storyOf(run, [faultyEvent]) } : {};
 }
 
-/** Returns the line that threw or loops, if any. Another finding is noticed on a later line than the one that causes it. */
+/** Returns the line that threw or loops, if any. Other findings, such as a promise in the state, are detected after the faulty line. */
 function stoppingLine(failure: FailureFacts, file: string): readonly number[] {
   const { location, finding } = failure;
   return location?.file === file && (finding === undefined || isEndlessLoop(failure)) ? [location.line] : [];

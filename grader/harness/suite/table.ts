@@ -233,7 +233,7 @@ export async function runRow(
   calls: CallOutcome[] = [],
   pace: Pace = session.paceChooser.pace,
 ): Promise<RowOutcome> {
-  // Describing a row costs about as much as running it, and most rows pass.
+  // Describing a row is slow, and only a failure needs the description.
   const details = (): Partial<Failure> => ({ during: row.name, rule, schedule: describeRow(row) });
   const isPure = row.state === undefined;
   const { initialState, perform } = isPure

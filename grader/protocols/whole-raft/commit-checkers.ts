@@ -38,7 +38,7 @@ interface Memory {
   readonly highestApplied: Index;
 }
 
-function withServer(memory: Memory, node: NodeId, field: keyof ServerHistory, value: number): Memory {
+function withRaisedField(memory: Memory, node: NodeId, field: keyof ServerHistory, value: number): Memory {
   const server = memory.servers[node];
   if (!server || value <= server[field]) return memory;
   return { ...memory, servers: { ...memory.servers, [node]: { ...server, [field]: value } } };
@@ -54,12 +54,12 @@ function withArrival(memory: Memory, message: unknown): Memory {
 
 function recordStep(memory: Memory, { node, event, after }: StepEvent<WholeRaftTypes>): Memory {
   if (isClient(node)) return memory;
-  let next = withServer(memory, node, 'highestTerm', after.$status?.term ?? 0);
-  // Until `durableFields` is written, no write is expected. The first restart then says what to write next.
-  if (after.$durable?.length === 0) next = withServer(next, node, 'wrote', Infinity);
+  let next = withRaisedField(memory, node, 'highestTerm', after.$status?.term ?? 0);
+  // Expect no disk write until the learner implements `durableFields`. The first restart reports that stub.
+  if (after.$durable?.length === 0) next = withRaisedField(next, node, 'wrote', Infinity);
   if (event.kind === 'client' || (event.kind === 'message' && isClient(event.from)))
     next = withArrival(next, event.message);
-  return event.kind === 'client' || 'from' in event ? withServer(next, node, 'received', next.arrivalCount) : next;
+  return event.kind === 'client' || 'from' in event ? withRaisedField(next, node, 'received', next.arrivalCount) : next;
 }
 
 /** Returns undefined for a no-op, and for an entry in which the request can't be recognized. */
@@ -116,7 +116,7 @@ function commitChecker(activities: readonly Activity[]) {
       return { ...memory, servers: Object.fromEntries(servers.map((node) => [node, history])) };
     },
     onStep: recordStep,
-    onWritten: (memory, { node }) => withServer(memory, node, 'wrote', memory.arrivalCount),
+    onWritten: (memory, { node }) => withRaisedField(memory, node, 'wrote', memory.arrivalCount),
     onDecide: (memory, { value: { $leads: term } }, leader) =>
       term > (memory.newestLeadership?.term ?? 0) ? { ...memory, newestLeadership: { leader, term } } : memory,
     onApply(memory, { index, entry }, node) {

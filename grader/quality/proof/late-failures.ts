@@ -2,6 +2,7 @@ import { checkpointSources } from '../../authoring/checkpoints/checkpoint-source
 import { randomFor, shuffled } from '../../harness/kernel/random.ts';
 import { isFailed } from '../../results/current-step.ts';
 import type { Task, TestResult } from '../../results/model.ts';
+import { groupBy } from '../../support/group-by.ts';
 import type { Sample } from './diagnoses.ts';
 import { gradeVariants } from './grade-variants.ts';
 import { humanErrorMutations } from './human-errors.ts';
@@ -59,9 +60,10 @@ export async function mutateSteps(sources: readonly string[]): Promise<readonly 
 async function mutationsByKey(source: string): Promise<ReadonlyMap<string, Mutation>> {
   const mutations = [...(await strykerMutations('checkpoint.ts', source)), ...humanErrorMutations(source)];
   const editOf = (mutation: Mutation): string => [mutation.in, mutation.at, mutation.change].join('\n');
+  const byEdit = groupBy(mutations, (mutation) => [editOf(mutation)]);
   return new Map(
     mutations.map((mutation) => {
-      const equal = mutations.filter((other) => editOf(other) === editOf(mutation));
+      const equal = byEdit.get(editOf(mutation)) ?? [];
       return [`${editOf(mutation)}\n${equal.indexOf(mutation)} of ${equal.length}`, mutation];
     }),
   );

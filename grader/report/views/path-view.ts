@@ -1,4 +1,5 @@
 import type { CallPath, PathLine } from '../../harness/localize/path/call-path.ts';
+import { spansLine } from '../../harness/localize/path/statements.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
 
@@ -51,7 +52,7 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
     const { line, lastLine, during, begunIn, repeat, rank = 0 } = one;
-    const markedLine = markedLines.find((marked) => line <= marked && marked <= lastLine);
+    const markedLine = markedLines.find((marked) => spansLine(one, marked));
     const isMarked = markedLine !== undefined;
     const previous = lines[i - 1];
     const repeatsAlike = previous?.depth === one.depth && previous.repeat?.join() === repeat?.join();

@@ -44,7 +44,7 @@ export async function searchLines(search: LineSearch): Promise<void> {
   const functions = openSandbox ? undefined : steps?.[(simplest.step ?? 0) - 1]?.functions;
   const digest = functions && { stepDigest: digestOfExports(compiled.code, functions) };
   if (digest) onFindings(simplest.name, digest);
-  // Whether later steps have run yet, and the order of the tests, depend on the command.
+  // Commands differ in which tests they have run by now, and in what order. Filtering and sorting gives each command the same repairs.
   const rows = cases.rows
     .filter(({ test }) => (cases.priorityOf(test).step ?? Infinity) <= (simplest.step ?? Infinity))
     .sort((a, b) => Number(a.test > b.test) - Number(a.test < b.test));

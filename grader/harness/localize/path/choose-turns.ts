@@ -71,9 +71,8 @@ export function chooseTurns(
   const checksFirstCall = last === 1 && !cause && recorded.functionsOf(0)[0] !== recorded.functionsOf(1)[0];
   // Calls of pure functions don't affect each other, so one that differs from the reference is the one that was checked.
   const isPure = recorded.nodeOf(last) === undefined && outcome.checkedCall === undefined && !outcome.isError;
-  const marked = [...turnsOf(cause?.callNumber), ...latestFirst].filter((turn) =>
-    recorded.lines.some((line) => line.turn === turn && spansLine(line, markedLine)),
-  );
+  const markedTurns = new Set(recorded.lines.filter((line) => spansLine(line, markedLine)).map(({ turn }) => turn));
+  const marked = [...turnsOf(cause?.callNumber), ...latestFirst].filter((turn) => markedTurns.has(turn));
   return choose(
     isPure ? turnsOf(cause?.callNumber) : [],
     [...marked.slice(0, 1), ...turnsOf(cause?.callNumber, checksFirstCall ? 1 : undefined)],

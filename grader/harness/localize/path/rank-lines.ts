@@ -1,4 +1,5 @@
 import type { ExecutedLine } from './executed-lines.ts';
+import { spansLine } from './statements.ts';
 
 /*
  * A line's distance says how directly it bears on the outcome. It starts from facts: where the call ended, what it
@@ -125,7 +126,7 @@ function initialDistance(
   { line, lastLine, kind, depth, remark, outcomes, writes }: ExecutedLine,
   clues: Clues,
 ): number {
-  const isMarked = clues.markedLines.some((marked) => line <= marked && marked <= lastLine);
+  const isMarked = clues.markedLines.some((marked) => spansLine({ line, lastLine }, marked));
   if (isMarked || remark !== undefined || outcomes.has('throws')) return DISTANCE.evidence;
   if ([...writes].some((name) => clues.words.has(name))) return DISTANCE.namedField;
   if (outcomes.has('waits')) return DISTANCE.wait;

@@ -63,7 +63,7 @@ export interface PathHooks<Call> {
   end(call: Call, value?: unknown): unknown;
 }
 
-/** The export through which an instrumented module receives its hooks. It returns a sparse array that marks the statements that ran without any. */
+/** The export through which an instrumented module receives its hooks. It returns a sparse array that marks the statements that ran while no hooks were set. */
 export const SET_PATH_HOOKS = '$setPathHooks';
 
 /** The methods that change an array, a Map or a Set. */

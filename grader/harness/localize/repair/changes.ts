@@ -4,12 +4,12 @@ import { inEvaluationOrder, operandsOf, type Expression, type PathHooks, type St
 /** A small change to one expression: another comparison, or a number that is off by one. */
 export interface Change {
   readonly statement: number;
-  /** One without a slot is a number that is the statement's whole value. */
+  /** If the expression has no slot, it is a numeric literal and the statement's whole value. */
   readonly expression: Expression;
   readonly replacement: keyof typeof COMPARISONS | 1 | -1;
 }
 
-/** The pure call that applies a `Change` from now on, or none, and returns how many statements ran since its last call. */
+/** The pure call that activates a `Change`, or removes it if there is no argument. It returns the number of statements that ran with the previous change. */
 export const APPLY_CHANGE = '$applyChange';
 
 /** A change can make a loop endless. This stops it sooner than the loop counters would. */

@@ -19,7 +19,7 @@ export interface Repair {
 const STATEMENTS_MAX = 2_000_000;
 /** What the harness's work for one call costs, in statements. */
 const CALL_COST = 300;
-/** Of more failing or passing rows, an evenly spaced sample is tried. */
+/** If there are more rows than this, an evenly spaced sample is tried. */
 const ROWS_MAX = { failing: 40, passing: 300 } as const;
 /** If more lines can be changed with equal success, the tests don't single out any of them. */
 const TIED_LINES_MAX = 2;
@@ -34,11 +34,10 @@ export async function findRepairs(
   const failing = rows.filter(({ test, hasPassed }) => test === name && !hasPassed);
   const passing = rows.filter(({ hasPassed }) => hasPassed);
   if (!failing.some((row) => row.reproduce === reproduce)) return [];
-  const others = [...spread(failing, ROWS_MAX.failing), ...spread(passing, ROWS_MAX.passing)];
+  const others = [...sampleEvenly(failing, ROWS_MAX.failing), ...sampleEvenly(passing, ROWS_MAX.passing)];
   const trials = new ChangeTrials(host, [reproduce, ...others.map((row) => row.reproduce)]);
-  const changes = reached.flatMap((id) =>
-    statements[id] ? listChanges(id, statements[id], new Set(numberSlots)) : [],
-  );
+  const slots = new Set(numberSlots);
+  const changes = reached.flatMap((id) => (statements[id] ? listChanges(id, statements[id], slots) : []));
   // A wrong comparison can also be made up for by changing an operand, so comparisons come first.
   const comparisons = changes.filter(({ replacement }) => typeof replacement === 'string');
   // A single row is often fixed by chance if some number is off by one.
@@ -97,6 +96,6 @@ class ChangeTrials {
 }
 
 /** Returns at most `count` evenly spaced items. */
-function spread<T>(items: readonly T[], count: number): readonly T[] {
+function sampleEvenly<T>(items: readonly T[], count: number): readonly T[] {
   return items.filter((_, i) => (i * count) % items.length < count);
 }

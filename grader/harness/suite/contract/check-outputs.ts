@@ -5,7 +5,7 @@ import { copyText, safeCopy } from '../../localize/path/safe-copy.ts';
 import { andThen } from '../../node/eventually.ts';
 import { isMessage } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
-import { describeType, findMisfit, type Contract, type Misfit, type TypeName } from './shapes.ts';
+import { describeType, findTypeMismatch, type Contract, type TypeMismatch, type TypeName } from './shapes.ts';
 
 /** The pure call that starts checking outputs against a `Contract`, or stops if it has no argument. */
 export const CHECK_OUTPUTS = '$checkOutputs';
@@ -65,13 +65,13 @@ class OutputChecker {
   run(call: Callable, args: readonly unknown[]): unknown {
     const { result = 'unknown' } = this.#contract.functions[this.#name] ?? {};
     // An example's state may lack the fields that it doesn't need.
-    const knownPaths = this.#stateMisfits(args[0]).map(({ path }) => path);
+    const knownPaths = this.#stateMismatches(args[0]).map(({ path }) => path);
     const checkState = (): void => {
-      const misfit = this.#stateMisfits(args[0]).find(({ path }) => !knownPaths.includes(path));
-      if (misfit) this.#fail(`After ${this.#name}, state${misfit.path} is ${textOf(misfit.value)}`, misfit);
+      const mismatch = this.#stateMismatches(args[0]).find(({ path }) => !knownPaths.includes(path));
+      if (mismatch) this.#fail(`After ${this.#name}, state${mismatch.path} is ${textOf(mismatch.value)}`, mismatch);
     };
     const returned = call(...args.map((arg) => this.#withCheckedMessages(arg)));
-    // The state may be malformed already, and the promise may never settle.
+    // Check the state before waiting for an async result, because its promise may never settle.
     try {
       checkState();
     } catch (error) {
@@ -85,11 +85,13 @@ class OutputChecker {
     });
   }
 
-  #stateMisfits(state: unknown): readonly Misfit[] {
+  #stateMismatches(state: unknown): readonly TypeMismatch[] {
     const { functions, shapes } = this.#contract;
     const shape = shapes[functions[this.#name]?.state ?? 'unknown'];
     if (!isRecord(state) || !shape || !('fields' in shape)) return [];
-    return Object.entries(shape.fields).flatMap(([key, type]) => findMisfit(state[key], type, shapes, `.${key}`) ?? []);
+    return Object.entries(shape.fields).flatMap(
+      ([key, type]) => findTypeMismatch(state[key], type, shapes, `.${key}`) ?? [],
+    );
   }
 
   /** Wraps an argument if it is the context. */
@@ -113,14 +115,14 @@ class OutputChecker {
   }
 
   #check(verb: 'returned' | 'sent', value: unknown, type: TypeName): void {
-    const misfit = findMisfit(value, type, this.#contract.shapes);
-    if (!misfit) return;
-    const place = misfit.path.startsWith('.') ? misfit.path.slice(1) : `item ${misfit.path}`;
-    const detail = misfit.path === '' ? '' : `. Its ${place} is ${textOf(misfit.value)}`;
-    this.#fail(`${this.#name} ${verb} ${textOf(value)}${detail}`, misfit);
+    const mismatch = findTypeMismatch(value, type, this.#contract.shapes);
+    if (!mismatch) return;
+    const place = mismatch.path.startsWith('.') ? mismatch.path.slice(1) : `item ${mismatch.path}`;
+    const detail = mismatch.path === '' ? '' : `. Its ${place} is ${textOf(mismatch.value)}`;
+    this.#fail(`${this.#name} ${verb} ${textOf(value)}${detail}`, mismatch);
   }
 
-  #fail(fact: string, { type }: Misfit): never {
+  #fail(fact: string, { type }: TypeMismatch): never {
     throw new ContractError(`${fact}, but the contract requires ${describeType(type, this.#contract.shapes)}.`);
   }
 }

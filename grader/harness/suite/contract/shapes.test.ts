@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeType, findMisfit, type Shapes } from './shapes.ts';
+import { describeType, findTypeMismatch, type Shapes } from './shapes.ts';
 
 const shapes: Shapes = {
   Reply: { oneOf: ['undefined', 'Nack', 'Promise'] },
@@ -19,8 +19,8 @@ test.each([
   [{ type: 'promise' }, '.votes'],
   [{ type: 'promise', votes: Object.assign([{}], { length: 2 }) }, '.votes[1]'],
   [{ type: 'promise', votes: [{ S1: '1' }] }, '.votes[0].S1'],
-])('finds the misfit of %j at %j', (value, path) => {
-  expect(findMisfit(value, 'Reply', shapes)?.path).toBe(path);
+])('finds the mismatch of %j at %j', (value, path) => {
+  expect(findTypeMismatch(value, 'Reply', shapes)?.path).toBe(path);
 });
 
 test('describes a type by its tags and required fields', () => {

@@ -13,7 +13,7 @@ export type Shapes = Readonly<Record<TypeName, Shape>>;
 
 /** The types of a task's `contract.ts`. */
 export interface ContractTypes {
-  /** For each export, its result and, if that is its first parameter, the state. */
+  /** For each export, the types of its result and of its `state` parameter, if it has one. */
   readonly functions: Readonly<Record<string, { readonly result: TypeName; readonly state?: TypeName }>>;
   /** The messages and replies, by the value of their `type` field. */
   readonly messages: Readonly<Record<string, TypeName>>;
@@ -24,29 +24,29 @@ export interface Contract extends ContractTypes {
 }
 
 /** The part of a value that has the wrong type. */
-export interface Misfit {
+export interface TypeMismatch {
   /** Such as `.entries[2].term`, or empty for the whole value. */
   readonly path: string;
   readonly value: unknown;
   readonly type: TypeName;
 }
 
-/** Returns the first part of a value that doesn't fit the type. Extra fields are allowed, and NaN is no number. */
-export function findMisfit(value: unknown, type: TypeName, shapes: Shapes, path = ''): Misfit | undefined {
+/** Returns the first part of a value that doesn't fit the type. Extra fields are allowed, and NaN doesn't count as a number. */
+export function findTypeMismatch(value: unknown, type: TypeName, shapes: Shapes, path = ''): TypeMismatch | undefined {
   const shape = shapes[type];
-  if (!fitsOutwardly(value, type, shapes)) return { path, value, type };
+  if (!matchesShallowly(value, type, shapes)) return { path, value, type };
   if (!shape) return undefined;
   if ('oneOf' in shape) {
-    const members = shape.oneOf.filter((member) => fitsOutwardly(value, member, shapes));
-    const misfits = members.map((member) => findMisfit(value, member, shapes, path));
-    if (misfits.includes(undefined)) return undefined;
+    const members = shape.oneOf.filter((member) => matchesShallowly(value, member, shapes));
+    const mismatches = members.map((member) => findTypeMismatch(value, member, shapes, path));
+    if (mismatches.includes(undefined)) return undefined;
     // A member whose tag differs is not the one that was meant.
     const meant = members.length === 1 ? 0 : members.findIndex((member) => hasTagsOf(value, shapes[member]));
-    return misfits[meant] ?? { path, value, type };
+    return mismatches[meant] ?? { path, value, type };
   }
   for (const [accessor, part, partType] of partsOf(value, shape)) {
-    const misfit = findMisfit(part, partType, shapes, path + accessor);
-    if (misfit) return misfit;
+    const mismatch = findTypeMismatch(part, partType, shapes, path + accessor);
+    if (mismatch) return mismatch;
   }
   return undefined;
 }
@@ -59,9 +59,9 @@ function partsOf(value: unknown, shape: Exclude<Shape, { oneOf: unknown }>): rea
   return Object.keys({ ...fields, ...record }).map((key) => [`.${key}`, record[key], types.get(key) ?? otherFields]);
 }
 
-function fitsOutwardly(value: unknown, type: TypeName, shapes: Shapes): boolean {
+function matchesShallowly(value: unknown, type: TypeName, shapes: Shapes): boolean {
   const shape = shapes[type];
-  if (shape && 'oneOf' in shape) return shape.oneOf.some((member) => fitsOutwardly(value, member, shapes));
+  if (shape && 'oneOf' in shape) return shape.oneOf.some((member) => matchesShallowly(value, member, shapes));
   if (shape) return 'items' in shape ? Array.isArray(value) : isRecord(value);
   if (isLiteral(type)) return value === JSON.parse(type);
   return type === 'unknown' || (typeof value === type && !Number.isNaN(value));
@@ -84,7 +84,7 @@ export function describeType(type: TypeName, shapes: Shapes): string {
   if ('oneOf' in shape) return [...new Set(shape.oneOf.map((member) => describeType(member, shapes)))].join(' or ');
   const required = Object.entries(shape.fields).flatMap(([key, field]) => {
     if (isLiteral(field)) return `${key}: ${field}`;
-    return field === 'unknown' || !fitsOutwardly(undefined, field, shapes) ? key : [];
+    return field === 'unknown' || !matchesShallowly(undefined, field, shapes) ? key : [];
   });
   return required.length === 0 ? 'an object' : `{${required.join(', ')}}`;
 }

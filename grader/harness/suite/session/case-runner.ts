@@ -1,7 +1,7 @@
 import type { SuiteOptions } from '../binding.ts';
 import type { PaceChooser } from '../pace.ts';
 import { catchFailure, type TestFailure } from '../test-failure.ts';
-import { blamingMalformedOutput } from './malformed-output.ts';
+import { runAndLocateMalformedOutput } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
 import type { SeedVersion } from '../seed-version.ts';
 
@@ -16,7 +16,7 @@ export class CaseRunner {
   }
 
   run(body: () => Promise<unknown>): Promise<void> {
-    return blamingMalformedOutput(this.#state, () => this.#runAtFittingPace(body));
+    return runAndLocateMalformedOutput(this.#state, () => this.#runAtFittingPace(body));
   }
 
   async #runAtFittingPace(body: () => Promise<unknown>): Promise<void> {

@@ -9,7 +9,7 @@ import { nodeFactoryOf } from '../../protocol/registry.ts';
 import { HostTerminated } from '../test-failure.ts';
 import { withCaveat, withPendingCall, type FailedOutcome } from './failed-outcome.ts';
 import type { FailureTriage } from './failure-triage.ts';
-import { breaksContract, checkingOutputs } from './malformed-output.ts';
+import { breaksContract, runWithOutputChecks } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
 import type { TestReporter } from './test-reporter.ts';
 
@@ -46,7 +46,7 @@ export class FailureLocalizer {
   async localize(thrown: FailedOutcome, rerunTest: Reproducer): Promise<FailedOutcome> {
     const { binding, host, testName, standIns, reproduce: rerun = rerunTest } = this.#state;
     const reproduce: Reproducer = breaksContract(thrown.failure)
-      ? (other) => checkingOutputs(other, binding.contract, () => rerun(other))
+      ? (other) => runWithOutputChecks(other, binding.contract, () => rerun(other))
       : rerun;
     const failed = withCaveat(withPendingCall(thrown, host), host.caveat);
     // If the function is known to be wrongly async, a search would only mark correct lines.

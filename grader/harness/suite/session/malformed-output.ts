@@ -14,22 +14,22 @@ import type { SessionState } from './session-state.ts';
  */
 
 /** Runs a test's body, and replaces a crash that a malformed output caused with a failure at that output. */
-export async function blamingMalformedOutput(state: SessionState, body: () => Promise<void>): Promise<void> {
+export async function runAndLocateMalformedOutput(state: SessionState, body: () => Promise<void>): Promise<void> {
   const { binding, host, testName, isRerun } = state;
   const before = { record: state.record.copy(), printed: host.printed };
   try {
     await body();
   } catch (thrown) {
-    if (!binding.contract || !deservesCheck(thrown, state)) throw thrown;
-    const runChecked = (): Promise<void> => checkingOutputs(state.host, binding.contract, body);
-    const silently = {
+    if (!binding.contract || !shouldCheckOutputs(thrown, state)) throw thrown;
+    const runChecked = (): Promise<void> => runWithOutputChecks(state.host, binding.contract, body);
+    const silentRerun = {
       binding: { ...binding, options: { ...binding.options, untilFailure: true } },
       record: before.record.copy(),
       isRerun: true,
       reproduce: undefined,
       otherRuns: [],
     } as const;
-    const checked = await state.withOverrides(silently, () => catchFailure(runChecked)).catch(() => undefined);
+    const checked = await state.withOverrides(silentRerun, () => catchFailure(runChecked)).catch(() => undefined);
     if (!checked || (thrown instanceof TestFailure && !breaksContract(checked.failure))) throw thrown;
     // Starting again discards the transcripts so far.
     if (binding.options.tell && !isRerun) binding.emit({ kind: 'start', test: testName });
@@ -41,8 +41,8 @@ export async function blamingMalformedOutput(state: SessionState, body: () => Pr
   }
 }
 
-function deservesCheck(thrown: unknown, { binding, host, testName, caseSeed }: SessionState): boolean {
-  // A search checks each generated case by itself.
+function shouldCheckOutputs(thrown: unknown, { binding, host, testName, caseSeed }: SessionState): boolean {
+  // In `grade fuzz`, each generated case is checked separately, so the whole search is not repeated.
   if (thrown instanceof HostTerminated || (binding.options.search && caseSeed === undefined)) return false;
   if (!(thrown instanceof TestFailure)) return true;
   const { failure } = thrown;
@@ -56,7 +56,7 @@ export function breaksContract({ error }: Failure): boolean {
 }
 
 /** Checks the outputs of the host's submission while `run` executes. */
-export async function checkingOutputs<T>(
+export async function runWithOutputChecks<T>(
   host: CodeHost,
   contract: Contract | undefined,
   run: () => Promise<T>,

@@ -1,5 +1,6 @@
 import { StateEffect, StateField, type Extension, type Text } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, type DecorationSet, type Panel } from '@codemirror/view';
+import { spansLine } from '../../../harness/localize/path/statements.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { html } from '../../viewer/elements.ts';
 import { NoteWidget } from './note-widget.ts';
@@ -27,7 +28,7 @@ const executed = Decoration.line({ class: 'cm-path-line' });
 
 function decorate({ rows }: PathView, doc: Text): DecorationSet {
   const ranges = Array.from({ length: doc.lines }, (_, i) => doc.line(i + 1)).flatMap(({ number, from, to }) => {
-    if (!rows.some(({ line, lastLine }) => line <= number && number <= lastLine)) return [dimmed.range(from)];
+    if (!rows.some((row) => spansLine(row, number))) return [dimmed.range(from)];
     const notes = new Set(
       rows.flatMap(({ lastLine, note }) => (lastLine === number && note !== '' ? [`← ${note}`] : [])),
     );
