@@ -223,6 +223,11 @@ export default defineConfig({
         'no-unused-vars': ['error', { args: 'none' }],
       },
     },
+    // The starter supplies this type, and the learner's code uses it.
+    {
+      files: ['tasks/task-04-state-machine/*.ts'],
+      rules: { 'no-unused-vars': ['error', { args: 'none', varsIgnorePattern: '^Store$' }] },
+    },
     // These designs stay as they were measured.
     {
       files: ['solutions/**/real-bugs/*.ts'],

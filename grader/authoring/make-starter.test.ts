@@ -162,3 +162,16 @@ test.each([
 ])('uses the reference if the contract %s', (_, contract) => {
   expect(starterOf(contract, { exports: ['next'] })).toBe(starterFromReference(reference, task));
 });
+
+test('supplies a type that only a comment links to', () => {
+  const starter = starterOf(`export interface Exports {
+  /** Returns a {@link Store}, not a Draft. */
+  create(): unknown;
+}
+type Store = Map<string, Plain>;
+type Draft = string;
+import type { Plain } from '#harness';
+`);
+  expect(starter).toContain("type Plain } from '#harness';\n\ntype Store = Map<string, Plain>;");
+  expect(starter).not.toContain('type Draft');
+});

@@ -48,7 +48,7 @@ export function makeStarter({ id, manifest, contract: source, reference }: Start
   const required = requiredInStepOrder(contract.members, manifest);
   const optional = contract.members.filter(({ name }) => !required.some((member) => member.name === name));
   const optionalNames = formatList(optional.map(({ name }) => `\`${name}\``));
-  const types = typesNamedIn(required.flatMap(signatureParts), contract.types);
+  const types = typesNamedIn([...required.flatMap(signatureParts), ...required.flatMap(linkedNames)], contract.types);
   const label = isElective(id) ? 'Elective' : `Task ${taskNumber(id)}`;
   const sections = [
     lineComment([`${label}: ${manifest.title}`, INSTRUCTIONS, contract.notes].join('\n\n').trim()),
@@ -119,6 +119,12 @@ function isPromise(type: string): boolean {
 function signatureParts(member: ContractMember): readonly string[] {
   if ('methods' in member) return member.methods.flatMap(signatureParts);
   return [...member.typeParameters, ...member.parameters, returnTypeOf(member)];
+}
+
+/** Returns the targets of the `@link` tags in the member's comments. */
+function linkedNames(member: ContractMember): readonly string[] {
+  const names = member.comment.match(/(?<=\{@link\s+)[\w$]+/g) ?? [];
+  return 'methods' in member ? [...names, ...member.methods.flatMap(linkedNames)] : names;
 }
 
 /** Returns the types that the code names, directly or through the declarations that are copied for it. */

@@ -5,7 +5,7 @@
 export interface Exports {
   /**
    * Steps 1 and 5. Called each time the server starts. Returns an empty store, such as `{ values: new Map() }`, which
-   * becomes `state.machine`.
+   * becomes `state.machine`. Its type is {@link Store}.
    */
   newMachine(): Machine;
 
@@ -27,6 +27,9 @@ export interface Exports {
    */
   applyCommitted(state: RaftState, ctx: RaftContext): void | Promise<void>;
 }
+
+// The starter has a copy of this type. Your store may have any other form.
+type Store = { values: Map<string, Plain> };
 
 // The types of this task. You can import them from the module #harness. Open the named file to see their fields.
 
@@ -55,4 +58,4 @@ export type {
 } from '#harness';
 
 // The signatures above use these types.
-import type { ApplyResult, Command, Index, Machine, RaftContext, RaftState } from '#harness';
+import type { ApplyResult, Command, Index, Machine, Plain, RaftContext, RaftState } from '#harness';

@@ -9,13 +9,17 @@ import {
   type Command,
   type Index,
   type Machine,
+  type Plain,
   type RaftContext,
   type RaftState,
 } from '#harness';
 
+type Store = { values: Map<string, Plain> };
+
 /**
  * Steps 1 and 5. Called each time the server starts. Returns an empty store,
- * such as `{ values: new Map() }`, which becomes `state.machine`.
+ * such as `{ values: new Map() }`, which becomes `state.machine`. Its type is
+ * {@link Store}.
  */
 export function newMachine(): Machine {
   return notWritten('newMachine'); // Replace this line.
