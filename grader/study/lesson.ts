@@ -13,6 +13,8 @@ export interface Lesson {
   readonly folder: string;
   /** A search for one of these finds all of the lesson's questions. */
   readonly topics: readonly string[];
+  /** The mistakes that the lesson asks the learner to make. */
+  readonly plannedMistakes: readonly string[];
 }
 
 export const PRODUCTION_LESSON: Lesson = {
@@ -21,16 +23,18 @@ export const PRODUCTION_LESSON: Lesson = {
   taskLabel: null,
   folder: 'tasks/production',
   topics: [],
+  plannedMistakes: [],
 };
 
 export function lessonOf(task: Task): Lesson {
-  const { title, subtrack, concepts } = task.manifest;
+  const { title, subtrack, concepts, steps = [] } = task.manifest;
   return {
     id: task.id,
     title,
     taskLabel: taskLabel(task),
     folder: taskFolder(task.id),
     topics: [subtrack, ...concepts],
+    plannedMistakes: steps.flatMap(({ plannedMistakes = [] }) => plannedMistakes),
   };
 }
 

@@ -74,3 +74,10 @@ test('finds a forgotten question in a schedule that predates the practice histor
   const history = { ...historyAfter('easy a, sleep, again a'), practice: {} };
   expect(describeWeakestTopics(questions, history)).toBe('Your weakest topic is “a” (a forgotten answer).');
 });
+
+test('a recorded mistake that the lesson asks for is no weakness', () => {
+  const steps = [{ title: '', functions: [], plannedMistakes: ['A'] }];
+  const withTrap = [fakeQuestion(fakeTask('a', { title: 'a', steps }), 'a')];
+  expect(describeWeakestTopics(withTrap, historyAfter('bug a A'))).toBeNull();
+  expect(describeWeakestTopics(withTrap, historyAfter('bug a B'))).toContain('a mistake in your code');
+});

@@ -45,6 +45,8 @@ function describeWeakness({ lesson, wrongAnswers, mistakes, forgotten }: Weaknes
 function weaknessOf(lesson: Lesson, questions: readonly Question[], history: StudyHistory): Weakness {
   const own = questions.filter((one) => one.lesson.id === lesson.id);
   const mistakes = Object.entries(practiceOf(history.practice, lesson.id).mistakes).filter(([mistake, at]) => {
+    // Records from earlier versions include the mistakes of traps.
+    if (lesson.plannedMistakes.includes(mistake)) return false;
     const related = questions.filter((one) => one.mistakes.includes(mistake));
     // Any of the lesson's questions clears a mistake that has none of its own.
     return !(related.length > 0 ? related : own).some(
