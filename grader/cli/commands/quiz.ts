@@ -4,7 +4,7 @@ import { readProgress } from '../../progress/progress.ts';
 import { quizJson } from '../../report/quiz-documents.ts';
 import { olderQuizNotice } from '../../report/views/quiz-texts.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
-import { chooseSeed, FRESH_SEED_LIMIT } from '../../study/quiz/choose-seed.ts';
+import { chooseSeed, familiarTopics, FRESH_SEED_LIMIT } from '../../study/quiz/choose-seed.ts';
 import { OFFERED_WORDS, selectTopics } from '../../study/quiz/quiz-topics.ts';
 import { createQuiz, isQuizSeed, QUESTION_COUNT_MAX, SEED_RANGES } from '../../study/quiz/quiz.ts';
 import { UsageError } from '../../support/usage-error.ts';
@@ -25,8 +25,8 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           type: 'string',
           array: true,
           default: [] as string[],
-          defaultDescription: 'all',
-          describe: `${OFFERED_WORDS.join(', ')}, or a task’s number`,
+          defaultDescription: 'the protocols that you have begun',
+          describe: `${OFFERED_WORDS.join(', ')}, all, or a task’s number`,
         })
         .options({
           count: {
@@ -48,7 +48,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           },
         })
         .example([
-          ['$0 quiz', 'Answer one question of each kind'],
+          ['$0 quiz all', 'Answer one question of each kind'],
           ['$0 quiz elections --count 10', 'Practise one kind'],
           ['$0 quiz pbft', 'Practise one protocol'],
           ['$0 quiz raft --format markdown --out week-3.md', 'Write week-3.md and week-3-key.md'],
@@ -70,8 +70,12 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
   const output = chooseOutput(args);
   if (Array.isArray(args.seed)) throw new UsageError('--seed can be given only once.');
   if (args.seed !== undefined && !isQuizSeed(args.seed)) throw new UsageError(`--seed needs ${SEED_RANGES}.`);
+  const progress = await readProgress(root);
+  // A seed or a sheet without topics covers all of them, whoever asks for it.
+  const isPersonal = args.topic === '' && args.seed === undefined && output === 'terminal' && terminal.canAsk;
+  const familiar = isPersonal ? familiarTopics(progress) : [];
   const request = {
-    topics: selectTopics(args.topic),
+    topics: familiar.length > 0 ? familiar : selectTopics(args.topic),
     count: args.count === undefined ? undefined : requireInteger('--count', args.count, 1, QUESTION_COUNT_MAX),
   };
   const { tasks } = await session.loadTasks();
@@ -81,12 +85,7 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
   );
   const seed =
     args.seed ??
-    chooseSeed(
-      request,
-      changes,
-      { progress: await readProgress(root), practice: await readPractice(root) },
-      randomInt(FRESH_SEED_LIMIT),
-    );
+    chooseSeed(request, changes, { progress, practice: await readPractice(root) }, randomInt(FRESH_SEED_LIMIT));
   const quiz = createQuiz({ ...request, seed }, changes);
   const notice = olderQuizNotice(quiz);
   if (notice !== null) terminal.note(notice);
@@ -98,6 +97,8 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
     throw new UsageError(
       'A quiz needs an interactive terminal. To get the questions and their keys, add --format markdown or --json.',
     );
+  if (familiar.length > 0)
+    terminal.note('This quiz covers the protocols that you have begun. For more: npx grade quiz all');
   const prompt = openPrompt();
   try {
     return await practiseQuiz(session, quiz, changes, prompt.ask);

@@ -59,10 +59,22 @@ function recentChanges(variants: readonly Variant[], practice: PracticeRecords):
 
 /** Ranks a variant 0 if one of its tasks has points, 1 if another task of its protocol has, and otherwise 2. */
 function familiarityRanks(variants: readonly Variant[], progress: Progress): ReadonlyMap<Variant, number> {
-  const taughtBy = (tasks: readonly string[]): readonly Variant[] =>
-    variants.filter(({ subjects }) => subjects.some((word) => tasks.includes(word)));
-  const started = taughtBy(Object.entries(progress).flatMap(([id, { best }]) => (best > 0 ? taskWord(id) : [])));
-  const met = started.length > 0 ? started : taughtBy(FIRST_TASKS);
+  const started = taughtBy(variants, startedTasks(progress));
+  const met = started.length > 0 ? started : taughtBy(variants, FIRST_TASKS);
   const protocols = met.map(({ protocol }) => protocol);
   return new Map(variants.map((one) => [one, met.includes(one) ? 0 : protocols.includes(one.protocol) ? 1 : 2]));
+}
+
+/** Returns the words that select the protocols in which the learner has points. A learner without points gets none. */
+export function familiarTopics(progress: Progress): readonly string[] {
+  const met = taughtBy(selectVariants(['all'], []), startedTasks(progress));
+  return [...new Set(met.map(({ protocol, topic }) => protocol?.toLowerCase() ?? topic))];
+}
+
+function taughtBy(variants: readonly Variant[], tasks: readonly string[]): readonly Variant[] {
+  return variants.filter(({ subjects }) => subjects.some((word) => tasks.includes(word)));
+}
+
+function startedTasks(progress: Progress): readonly string[] {
+  return Object.entries(progress).flatMap(([id, { best }]) => (best > 0 ? taskWord(id) : []));
 }

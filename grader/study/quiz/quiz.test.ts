@@ -10,7 +10,7 @@ import { discover } from '../../workbook/discover.ts';
 import { loadCodeChanges } from '../../workbook/load-code-changes.ts';
 import { readAllQuestions } from '../questions.ts';
 import { checkAnswer, formatAnswer } from './answer.ts';
-import { chooseSeed } from './choose-seed.ts';
+import { chooseSeed, familiarTopics } from './choose-seed.ts';
 import { parseAnswer } from './parse-answer.ts';
 import { identityOf } from './question.ts';
 import { KNOWN_WORDS, selectTopics, TOPIC_NAMES } from './quiz-topics.ts';
@@ -113,6 +113,15 @@ test.for([
     for (const { topic, study } of ask({ seed, count: 2 }))
       expect(topic === 'logs' ? 'task-02' : study.lesson).toMatch(lesson);
   }
+});
+
+test.for([
+  [{ 'task-01-log-replication': 0 }, []],
+  [{ 'task-01-log-replication': 20, 'task-17-pbft': 0 }, ['raft']],
+  [{ 'task-10-linearizable-kv': 2, 'task-14-multi-paxos': 2 }, ['reads', 'multi-paxos']],
+] as const)('with the points %j, the familiar topics are %j', ([points, topics]) => {
+  const progress = Object.fromEntries(Object.entries(points).map(([id, best]) => [id, { best, last: best }]));
+  expect(familiarTopics(progress)).toEqual(topics);
 });
 
 test('four quizzes in a row repeat no change', () => {

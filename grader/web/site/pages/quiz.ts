@@ -1,6 +1,6 @@
 import { h, render } from 'preact';
 import { olderQuizNotice } from '../../../report/views/quiz-texts.ts';
-import { chooseSeed, FRESH_SEED_LIMIT } from '../../../study/quiz/choose-seed.ts';
+import { chooseSeed, familiarTopics, FRESH_SEED_LIMIT } from '../../../study/quiz/choose-seed.ts';
 import { PROTOCOL_WORDS, TOPIC_NAMES, TOPICS } from '../../../study/quiz/quiz-topics.ts';
 import { createQuiz } from '../../../study/quiz/quiz.ts';
 import { UsageError } from '../../../support/usage-error.ts';
@@ -41,14 +41,17 @@ startPage(async (page) => {
     show();
   }
 
-  const chosen = page.query.get('topic') ?? '';
+  // An address with a seed but no topic means all topics.
+  const familiar = page.query.has('seed') ? '' : familiarTopics(page.workspace.progress()).join(' ');
+  const chosen = page.query.get('topic') ?? familiar;
+  keepInUrl('topic', chosen);
   const offered = TOPIC_NAMES.filter((name) => name !== 'changes' || changes.length > 0);
   const options = new Map([
     ['', 'All topics'],
     ...Object.keys(PROTOCOL_WORDS).map((name) => [name.toLowerCase(), name] as const),
     ...offered.map((name) => [TOPICS[name].words[0], TOPICS[name].title] as const),
   ]);
-  if (!options.has(chosen)) options.set(chosen, chosen);
+  if (!options.has(chosen)) options.set(chosen, chosen.split(/[\s,]+/).join(', '));
   const select = labelledSelect('Topic', [...options], chosen, (topic) => {
     keepInUrl('topic', topic);
     startOver();
@@ -58,6 +61,6 @@ startPage(async (page) => {
     show();
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    page.app.replaceChildren(notice(error.message, [link('Start a quiz on all topics', pageUrl('quiz'))]));
+    page.app.replaceChildren(notice(error.message, [link('Start a new quiz', pageUrl('quiz'))]));
   }
 });
