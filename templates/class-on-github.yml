@@ -1,5 +1,7 @@
 # Grades a class with one runner per shard, and commits the results with the gradebook. Copy this file to
 # .github/workflows/ in a private repository that contains the workbook and a folder for each assignment.
+# The branch must accept the workflow's push. Start it with "Run workflow", and read the Held and Check lines in its
+# summary. Give the deadline a zone, because runners use UTC. A shard that loses its runner repeats that attempt's work.
 # An empty input keeps its value from the folder's last run. See grader/docs/CLASSES.md.
 name: Grade the class
 on:

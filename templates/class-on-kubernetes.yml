@@ -1,5 +1,7 @@
 # Grades a class with one pod per shard. The last pod to finish merges the results and writes the gradebook.
 # Set the image and the options, and start each run with `kubectl create -f`. See grader/docs/CLASSES.md.
+# It needs Kubernetes 1.30 or later, and a volume with file locks that all pods can write to. The pods use UTC.
+# Start one run at a time. A run resumes from `parts/`, which you can delete once the run is complete.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-import type { Results } from '../results/model.ts';
+import type { Results, RunResult } from '../results/model.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
 import { pathIn } from '../support/path-in.ts';
 import { totalPoints } from '../results/total-points.ts';
@@ -7,13 +7,26 @@ import { version as workbookVersion } from '../../package.json';
 export const JSON_FORMAT = 'the-consensus/run';
 export const JSON_VERSION = 1;
 
+/** The output of `--json`. `grade report` omits `firstSeed` and `seeds`. */
+interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 'seeds'>> {
+  readonly format: typeof JSON_FORMAT;
+  readonly version: typeof JSON_VERSION;
+  /** The version that wrote the document. Absent in 0.1.0. */
+  readonly workbookVersion?: string;
+  /** The exit code for these results. That of `grade report` itself may differ. */
+  readonly exitCode: number;
+  /** The points earned in all listed tasks, out of `maxPoints`. */
+  readonly points: number;
+  readonly maxPoints: number;
+}
+
 /**
  * Serializes grading results with paths relative to the workbook. Increase `JSON_VERSION` when a field changes its
  * meaning.
  */
 export function jsonReport(result: Results, root: string): string {
-  const head = { format: JSON_FORMAT, version: JSON_VERSION, workbookVersion, exitCode: exitCodeOf(result) };
-  return jsonWithRelativePaths(root, { ...head, ...totalPoints(result), ...result });
+  const head = { format: JSON_FORMAT, version: JSON_VERSION, workbookVersion, exitCode: exitCodeOf(result) } as const;
+  return jsonWithRelativePaths(root, { ...head, ...totalPoints(result), ...result } satisfies JsonDocument);
 }
 
 /**

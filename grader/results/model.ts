@@ -128,11 +128,22 @@ export interface Discovery {
 /** A test's outcome. `grader-error` is never presented as the learner's fault. */
 export type Verdict = TestVerdict;
 
-export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step' | 'added'> {
-  readonly suite: string;
-  readonly source: string;
-  readonly points: number;
+/**
+ * Results of 0.1.0 may also have `earlyCheck`, a rerun with the reference in place of stubs, which never affects points.
+ * It lists the `written` functions and those `checked` by passing rows or runs. Its optional `warning` has `summary`,
+ * `during?`, `got?`, `expected?`, and the written `functions` and reference `standIns` that were called.
+ */
+export interface TestResult extends ManifestTest {
   readonly verdict: Verdict;
+  /**
+   * Only the first failing run and those that could become the task's counterexample are shrunk. Other failures than
+   * the counterexample may have a shorter `trace` and no `keyEvents`. Only the counterexample has `frame`, if the
+   * evidence is strong or a line throws. It has `path` if it can be repeated, unless a reference was graded.
+   *
+   * `servers` is the cluster's size, and `example` ends at the failing call or step. In `whole-raft`, `stalledState` ends
+   * with the volatile and persistent fields. Without checkpoints, a failing test of a later step that revises written
+   * code also names the `unwritten` function.
+   */
   readonly failure?: Failure;
   /** Up to a few lines that the code printed during a passing test. */
   readonly output?: readonly string[];
@@ -140,6 +151,7 @@ export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step'
   readonly diagram?: Diagram;
   /** Coverage counters: how often situations such as elections or crashes occurred. */
   readonly reach?: Reach;
+  /** The trace hash, which is the same on every machine for the same code and seeds. */
   readonly hash?: string;
   /** Runs that were discarded because the reference fails them too. */
   readonly suiteFaults?: readonly SuiteFault[];
@@ -149,8 +161,9 @@ export interface TestResult extends Pick<ManifestTest, 'name' | 'title' | 'step'
   readonly cases?: readonly DeclaredCase[];
   /** Only until the task's result is built, which collects them in its `scorecard`. */
   readonly measurements?: readonly Measurement[];
-  /** Full transcripts of the runs, if requested. */
+  /** Full transcripts of the runs, from `grade replay`. */
   readonly told?: readonly RunTranscript[];
+  /** The number of simulated runs. `events` counts the events in them. */
   readonly runs: number;
   readonly events: number;
 }
@@ -176,6 +189,7 @@ export interface ReplacedPart {
 }
 
 export interface TaskResult {
+  /** Folder name, such as `task-03-commitment`. */
   readonly task: string;
   readonly title: string;
   /** Path of the graded file, relative to the workbook. */
@@ -195,7 +209,10 @@ export interface TaskResult {
   readonly typeSlips?: readonly TypeDiagnostic[];
   /** The function that caused the failures, if rerunning the tests identified one. */
   readonly cause?: Cause;
-  /** The name of the failed test that `cause`, the report and the hints describe. */
+  /**
+   * The name of the failed test that `cause`, the report and the hints describe. With checkpoints, it belongs to the
+   * first step that doesn't pass, and is absent if that step only reaches stubs.
+   */
   readonly counterexample?: string;
   /** A step that is written and fails, although an earlier one is not written yet. */
   readonly failingLaterStep?: number;
@@ -207,7 +224,7 @@ export interface TaskResult {
   readonly lessonLine?: number;
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
-  /** Figures without points, in pairs. Only a solved task whose suites measure something has them. */
+  /** A solved task's figures without points, if its suites measure any. Less is better, and times are simulated. */
   readonly scorecard?: readonly Measurement[];
   /** Set while tests are still running. Such a result is shown, but never stored. */
   readonly isPartial?: true;
@@ -219,7 +236,7 @@ export interface TaskResult {
   readonly maxPoints: number;
 }
 
-/** An error that the type checker found in the graded file. */
+/** A type error in the graded file, or a call of `notWritten` that remains in a written function. */
 export interface TypeDiagnostic {
   /** 1-based. Depending on `kind`, the line of the object literal, the call or the function's declaration. */
   readonly line: number;
@@ -279,6 +296,7 @@ export interface Results {
 
 export interface RunResult extends Results {
   readonly firstSeed: number;
+  /** The value of `--seeds`, or null for each test's default. */
   readonly seeds: number | null;
 }
 

@@ -13,7 +13,10 @@ export interface SameCode {
   readonly solution: string | undefined;
 }
 
-/** Finds code that several submissions share, or that equals a solution of any release. Starters are ignored. */
+/**
+ * Finds code that several submissions share. Also finds code that equals a solution of any release, a step's
+ * checkpoint, or a minified reference from the site or a hand-out. Starters are ignored.
+ */
 export async function findSameCode(
   root: string,
   tasks: readonly Task[],

@@ -22,7 +22,13 @@ const SUMMARY_MAX = 200;
 
 type Column = readonly [heading: string, cell: (row: ClassRow) => string | number | undefined];
 
-/** The text of scores.csv. Programs read it by position, so new columns go at the end. */
+/**
+ * The text of scores.csv. Programs read it by position, so new columns go at the end.
+ *
+ * `points` includes the late penalty. The tasks' columns and `raw points` don't, and are filled in even for a held mark.
+ * `lateness` is h:mm:ss. `decision` is `marked`, `held` or `nothing submitted`. `basis` says how the person, file, time,
+ * deadline and scale were established. `graded by` has the versions of the workbook and Node.js.
+ */
 export function scoresTable(results: ClassResults): string {
   const { settings, tasks, sameCode } = results;
   const warnings = groupBy(results.warnings, ({ submission = '' }) => [submission]);

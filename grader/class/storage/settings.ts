@@ -71,6 +71,7 @@ export interface ManualMark {
   readonly owner: MarkOwner;
   /** The owner's name in messages. */
   readonly name: string;
+  /** It keeps its share of `maximum` if the gradebook's maximum changes. */
   readonly mark: number;
   /** The gradebook's maximum when the mark was set. Null if there was no gradebook, so that the mark is in points. */
   readonly maximum: number | null;

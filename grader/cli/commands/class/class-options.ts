@@ -11,7 +11,7 @@ export const outputOptions = {
   format: {
     type: 'string',
     requiresArg: true,
-    describe: 'Additional formats for each submission’s result, such as gradescope,junit',
+    describe: 'Additional formats for each submission’s result, such as gradescope,junit (not classroom50)',
   },
 } as const;
 
@@ -22,7 +22,7 @@ export const classOptions = {
   tasks: {
     type: 'string',
     requiresArg: true,
-    describe: 'Grade these tasks only, such as 3,4, also in later runs; electives count only if named',
+    describe: 'The tasks that make up a full mark, such as 3,4 or all,membership (first run: all numbered tasks)',
   },
   people: {
     type: 'string',
@@ -38,7 +38,7 @@ export const classOptions = {
   due: {
     type: 'string',
     requiresArg: true,
-    describe: 'The deadline, such as 2026-12-20 or "2026-12-20 18:00 Europe/Berlin"',
+    describe: 'The deadline, such as 2026-12-20, "2026-12-20 18:00 Europe/Berlin" or 2026-12-20T18:00-05:00',
   },
   zone: {
     type: 'string',
@@ -55,7 +55,11 @@ export const classOptions = {
     requiresArg: true,
     describe: 'Work is still punctual this long after the deadline or an extension, such as 15m or 2h',
   },
-  only: { type: 'string', requiresArg: true, describe: 'Grade one submission, given by name, id, login or email' },
+  only: {
+    type: 'string',
+    requiresArg: true,
+    describe: 'Grade one submission, given by its name in scores.csv or an author’s full name, id, login or email',
+  },
   'take-best': {
     type: 'boolean',
     describe: 'Count the best version of a file whose versions have no known order, instead of holding the mark',
