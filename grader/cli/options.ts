@@ -12,7 +12,7 @@ const SEEDS_MAX = 1_000_000;
 export const runOptions = {
   json: { type: 'boolean', describe: 'Print the result as JSON instead of text' },
   seeds: { type: 'number', requiresArg: true, describe: 'Number of runs per simulated test' },
-  seed: { type: 'number', requiresArg: true, describe: 'First seed; later runs use consecutive seeds' },
+  seed: { type: 'number', requiresArg: true, describe: 'First seed (default: 1); later runs use consecutive seeds' },
   fresh: { type: 'boolean', describe: 'Pick a random first seed and print it' },
   isolated: {
     type: 'boolean',

@@ -5,7 +5,10 @@ import { toolkitIn } from '../runner/toolkit.ts';
 import { findSuite } from './find-suite.ts';
 import { errorOfTest } from './test-error.ts';
 
-/** One hidden suite, bound to the learner's file. Unlike `grade`, it saves nothing. */
+/**
+ * One hidden suite, bound to the learner's file. Unlike `grade`, it saves nothing. Each suite has its own process, so
+ * Vitest may run tests that `grade` skips after four hangs or crashes.
+ */
 export interface BoundSuiteFile {
   /** Runs the tests with these titles, on the default seeds. */
   readonly grade: (titles: readonly string[]) => Promise<void>;

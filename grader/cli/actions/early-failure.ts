@@ -11,7 +11,10 @@ import type { Block } from '../../report/terminal/blocks.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { withPlaceInLesson } from './place-in-lesson.ts';
 
-/** Explains a grading's counterexample before its later tests and its type check have finished. */
+/**
+ * Explains a grading's counterexample before its later tests and its type check have finished. The final report may add
+ * a type error or the likely mistake. Rarely, it marks other lines or explains another failure.
+ */
 export interface EarlyFailure {
   /** Shows the first result that it is given. */
   readonly offer: (run: RunResult) => void;

@@ -36,7 +36,10 @@ interface TaskInputs {
   readonly key: string;
 }
 
-/** Reuses the results of unchanged tasks, and grades the others. A problem with the cache never fails a grading. */
+/**
+ * Reuses the results of unchanged tasks, and grades the others. A problem with the cache never fails a grading.
+ * `--fresh`, `--isolated`, `--reference`, watch mode and grades for course platforms bypass it.
+ */
 export async function withCache(request: CacheRequest, grade: Grade): Promise<RunResult> {
   const { root, tasks, options } = request;
   const before = readInputs(request);

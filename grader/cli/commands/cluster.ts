@@ -35,7 +35,11 @@ const WORKLOAD_OPTIONS = ['time', 'clients', 'keys', 'rate', 'operations'] as co
 const clusterOptions = {
   interactive: { type: 'boolean', describe: 'Use the store yourself: type or pipe in requests and faults' },
   reference: { type: 'boolean', describe: 'Run the reference solution instead of your code' },
-  data: { type: 'string', requiresArg: true, describe: "With --interactive: keep the store's values in this folder" },
+  data: {
+    type: 'string',
+    requiresArg: true,
+    describe: "With --interactive: keep the store's values in this folder (default: a new one in .grade/cluster)",
+  },
   nodes: {
     type: 'number',
     requiresArg: true,
@@ -73,7 +77,7 @@ const clusterOptions = {
     type: 'boolean',
     default: true,
     describe:
-      'Kill, pause and partition nodes, and restart them all at the end; --no-faults disables this, but 1% of messages between nodes are still lost',
+      'Kill, pause and partition nodes, and restart them all at the end; --no-faults disables this, but messages between nodes are still delayed, and 1% are lost',
   },
   operations: { type: 'number', requiresArg: true, describe: 'Stop after starting this many operations' },
   bin: {
@@ -94,6 +98,11 @@ export const addCluster: AddCommand = (yargs, session, finish) =>
       command
         .positional('task', { type: 'string', describe: 'Task number, name or folder' })
         .options(clusterOptions)
+        .epilogue(
+          'With --interactive, the exit code is 1 after a wrong result, a crash or a stall. It is 2 if a piped ' +
+            'line was mistyped or refused. A request is retried for 15 seconds, or for 2 without a majority.\n\n' +
+            'At a --bin prompt, `leader` is the node that answered last. A write with an unknown outcome is not retried.',
+        )
         .example([
           ['$0 cluster task-10 --interactive', 'Store values, and kill servers yourself'],
           ['$0 cluster task-10 --interactive --reference', 'Try the store before you have written it'],

@@ -24,6 +24,7 @@ export const addFuzz: AddCommand = (yargs, session, finish) =>
           seeds: { ...runOptions.seeds, describe: 'Stop after this many cases' },
           jobs: { type: 'number', requiresArg: true, describe: 'Number of processes (default: one per core)' },
         })
+        .epilogue("Only this task's file is tested. A case that the reference fails too doesn't count.")
         .example([
           ['$0 fuzz task-08', 'Search for a minute'],
           ['$0 fuzz task-08 --seed 1 --seeds 5000', 'Check the same 5,000 cases every time'],

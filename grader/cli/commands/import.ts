@@ -31,13 +31,17 @@ export const addImport: AddCommand = (yargs, session, finish) =>
         .positional('folder', {
           type: 'string',
           demandOption: true,
-          describe: 'Folder of the older copy, or a zip downloaded from the site (not modified)',
+          describe: 'Folder of the older copy, or a download of the site, zipped or unpacked (not modified)',
         })
         .option('yes', {
           type: 'boolean',
           default: false,
           describe: 'Overwrite files that you have edited here, after backing them up to .grade/backup',
         })
+        .epilogue(
+          "Your best scores, latest reviews and both practice histories are kept. A task's current points are " +
+            "those of the file that you end up with. A download's versions become backups.",
+        )
         .example([
           ['$0 import ../the-consensus-old', 'Import your work into a newly unpacked version'],
           ['$0 import ../the-consensus-old --yes', 'Also replace files that you have edited here'],

@@ -36,13 +36,23 @@ export const addInterview: AddCommand = (yargs, session, finish) =>
           default: false,
           describe: 'List the questions and their due dates',
         })
-        .option('all', { type: 'boolean', default: false, describe: 'Ask every selected question, due or not' })
+        .option('all', {
+          type: 'boolean',
+          default: false,
+          describe: 'Ask every selected question, due or not; ratings count as usual',
+        })
         .option('shuffle', { type: 'boolean', default: false, describe: 'Ask the questions in random order' })
         .option('json', {
           type: 'boolean',
           default: false,
           describe: 'Print questions, answers and dates as JSON',
         })
+        .epilogue(
+          'Weak spots come from wrong quiz answers and from mistakes in your code. Right answers clear them, and ' +
+            'solving a task clears its mistakes. A session has up to ten new questions, core ones first.\n\n' +
+            'Filters combine, as in `core 1-5`. A search by words first asks up to three best matches, due or not. ' +
+            'A broad topic, such as `raft`, follows the schedule.',
+        )
         .example([
           ['$0 interview', 'Practise weak spots and due questions, then new ones'],
           ['$0 interview core', 'Practise the most important questions'],

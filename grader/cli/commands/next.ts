@@ -21,7 +21,10 @@ export const addNext: AddCommand = (yargs, session, finish) =>
     'Show the next task, or choose the task to continue from',
     (command) =>
       command
-        .positional('task', { type: 'string', describe: 'Number, name or folder of the task to continue from' })
+        .positional('task', {
+          type: 'string',
+          describe: 'Number, name or folder of the task to continue from; an elective keeps your place among the tasks',
+        })
         .option('json', { type: 'boolean', default: false, describe: 'Print the result as JSON' })
         .example([
           ['$0 next', 'Show the next task, its prerequisites and the number of questions due'],

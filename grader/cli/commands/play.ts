@@ -57,6 +57,10 @@ export const addPlay: AddCommand = (yargs, session, finish) =>
           default: false,
           describe: 'List the puzzles, easiest first, and mark the solved ones',
         })
+        .epilogue(
+          'The page reports a stall after 600 simulated ms without progress, or 1,200 after a fault. Code with ' +
+            'longer timeouts may still recover. Firing a timer moves the clock to its due time.',
+        )
         .example([
           ['$0 play task-05', 'Watch your servers run, and crash one'],
           ['$0 play task-05 --failure', 'Open the last failing run'],

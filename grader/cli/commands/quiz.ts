@@ -44,9 +44,15 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           out: {
             type: 'string',
             requiresArg: true,
-            describe: 'The sheet’s file (default: .grade/quiz.md), or - for standard output',
+            describe: 'The sheet’s file (default: .grade/quiz.md), or - to print it without a key',
           },
         })
+        .epilogue(
+          'Topics add up. But if you name only `changes` or `quorums`, a protocol or task narrows them, as in ' +
+            '`changes raft`. `paxos` includes Multi-Paxos, and `bft` means PBFT and Tendermint. No protocol ' +
+            'includes `reads`.\n\n' +
+            'To repeat a quiz, give the same seed and topics. An edition with other tasks has other `changes`.',
+        )
         .example([
           ['$0 quiz all', 'Answer one question of each kind'],
           ['$0 quiz elections --count 10', 'Practise one kind'],

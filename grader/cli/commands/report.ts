@@ -23,7 +23,7 @@ export const addReport: AddCommand = (yargs, session, finish) =>
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'Task numbers, names or folders (default: all graded tasks)',
+          describe: 'Task numbers, names or folders (default: all graded tasks; only HTML adds electives)',
         })
         .options(formatOptions)
         .option('html', { ...pageOptions.html, describe: 'Write this .html file (default: .grade/report.html)' })

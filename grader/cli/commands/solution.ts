@@ -34,7 +34,7 @@ export const addSolution: AddCommand = (yargs, session, finish) =>
         .option('step', {
           type: 'number',
           requiresArg: true,
-          describe: 'Show only what this step of the lesson changes',
+          describe: 'Show only what this step of the lesson changes, if your edition has its solution',
         })
         .option('reveal', {
           type: 'boolean',

@@ -22,7 +22,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
           type: 'string',
           array: true,
           default: [] as string[],
-          describe: 'Number, name or folder of one task (default: the next task)',
+          describe: 'Number, name or folder of one task (default: your current elective, or the next task)',
         })
         .options({
           seeds: runOptions.seeds,

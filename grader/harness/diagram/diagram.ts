@@ -178,6 +178,7 @@ export interface DiagramEnding {
    * after that row.
    */
   readonly isEvent: boolean;
+  /** Marked ✗ in the logs. Set only if the violation is about exactly one entry. */
   readonly offendingEntry?: EntryPlace;
   /** The last row of each node involved. Their causal history explains the failure. */
   readonly causes: readonly number[];

@@ -118,7 +118,11 @@ function describeGlobal(path: readonly string[]): string | undefined {
   return isMissing ? unavailable(`${global}.${member}`) : undefined;
 }
 
-/** Describes a call of a newer method. Without types, the receiver's class is known only where it is evident. */
+/**
+ * Describes a call of a newer method. Without types, the receiver's class is known only where it is evident. So this
+ * misses `filter` on an iterator that is a parameter or property. It misses `union` on such a set if the file also
+ * defines a `union` property.
+ */
 function describeMethod(callee: MemberExpression, scopes: readonly AnyNode[], index: ModuleIndex): string | undefined {
   const method = keyOf(callee) ?? '';
   const [owner] = Object.entries(newerMethods).find(([, methods]) => methods.has(method)) ?? [];

@@ -11,7 +11,11 @@ export const addDevStoreSolutions: AddCommand = (yargs, { root, terminal }, fini
     "Store a release's solutions, so that mutants of them still apply after a rewrite",
     (command) =>
       command
-        .positional('commit', { type: 'string', demandOption: true, describe: 'A Git commit or tag' })
+        .positional('commit', {
+          type: 'string',
+          demandOption: true,
+          describe: 'A Git commit or tag; store the oldest release first, because stored texts keep their place',
+        })
         .example([['$0 dev store-solutions HEAD', 'Store the solutions of the last commit']]),
     async ({ commit }) => {
       const designs = await readCommittedDesigns(root, commit);

@@ -7,7 +7,7 @@ import { bundleForSite } from './bundle-for-site.ts';
 import { packAsset } from './pack-asset.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 
-/** Whether the workbook has the references that the clusters of the home page and the introduction run. */
+/** Whether the workbook has the references of tasks 1 to 6, which the home page and the introduction run. */
 export function hasLiveClusters(source: SiteSource): boolean {
   return raftReferences(source, RAFT_PART).every(({ file }) => file !== undefined);
 }

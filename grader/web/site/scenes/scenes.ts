@@ -208,5 +208,9 @@ const partition: Scene = {
   ],
 };
 
-/** The introduction's scenes, by the `data-scene` attribute that marks their place. */
+/**
+ * The introduction's scenes, by the `data-scene` attribute that marks their place. The marked `div` in
+ * `tasks/README.md` holds what Markdown, print and pages without scripts show instead. A test compares the scenes'
+ * texts with their runs, so changing Raft's timing may require new texts.
+ */
 export const SCENES: Readonly<Record<string, Scene>> = { write, partition, election };
