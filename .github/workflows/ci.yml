@@ -1,4 +1,5 @@
 # Runs the parts of .ci/run side by side, and those of `.ci/run all` weekly or on request.
+# In a fork, enable it under Actions. In a private repository, start it there by hand.
 # Hand-outs and the package leave this file out.
 name: CI
 on:

@@ -12,6 +12,12 @@ import {
 import { starterFromReference } from './starter-from-reference.ts';
 import { docComment, importLines, lineComment, signatureLines } from './starter-layout.ts';
 
+// Stubs follow the order of the lesson's steps. A stub is async only if its result type starts with a promise, as in
+// `Promise<Reply> | Reply`. Otherwise the promise is dropped, and a type that starts with `void` becomes `void`. An
+// optional function gets a comment instead of a stub. A type of the contract is imported if a signature or a `{@link}`
+// names it, or copied if it isn't exported. A type parameter of `Exports` becomes an empty interface for the learner to
+// fill in. The comment of `Exports` goes into the header, without its first paragraph.
+
 /** Must be true in a terminal and on the site. */
 const INSTRUCTIONS =
   "Follow the lesson's steps, and grade after each one. contract.ts lists the types that you can import, and says which functions may be async.";

@@ -9,7 +9,10 @@ interface MutantBase {
   readonly design?: string;
   /** A suite that kills the mutant. Where `--brief` stops at the first failure, it runs this suite first. */
   readonly firstSuite?: string;
-  /** In a task with checkpoints: the step by which the bug must show. Defaults to the mistake's step. */
+  /**
+   * In a task with checkpoints: the step by which the bug must show. Later steps' tests don't run. In `mutants.ts`, it
+   * defaults to the mistake's step, unless that mistake is shared.
+   */
   readonly step?: number;
   readonly edits: readonly Edit[];
   /** The same bug in that step's checkpoint, if `edits` don't fit there. Empty if it takes a later step's code. */

@@ -7,6 +7,9 @@ import { isClient, type Milliseconds } from '../harness/node/node.ts';
 import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
 
+// Delaying or duplicating a message only changes what the autopilot will choose. A timer never fires early, because a
+// correct design may rely on a lease. Traces don't record timers, so only live runs can show timeouts.
+
 const WRITE_MS = 3;
 const REQUEST_INTERVAL_MS = 70;
 const REQUESTS_PER_READ = 3;

@@ -27,9 +27,9 @@ export interface TaskManifest {
   readonly part: string;
   /** The functions that the file must export. `log.termAt` denotes a method of an exported object. */
   readonly exports: readonly string[];
-  /** The loop iterations after which one call of the submission is stopped as endless. */
+  /** The loop iterations after which one call of the submission is stopped as endless. Defaults to 100 million. */
   readonly iterationsMax?: number;
-  /** The messages after which one simulated run is stopped as a storm. */
+  /** The messages after which one simulated run is stopped as a storm. Defaults to no limit. */
   readonly messagesMax?: number;
   /**
    * For a capstone (a task whose tests combine several of the learner's solutions): ids of the earlier tasks whose

@@ -8,6 +8,8 @@ import {
   type FileEntry,
 } from '@zip.js/zip.js/lib/zip-core-custom.js';
 
+// The only reader of zips. Use fflate only to write them, because it verifies no checksums.
+
 /** Random access to a zip, so that it need not fit into memory. */
 export interface ZipSource {
   readonly size: number;

@@ -3,6 +3,8 @@ import { FAULT_NAME_LENGTH_MAX } from './code-error.ts';
 import { isSleep, type Caveat } from './hosted-node.ts';
 import { describeAsyncCall, takeAsyncCalls, type AsyncCall } from './async-calls.ts';
 
+// A caveat, such as a timer that no handler receives, never fails a test. It is shown if the test fails anyway.
+
 /** The first caveat of the current step or call. One variable is enough, because steps and calls never overlap. */
 let reported: Caveat | undefined;
 

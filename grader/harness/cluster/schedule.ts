@@ -1,6 +1,6 @@
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 
-/** Identifies a message or reply as the `nth` (0-based) that step `cause` sent to `to`. */
+/** The `nth` (0-based) message or reply that step `cause` sent to `to`. It stays valid if other steps are removed. */
 export interface MessageRef {
   readonly cause: number;
   readonly to: NodeId;

@@ -17,6 +17,8 @@ import { doubleCapacity, RowSet } from './row-set.ts';
 import { scheduleOf } from './schedule-of.ts';
 import { setUp } from './set-up.ts';
 
+// Messages are not limited, so a flood can use up the whole budget of states. A smaller budget would miss bugs.
+
 export interface ExploreOptions {
   readonly model: Model;
   readonly checkers: readonly Checker[];

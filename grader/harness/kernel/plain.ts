@@ -1,3 +1,6 @@
+// Copies share their unchanged parts, so comparing references finds what a step changed. A node in a real process has
+// no trace, so it copies only what it persists or sends.
+
 /** Thrown when a value that must be plain data contains something else, such as a function or class instance. */
 export class NotPlain extends Error {
   readonly path: string;

@@ -2,6 +2,9 @@ import { canonicalText, isRecord } from '../kernel/plain.ts';
 import { short } from '../kernel/short.ts';
 import { findInPresentations } from './registry.ts';
 
+// The notation of values in reports. Two others remain, because courses' filters match stored text: messages have JSON
+// or `canonicalText`, and causes and schedules have the form of `kernel/short.ts`.
+
 /** A digest or signature. A number's digits alone are not taken for one. */
 const HASH = /^(?=.*[a-f])[0-9a-f]{16}$/;
 /** Transcripts show as many characters of a digest. */

@@ -2,6 +2,9 @@ import type { AnyNode } from 'acorn';
 import type { CompiledForm } from './compile-script.ts';
 import { parseSourceMap } from './source-map.ts';
 
+// Inserted code must preserve the program's meaning: place it on the syntax tree, use fresh names, and evaluate nothing
+// twice. `rewriting.slow.test.ts` compares seeded programs before and after.
+
 /** Maps nodes of the compiled code to the learner's file. Generated code has no position. */
 export interface SourcePositions {
   /** The lines of the original TypeScript file. */

@@ -2,6 +2,8 @@ import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { priorityOf } from '../../results/lesson-steps.ts';
 import type { JobUnit } from '../job.ts';
 
+// The order is the same in every edition and on any number of cores, because code with hidden state depends on it.
+
 /** The suite that has a task's table tests. */
 export const TABLE_SUITE = 'unit';
 

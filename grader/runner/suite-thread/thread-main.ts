@@ -6,6 +6,9 @@ import { type CollectedTest, inRunningOrder } from './test-order.ts';
 import { receiveJob } from './thread-job.ts';
 import { writeLine } from '../child/write-line.ts';
 
+// `@vitest/runner` starts much faster than Vitest's server. Vitest 5 deprecates it, so it and `vitest` are pinned to
+// 4.1. To move on, port this file and `binding-entry.ts`, and check the plugin in `grader/vitest`.
+
 /**
  * Entry point of the worker thread that runs the suites in sequence. If a submission blocks it, the main thread can
  * still report where.

@@ -11,6 +11,9 @@ import type { EngineThread } from './engine-thread.ts';
 import type { CallPath } from '../../harness/localize/path/call-path.ts';
 import { requestPath } from './request-path.ts';
 
+// The simulator takes a step only when the picture reaches its time, so an action needs no rollback. The past is
+// replayed rather than restored, because suspended handlers can't be copied.
+
 /** An async call continues in the steps after its event. */
 const PATH_STEPS_AHEAD = 100;
 

@@ -1,3 +1,6 @@
+// Preact draws only the cluster, the quiz and the search. Other panels use templates or these helpers, because with
+// Preact their code is longer and their pages load more before they start.
+
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 type Content = string | Node | readonly (string | Node)[];
 

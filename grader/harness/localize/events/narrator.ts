@@ -17,6 +17,8 @@ import { markedDetails, messageLine, namedChanges, describeLateWrite } from './s
 import type { Timeline } from './timeline.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 
+// Events are selected and told beside the suites, because a result keeps only the end of a long trace.
+
 /** A selected event, with the evidence that concerns it or its effects. */
 export interface SelectedEvent {
   readonly event: TraceEvent;

@@ -11,6 +11,8 @@ import { describeExecution, type RunningStatement } from './running-statement.ts
 import { safeCopy, type Copy } from './safe-copy.ts';
 import { MUTATORS, SET_PATH_HOOKS, type PathHooks, type Statement } from './statements.ts';
 
+// The recorder runs beside the submission. Only validated text leaves the sandbox.
+
 const VALUE_ITEMS_MAX = 150;
 const EFFECTS_MAX = 40;
 const PRINTS_MAX = 40;

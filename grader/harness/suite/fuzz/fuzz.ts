@@ -39,7 +39,7 @@ export function defineProperty(table: <State extends object>(table: Table<State>
 interface SwarmOptions {
   /** Follows each run with one that ends idle. */
   readonly converges?: boolean;
-  /** Follows each run with a search by phases. */
+  /** Follows each run with a search by phases. The space needs `reportOf`, and leaders that apply requests. */
   readonly searches?: boolean;
   /** Whether servers take snapshots, which changes the search's phases. */
   readonly compacts?: boolean;

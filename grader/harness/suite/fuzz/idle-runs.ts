@@ -4,6 +4,9 @@ import type { Random } from '../../kernel/random.ts';
 import type { Simulated } from '../simulate.ts';
 import { drawConfiguration, simulationOf, type Configuration, type ConfigurationSpace } from './space.ts';
 
+// Some protocols define no convergence. Single-decree Paxos informs only a majority, and PBFT would need state
+// transfer. Tendermint's runs already end with every decision. The lock service leaves replication to the reference.
+
 const isolate = (node: FaultTarget): Outage => ({ do: 'isolate', node, way: 'both' });
 const crash = (node: FaultTarget): Outage => ({ do: 'crash', node });
 

@@ -4,6 +4,10 @@ import { expect } from 'vitest';
 import { runFileOf } from '../../../authoring/figure-files.ts';
 import type { NamedDiagram } from '../../../harness/diagram/diagram.ts';
 
+// Draw messages with `LessonRun`, logs or tables with `gridFigure`, and freely placed boxes with `sketchFigure`. A
+// `LessonRun` also stores `<name>.run.json`, which the site plays. It includes the nodes and messages that the figure
+// leaves out. To end it with a violation's explanation, name that rule in `checkers`.
+
 export const FIGURES_FOLDER = join(import.meta.dirname, '../../../../tasks/figures');
 
 /** A figure and the runs that it was drawn from. */

@@ -4,6 +4,8 @@ import { compileSource } from '../../../runner/compile/compile-source.ts';
 import { fetchAsset } from '../assets.ts';
 import { COMPILER_WASM } from './asset-names.ts';
 
+// The compiler must be esbuild, because the path's hooks are inserted into its output.
+
 /** Entry point of the web worker that compiles learners' files. The build replaces esbuild with esbuild-wasm. */
 const api = {
   start: async (): Promise<void> => {

@@ -1,6 +1,9 @@
 import type { Deployment, OfflineStatus } from './deployment.ts';
 import { isIntact } from './is-intact.ts';
 
+// The assets' folder is named by a hash of their contents, so an open page keeps working after a deployment. An update
+// copies each unchanged asset from the previous cache.
+
 /*
  * Each open page holds a Web Lock with the name of its assets' folder, and an old cache is kept while its lock is held.
  * A file is cached only if its hash is right. Hosts rewrite HTML, so a page ends with its own hash, and counts as
