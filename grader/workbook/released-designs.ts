@@ -4,7 +4,7 @@ import { groupBy } from '../support/group-by.ts';
 import { archiveKey } from './archive.ts';
 import { taskIdOf } from './task-folders.ts';
 
-/** Has one file per task, with the text of every released solution. */
+/** Has one file per task, with the text or the digest of every released solution. */
 export const RELEASED_DESIGNS_FOLDER = 'solutions/released';
 /** Version 0.1.0 stored all tasks' texts here, as JSON. A course that added its own solutions still has the file. */
 const COMPRESSED_DESIGNS_PATH = 'solutions/released.json.gz';
@@ -36,18 +36,20 @@ export async function storeReleasedDesigns(
   root: string,
   release: string,
   designs: ReadonlyMap<string, string>,
+  options?: { readonly digestsOnly: boolean },
 ): Promise<number> {
   const { addReleasedTexts } = await import('./released-texts.ts');
   let added = 0;
   for (const [task, texts] of groupBy(designs, ([path]) => [taskIdOf(path) ?? '']))
-    added += await addReleasedTexts(root, releasedDesignsPath(task), release, texts);
+    added += await addReleasedTexts(root, releasedDesignsPath(task), release, texts, options);
   cache.clear();
   return added;
 }
 
 async function readReleasedDesigns(root: string, task: string): Promise<ReleasedDesigns> {
   // Loaded lazily, because most commands need no YAML parser.
-  const { readReleasedTexts, decodeReleasedFile } = await import('./released-texts.ts');
+  const { readReleasedTexts, decodeReleasedFile, readCurrentText, storedOrCurrentText, textFromHistory } =
+    await import('./released-texts.ts');
   const compressed = decodeReleasedFile(
     root,
     COMPRESSED_DESIGNS_PATH,
@@ -55,8 +57,13 @@ async function readReleasedDesigns(root: string, task: string): Promise<Released
   );
   const designs = new Map(Object.entries(compressed).filter(([path]) => taskIdOf(path) === task));
   for (const [path, versions] of Object.entries(readReleasedTexts(root, releasedDesignsPath(task)))) {
+    const current = readCurrentText(root, path);
+    // A course may have edited or removed the solution without storing it. Without history, that text is left out.
+    const texts = versions.flatMap(
+      (version) => storedOrCurrentText(version, current) ?? textFromHistory(root, version) ?? [],
+    );
     const older = designs.get(path) ?? [];
-    designs.set(path, [...versions.map(({ text }) => text).filter((text) => !older.includes(text)), ...older]);
+    designs.set(path, [...texts.filter((text) => !older.includes(text)), ...older]);
   }
   return designs;
 }

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
 import type { RunResult } from '../results/model.ts';
 import { copyTask } from '../testing/copy-task.ts';
-import { firstStarterOf, readReleasedStarters } from '../testing/released-starters.ts';
+import { earlierStartersOf, firstStarterOf } from '../testing/released-starters.ts';
 import { emptyWorkbook, type FixtureWorkbook } from '../testing/workbook.ts';
 
 const TASK = 'task-03-commitment';
@@ -21,7 +21,7 @@ function workbookWith(text?: string): FixtureWorkbook {
 const read = ({ root }: FixtureWorkbook): string => readFileSync(join(root, FILE), 'utf8');
 const current = read(workbookWith());
 
-test.each(readReleasedStarters()[TASK] ?? [])('grades a file that was begun from released starter %#', async (text) => {
+test.each([...earlierStartersOf(TASK), current])('grades a file that was begun from starter %#', async (text) => {
   const body = `const stored = [view.lastDurableSelf, ...Object.values(view.matchIndex)].sort((a, b) => b - a);
   return stored[Math.floor(stored.length / 2)];`;
   const book = workbookWith(text.replace("return notWritten('quorumMatch');", body));

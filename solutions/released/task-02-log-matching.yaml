@@ -1,45 +1,6 @@
 solutions/task-02-log-matching/accepted/answers-last.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: every path awaits one write and builds the reply afterwards. By then this server may be in a
-      // higher term. The reply carries that term, so the old leader steps down.
-
-      import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
-
-      export async function onAppendEntries(
-        state: RaftState,
-        message: AppendEntries,
-        ctx: RaftContext,
-      ): Promise<AppendEntriesReply> {
-        const success = tryAppend(state, message, ctx);
-        await ctx.persist();
-        if (success) {
-          const lastVerified = message.prevLogIndex + message.entries.length;
-          state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));
-        }
-        return { term: state.currentTerm, success };
-      }
-
-      function tryAppend(
-        state: RaftState,
-        { term, prevLogIndex, prevLogTerm, entries }: AppendEntries,
-        ctx: RaftContext,
-      ): boolean {
-        if (term < state.currentTerm) return false;
-        if (term > state.currentTerm) {
-          state.currentTerm = term;
-          state.votedFor = null;
-        }
-        state.role = 'follower';
-        if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) return false;
-        for (const [i, entry] of entries.entries()) {
-          const index = prevLogIndex + 1 + i;
-          if (ctx.log.termAt(state, index) === entry.term) continue;
-          ctx.log.truncateFrom(state, index);
-          ctx.log.append(state, entry);
-        }
-        return true;
-      }
+    textDigest: bfa9bfcce8348a8ddecc33ae874881b0def985bf
   - release: 0.1.0+ea5a8d83
     text: |
       import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
@@ -118,47 +79,7 @@ solutions/task-02-log-matching/accepted/answers-last.ts:
       }
 solutions/task-02-log-matching/accepted/async-persist.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: the handler awaits its write. It makes all checks and log changes before the first `await`,
-      // so other messages can't interfere. The reply only promises that this message's changes reached the disk.
-
-      import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
-
-      export async function onAppendEntries(
-        state: RaftState,
-        message: AppendEntries,
-        ctx: RaftContext,
-      ): Promise<AppendEntriesReply> {
-        if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };
-        const isHigherTerm = message.term > state.currentTerm;
-        if (isHigherTerm) {
-          state.currentTerm = message.term;
-          state.votedFor = null;
-        }
-        state.role = 'follower';
-
-        if (ctx.log.termAt(state, message.prevLogIndex) !== message.prevLogTerm) {
-          if (isHigherTerm) await ctx.persist();
-          return { term: message.term, success: false };
-        }
-        mergeEntries(state, message, ctx);
-        await ctx.persist();
-        // Committed entries are never replaced, so this is safe even if another leader took over during the write.
-        const lastVerified = message.prevLogIndex + message.entries.length;
-        state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));
-        return { term: message.term, success: true };
-      }
-
-      function mergeEntries(state: RaftState, { prevLogIndex, entries }: AppendEntries, ctx: RaftContext): void {
-        let index = prevLogIndex;
-        for (const entry of entries) {
-          index++;
-          const existingTerm = ctx.log.termAt(state, index);
-          if (existingTerm === entry.term) continue;
-          if (existingTerm !== undefined) ctx.log.truncateFrom(state, index);
-          ctx.log.append(state, entry);
-        }
-      }
+    textDigest: a58850de995e23f77078e126c1456225c78e3238
   - release: 0.1.0+3955a851
     text: |
       import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
@@ -205,42 +126,7 @@ solutions/task-02-log-matching/accepted/async-persist.ts:
       }
 solutions/task-02-log-matching/accepted/last-entry.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: a mutex handles one message at a time, so all earlier writes have finished when the next
-      // message starts. The handler compares only the message's last entry. If the log has that entry, it has all earlier
-      // ones too (Log Matching).
-
-      import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState, Term } from '#harness';
-
-      export function onAppendEntries(
-        state: RaftState,
-        message: AppendEntries,
-        ctx: RaftContext,
-      ): Promise<AppendEntriesReply> {
-        return ctx.runExclusive(async () => {
-          const success = tryAppend(state, message);
-          // Build the reply now: this server may adopt a higher term during the write.
-          const reply = { term: state.currentTerm, success };
-          await ctx.persist();
-          return reply;
-        });
-      }
-
-      function tryAppend(
-        state: RaftState,
-        { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
-      ): boolean {
-        if (term < state.currentTerm) return false;
-        if (term > state.currentTerm) Object.assign(state, { currentTerm: term, votedFor: null });
-        state.role = 'follower';
-        const termAt = (index: number): Term | undefined => (index === 0 ? 0 : state.log[index - 1]?.term);
-        if (termAt(prevLogIndex) !== prevLogTerm) return false;
-        const lastVerified = prevLogIndex + entries.length;
-        if (termAt(lastVerified) !== (entries.at(-1)?.term ?? prevLogTerm))
-          state.log = [...state.log.slice(0, prevLogIndex), ...entries];
-        state.commitIndex = Math.max(state.commitIndex, Math.min(leaderCommit, lastVerified));
-        return true;
-      }
+    textDigest: 21e01ed07974d4af92b3b45ea2cc168da6543efe
   - release: 0.1.0+ea5a8d83
     text: |
       import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState, Term } from '#harness';
@@ -306,46 +192,7 @@ solutions/task-02-log-matching/accepted/last-entry.ts:
       }
 solutions/task-02-log-matching/accepted/rebuilt-array.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: the handler builds a new log array, and its replies carry a matchIndex. If the consistency
-      // check fails on a conflicting entry, the handler deletes that entry at once.
-
-      import type { AppendEntries, AppendEntriesReply, LogEntry, RaftContext, RaftState, Term } from '#harness';
-
-      /** A reply that also gives the last index at which the log is known to match the leader's. */
-      interface ReplyWithMatch extends AppendEntriesReply {
-        readonly matchIndex: number;
-      }
-
-      export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): ReplyWithMatch {
-        if (message.term < state.currentTerm) return { term: state.currentTerm, success: false, matchIndex: 0 };
-        const before = { term: state.currentTerm, log: state.log };
-        if (message.term !== state.currentTerm) Object.assign(state, { currentTerm: message.term, votedFor: null });
-        state.role = 'follower';
-
-        const success = termAt(state.log, message.prevLogIndex) === message.prevLogTerm;
-        state.log = success ? mergedLog(state.log, message) : state.log.slice(0, lengthAfterRejection(state.log, message));
-        if (state.currentTerm !== before.term || state.log !== before.log) void ctx.persist();
-
-        const matchIndex = success ? message.prevLogIndex + message.entries.length : 0;
-        if (success) state.commitIndex = Math.max(state.commitIndex, Math.min(matchIndex, message.leaderCommit));
-        return { term: state.currentTerm, success, matchIndex };
-      }
-
-      /** Returns `log` itself if it has all the entries. Otherwise returns a new log that ends with the entries. */
-      function mergedLog(log: LogEntry[], { prevLogIndex, entries }: AppendEntries): LogEntry[] {
-        const hasAllEntries = entries.every((entry, i) => log[prevLogIndex + i]?.term === entry.term);
-        return hasAllEntries ? log : [...log.slice(0, prevLogIndex), ...entries];
-      }
-
-      /** Returns how many entries to keep after a rejection. An entry at prevLogIndex conflicts with the leader's. */
-      function lengthAfterRejection(log: readonly LogEntry[], { prevLogIndex }: AppendEntries): number {
-        return log.length >= prevLogIndex ? prevLogIndex - 1 : log.length;
-      }
-
-      function termAt(log: readonly LogEntry[], index: number): Term | undefined {
-        return index === 0 ? 0 : log[index - 1]?.term;
-      }
+    textDigest: 71196cd8a5fc5923920e8801cac6b964d37cf362
   - release: 0.1.0+3955a851
     text: |
       import type { AppendEntries, AppendEntriesReply, LogEntry, RaftContext, RaftState, Term } from '#harness';
@@ -390,44 +237,7 @@ solutions/task-02-log-matching/accepted/rebuilt-array.ts:
       }
 solutions/task-02-log-matching/accepted/spliced-array.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: the handler changes the log array in place, without `ctx.log`. It persists for every message
-      // that isn't stale, and replies with `ctx.reply`.
-
-      import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
-
-      export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): void {
-        const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
-        const sendReply = (success: boolean): void => {
-          const reply: AppendEntriesReply = { term: state.currentTerm, success };
-          ctx.reply(reply);
-        };
-        if (term < state.currentTerm) {
-          sendReply(false);
-          return;
-        }
-        if (term > state.currentTerm) {
-          state.currentTerm = term;
-          state.votedFor = null;
-        }
-        state.role = 'follower';
-        const isConsistent = prevLogIndex === 0 || state.log[prevLogIndex - 1]?.term === prevLogTerm;
-        if (isConsistent) {
-          for (let i = 0; i < entries.length; i++) {
-            const entry = entries[i];
-            const position = prevLogIndex + i;
-            if (entry === undefined || state.log[position]?.term === entry.term) continue;
-            state.log.splice(position, state.log.length - position, ...entries.slice(i));
-            break;
-          }
-        }
-        void ctx.persist();
-        if (isConsistent && leaderCommit > state.commitIndex) {
-          const newCommitIndex = Math.min(leaderCommit, prevLogIndex + entries.length);
-          if (newCommitIndex > state.commitIndex) state.commitIndex = newCommitIndex;
-        }
-        sendReply(isConsistent);
-      }
+    textDigest: bb5d24b3e8c6c3463990d24d259620cda3c69e0d
   - release: 0.1.0+3955a851
     text: |
       import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
@@ -470,74 +280,7 @@ solutions/task-02-log-matching/accepted/spliced-array.ts:
       }
 solutions/task-02-log-matching/log-matching.ts:
   - release: 0.1.0+8bdb4d0c
-    text: |
-      // Reference solution for task 2: Log matching.
-      //
-      // The follower accepts a message only if it has the entry just before the new ones. It truncates its log only at a
-      // conflict, commits only entries that the message has verified, and persists its changes before it replies.
-      //
-      // Lesson steps: 1 to 5 onAppendEntries. conflictHints is optional; see the lesson's "Details".
-
-      import type { AppendEntries, AppendEntriesReply, RaftContext, RaftState } from '#harness';
-
-      export function onAppendEntries(state: RaftState, message: AppendEntries, ctx: RaftContext): AppendEntriesReply {
-        // Step 1. Reject a stale leader, which could overwrite committed entries. The reply makes it step down (Raft §5.1).
-        if (message.term < state.currentTerm) return { term: state.currentTerm, success: false };
-
-        let mustPersist = false;
-        // Only a higher term clears the vote. Otherwise this server could vote twice in one term (Raft §5.2).
-        if (message.term > state.currentTerm) {
-          state.currentTerm = message.term;
-          state.votedFor = null;
-          mustPersist = true;
-        }
-        // The sender leads the current term, so a candidate in this term has lost (Raft §5.2).
-        state.role = 'follower';
-
-        // The consistency check. Without it, two logs could share an entry but differ before that entry (Raft §5.3).
-        const { prevLogIndex, prevLogTerm, entries } = message;
-        if (ctx.log.termAt(state, prevLogIndex) !== prevLogTerm) {
-          // A new term must survive a crash, even after a rejection.
-          // No await is needed: the node delays everything that this server sends after ctx.persist() until the write is
-          // done. Outside this workbook, wait for the write yourself, or a crash can lose what you have promised.
-          if (mustPersist) void ctx.persist();
-          return { term: state.currentTerm, success: false, ...conflictHints(state, prevLogIndex, ctx) };
-        }
-
-        // Step 3. Skip the entries that the log already has. If it has all of them, firstNew is -1 and the log stays as it
-        // is: the message may be late, and truncating could delete committed entries (Raft §5.3).
-        const firstNew = entries.findIndex((entry, i) => ctx.log.termAt(state, prevLogIndex + 1 + i) !== entry.term);
-        if (firstNew >= 0) {
-          const index = prevLogIndex + 1 + firstNew;
-          // Step 3. If the log has an entry at this index, that entry conflicts with the leader's. Delete it and all later
-          // entries (Raft §5.3). With or without a conflict, append the new entries.
-          if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);
-          ctx.log.append(state, ...entries.slice(firstNew));
-          mustPersist = true;
-        }
-
-        // Step 4. Entries after lastVerified may differ from the leader's, so don't commit them (Raft Fig. 2, rule 5 for the
-        // receiver). Math.max keeps a late message from lowering commitIndex.
-        const lastVerified = prevLogIndex + entries.length;
-        state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, lastVerified));
-
-        // Step 5. After this reply the leader may commit the entries, so they must survive a crash (Raft Fig. 2).
-        // A duplicate message needs no second write: its reply also waits for any write that is still running.
-        if (mustPersist) void ctx.persist();
-        return { term: state.currentTerm, success: true };
-      }
-
-      /**
-       * Returns hints that let the leader lower nextIndex faster after a failed check at `index` (Raft §5.3): the term of the
-       * entry at `index`, and the first index with that term. If the log is too short, the only hint is its last index + 1.
-       */
-      function conflictHints(state: RaftState, index: number, ctx: RaftContext): Partial<AppendEntriesReply> {
-        const conflictTerm = ctx.log.termAt(state, index);
-        if (conflictTerm === undefined) return { conflictIndex: ctx.log.lastIndex(state) + 1 };
-        let conflictIndex = index;
-        while (conflictIndex > 1 && ctx.log.termAt(state, conflictIndex - 1) === conflictTerm) conflictIndex--;
-        return { conflictTerm, conflictIndex };
-      }
+    textDigest: 60a32bad32bbbfa00e8609e7a775e6deff2cd68b
   - release: 0.1.0+de4fee02
     text: |
       // Reference solution for task 2: Log matching.

@@ -1,35 +1,6 @@
 solutions/task-03-commitment/accepted/ascending-scan.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: both functions scan the log upwards instead of sorting.
-
-      import type { CommitView, Index, NodeId, QuorumView } from '#harness';
-
-      /** Returns the last index on each voter's disk. */
-      function lastIndexByVoter(view: QuorumView): Map<NodeId, Index> {
-        const byVoter = new Map(Object.entries(view.matchIndex).filter(([peer]) => view.voters.includes(peer)));
-        if (view.voters.includes(view.self)) byVoter.set(view.self, view.lastDurableSelf);
-        return byVoter;
-      }
-
-      /** Raises the index for as long as a majority has the next entry. */
-      export function quorumMatch(view: QuorumView): Index {
-        const indices = [...lastIndexByVoter(view).values()];
-        let index = 0;
-        while (indices.filter((lastIndex) => lastIndex > index).length > view.voters.length / 2) index++;
-        return index;
-      }
-
-      /** Returns the last entry from the current term that a majority has, or the old commitIndex. */
-      export function nextCommitIndex(view: CommitView): Index {
-        const quorumIndex = quorumMatch(view);
-        let committed = view.commitIndex;
-        for (let index = view.commitIndex + 1; index <= quorumIndex; index++) {
-          // Don't stop at an entry from an earlier term: an entry from the current term may follow.
-          if (view.termAt(index) === view.currentTerm) committed = index;
-        }
-        return committed;
-      }
+    textDigest: d3479024ba112210c5296b15ecb46caf900f9b20
   - release: 0.1.0+3955a851
     text: |
       import type { CommitView, Index, NodeId, QuorumView } from '#harness';
@@ -61,29 +32,7 @@ solutions/task-03-commitment/accepted/ascending-scan.ts:
       }
 solutions/task-03-commitment/accepted/bisection.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: `quorumMatch` uses a binary search instead of sorting.
-
-      import type { CommitView, Index, QuorumView } from '#harness';
-
-      /** Binary search works because a higher index never has more copies. A majority has `low`, but not `high`. */
-      export function quorumMatch({ self, voters, matchIndex, lastDurableSelf }: QuorumView): Index {
-        const indices = voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)));
-        let low = 0;
-        let high = Math.max(0, ...indices) + 1;
-        while (high - low > 1) {
-          const middle = (low + high) >> 1;
-          if (indices.filter((lastIndex) => lastIndex >= middle).length * 2 > voters.length) low = middle;
-          else high = middle;
-        }
-        return low;
-      }
-
-      /** Terms never decrease along a log, so there is no need to try lower indices. */
-      export function nextCommitIndex(view: CommitView): Index {
-        const index = quorumMatch(view);
-        return index > view.commitIndex && view.termAt(index) === view.currentTerm ? index : view.commitIndex;
-      }
+    textDigest: c2ac0a2a7a3a0bea787bdd979335e271d26d606c
   - release: 0.1.0+8649c812
     text: |
       import type { CommitView, Index, QuorumView } from '#harness';
@@ -108,39 +57,7 @@ solutions/task-03-commitment/accepted/bisection.ts:
       }
 solutions/task-03-commitment/accepted/descending-scan.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: both functions scan the log downwards and count the copies of each index.
-
-      import type { CommitView, Index, QuorumView } from '#harness';
-
-      /** Returns how many voters have the entry at `index`. */
-      function countCopies(view: QuorumView, index: Index): number {
-        return view.voters.filter(
-          (voter) => (voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0)) >= index,
-        ).length;
-      }
-
-      function isMajority(view: QuorumView, count: number): boolean {
-        return 2 * count > view.voters.length;
-      }
-
-      function highestIndex(view: QuorumView): Index {
-        return Math.max(view.lastDurableSelf, ...Object.values(view.matchIndex));
-      }
-
-      export function quorumMatch(view: QuorumView): Index {
-        for (let index = highestIndex(view); index > 0; index--) {
-          if (isMajority(view, countCopies(view, index))) return index;
-        }
-        return 0;
-      }
-
-      export function nextCommitIndex(view: CommitView): Index {
-        for (let index = highestIndex(view); index > view.commitIndex; index--) {
-          if (view.termAt(index) === view.currentTerm && isMajority(view, countCopies(view, index))) return index;
-        }
-        return view.commitIndex;
-      }
+    textDigest: 92a934e76e5596a65c9693d6467e90ab643aa54d
   - release: 0.1.0+ea5a8d83
     text: |
       import type { CommitView, Index, QuorumView } from '#harness';
@@ -209,38 +126,7 @@ solutions/task-03-commitment/accepted/descending-scan.ts:
       }
 solutions/task-03-commitment/accepted/followers-alone.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: both functions build a table of copies per index. The followers can form a majority without
-      // the leader.
-
-      import type { CommitView, Index, QuorumView } from '#harness';
-
-      /** Returns an array that maps each index to the number of voters that have it. */
-      function copiesByIndex(view: QuorumView): number[] {
-        const counts: number[] = [];
-        for (const voter of view.voters) {
-          const lastIndex = voter === view.self ? view.lastDurableSelf : (view.matchIndex[voter] ?? 0);
-          for (let index = 1; index <= lastIndex; index++) counts[index] = (counts[index] ?? 0) + 1;
-        }
-        return counts;
-      }
-
-      export function quorumMatch(view: QuorumView): Index {
-        const majority = (view.voters.length >> 1) + 1;
-        return Math.max(
-          0,
-          copiesByIndex(view).findLastIndex((count) => count >= majority),
-        );
-      }
-
-      /** Follows the leaders' commit rule in Raft Fig. 2 literally. */
-      export function nextCommitIndex(view: CommitView): Index {
-        const majority = (view.voters.length >> 1) + 1;
-        const n = copiesByIndex(view).findLastIndex(
-          (count, index) => count >= majority && view.termAt(index) === view.currentTerm,
-        );
-        return Math.max(view.commitIndex, n);
-      }
+    textDigest: e9860f2ac4f5989ad1e88c5cfdcfc09ab3104048
   - release: 0.1.0+ea5a8d83
     text: |
       import type { CommitView, Index, QuorumView } from '#harness';
@@ -298,37 +184,7 @@ solutions/task-03-commitment/accepted/followers-alone.ts:
       }
 solutions/task-03-commitment/commitment.ts:
   - release: 0.1.0+8bdb4d0c
-    text: |
-      // Reference solution for task 3: Commitment.
-      //
-      // The leader finds the highest index that a majority of the servers have on disk. It commits that index only if the
-      // entry there is from the current term. All earlier entries are committed together with that entry.
-      //
-      // Lesson steps: 1 quorumMatch; 2 and 3 nextCommitIndex.
-
-      import type { CommitView, Index, QuorumView } from '#harness';
-
-      export function quorumMatch(view: QuorumView): Index {
-        const { self, voters, matchIndex, lastDurableSelf } = view;
-        // The leader counts only the entries on its disk, because a crash erases its memory (thesis §10.2.1).
-        const indices = voters.map((voter) => (voter === self ? lastDurableSelf : (matchIndex[voter] ?? 0)));
-        indices.sort((a, b) => b - a);
-        // A majority is more than half of the servers. Two exact halves might not share a server.
-        const majority = Math.floor(voters.length / 2) + 1;
-        // The list is sorted from highest to lowest, so its first `majority` servers have all reached this index.
-        return indices[majority - 1] ?? 0;
-      }
-
-      export function nextCommitIndex(view: CommitView): Index {
-        const { commitIndex, currentTerm, termAt } = view;
-        const quorumIndex = quorumMatch(view);
-        // A new leader resets every matchIndex to 0, but committed entries must stay committed (Raft Fig. 2).
-        if (quorumIndex <= commitIndex) return commitIndex;
-        // A later leader can replace an entry from an earlier term, even if a majority has it (Raft §5.4.2, Fig. 8).
-        // There is no need to try lower indices, because terms never decrease along a log.
-        if (termAt(quorumIndex) !== currentTerm) return commitIndex;
-        return quorumIndex;
-      }
+    textDigest: 91c37615aed6907ec21633c975bef577734e194d
   - release: 0.1.0+de4fee02
     text: |
       // Reference solution for task 3: Commitment.

@@ -1,29 +1,6 @@
 solutions/task-08-no-op/accepted/after-applying.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: the leader uses the log array directly, and is more careful than necessary. It serves reads
-      // only after it has applied an entry from the current term.
-
-      import type { LogEntry, RaftContext, RaftState } from '#harness';
-
-      export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {
-        if (firstOfTerm(state) !== undefined) return;
-        const entry: LogEntry = { term: state.currentTerm, command: { op: 'noop' } };
-        state.log.push(entry);
-        await ctx.persist();
-      }
-
-      export function canServeRead(state: RaftState): boolean {
-        if (state.role !== 'leader') return false;
-        const first = firstOfTerm(state);
-        return first !== undefined && first < state.lastApplied;
-      }
-
-      /** Returns the array position of the first entry from the current term, if there is one. */
-      function firstOfTerm({ log, currentTerm }: RaftState): number | undefined {
-        const position = log.findIndex(({ term }) => term >= currentTerm);
-        return position < 0 ? undefined : position;
-      }
+    textDigest: 67773d648902c1bfce5e172747957d7cfb0dbe67
   - release: 0.1.0+3955a851
     text: |
       import type { LogEntry, RaftContext, RaftState } from '#harness';
@@ -52,38 +29,7 @@ solutions/task-08-no-op/accepted/after-applying.ts:
       }
 solutions/task-08-no-op/accepted/own-record.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: the leader records its no-op in `state.own` instead of checking the log.
-
-      import type { Command, Index, RaftContext, RaftState, Term } from '#harness';
-
-      /** The term and index of this server's latest no-op. */
-      interface NoOpRecord {
-        readonly term: Term;
-        readonly index: Index;
-      }
-
-      export function onElected(state: RaftState, ctx: RaftContext): void {
-        const { currentTerm: term } = state;
-        if (recordOf(state)?.term === term) return;
-        const index = ctx.log.lastIndex(state) + 1;
-        state.own['noop'] = { term, index } satisfies NoOpRecord;
-        // The extra fields are only for people who read the log.
-        const command = { op: 'noop', by: ctx.id, why: `elected in term ${term}` } as Command;
-        ctx.log.append(state, { term, command });
-        void ctx.persist();
-      }
-
-      export function canServeRead(state: RaftState): boolean {
-        if (state.role !== 'leader') return false;
-        // `onElected` stored the record when this server won the term.
-        const record = recordOf(state) as NoOpRecord;
-        return state.commitIndex >= record.index;
-      }
-
-      function recordOf(state: RaftState): NoOpRecord | undefined {
-        return state.own['noop'] as NoOpRecord | undefined;
-      }
+    textDigest: 41c03d9b1a5598aa3bce1ecfdf3653e9190b7024
   - release: 0.1.0+8649c812
     text: |
       import type { Command, Index, RaftContext, RaftState, Term } from '#harness';
@@ -151,26 +97,7 @@ solutions/task-08-no-op/accepted/own-record.ts:
       }
 solutions/task-08-no-op/accepted/zero-delay.ts:
   - release: 0.1.0+de4fee02
-    text: |
-      // Another correct design: `onElected` awaits a zero delay before it appends. By then another server may be the leader,
-      // or another call may have appended the no-op.
-
-      import type { RaftContext, RaftState } from '#harness';
-
-      export async function onElected(state: RaftState, ctx: RaftContext): Promise<void> {
-        const term = state.currentTerm;
-        await ctx.after(0);
-        if (state.role !== 'leader' || state.currentTerm !== term) return;
-        if (ctx.log.entriesFrom(state, 1).some((entry) => entry.term === term)) return;
-        ctx.log.append(state, { term, command: { op: 'noop' } });
-        await ctx.persist();
-      }
-
-      /** A leader can serve reads once any committed entry is from its own term. */
-      export function canServeRead({ role, log, commitIndex, currentTerm }: RaftState): boolean {
-        const committed = log.slice(0, commitIndex);
-        return role === 'leader' && committed.some(({ term }) => term === currentTerm);
-      }
+    textDigest: 0bde264cad8d8a84a71e2272d507871fc0907d1d
   - release: 0.1.0+3955a851
     text: |
       import type { RaftContext, RaftState } from '#harness';

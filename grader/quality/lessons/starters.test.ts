@@ -5,13 +5,12 @@ import { describe, expect, test } from 'vitest';
 import { loadStarter } from '../../authoring/starter-of.ts';
 import type { Task } from '../../results/model.ts';
 import { functionIn, stubsOf } from './starter-functions.ts';
-import { readReleasedStarters } from '../../testing/released-starters.ts';
+import { earlierStartersOf } from '../../testing/released-starters.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { releasedTasks } from './released-tasks.ts';
 import { isSelected } from '../../testing/task-selection.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const released = readReleasedStarters();
 
 // Add all files before the first check, because adding a file makes the compiler start again.
 const project = new Project({ tsConfigFilePath: join(root, 'tsconfig.json'), skipAddingFilesFromTsConfig: true });
@@ -25,7 +24,7 @@ const cases = await Promise.all(
       readFileSync(join(root, solutionFolder(task.id), task.manifest.file), 'utf8'),
     );
     useSignaturesOf(starter, solution, task);
-    const oldStarters = (released[task.id] ?? []).map((text, i) => inMemory(`released-${i}`, text));
+    const oldStarters = earlierStartersOf(task.id).map((text, i) => inMemory(`released-${i}`, text));
     return { ...task, starter, solution, oldStarters };
   }),
 );

@@ -14,6 +14,7 @@ import { starterDigest } from '../../workbook/released-starters.ts';
 import { addReleasedTexts } from '../../workbook/released-texts.ts';
 import { addNames } from './add-names.ts';
 import { commandFlags, entryPointFiles, exportedNames, harnessImports, taskNames } from './current-names.ts';
+import { requireReleasedTexts } from './missing-texts.ts';
 import { editFile, requireLaterVersion, setVersion } from './set-version.ts';
 
 const GRADE = 'grader/bin/grade.js';
@@ -35,8 +36,8 @@ function requireReleasableTree(): void {
 
 async function storeStarters(version: string, tasks: readonly Task[]): Promise<number> {
   const starters = tasks.map(({ id, submission }) => [id, readFileSync(submission, 'utf8')] as const);
-  const added = await addReleasedTexts(root, RELEASED_STARTERS_PATH, version, starters);
-  const lines = Object.entries(readReleasedStarters(root)).flatMap(([id, texts]) =>
+  const added = await addReleasedTexts(root, RELEASED_STARTERS_PATH, version, starters, { digestsOnly: true });
+  const lines = Object.entries(await readReleasedStarters(root, tasks)).flatMap(([id, texts]) =>
     texts.map((text) => `  '${starterDigest(text)}', // ${id}\n`),
   );
   writeFileSync(
@@ -74,7 +75,9 @@ async function release(version: string): Promise<void> {
   requireReleasableTree();
   const { tasks, broken } = await discover(root);
   if (broken[0]) throw new UsageError(`${broken[0].id} can't be loaded. Run: npx grade dev check ${broken[0].id}`);
-  const solutions = await storeReleasedDesigns(root, version, await readCommittedDesigns(root, 'HEAD'));
+  await requireReleasedTexts(root, tasks);
+  const designs = await readCommittedDesigns(root, 'HEAD');
+  const solutions = await storeReleasedDesigns(root, version, designs, { digestsOnly: true });
   const starters = await storeStarters(version, tasks);
   storeNames(tasks);
   await storeQuestionIds(tasks);
