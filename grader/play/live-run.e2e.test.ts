@@ -8,7 +8,8 @@ import { initialSchedule, playManualRun } from '../harness/protocol/manual-run.t
 import { checkersNamed, nodeFactoryOf, playableTasks } from '../harness/protocol/registry.ts';
 import { readPlayedRun } from '../progress/played-run.ts';
 import { DiagramIndex } from '../harness/diagram/diagram-index.ts';
-import { frameAt, leaderIn } from '../web/cluster/frame.ts';
+import { leaderIn } from '../web/cluster/frame-node.ts';
+import { frameAt } from '../web/cluster/frame.ts';
 import { gridAt } from '../harness/diagram/grid-model.ts';
 import { sentenceOf } from '../harness/diagram/sentence.ts';
 import { discover } from '../workbook/discover.ts';

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { eraClass } from './era-class.ts';
-import type { Frame, FrameMessage, FrameNode } from './frame.ts';
+import type { FrameNode } from './frame-node.ts';
+import type { Frame, FrameMessage } from './frame.ts';
 import { useSize } from './hooks.ts';
 import {
   chooseDots,

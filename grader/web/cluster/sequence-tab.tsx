@@ -9,7 +9,7 @@ import { TimelineGraph } from './timeline-graph.tsx';
 import { TimelineLayout, type RowRange } from './timeline-layout.ts';
 import { timelineAt } from './timeline-model.ts';
 import { TimelineRows } from './timeline-rows.tsx';
-import { DEFAULT_ROLES } from './frame.ts';
+import { DEFAULT_ROLES } from './frame-node.ts';
 
 /** Extra rows that are drawn above and below the visible ones. */
 const OVERSCAN_ROWS = 8;

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Choice } from '../../harness/cluster/schedule.ts';
-import { leaderIn, nodeAt } from '../cluster/frame.ts';
+import { leaderIn, nodeAt } from '../cluster/frame-node.ts';
 import type { PlaySession } from './play-session.ts';
 import type { Action } from '../../play/offered-actions.ts';
 
