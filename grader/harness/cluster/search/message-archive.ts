@@ -1,6 +1,7 @@
 import type { Random } from '../../kernel/random.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
+import { CHOICES } from './odds.ts';
 
 interface ArchivedMessage {
   readonly envelope: Envelope;
@@ -25,12 +26,13 @@ export class MessageArchive {
 
   /** Draws a few consecutive messages of each of some kinds. The first and the last ones are the likeliest. */
   draw(to: NodeId, random: Random): readonly Envelope[] {
-    const share = random.pick([0.2, 0.5]);
+    const share = random.pick(CHOICES.oldKindsShare);
     return this.#kindsFor(to)
       .filter(() => random.chance(share))
       .flatMap((messages) => {
-        const end = random.pick([1, messages.length, messages.length, random.between(1, messages.length)]);
-        return messages.slice(Math.max(0, end - random.pick([1, 1, 2, 3])), end);
+        const [oldest, newest] = [1, messages.length];
+        const end = random.pick([oldest, newest, newest, random.between(oldest, newest)]);
+        return messages.slice(Math.max(0, end - random.pick(CHOICES.oldMessagesPerKind)), end);
       })
       .map(({ envelope }) => envelope);
   }

@@ -1,5 +1,6 @@
 import { shuffled } from '../../kernel/random.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
+import { CHANCE, RANGE, REQUEST_RATE } from './odds.ts';
 import { HOP_MS, type Phase } from './phase.ts';
 import type { Route, Steps } from './steered-cluster.ts';
 
@@ -61,7 +62,7 @@ function* splitAtTimeout(phase: Phase): Steps<Overlap | undefined> {
   const sides = contenders.map((contender, i) => [contender, ...others.filter((_, j) => j % 2 === i)]);
   cluster.route = routeOf({ shared, sides }, cluster.servers);
   for (const envelope of cluster.delayed.splice(0)) if (cluster.admits(envelope)) yield { do: 'deliver', envelope };
-  for (const leader of leaders) yield* phase.request(leader, 1);
+  for (const leader of leaders) yield* phase.request(leader, REQUEST_RATE.always);
   return { shared, sides };
 }
 
@@ -85,8 +86,8 @@ function* deliverUntilVote(phase: Phase, { shared, sides }: Overlap): Steps<read
 export function* sharedDisk(phase: Phase): Steps {
   const { cluster, random } = phase;
   yield* cluster.switchTo(phase.drawMajority());
-  yield* phase.runUntil(['commit', random.between(1, 2)]);
-  const next = phase.drawMajority(random.chance(0.7));
+  yield* phase.runUntil(['commit', random.between(...RANGE.commitsBeforeRestart)]);
+  const next = phase.drawMajority(random.chance(CHANCE.sameLeaderAfterRestart));
   yield* cluster.restart(cluster.group);
   yield* cluster.switchTo(next);
   yield* phase.runUntil(['commit', 1]);

@@ -1,6 +1,7 @@
 import { randomFor, shuffled, type Random } from '../../kernel/random.ts';
 import type { ObservedRun } from '../reactions.ts';
 import { MilestoneReader } from './milestones.ts';
+import { CHANCE, CHOICES, RANGE, REQUEST_RATE } from './odds.ts';
 import { HOP_MS, Phase, type Ending, type SearchContext } from './phase.ts';
 import type { SearchTarget } from './search-target.ts';
 import { SteeredCluster, type Steps } from './steered-cluster.ts';
@@ -8,15 +9,26 @@ import type { NodeId } from '../../node/node.ts';
 import { lostElection, sharedDisk, sharedVoter } from './overlap.ts';
 
 /*
+ * The search reaches situations that no script foresaw, by letting small groups of servers take turns. Scripts remain
+ * where they are cheaper, or let the diagnosis name a mistake.
+ *
  * A run is a series of short phases. Each lets one group of servers work, usually a bare majority, and interrupts it at
  * a milestone, when its work is half done. The others are paused, so few events are spent on waiting. No timer fires
  * early, because a correct design may rely on a lease. A phase has a seed of its own, so shrinking can remove others.
  * Each run enables only some kinds of phase and fault, because one kind can hide the effects of another.
+ *
+ * Some phases test a cause instead of waiting for its harm, such as by giving a former leader a read. Runs of a single
+ * phase mostly test the one server that two majorities share (`overlap.ts`).
+ *
+ * A search is an ordinary scenario, so its failures can be shrunk, replayed and played. Runs don't learn from each
+ * other, so a seed is enough to replay one. Changing a probability (`odds.ts`) or the order of the draws changes what
+ * released seeds replay, which `protocols/whole-raft/search.suites.test.ts` detects.
  */
 
 /** Returns `stuck` if a majority should have committed an entry and has not. */
 type PhaseKind = (phase: Phase) => Steps<'stuck' | undefined>;
 
+// In the lists of endings and of phases, an item's weight is the number of times that it appears.
 const EARLY_ENDINGS: readonly Ending[] = [
   ['step', 3],
   ['step', 12],
@@ -53,10 +65,12 @@ const FOCUSED_PHASES = { vote: sharedVoter, disk: sharedDisk, 'lost-election': l
 
 /** Every step copies a server's state, so a long history is slow. */
 const ENTRIES_MAX = 80;
+/** How many messages of the election in `rivals` arrive in any order, for each peer of a candidate. */
+const RIVAL_MESSAGES_PER_PEER = 5;
 
 /** Draws the seeds of a run's phases. */
 export function drawPhaseSeeds(random: Random): readonly number[] {
-  return Array.from({ length: random.pick([4, 8, 14]) }, () => random.next());
+  return Array.from({ length: random.pick(CHOICES.phasesPerRun) }, () => random.next());
 }
 
 /** Runs the phases with these seeds, and then requires progress of a bare majority. */
@@ -68,10 +82,10 @@ export function* searchByPhases(run: ObservedRun, target: SearchTarget, seeds: r
     target,
     milestones: new MilestoneReader(run.events, target.reportOf),
     rates: {
-      restart: target.crashes ? random.pick([0.1, 0.4, 0.7]) : 0,
-      oldMessages: random.pick([0, 0.2, 0.6]),
-      loss: random.pick([0, 0, 0.1]),
-      sameLeader: random.pick([0.1, 0.4, 0.9]),
+      restart: target.crashes ? random.pick(CHOICES.rates.restart) : 0,
+      oldMessages: random.pick(CHOICES.rates.oldMessages),
+      loss: random.pick(CHOICES.rates.loss),
+      sameLeader: random.pick(CHOICES.rates.sameLeader),
     },
   };
   yield { do: 'filter', admits: cluster.admits };
@@ -135,16 +149,16 @@ function* succession(phase: Phase): ReturnType<PhaseKind> {
 function* minority(phase: Phase): Steps<undefined> {
   const { cluster, random } = phase;
   yield* cluster.switchTo(phase.drawMajority().slice(0, Math.max(1, cluster.majority - 1)));
-  yield* phase.restartSome(yield* phase.runUntil(['step', random.between(2, 15)]));
+  yield* phase.restartSome(yield* phase.runUntil(['step', random.between(...RANGE.minoritySteps)]));
 }
 
 /** All servers run, but one of them can only send or only receive. */
 function* oneWayLink(phase: Phase): Steps<undefined> {
   const { cluster, random } = phase;
-  const [server, end] = [random.pick(cluster.servers), random.pick(['from', 'from', 'to'] as const)];
+  const [server, end] = [random.pick(cluster.servers), random.pick(CHOICES.lostDirection)];
   yield* cluster.switchTo(cluster.servers);
   yield* phase.runUntil(
-    ['step', random.between(2, 15) * cluster.servers.length],
+    ['step', random.between(...RANGE.oneWayStepsPerServer) * cluster.servers.length],
     (envelope) => envelope[end] === server,
   );
 }
@@ -154,13 +168,14 @@ function* reordering(phase: Phase): Steps<undefined> {
   const { cluster, random } = phase;
   yield* cluster.switchTo(cluster.servers);
   if (!cluster.hasLeader()) yield* phase.runUntil(['leader', 1]);
-  yield* phase.deliverInAnyOrder(random.between(10, 30), 0.1);
+  yield* phase.deliverInAnyOrder(random.between(...RANGE.reorderedMessages), REQUEST_RATE.reordering);
 }
 
 /** A follower's link fails during many commits. The leader then depends on it, and its recovery is interrupted. */
 function* straggler(phase: Phase): ReturnType<PhaseKind> {
   const { cluster, random } = phase;
-  if (!cluster.hasLeader() || random.chance(0.5)) yield* cluster.switchTo(phase.drawMajority());
+  if (!cluster.hasLeader() || random.chance(CHANCE.newMajorityBeforeStraggler))
+    yield* cluster.switchTo(phase.drawMajority());
   if (!cluster.hasLeader() && (yield* phase.runUntil(['commit', 1])) === undefined) return 'stuck';
   const [leader] = cluster.leadersAmong(cluster.group);
   const [follower, ...others] = shuffled(
@@ -170,9 +185,13 @@ function* straggler(phase: Phase): ReturnType<PhaseKind> {
   if (leader === undefined || follower === undefined) return undefined;
   const end = random.pick(['from', 'to'] as const);
   yield* cluster.switchTo(cluster.servers);
-  yield* phase.runUntil(['commit', random.between(4, 24)], (envelope) => envelope[end] === follower);
+  yield* phase.runUntil(
+    ['commit', random.between(...RANGE.commitsWithoutStraggler)],
+    (envelope) => envelope[end] === follower,
+  );
   yield* cluster.switchTo([leader, follower, ...others].slice(0, cluster.majority));
-  if (random.chance(0.3)) yield* phase.deliverInAnyOrder(random.between(4, 16), 0.1);
+  if (random.chance(CHANCE.reorderedRecovery))
+    yield* phase.deliverInAnyOrder(random.between(...RANGE.reorderedRecoveryMessages), REQUEST_RATE.reordering);
   return yield* runAndInterrupt(phase, random.pick(RECOVERY_ENDINGS));
 }
 
@@ -180,7 +199,7 @@ function* straggler(phase: Phase): ReturnType<PhaseKind> {
 function* rivals(phase: Phase): Steps<undefined> {
   const { cluster, target } = phase;
   const candidates = yield* phase.awaitCandidates(2);
-  yield* phase.deliverInAnyOrder(5 * (cluster.servers.length - 1), 0);
+  yield* phase.deliverInAnyOrder(RIVAL_MESSAGES_PER_PEER * (cluster.servers.length - 1), REQUEST_RATE.never);
   if (target.submit && cluster.hasLeader()) yield* challenge(phase, candidates);
 }
 

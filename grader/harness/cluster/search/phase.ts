@@ -3,15 +3,19 @@ import { shuffled, type Random } from '../../kernel/random.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
 import type { Envelope } from '../fleet-environment.ts';
 import type { Milestone, MilestoneReader } from './milestones.ts';
+import { CHANCE, CHOICES, DERIVED_CHANCE, FEW_COMMITS, REQUEST_RATE } from './odds.ts';
 import type { SearchTarget } from './search-target.ts';
 import type { SteeredCluster, Steps } from './steered-cluster.ts';
 
 /** Probabilities that hold for a whole run. */
 export interface Rates {
+  /** Servers restart after a phase, or after a reordered message has led to a milestone. */
   readonly restart: number;
+  /** A server gets old messages when its group starts, or when it reaches a milestone. */
   readonly oldMessages: number;
+  /** A message within the running group is lost. */
   readonly loss: number;
-  /** The probability that the next majority includes the leader. */
+  /** The next majority includes the leader. */
   readonly sameLeader: number;
 }
 
@@ -45,6 +49,11 @@ const IDLE_STEPS = 3;
 
 const isRoutine = ({ kind }: Milestone): boolean => kind === 'step' || kind === 'write';
 
+function requestRateAt({ kind }: Milestone, commitsLeft: number): number {
+  if (kind === 'leader') return REQUEST_RATE.elected;
+  return commitsLeft > FEW_COMMITS ? REQUEST_RATE.manyCommitsLeft : REQUEST_RATE.otherMilestone;
+}
+
 /** The actions of which a phase consists. They draw from the phase's own random numbers. */
 export class Phase {
   readonly cluster: SteeredCluster;
@@ -74,7 +83,7 @@ export class Phase {
       random,
     );
     const outsidersFirst = [...shuffled(cluster.outsiders, random), ...members];
-    const order = random.chance(0.3) ? shuffled(outsidersFirst, random) : outsidersFirst;
+    const order = random.chance(CHANCE.unbiasedMajority) ? shuffled(outsidersFirst, random) : outsidersFirst;
     order.sort((a, b) => Number(avoided.includes(a)) - Number(avoided.includes(b)));
     if (leader !== undefined) order.splice(keepsLeader ? 0 : order.length, 0, leader);
     return order.slice(0, cluster.majority);
@@ -83,10 +92,10 @@ export class Phase {
   /** Lets the group run. Returns the node that has reached the ending, or undefined if the group ran out of steps. */
   *runUntil([kind, count]: Ending, isCut: (envelope: Envelope) => boolean = () => false): Steps<NodeId | undefined> {
     const { cluster, random, rates, target } = this;
-    const lossOf = ({ to }: Envelope): number => (isClient(to) && target.retries ? 0.5 : rates.loss);
+    const lossOf = ({ to }: Envelope): number => (isClient(to) && target.retries ? CHANCE.lostAnswer : rates.loss);
     cluster.route = (envelope) => (isCut(envelope) || random.chance(lossOf(envelope)) ? 'lost' : 'delivered');
     this.#milestones.take();
-    for (const server of cluster.group) yield* this.#disturb(server, 0.7);
+    for (const server of cluster.group) yield* this.#disturb(server, REQUEST_RATE.groupStarts);
     let remaining = count;
     let stepsLeft = STEPS_MAX[kind === 'commit' ? kind : 'other'] * cluster.group.length;
     while (stepsLeft > 0) {
@@ -95,13 +104,10 @@ export class Phase {
       stepsLeft -= milestones.filter((one) => one.kind === 'step').length;
       const last = milestones.find((one) => one.kind === kind && --remaining === 0);
       const notable = last ?? milestones.findLast((one) => !isRoutine(one));
-      if (notable)
-        yield* this.#disturb(
-          notable.node,
-          notable.kind === 'leader' || (kind === 'commit' && remaining > 3) ? 0.7 : 0.1,
-        );
+      if (notable) yield* this.#disturb(notable.node, requestRateAt(notable, kind === 'commit' ? remaining : 0));
       if (last) return last.node;
-      if (notable?.kind === 'term' && random.chance(rates.restart / 3)) yield* this.restartSoon(notable.node);
+      if (notable?.kind === 'term' && random.chance(DERIVED_CHANCE.restartInNewTerm(rates.restart)))
+        yield* this.restartSoon(notable.node);
       const isIdle = kind !== 'step' && milestones.every((one) => one.kind === 'step');
       if (isIdle) yield* this.#requestAtIdleLeaders();
     }
@@ -113,7 +119,7 @@ export class Phase {
     const { cluster } = this;
     if (cluster.isPolling && cluster.now < this.#lastIdleRequestMs + HEARTBEAT_MS) return;
     this.#lastIdleRequestMs = cluster.now;
-    for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, 1);
+    for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, REQUEST_RATE.always);
   }
 
   /** Runs until a milestone `isWanted`, but only for a few steps. Returns all that occurred. */
@@ -191,10 +197,10 @@ export class Phase {
       for (const leader of cluster.leadersAmong(cluster.group)) yield* this.request(leader, requestRate);
       if (delayed.length === 0) yield { do: 'wait', ms: HOP_MS };
       if (delayed.length === 0) continue;
-      // Taking the newest message lets one conversation run far ahead of the others.
-      const position = random.chance(0.5) ? delayed.length - 1 : random.between(0, delayed.length - 1);
+      const newest = delayed.length - 1;
+      const position = random.chance(CHANCE.newestMessageFirst) ? newest : random.between(0, newest);
       const envelope = defined(delayed[position], 'a delayed message');
-      if (!random.chance(rates.oldMessages / 2)) delayed.splice(position, 1);
+      if (!random.chance(DERIVED_CHANCE.duplicate(rates.oldMessages))) delayed.splice(position, 1);
       this.#milestones.take();
       yield { do: 'deliver', envelope };
       if (!this.#milestones.take().every(isRoutine) && random.chance(rates.restart))
@@ -233,15 +239,15 @@ export class Phase {
   *restartSome(lastActive: NodeId | undefined): Steps {
     const { cluster, random, rates } = this;
     if (!random.chance(rates.restart)) return;
-    const share = random.pick([0, 0.5, 1]);
+    const share = random.pick(CHOICES.restartedShare);
     yield* cluster.restart(
-      cluster.group.filter((server) => (share === 0 ? server === lastActive : random.chance(share))),
+      cluster.group.filter((server) => (share === 'last-active' ? server === lastActive : random.chance(share))),
     );
   }
 
   /** Restarts a server at once, or around the end of its write. */
   *restartSoon(server: NodeId): Steps {
-    if (this.random.chance(0.5)) yield { do: 'wait', ms: this.random.between(1, HOP_MS) };
+    if (this.random.chance(CHANCE.delayedRestart)) yield { do: 'wait', ms: this.random.between(1, HOP_MS) };
     yield* this.cluster.restart([server]);
   }
 
@@ -254,7 +260,7 @@ export class Phase {
 
   *request(leader: NodeId, rate: number): Steps {
     const { random, target } = this;
-    if (random.chance(0.7 * rate)) yield* target.read?.(leader) ?? [];
+    if (random.chance(DERIVED_CHANCE.read(rate))) yield* target.read?.(leader) ?? [];
     if (random.chance(rate)) yield* target.submit?.(leader, random) ?? [];
   }
 }

@@ -1,0 +1,75 @@
+/*
+ * The search's probabilities and ranges. Its weighted lists of phases and endings are in `phase-search.ts`.
+ * Released seeds depend on every value, and on the order of each list.
+ */
+
+/** The probability of each event. */
+export const CHANCE = {
+  /** The next majority is drawn without preferring the servers that are paused. */
+  unbiasedMajority: 0.3,
+  /** An answer is lost, if clients retry. */
+  lostAnswer: 0.5,
+  /** The newest delayed message arrives next, which lets one conversation run far ahead of the others. */
+  newestMessageFirst: 0.5,
+  /** A server runs a little longer before it restarts. */
+  delayedRestart: 0.5,
+  /** A `straggler` phase begins with a new majority, although the running group has a leader. */
+  newMajorityBeforeStraggler: 0.5,
+  /** A straggler's recovery begins with messages in any order. */
+  reorderedRecovery: 0.3,
+  /** In `sharedDisk`, the majority that takes over includes the former leader. */
+  sameLeaderAfterRestart: 0.7,
+} as const;
+
+/** The probability that a leader is given requests, on each occasion. */
+export const REQUEST_RATE = {
+  groupStarts: 0.7,
+  elected: 0.7,
+  /** At a milestone, while the group awaits more than `FEW_COMMITS` commits. */
+  manyCommitsLeft: 0.7,
+  otherMilestone: 0.1,
+  /** Before each delivery, while messages arrive in any order. */
+  reordering: 0.1,
+  always: 1,
+  never: 0,
+} as const;
+export const FEW_COMMITS = 3;
+
+/** Probabilities that follow from another one. */
+export const DERIVED_CHANCE = {
+  /** A leader is asked for a read. */
+  read: (requestRate: number): number => 0.7 * requestRate,
+  /** A server restarts just after it has raised its term. */
+  restartInNewTerm: (restartRate: number): number => restartRate / 3,
+  /** A delayed message is kept after its delivery, so that it can arrive again. */
+  duplicate: (oldMessagesRate: number): number => oldMessagesRate / 2,
+} as const;
+
+/** Lists from which one item is drawn. An item that is listed twice is twice as likely. */
+export const CHOICES = {
+  phasesPerRun: [4, 8, 14],
+  /** Drawn once for each run. `Rates` in `phase.ts` says what they mean. */
+  rates: {
+    restart: [0.1, 0.4, 0.7],
+    oldMessages: [0, 0.2, 0.6],
+    loss: [0, 0, 0.1],
+    sameLeader: [0.1, 0.4, 0.9],
+  },
+  /** Who restarts after a phase: only the server that acted last, or each member with this probability. */
+  restartedShare: ['last-active', 0.5, 1],
+  /** Whether a one-way link loses the messages from its server or those to it. */
+  lostDirection: ['from', 'from', 'to'],
+  /** When a server gets old messages, the probability that each kind is among them, and how many of that kind. */
+  oldKindsShare: [0.2, 0.5],
+  oldMessagesPerKind: [1, 1, 2, 3],
+} as const;
+
+/** Inclusive ranges from which the lengths of phases are drawn. */
+export const RANGE = {
+  minoritySteps: [2, 15],
+  oneWayStepsPerServer: [2, 15],
+  reorderedMessages: [10, 30],
+  commitsWithoutStraggler: [4, 24],
+  reorderedRecoveryMessages: [4, 16],
+  commitsBeforeRestart: [1, 2],
+} as const;
