@@ -4,8 +4,8 @@ import { pathIn } from '../support/path-in.ts';
 import { totalPoints } from '../results/total-points.ts';
 import { version as workbookVersion } from '../../package.json';
 
-export const JSON_FORMAT = 'the-consensus/run';
-export const JSON_VERSION = 1;
+const JSON_FORMAT = 'the-consensus/run';
+const JSON_VERSION = 1;
 
 /** The output of `--json`. `grade report` omits `firstSeed` and `seeds`. */
 interface JsonDocument extends Results, Partial<Pick<RunResult, 'firstSeed' | 'seeds'>> {

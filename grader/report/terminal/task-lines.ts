@@ -145,7 +145,7 @@ function testLines(test: TestView, { names, sources }: Columns, paint: Paint): r
 }
 
 /** Returns the test's title with its note, such as `(timeout)`. */
-export function labelOf({ name, note }: TestView): string {
+function labelOf({ name, note }: TestView): string {
   return note === '' ? name : `${name} (${note})`;
 }
 

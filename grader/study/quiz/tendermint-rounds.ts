@@ -42,7 +42,7 @@ export const powerOf = (prevotes: readonly Prevote[]): number => sum(prevotes.ma
 export const supportOf = ({ prevotes }: Round): readonly Prevote[] => prevotes.filter(({ isNil }) => !isNil);
 export const timely = (prevotes: readonly Prevote[]): readonly Prevote[] => prevotes.filter(({ isLate }) => !isLate);
 
-export function isQuorum(votes: readonly Prevote[], { prevotes: all }: Round, mistake?: Mistake): boolean {
+function isQuorum(votes: readonly Prevote[], { prevotes: all }: Round, mistake?: Mistake): boolean {
   if (mistake === 'majority') return 2 * powerOf(votes) > powerOf(all);
   if (mistake === 'headCount') return 3 * votes.length > 2 * all.length;
   if (mistake === 'twoThirds') return 3 * powerOf(votes) >= 2 * powerOf(all);

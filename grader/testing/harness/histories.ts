@@ -14,8 +14,6 @@ export interface HistoryOptions {
   readonly corrupt?: (random: Random, call: Plain, result: Plain, count: number) => Plain;
   /** How many events in ten have the same time as the previous one. */
   readonly tiesPerTen?: number;
-  /** At most this many clients in ten have an operation in progress. */
-  readonly busyPerTen?: number;
 }
 
 interface PendingOperation {
@@ -31,16 +29,7 @@ interface PendingOperation {
  * between its call and its return; one that never returns may do so later or not at all.
  */
 export function generateHistory(seed: number, options: HistoryOptions): readonly Operation[] {
-  const {
-    specification,
-    clients,
-    operations,
-    call,
-    indefinitePerTen = 0,
-    tiesPerTen = 0,
-    busyPerTen = 10,
-    corrupt,
-  } = options;
+  const { specification, clients, operations, call, indefinitePerTen = 0, tiesPerTen = 0, corrupt } = options;
   const random = randomFor(seed, 'history');
   const states = new Map<string, Plain>();
   const pending: (PendingOperation | undefined)[] = Array.from({ length: clients }, () => undefined);
@@ -83,9 +72,8 @@ export function generateHistory(seed: number, options: HistoryOptions): readonly
     if (delayed) takeEffect(delayed);
     const client = random.between(0, clients - 1);
     const one = pending[client];
-    const busy = pending.filter((other) => other !== undefined).length;
     if (!one) {
-      if (started < operations && busy * 10 < clients * busyPerTen) invoke(client);
+      if (started < operations) invoke(client);
     } else if (one.isIndefinite && random.between(1, 2) === 1) end(client, one);
     else if (!one.effect) takeEffect(one);
     else end(client, one);

@@ -12,7 +12,7 @@ export function findMisusedCollections(file: TypedFile): readonly Slip[] {
   );
 }
 
-export function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
+function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
   const classify = (type: ts.Type): Collection | undefined => {
     if (checker.isArrayType(type) || checker.isTupleType(type)) return 'array';
     return /^(?:Readonly)?(Map|Set)$/.exec(type.getSymbol()?.name ?? '')?.[1] as Collection | undefined;
