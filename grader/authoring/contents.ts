@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import glob from 'fast-glob';
 import { unknownFields } from '../api/validation/schema.ts';
 import type { ManifestTest, Task } from '../results/model.ts';
 import { linkTargets, parseMarkdown, tableRows } from '../support/markdown.ts';
+import { pathIn } from '../support/path-in.ts';
 
 const POINTS_PER_TASK = 20;
 
@@ -23,7 +24,7 @@ export interface MutantLabel {
 
 /** Checks a task's folder for missing files, unlisted suites, unknown test fields, wrong points and dead links. */
 export async function contentProblems(root: string, task: Task): Promise<readonly string[]> {
-  const folder = relativePath(root, task.folder);
+  const folder = pathIn(root, task.folder);
   const missing = ['README.md', 'contract.ts', 'interview.md', 'mistakes']
     .filter((name) => !existsSync(join(task.folder, name)))
     .map((name) => `${folder}/${name} is missing.`);
@@ -92,7 +93,7 @@ export async function comparisonProblems(root: string): Promise<readonly string[
     pages.sort().map(async (page) => {
       const text = await readFile(page, 'utf8');
       return [
-        ...comparisonFormatProblems(text).map((problem) => `${relativePath(root, page)} ${problem}.`),
+        ...comparisonFormatProblems(text).map((problem) => `${pathIn(root, page)} ${problem}.`),
         ...deadLinks(root, page, text),
       ];
     }),
@@ -122,11 +123,7 @@ export function comparisonFormatProblems(comparison: string): readonly string[] 
 
 function deadLinks(root: string, page: string, text: string): readonly string[] {
   const dead = findFileLinks(text).filter((link) => !existsSync(resolve(dirname(page), link)));
-  return dead.map((link) => `${relativePath(root, page)} links to ${link}, which does not exist.`);
-}
-
-function relativePath(root: string, path: string): string {
-  return relative(root, path).replaceAll('\\', '/');
+  return dead.map((link) => `${pathIn(root, page)} links to ${link}, which does not exist.`);
 }
 
 /** Returns the local files that links and images point to, without anchors. Code spans and blocks are ignored. */

@@ -20,6 +20,7 @@ import { groupBy } from '../../support/group-by.ts';
 import { groupHolds, groupWarnings } from '../marking/notices.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { titleOf } from '../../results/test-title.ts';
+import { percentOf } from '../../support/percent-of.ts';
 
 /** The class page's template data. Plain JSON; untrusted text has been through `escapeText`. */
 interface ClassView {
@@ -252,8 +253,4 @@ function taskView(task: Task, { submissions }: ClassResults): TaskView {
 function medianOf(sorted: readonly number[]): number {
   const middle = sorted.length / 2;
   return ((sorted[Math.ceil(middle) - 1] ?? 0) + (sorted[Math.floor(middle)] ?? 0)) / 2;
-}
-
-function percentOf(count: number, total: number): number {
-  return total === 0 ? 0 : Math.round((100 * count) / total);
 }

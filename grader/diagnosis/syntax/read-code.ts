@@ -12,24 +12,11 @@ import {
   type FunctionNode,
   type AccessPath,
 } from './access-paths.ts';
+import { MUTATORS } from '../../harness/localize/path/statements.ts';
 
 const COMPARISON_OPERATORS = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
 const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' };
 const ASSIGNMENT_OPERATOR = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
-const MUTATING_METHODS = new Set([
-  'push',
-  'pop',
-  'shift',
-  'unshift',
-  'splice',
-  'sort',
-  'reverse',
-  'fill',
-  'set',
-  'add',
-  'delete',
-  'clear',
-]);
 
 /**
  * Parses a graded file without running it or following its imports. The analysis is approximate: it ignores types and
@@ -323,7 +310,7 @@ function isMutated(use: Node): boolean {
     if (
       Node.isPropertyAccessExpression(parent) &&
       Node.isCallExpression(parent.getParent()) &&
-      MUTATING_METHODS.has(parent.getName())
+      MUTATORS.includes(parent.getName())
     )
       return true;
     target = parent;

@@ -20,6 +20,7 @@ import {
 } from './progress-text.ts';
 import { taskSubpath } from '../../workbook/task-folders.ts';
 import { formatList } from '../../support/format-list.ts';
+import { percentOf } from '../../support/percent-of.ts';
 
 /** The view model of the task map: one grid row per task (`stations`). */
 export interface MapView {
@@ -116,10 +117,6 @@ function mapTaskView(status: TaskStatus, statuses: readonly TaskStatus[]): Omit<
           : `${last} of ${max}`) + scoreNotes(status),
     percent: percentOf(last, max),
   };
-}
-
-function percentOf(part: number, whole: number): number {
-  return whole === 0 ? 0 : Math.round((100 * part) / whole);
 }
 
 function numberOf(id: string): string {

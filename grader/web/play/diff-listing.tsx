@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import type { Hunk } from '../../support/line-diff.ts';
-
-const SIGNS = { both: ' ', first: '−', second: '+' } as const;
+import { DIFF_SIGNS } from './diff-signs.ts';
 
 export function DiffListing({
   hunks,
@@ -21,7 +20,7 @@ function renderHunk({ lines }: Hunk): JSX.Element {
   return (
     <code>
       {lines.map(({ of, text }) => (
-        <span class={`of-${of}`}>{`${SIGNS[of]} ${text}\n`}</span>
+        <span class={`of-${of}`}>{`${DIFF_SIGNS[of]} ${text}\n`}</span>
       ))}
     </code>
   );

@@ -6,13 +6,12 @@ import { backToTask, keepInUrl, labelledSelect, notice, type AppPage } from './a
 import { highlightLines } from './highlight-lines.ts';
 import type { Design } from './study-data.ts';
 import { viewSwitch } from './view-switch.ts';
+import { DIFF_SIGNS } from '../../play/diff-signs.ts';
 
 const VIEWS = [
   ['', 'Solution'],
   ['diff', 'Differences from your file'],
 ] as const;
-
-const SIGNS: Readonly<Record<DiffLine['of'], string>> = { both: ' ', first: '−', second: '+' };
 
 /** Shows one of the task's designs at a time, as source or as a diff against the learner's file. */
 export function renderDesigns(
@@ -82,7 +81,7 @@ function diffListing(firstText: string, secondText: string, diff: readonly DiffL
     const rendered = lines.map(({ of }) => {
       const code = of === 'first' ? firstLines[first - 1] : secondLines[second - 1];
       const numbers = [of === 'second' ? '' : first++, of === 'first' ? '' : second++];
-      return renderLine(numbers, [html('span', { class: 'sign' }, SIGNS[of]), ...(code ?? [])], `of-${of}`);
+      return renderLine(numbers, [html('span', { class: 'sign' }, DIFF_SIGNS[of]), ...(code ?? [])], `of-${of}`);
     });
     return html('span', { class: 'hunk' }, rendered);
   });

@@ -3,8 +3,7 @@ import { plural } from '../../../../support/plural.ts';
 import { shortId } from '../../../../workbook/task-id.ts';
 import { html } from '../../../viewer/elements.ts';
 import type { Replacement } from '../transfer/replacements.ts';
-
-const SIGNS: Readonly<Record<DiffLine['of'], string>> = { both: ' ', first: '−', second: '+' };
+import { DIFF_SIGNS } from '../../../play/diff-signs.ts';
 
 /** Shows in a modal dialog what an import would replace. Resolves to whether the learner agrees. */
 export function confirmReplacements(replacements: readonly Replacement[]): Promise<boolean> {
@@ -40,7 +39,7 @@ function renderReplacement({ task, file, text, current }: Replacement, isOpen: b
   const diff = lineDiff(current, text);
   const count = (side: DiffLine['of']): number => diff.filter(({ of }) => of === side).length;
   const renderLine = (line: DiffLine): HTMLElement =>
-    html('span', { class: `of-${line.of}` }, `${SIGNS[line.of]} ${line.text}\n`);
+    html('span', { class: `of-${line.of}` }, `${DIFF_SIGNS[line.of]} ${line.text}\n`);
   const hunks = hunksOf(diff).map(({ lines }) => html('span', { class: 'hunk' }, lines.map(renderLine)));
   return html('details', { open: isOpen ? '' : undefined }, [
     html('summary', {}, [
