@@ -28,6 +28,10 @@ export interface TaskCheck {
   /** The points after each step but the last, and those of the files that do nothing. Empty without checkpoints. */
   readonly checkpoints: readonly DesignCheck[];
   readonly doNothing: readonly DesignCheck[];
+  /**
+   * A mutant's mistake must be its first diagnosis, even without code signals. All its failures count here, whereas a
+   * learner's report must fit the counterexample. A full check warns of a mistake that no such report names.
+   */
   readonly mutants: readonly MutantCheck[];
   /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
   readonly undiagnosed: readonly MutantOutcome[];

@@ -15,7 +15,10 @@ interface MutantBase {
    */
   readonly step?: number;
   readonly edits: readonly Edit[];
-  /** The same bug in that step's checkpoint, if `edits` don't fit there. Empty if it takes a later step's code. */
+  /**
+   * The same bug in that step's checkpoint, if `edits` don't fit there. Empty if it takes a later step's code. A mutant
+   * of the reference is also applied to that checkpoint, and each mistake needs one mutant that fits it.
+   */
   readonly checkpointEdits?: readonly Edit[];
 }
 

@@ -16,6 +16,8 @@ const SOLUTION_HEADER = /^\/\/ Reference solution\b.*\n(?:\/\/.*\n)*/;
  * Generates a starter for a course's task whose contract doesn't document every export. The output must stay as it was
  * released, because learners have edited these files. Exported functions and methods of exported objects become stubs.
  * Unexported code is removed, except that an interface that a signature names loses only its members.
+ *
+ * This is also used if `Exports` is an alias, extends another type, or has overloads or constants.
  */
 export function starterFromReference(reference: string, task: { readonly id: string; readonly title: string }): string {
   const project = new Project({

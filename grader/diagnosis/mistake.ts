@@ -73,6 +73,7 @@ export type {
 
 /**
  * A signal found in the source code. It can support a diagnosis, but is never enough by itself.
+ * One with a positive weight must match no correct design. `code.ts` describes the queries.
  *
  * @deprecated Use `EvidenceSignal`: tag a table row that the mistake fails, and look for it with `rows({ tag })`.
  */

@@ -18,8 +18,10 @@ export interface NamingOptions {
 
 /**
  * Returns the mistakes that explain the counterexample, most likely first. The other failures help to tell similar
- * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown,
- * and any other mistake needs all its evidence from there. Of several, those that fit the shown row come first.
+ * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown, and any
+ * other mistake needs all its evidence from there. Of several, those that fit the shown row come first.
+ *
+ * If the shown failure is a row, its evidence includes the table's other rows with the same mismatch kind and field.
  */
 export function nameMistakes(
   result: TaskResult,

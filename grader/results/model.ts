@@ -46,7 +46,10 @@ export interface TaskManifest {
   readonly steps?: readonly TaskStep[];
   /** Set if no step's tests need a later step, which `grade dev check` then proves with a checkpoint for each. */
   readonly checkpoints?: boolean;
-  /** Every hidden test, in the order in which it is shown. The suites must report exactly these. */
+  /**
+   * Every hidden test, in the order in which it is shown. The suites must report exactly these. A listed test without a
+   * result has not passed, and a result from an unlisted one is a grader error.
+   */
   readonly tests: readonly ManifestTest[];
 }
 
@@ -59,7 +62,10 @@ export interface TaskStep {
   readonly example?: string;
   /** Makes the step a trap: the lesson plans the failure of `example`, and asks this about it. */
   readonly question?: string;
-  /** Ids of the mistakes that a file may have only because this step is not begun. */
+  /**
+   * Ids of the mistakes that a file may have only because this step is not begun. The report leaves them to the first
+   * hint, and they never count as weak topics.
+   */
   readonly plannedMistakes?: readonly string[];
   /** Copied from the manifest's `checkpoints`, so that a stored result says how its steps were tested. */
   readonly hasCheckpoint?: true;

@@ -9,7 +9,7 @@ export interface PuzzleText {
   readonly name: string;
   /** One sentence that describes the bug. */
   readonly wrong: string;
-  /** One sentence that describes the outcome to provoke. */
+  /** One sentence that describes the outcome to provoke. Reaching it must violate the invariant in `breaks`. */
   readonly goal: string;
   /**
    * The id of the invariant (rule) to violate. No other is checked, since a stricter one could end the run too early.

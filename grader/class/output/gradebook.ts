@@ -67,6 +67,10 @@ function replacesMark({ previous, mark }: GradebookEntry): boolean {
   return previous !== '' && parseNumber(previous) !== mark;
 }
 
+/**
+ * The gradebook is comma-separated UTF-8. It has only the marked students, and only the columns that the importer
+ * needs, so an import leaves every other cell alone.
+ */
 function toCsv(
   target: MarkColumn,
   uploads: readonly { readonly row: ClassRow; readonly entry: GradebookEntry }[],

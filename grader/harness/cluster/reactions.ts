@@ -36,6 +36,14 @@ export type Reaction =
 
 /**
  * A script that adapts to the run. The simulator performs each step before it asks for the next, so a generator can
- * choose its faults by what the nodes have just done.
+ * choose its faults by what the nodes have just done. Draw random numbers only from `run.random`.
+ *
+ * @example
+ * function* reactions(run: ObservedRun): Iterable<Reaction> {
+ *   const hasSent = () =>
+ *     run.events.some((event) => event.kind === 'leave' && event.node === 'S1' && event.departure.kind === 'send');
+ *   yield { do: 'await', isReached: hasSent, withinMs: 1000 };
+ *   if (hasSent()) yield { do: 'crash', node: 'S1' };
+ * }
  */
 export type Reactions = (run: ObservedRun) => Iterable<Reaction>;

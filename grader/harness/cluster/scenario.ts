@@ -40,7 +40,16 @@ export interface IdleEnding {
   readonly quietMs: Milliseconds;
 }
 
-/** Something that must happen in a scenario, or else it doesn't test what it is meant to. */
+/**
+ * Something that must happen in a scenario, or else it doesn't test what it is meant to.
+ *
+ * If a correct design misses it, wait for the event in `reactions`. If the scenario is released, leave its steps alone,
+ * and move the situation to a new scenario at the end of the test.
+ *
+ * `whole-raft`'s scripts choose their servers during the run, so they call `d.assume(text, condition)` instead. All of
+ * a script's assumptions must hold in one run. Exempt a design that can't meet one, as in
+ * `hasRetried || d.usesPreVote`.
+ */
 export interface Situation {
   /** A sentence, such as "the write ended before the read began". */
   readonly text: string;
@@ -59,7 +68,10 @@ export interface Scenario {
   readonly servers: number;
   /** The number of clients, named C1, C2, ... Partitions don't affect them, but their messages may be lost. */
   readonly clients?: number;
-  /** The behaviour of each Byzantine server. At most `f` are allowed. */
+  /**
+   * The behaviour of each Byzantine server. At most `f` are allowed. Byzantine protocols' checkers ignore these
+   * servers. Require progress only with a correct primary, and drop messages only if the protocol retransmits them.
+   */
   readonly adversaries?: Adversaries;
   /** The number of Byzantine servers to tolerate. Defaults to floor((servers - 1) / 3). */
   readonly f?: number;
@@ -71,7 +83,11 @@ export interface Scenario {
   readonly disk?: Partial<DiskOptions>;
   /** How long the state machine takes to execute a command. */
   readonly machine?: Partial<MachineOptions>;
-  /** Timers, such as `election`, that only the script can fire until its `free-timers` step. */
+  /**
+   * Timers, such as `election`, that only the script can fire until its `free-timers` step. The code may read the
+   * clock, as it does for leases. In that case, keep a server silent for longer than an election timeout before you
+   * fire another server's timer.
+   */
   readonly manualTimers?: readonly string[];
   /** Phase 1: scripted steps. */
   readonly script?: readonly ScriptStep[];

@@ -12,7 +12,12 @@ export interface Allowance {
   /** Defaults to all nodes. */
   readonly nodes?: readonly NodeId[];
   readonly when?: readonly FieldCondition[];
-  /** The limit per run, across all nodes. Defaults to unlimited. */
+  /**
+   * The limit per run, across all nodes. Defaults to unlimited.
+   *
+   * A limit adds a counter to the explored state, so an unlimited event often produces fewer states. Allow unlimited
+   * heartbeats rather than three; then no design runs out of them.
+   */
   readonly times?: number;
   /** Applies `times` separately to each value of this field, for example once per `currentTerm`. */
   readonly per?: string;
@@ -97,17 +102,24 @@ export interface Model {
   readonly setupAgoMs?: Milliseconds;
   /**
    * `reordering`: a sent message may arrive at any later time, any number of times, or never.
-   * `immediate`: the oldest message is delivered or dropped before anything else happens.
+   * `immediate`: the oldest message is delivered or dropped before anything else happens. This has fewer states, so a
+   * model can cover many terms.
    */
   readonly network: 'reordering' | 'immediate';
-  /** The events that may occur in addition to message deliveries. */
+  /**
+   * The events that may occur in addition to message deliveries. Code sleeping in `ctx.after` may wake at any moment,
+   * any number of times, unless this list names that timer (`after 1`) and limits it.
+   */
   readonly may: readonly Possibility[];
   /**
    * Lets every timer not listed here fire at any point, once each time it is set. For code that chooses its own timer
    * names.
    */
   readonly anyTimerBut?: readonly string[];
-  /** Prevents code that does nothing from passing. Checked only if the exploration is complete. */
+  /**
+   * Prevents code that does nothing from passing. Checked only if the exploration is complete. Every correct design
+   * must be able to reach each goal.
+   */
   readonly goals?: readonly Goal[];
   /** Fields to ignore when comparing states. Sound only if the code under test can't read them while they are stale. */
   readonly stale?: readonly Stale[];

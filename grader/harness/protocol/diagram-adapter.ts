@@ -5,7 +5,8 @@ import type { StepEvent } from '../trace/typed-events.ts';
 
 /**
  * Supplies a protocol's labels for diagrams. It must tolerate malformed states and messages, because submissions
- * produce them.
+ * produce them. A report takes a failure's sentences from `outcomes`, and its picture from `summary`. Without them, it
+ * shows plain fields.
  */
 export interface DiagramAdapter {
   /** Returns the fields to display for a state or for disk contents, named as in the paper. */

@@ -12,7 +12,13 @@ export type LoadedModule = Readonly<Record<string, unknown>>;
 /** Modules by part name. A part is the module that one task implements. */
 export type Parts = Readonly<Record<string, LoadedModule>>;
 
-/** Assembles one kind of node from the parts that tasks implement. */
+/**
+ * Assembles one kind of node from the parts that tasks implement.
+ *
+ * If handlers receive messages but no replies, call `sendRepliesAsMessages` in the node, and pass `isMessage` to
+ * `fixtureProgram`. A node without a disk can recognize a restart by the third argument of `fresh`, as in
+ * `protocols/viewstamped`.
+ */
 export interface NodeFactory<NodeParts = Parts, Module = LoadedModule> {
   /** Maps each of this factory's parts to the folder name of its task, in task order. */
   readonly tasks: Readonly<Record<string, string>>;
@@ -88,7 +94,10 @@ export interface ManualPlaySetup {
   readonly liveStart?: (servers: readonly NodeId[]) => RunSetup['start'];
   /** If the servers take turns to propose, returns the next that is up and has not begun its turn. */
   readonly nextProposer?: (states: LiveNodes['states']) => NodeId | undefined;
-  /** Says why not even correct code could make progress now. Without it, no fault is named as the reason. */
+  /**
+   * Says why not even correct code could make progress now. Without it, no fault is named as the reason.
+   * `findLostQuorum` in `obstacle.ts` is an example.
+   */
   readonly findObstacle?: (cluster: LiveNodes) => Obstacle | undefined;
   /** Set if correct code need not resend a lost message, so that it may stall for good. */
   readonly needsReliableLinks?: true;

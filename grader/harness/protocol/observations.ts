@@ -16,7 +16,10 @@ export interface ObservationInput {
   readonly rows: readonly WrongRow[];
 }
 
-/** A failed row (test case) of a table-driven test. */
+/**
+ * A failed row (test case) of a table-driven test. `inputs` and `details` each store up to 16 values. A value is
+ * omitted if it is not JSON or exceeds 2,048 characters.
+ */
 export interface WrongRow {
   readonly test: string;
   readonly tags: readonly string[];

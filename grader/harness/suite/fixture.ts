@@ -10,6 +10,10 @@ import { RowClock } from './row-clock.ts';
  * One call in a row (test case) of a table-driven test. `call` names an exported function, which is called as
  * `handler(state, with, context, parts)`; `parts` holds the node's task modules. A name such as
  * `parts.machine.applyCommitted` calls one of those, to advance the state between two calls.
+ *
+ * Unless the call has `mayWait`, the clock advances until its handler has finished. Then up to 50 ms pass for deferred
+ * work (see `pace.ts`). If `with` is `{ from, request, reply }` and the handler does nothing, the reply goes to the
+ * pending `ctx.rpc` for that request.
  */
 export interface Call {
   readonly call: string;

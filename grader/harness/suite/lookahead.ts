@@ -33,6 +33,9 @@ const EARLY_STEPS_MAX = 3000;
  * Starts a test's coming runs early, so that their steps share the round trips to a sandbox. An early run counts only
  * if it passes. Otherwise the others are cancelled and the caller repeats it alone, so that no failure can come from
  * runs that disturb each other.
+ *
+ * Waking another process costs more than a node's step. So the test's body first runs without the submission, to list
+ * its scenarios. Then up to 32 seeds start at once, and are judged in order.
  */
 export class Lookahead {
   readonly #host: MonitoredCodeHost;

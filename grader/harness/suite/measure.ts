@@ -4,7 +4,15 @@ import type { TraceEvent } from '../trace/events.ts';
 import type { Measurement } from './outcome.ts';
 import { TestFailure } from './test-failure.ts';
 
-/** A row of a task's scorecard. A lower figure is better. */
+/**
+ * A row of a task's scorecard. A lower figure is better.
+ *
+ * Add the measuring call to the task's last test. It runs only if that test and the earlier ones of its suite have
+ * passed. The figure is the mean over seeds 1 to `seeds`, whatever the command line says, or a dash if a run fails. A
+ * difference below 15% is reported as "similar", so take enough samples.
+ *
+ * Task 15 has its own kind of scorecard, and can't take `measures`.
+ */
 export interface Measure {
   readonly label: string;
   /** `ms` of simulated time. Absent for a count. */

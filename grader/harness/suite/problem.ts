@@ -7,6 +7,10 @@ export type Facts = Readonly<Record<string, unknown>>;
 /** What a check found wrong. The learner sees `message`; the signals of known mistakes match `kind` and `details`. */
 export interface Problem {
   readonly kind: string;
+  /**
+   * The report's headline. Quote a value with `canonicalText`, so that the report can reformat it. For large values,
+   * use `describeDifferences`.
+   */
   readonly message: string;
   readonly details?: Facts;
   /** The call whose outcome is wrong, from 1, if a row's `check` covers several. The example ends there, and shows its path. */

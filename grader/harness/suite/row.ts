@@ -71,7 +71,10 @@ export interface RowStep<State extends object = object> {
 /** A row is checked several times, so steps whose checks update a shared model must come from a function. */
 export type Steps<State extends object = object> = readonly RowStep<State>[] | (() => readonly RowStep<State>[]);
 
-/** One test case of a table: an initial state, calls, and expectations. */
+/**
+ * One test case of a table: an initial state, calls, and expectations. `table` makes all the calls, and then tests
+ * `returns`, `leaves`, `check` and `steps`, in this order.
+ */
 export interface Row<State extends object = object> {
   readonly name: string;
   /**

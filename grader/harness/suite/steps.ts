@@ -2,7 +2,14 @@ import type { Call } from './fixture.ts';
 import type { Problem } from './problem.ts';
 import type { CallOutcome, RowStep, Steps } from './row.ts';
 
-/** Returns the `calls` and `steps` of a row that is checked step by step. */
+/**
+ * Returns the `calls` and `steps` of a row that is checked step by step. Spread the result into the row:
+ * `...inSteps([{ calls, check }, …])`.
+ *
+ * The row fails at the first step whose check fails. A plain message then gets the kind `wrong-step`, and the problem's
+ * details gain `step` (from 1) and `call`. If the checks update a model, create it inside `inSteps(() => …)`, because a
+ * row is checked several times.
+ */
 export function inSteps<State extends object>(
   steps: Steps<State>,
 ): { readonly calls: readonly Call[]; readonly steps: Steps<State> } {

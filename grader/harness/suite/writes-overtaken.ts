@@ -2,7 +2,8 @@ import type { Scenario, Workload } from '../cluster/scenario.ts';
 
 /**
  * Returns scenarios with slow writes and very frequent elections or retries, so that anything a handler checks before
- * awaiting a write is soon stale. Correct solutions need not make progress here, so check only safety.
+ * awaiting a write is soon stale. Correct solutions need not make progress here, so check only safety. For Raft, call
+ * `writesOvertaken('election', command)` and check `ROLES`, which fails long before data is lost.
  */
 export function writesOvertaken(timer: 'election' | 'retry', command: Workload['command']): readonly Scenario[] {
   const contention = timer === 'election' ? 'one election after the other' : 'one ballot after the other';

@@ -56,7 +56,13 @@ export interface CheckerDefinition<Types extends ProtocolTypes, Memory> extends 
   readonly onDecide?: EffectHandler<Memory, DecideEffect<Types>>;
 }
 
-/** Builds a checker from typed handlers. An event without a handler leaves the memory unchanged. */
+/**
+ * Builds a checker from typed handlers. An event without a handler leaves the memory unchanged.
+ *
+ * A report shows the events that the checker needs to find the violation. To also show where a value was stored and
+ * lost, name it in the violation's `subjects`. Use the same `ProtocolTypes` here as for `defineFormatter` and
+ * `defineView` in `protocol/define.ts`.
+ */
 export function defineChecker<Types extends ProtocolTypes, Memory>(
   definition: CheckerDefinition<Types, Memory>,
 ): Checker<Memory> {

@@ -1,7 +1,10 @@
 import type { TimedOperation } from '../../harness/checkers/linearizability/index.ts';
 import type { KvOperation, KvReply } from '../../harness/node/kv.ts';
 
-/** Each server saves all values in one file, and sends them in one message. Lengths are in characters. */
+/**
+ * Each server saves all values in one file, and sends them in one message. Lengths are in characters. These limits
+ * don't apply to `--bin`.
+ */
 const limits = { keyLength: 1000, valueLength: 100_000, keyCount: 20_000, totalLength: 1_000_000 } as const;
 
 const formatCount = (count: number): string => count.toLocaleString('en-US');

@@ -1,6 +1,9 @@
 import { defaultClusterLimits } from '../cluster/process-cluster.ts';
 
-/** The lessons' election timeouts suit the simulator. A real server can spend that long on one snapshot. */
+/**
+ * The lessons' election timeouts suit the simulator. A real server can spend that long on one snapshot. So the servers'
+ * clocks run this many times slower, and a slow step causes no election.
+ */
 const SLOWDOWN_MIN = 3;
 const BYTES_PER_SCALE = 500_000;
 const SCALE_MAX = 5;

@@ -8,6 +8,9 @@ import { solutionFolder } from '../../workbook/task-folders.ts';
  * An entry of `solutions/<task>/survivors.json`, explaining why some mutations leave the program correct. It can cover
  * one edit (`change`), a line (`at`) or a function (`in`), in one solution (`design`) or all. It matches by text, so
  * edits elsewhere in the file don't invalidate it.
+ *
+ * The usual entry is `{ at, change, why }`, with the texts that `npm run proof` prints. The mutation then counts as a
+ * correct design, and the command reports any test that rejects it.
  */
 export interface Exemption extends Partial<Pick<DesignMutation, 'design' | 'in' | 'at' | 'change'>> {
   readonly why: string;

@@ -1,4 +1,5 @@
 // `npm run release -- <version>` prepares a release in the working tree. It leaves the commit and the tag to its user.
+// It sets the version, records digests of the starters and solutions, and adds to the released names.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readCommittedDesigns } from '../../authoring/committed-designs.ts';

@@ -5,7 +5,13 @@ import type { TestFailure } from '../test-failure.ts';
 import { recordChoices, replayChoices, type Choices } from './choices.ts';
 import { shrinkChoices } from './shrink-choices.ts';
 
-/** A source of generated test cases. */
+/**
+ * A source of generated test cases.
+ *
+ * A failing case is shrunk by repeating it with smaller random numbers. So draw only from `random`, put the simplest
+ * item first in `pick`, make `false` the simple outcome of `chance`, and use `drawList` for lists. Every sequence of
+ * draws must give a legal case.
+ */
 export interface FuzzTarget {
   /** Draws one case from `random` and checks it with `table`, `simulate` or another test function. */
   readonly check: (random: Random) => Promise<unknown>;

@@ -26,7 +26,13 @@ const fixedEndings: readonly IdleEnding[] = [
 /** Long enough to elect a leader and commit a command. */
 const WARM_UP_MS = 400;
 
-/** Builds a few short runs of one configuration that end idle, for `simulateAll`. The space must allow crashes and partitions. */
+/**
+ * Builds a few short runs of one configuration that end idle, for `simulateAll`. The space must allow crashes and
+ * partitions.
+ *
+ * This works for Raft, membership, Multi-Paxos and Viewstamped Replication; see `protocols/<name>/convergence.ts`. It
+ * also works for `whole-raft`, whose servers must reach the leader's term and apply as much as it has.
+ */
 export function idleRuns(
   space: ConfigurationSpace,
   configuration: Configuration = { servers: 3 },

@@ -64,7 +64,10 @@ export function drawConfiguration(space: ConfigurationSpace, random: Random): Co
   };
 }
 
-/** Builds the simulation of a configuration, for one seed. */
+/**
+ * Builds the simulation of a configuration, for one seed. The task's limit on messages grows in proportion to the
+ * configuration's size, length and load.
+ */
 export function simulationOf(space: ConfigurationSpace, configuration: Configuration): Simulated {
   const settings = settingsOf(space, configuration);
   const { checkers, faults, forMs, faultEveryMs, safetyOnly, settleWithinMs, mustAnswer = false, ...rest } = settings;

@@ -15,6 +15,7 @@ const WRITE_ORDER = ['queued version ', 'source '];
  * can't be written stays in memory, and every later write retries it.
  */
 export class LocalStore {
+  /** Keys start with the site's path, because all sites on a host share one `localStorage`. */
   readonly #prefix: string;
   readonly #onProblemChange: () => void;
   readonly #unsaved = new Map<string, string>();

@@ -15,7 +15,8 @@ export interface SourceCopies {
 
 /**
  * Copies every change of the sources to the database, because a browser may take a minute to write `localStorage` to
- * disk. It first recovers what the database has. After a failure, the next change tries again.
+ * disk. It first recovers what the database has. After a failure, the next change tries again. The database alone is
+ * not enough either, because a reload can lose a write to it.
  */
 export class SourceMirror {
   /** Resolves when the first attempt to recover has ended. */
