@@ -42,9 +42,9 @@ startPage(async (page) => {
   }
 
   // An address with a seed but no topic means all topics.
-  const familiar = page.query.has('seed') ? '' : familiarTopics(page.workspace.progress()).join(' ');
-  const chosen = page.query.get('topic') ?? familiar;
-  keepInUrl('topic', chosen);
+  const isPersonal = !page.query.has('topic') && !page.query.has('seed');
+  const chosen = isPersonal ? familiarTopics(page.workspace.progress()).join(' ') : (page.query.get('topic') ?? '');
+  if (isPersonal) keepInUrl('topic', chosen);
   const offered = TOPIC_NAMES.filter((name) => name !== 'changes' || changes.length > 0);
   const options = new Map([
     ['', 'All topics'],
