@@ -19,12 +19,6 @@ export function cpuTimeMs(pid: number | undefined): number | null {
   return Number.isFinite(ticks) ? ticks * TICK_MS : null;
 }
 
-/** Returns the CPU time of this process's descendants that have ended, or NaN if unavailable. */
-export function endedChildrenCpuMs(): number {
-  const fields = readStatFields(process.pid);
-  return (Number(fields[13]) + Number(fields[14])) * TICK_MS;
-}
-
 /** Whether any thread is running, waiting for a CPU, or waiting for disk I/O. */
 export function isRunnable(pid: number | undefined): boolean {
   return threadsOf(pid).some((thread) => /^[RD]/.test(readStatFields(pid, `task/${thread}/stat`)[0] ?? ''));

@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { endedChildrenCpuMs, residentMb } from '../../isolate/process-stats.ts';
+import { residentMb } from '../../isolate/process-stats.ts';
 import { discover } from '../../workbook/discover.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 
@@ -32,8 +32,6 @@ export async function solvedWorkbook(): Promise<string> {
 
 export interface Cost {
   readonly ms: number;
-  /** The user and system time of all the command's processes, or NaN without `/proc`. */
-  readonly cpuMs: number;
   readonly mb: number;
 }
 
@@ -45,30 +43,25 @@ export interface Command {
   readonly exitCode?: number;
   /** A file to replace while the command runs. */
   readonly edit?: { readonly path: string; readonly code: string };
-  /** Restricts the command to one core, using Linux's `taskset`. */
-  readonly hasOneCore?: boolean;
 }
 
-export function measureCommand({ cwd, file, args, exitCode = 0, hasOneCore }: Command): Promise<Cost> {
+export function measureCommand({ cwd, file, args, exitCode = 0 }: Command): Promise<Cost> {
   return new Promise((resolve, reject) => {
     const beganAt = performance.now();
-    const cpuBeforeMs = endedChildrenCpuMs();
-    const [program = '', ...rest] = [...(hasOneCore ? ['taskset', '-c', '0'] : []), process.execPath, file, ...args];
-    const child = spawn(program, rest, { cwd, stdio: 'ignore' });
+    const child = spawn(process.execPath, [file, ...args], { cwd, stdio: 'ignore' });
     let mb = 0;
     const poll = setInterval(() => (mb = Math.max(mb, processTreeMb(child.pid ?? 0))), POLL_MS);
     child.once('error', reject);
     child.once('exit', (code) => {
       clearInterval(poll);
-      if (code === exitCode)
-        resolve({ ms: performance.now() - beganAt, cpuMs: endedChildrenCpuMs() - cpuBeforeMs, mb });
+      if (code === exitCode) resolve({ ms: performance.now() - beganAt, mb });
       else reject(new Error(`${basename(file)} ${args.join(' ')} exited with code ${code}.`));
     });
   });
 }
 
 /** Returns the resident memory of a process and its descendants, or 0 if /proc can't be read. */
-export function processTreeMb(pid: number): number {
+function processTreeMb(pid: number): number {
   try {
     const children = readdirSync(`/proc/${pid}/task`).flatMap((thread) =>
       readFileSync(`/proc/${pid}/task/${thread}/children`, 'utf8').split(' ').filter(Boolean).map(Number),

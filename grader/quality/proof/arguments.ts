@@ -2,32 +2,52 @@ import { parseArgs } from 'node:util';
 import { shortId } from '../../workbook/task-id.ts';
 import type { Sample } from './diagnoses.ts';
 
-/** The steps that run if none is named. */
-const DEFAULT_STEPS = ['suites', 'semantic-mutations', 'hints', 'causes', 'designs', 'idle', 'fuzz', 'speed'] as const;
-/** The steps that only print a listing. */
-export const LISTINGS = ['diagnoses', 'late-failures'] as const;
-/** `scripts` takes hours, `search` and `real-bugs` repeat one-time measurements, and `page` only regenerates PROOF.md. */
-const STEPS = [...DEFAULT_STEPS, 'scripts', 'search', 'real-bugs', ...LISTINGS, 'page'] as const;
-const DEPRECATED_NAMES = new Map([['slips', 'semantic-mutations']]);
+const STEPS = {
+  suites: 'mutates the reference with Stryker, and counts the mutants that fail',
+  'semantic-mutations': 'does the same with human slips, in every correct design',
+  'real-bugs': 'grades the bugs from public reports',
+  hints: 'counts how often the right mistake is named',
+  causes: 'counts how often the right function is named',
+  idle: 'grades correct designs on new seeds',
+  designs: 'does the same on an overloaded machine',
+  fuzz: 'fuzzes correct designs',
+  speed: 'times commands against an empty `vitest run`',
+  scripts: 'runs the scripted scenarios on 10,000 seeds, which takes hours',
+  search: 'runs only the search by phases on the mutants of whole-raft',
+  diagnoses: 'lists the diagnoses of generated mutants',
+  'late-failures': 'lists generated mutants that pass their step but fail a later one',
+} as const;
 
-export type Step = (typeof STEPS)[number];
+export type Step = keyof typeof STEPS;
+
+const ON_REQUEST: readonly Step[] = ['scripts', 'search', 'diagnoses', 'late-failures'];
+const DEFAULT_STEPS = Object.keys(STEPS)
+  .filter(isStep)
+  .filter((step) => !ON_REQUEST.includes(step));
+const DEPRECATED_NAMES = new Map([
+  ['slips', 'semantic-mutations'],
+  ['commands', 'speed'],
+]);
+
+export const USAGE = `npm run proof -- [step...] [task...] [--seed 1] [--limit 100]
+
+${Object.entries(STEPS)
+  .map(([step, description]) => `  ${step.padEnd(20)}${description}`)
+  .join('\n')}
+
+These steps run only if you name them: ${ON_REQUEST.join(', ')}.
+A named task is measured in depth. Without one, a seeded sample of all tasks is measured.
+--seed and --limit choose the mutants of the two listings.`;
 
 export interface ProofArguments {
   readonly steps: readonly Step[];
-  /** Task ids and benchmark names; if empty, the samples for PROOF.md are measured. */
+  /** Task ids. If there are none, the samples for PROOF.md are measured. */
   readonly chosen: readonly string[];
   readonly sample: Sample;
 }
 
-/**
- * Parses the arguments of `npm run proof`, which measures the grader's quality. Throws on an unknown name or an invalid
- * option.
- */
-export function parseArguments(
-  args: readonly string[],
-  tasks: readonly string[],
-  benchmarks: readonly string[],
-): ProofArguments {
+/** Parses the arguments of `npm run proof`. Throws on an unknown name or an invalid option. */
+export function parseArguments(args: readonly string[], tasks: readonly string[]): ProofArguments {
   const { positionals, values } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -40,11 +60,8 @@ export function parseArguments(
   );
   const steps = words.filter(isStep);
   const chosen = words.filter((word) => !isStep(word));
-  const unknown = chosen.find((word) => !tasks.includes(word) && !benchmarks.includes(word));
-  if (unknown !== undefined)
-    throw new Error(
-      `Unknown argument “${unknown}”. Expected a task, a benchmark (${benchmarks.join(', ')}) or one of: ${STEPS.join(', ')}.`,
-    );
+  const unknown = chosen.find((word) => !tasks.includes(word));
+  if (unknown !== undefined) throw new Error(`Unknown argument “${unknown}”. Name a task or a step.\n\n${USAGE}`);
   return {
     steps: steps.length > 0 ? steps : DEFAULT_STEPS,
     chosen,
@@ -53,5 +70,5 @@ export function parseArguments(
 }
 
 function isStep(word: string): word is Step {
-  return STEPS.some((step) => step === word);
+  return Object.hasOwn(STEPS, word);
 }

@@ -12,7 +12,7 @@ import { humanErrorMutations } from './human-errors.ts';
 import { mutateDesigns, mutateReference, readDesigns } from './suites.ts';
 
 /** Mutations per task in the sample. */
-export const CAUSE_SAMPLE = 2;
+const CAUSE_SAMPLE = 2;
 /** The limit when a task is measured in depth. */
 const MUTATIONS_MAX = 100;
 

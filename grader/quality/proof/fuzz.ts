@@ -8,7 +8,7 @@ import { hasFuzzTargets, withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import type { FalseFailureCount } from './designs.ts';
 import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
 
-export const FUZZ_SECONDS = 10;
+const FUZZ_SECONDS = 10;
 /** Each design gets its own range of seeds, none of which was used to develop the targets. */
 const SEEDS = { first: 700_000_000, perDesign: 10_000_000 } as const;
 

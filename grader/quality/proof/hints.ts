@@ -3,7 +3,7 @@ import { gradeAndDiagnose } from './grade-variants.ts';
 import { drawSample, tallyAccuracy, type AccuracyCount, type MeasurementContext, type Tally } from './measurement.ts';
 
 /** Programs per task in the sample. */
-export const MISTAKE_SAMPLE = { single: 4, pairs: 1 } as const;
+const MISTAKE_SAMPLE = { single: 4, pairs: 1 } as const;
 /** The limit when a task is measured in depth. */
 const PAIRS_MAX = 20;
 

@@ -16,7 +16,14 @@ export interface Tally<Count extends string = string> {
   readonly findings: readonly string[];
 }
 
-export const SAMPLE_SEED = 1;
+export function sumCounts(tallies: readonly Tally[]): Tally['counts'] {
+  const sums: Record<string, number> = {};
+  for (const { counts } of tallies)
+    for (const [name, count] of Object.entries(counts)) sums[name] = (sums[name] ?? 0) + count;
+  return sums;
+}
+
+const SAMPLE_SEED = 1;
 
 /** Draws at most `size` items. The same `purpose` gives the same sample. */
 export function drawSample<T>(items: readonly T[], size: number, purpose: string): readonly T[] {

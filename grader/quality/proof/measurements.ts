@@ -10,7 +10,7 @@ import { gradeSemanticMutations, gradeStrykerMutations } from './suites.ts';
 import { measureSearch } from './search.ts';
 import { measureRealBugs } from './real-bugs.ts';
 
-export interface Measurement {
+interface Measurement {
   /** The argument of `npm run proof` that selects it. */
   readonly step: Step;
   /** The number of tasks in the sample. Defaults to all. */
@@ -18,8 +18,8 @@ export interface Measurement {
   readonly measure: (context: MeasurementContext) => Promise<Tally>;
 }
 
-/** The measurements, by their keys in tallies.json. */
-export const measurements = {
+/** The measurements, by their names in the output. */
+export const measurements: Readonly<Record<string, Measurement>> = {
   stryker: {
     step: 'suites',
     measure: async (context) => tallyMutations(context.root, context.task.id, await gradeStrykerMutations(context)),
@@ -37,6 +37,4 @@ export const measurements = {
   search: { step: 'search', measure: measureSearch },
   realBugs: { step: 'real-bugs', measure: measureRealBugs },
   scripts: { step: 'scripts', measure: sweepScripts },
-} as const satisfies Record<string, Measurement>;
-
-export type MeasurementName = keyof typeof measurements;
+};

@@ -1,41 +1,24 @@
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+// `npm run proof` measures the quality of the suites and the diagnosis.
 import type { Task } from '../../results/model.ts';
 import { discover } from '../../workbook/discover.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { LISTINGS, parseArguments, type Step } from './arguments.ts';
+import { printCommandCosts } from '../bench/commands.ts';
+import { parseArguments, USAGE, type Step } from './arguments.ts';
 import { listDiagnoses } from './diagnoses.ts';
 import { findStaleExemptions } from './exemptions.ts';
 import { findLateFailures } from './late-failures.ts';
-import { drawSample, type MeasurementContext, type Tally } from './measurement.ts';
-import { measurements, type Measurement } from './measurements.ts';
-import { QUALITY_PAGE, renderQualityPage } from './page.ts';
-import { readProvenance } from './provenance.ts';
-import { benchmarks, measureSpeed } from './speed.ts';
+import { drawSample, sumCounts, type MeasurementContext, type Tally } from './measurement.ts';
+import { measurements } from './measurements.ts';
 import { gradeSemanticMutations, gradeStrykerMutations } from './suites.ts';
-import { readTallies, recordTallies, sumTallies } from './tallies.ts';
-
-/*
- * Measures the quality of the suites and the diagnosis.
- *
- *   npm run proof [-- suites hints ...]     measures seeded samples of all tasks, and rewrites PROOF.md
- *   npm run proof -- suites task-03         measures the named tasks in depth, and only prints the result
- *   npm run proof -- speed kernel           prints a benchmark
- *   npm run proof -- diagnoses task-03 [--seed 7] [--limit 100]
- *   npm run proof -- late-failures [task-03] [--seed 7] [--limit 100]
- *   npm run proof -- page
- */
 
 async function main(root: string, args: readonly string[]): Promise<void> {
   const { tasks } = await discover(root);
   const { steps, chosen, sample } = parseArguments(
     args,
     tasks.map(({ id }) => id),
-    benchmarks.map(({ name }) => name),
   );
   const isSample = chosen.length === 0;
   const selected = tasks.filter(({ id }) => isSample || chosen.includes(id));
-  const provenance = readProvenance(root);
   const contextOf = (task: Task): MeasurementContext => ({ root, task, isSample, log: console.error });
 
   if (steps.includes('diagnoses'))
@@ -43,16 +26,16 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   if (steps.includes('late-failures'))
     for (const task of selected) printTally(shortId(task.id), await findLateFailures(root, task, sample));
 
-  for (const [name, { step, sampleTasks, measure }] of Object.entries<Measurement>(measurements)) {
-    if (!steps.includes(step) || selected.length === 0) continue;
-    const byTask = new Map<string, Tally>();
+  for (const [name, { step, sampleTasks, measure }] of Object.entries(measurements)) {
+    if (!steps.includes(step)) continue;
+    const tallies: Tally[] = [];
     // One task at a time, because each measurement uses the whole machine.
     for (const task of isSample && sampleTasks ? drawSample(selected, sampleTasks, name) : selected) {
       const tally = await measure(contextOf(task));
       printTally(`${shortId(task.id)}, ${name}`, tally);
-      byTask.set(task.id, tally);
+      tallies.push(tally);
     }
-    if (isSample) recordTallies(root, { [name]: { ...sumTallies(byTask), ...provenance } });
+    if (tallies.length > 1) printTally(`Total, ${name}`, { counts: sumCounts(tallies), findings: [] });
   }
 
   // An exemption may cover either kind of mutation, so finding stale ones needs all survivors of both.
@@ -60,20 +43,7 @@ async function main(root: string, args: readonly string[]): Promise<void> {
   if (!isSample && mutationSteps.every((step) => steps.includes(step)))
     for (const task of selected) await printStaleExemptions(contextOf(task));
 
-  if (steps.includes('speed')) {
-    const selectedBenchmarks = isSample
-      ? benchmarks.slice(0, 1)
-      : benchmarks.filter(({ name }) => chosen.includes(name));
-    for (const benchmark of selectedBenchmarks) {
-      const output = await measureSpeed(root, benchmark);
-      console.log(`${benchmark.description}:\n${output}`);
-      if (isSample) recordTallies(root, { speed: { lines: output.trimEnd().split('\n'), ...provenance } });
-    }
-  }
-
-  if (!isSample || steps.every((step) => LISTINGS.some((listing) => listing === step))) return;
-  writeFileSync(join(root, QUALITY_PAGE), renderQualityPage(readTallies(root)));
-  console.log(`Wrote ${QUALITY_PAGE}.`);
+  if (steps.includes('speed') && isSample) await printCommandCosts();
 }
 
 function printTally(label: string, { counts, findings }: Tally): void {
@@ -90,7 +60,8 @@ async function printStaleExemptions(context: MeasurementContext): Promise<void> 
 }
 
 try {
-  await main(process.cwd(), process.argv.slice(2));
+  if (process.argv.includes('--help')) console.log(USAGE);
+  else await main(process.cwd(), process.argv.slice(2));
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;

@@ -9,7 +9,7 @@ import { realBugDesignsIn } from '../../workbook/designs-in.ts';
 
 /** A bug from a public report, rebuilt in the design beside its file. The edit and its harm are model-labelled. */
 interface RealBug extends UnnamedMutant {
-  /** Absent in the first sample of PROOF.md. */
+  /** The round in which it was collected. Absent for the first. */
   readonly sample?: number;
   readonly source: string;
   readonly harm: string;

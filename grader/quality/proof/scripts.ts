@@ -4,7 +4,7 @@ import { correctDesigns, gradeDesigns, tallyFalseFailures, type FalseFailureCoun
 import type { MeasurementContext, Tally } from './measurement.ts';
 
 /** Seeds with which the reference runs each script. The task's other designs share the same number. */
-export const SWEEP_SEEDS = 10_000;
+const SWEEP_SEEDS = 10_000;
 /** The sweep reports its progress, and may stop, after each batch. */
 const SEEDS_PER_BATCH = 500;
 /** Seed ranges that were not used to develop the suites. */

@@ -30,7 +30,7 @@ export interface Design {
 }
 
 /** Mutations per task in the sample. */
-export const MUTATION_SAMPLE = { stryker: 10, semantic: 5 } as const;
+const MUTATION_SAMPLE = { stryker: 10, semantic: 5 } as const;
 
 /** Runs a task's hidden suites against the Stryker mutations of its reference. */
 export const gradeStrykerMutations: GradeMutations = oncePerTask(mutateReference, MUTATION_SAMPLE.stryker);

@@ -10,7 +10,7 @@ import { Broken, type Checker } from '../../harness/trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../../harness/trace/events.ts';
 
 /*
- * A simple, slow model checker that serves as test oracle and benchmark baseline for the real explorer. It stores whole
+ * A simple, slow model checker that serves as a test oracle for the real explorer. It stores whole
  * states, deduplicates them by text, and reruns the node's code for every step.
  */
 

@@ -37,6 +37,8 @@ const FIRST_PASS_LIMIT = 100;
  * The search is that of Wing and Gong (1993) with Lowe's memoization of configurations (2017), run breadth-first, one
  * key at a time; see `Frontier`. Configurations beyond the limit are dropped. If one survives to the end, the history
  * is still linearizable; if none does after dropping, the verdict is `undecided`.
+ *
+ * Rejecting a history means ruling out every order. With 50 clients on one key, that can take about a minute.
  */
 export function checkLinearizable(
   operations: readonly Operation[],

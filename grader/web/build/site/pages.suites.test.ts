@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import glob from 'fast-glob';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { homeClusterBytes } from '../../../quality/bench/home-cluster-bytes.ts';
+import { homeClusterBytes } from './testing/home-cluster-bytes.ts';
 import { accessibilityProblems, hasBrowser, openPage, sharedBrowser } from '../../../testing/browser.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';

@@ -1,6 +1,6 @@
 import { blobUrlOf } from './module-loader.ts';
 
-/** What one unit of work counts for. It takes about 85 ms on the machine of the benchmarks. */
+/** What one unit of work counts for. It takes about 85 ms on a slow server core. */
 const UNIT_MS = 100;
 
 /** Copies and serialises small objects, as a simulation does, and posts a message after each unit. */
