@@ -10,6 +10,7 @@ import type { HostLimits } from './host-limits.ts';
 import { compileHost } from './testing/compiled.ts';
 import { watchSandboxes } from './testing/sandboxed-processes.ts';
 import { sandboxForTests } from './testing/sandbox-for-tests.ts';
+import { findNodeFiles } from './node-files.ts';
 
 /**
  * These tests assume that a submission has escaped hardened JavaScript and controls its host process. The sandbox must
@@ -240,8 +241,10 @@ describe.runIf(host)('a compromised host process', () => {
       const isRoot = ({ dev, ino }) => dev === fs.statSync('/').dev && ino === fs.statSync('/').ino;
       const connects = (to) => new Promise((resolve) => net.connect(to).on('connect', () => resolve('connected')).on('error', (error) => resolve(error.code)));
       const opened = Array.from({ length: 64 }, (_, fd) => fd).flatMap((fd) => { try { const facts = fs.fstatSync(fd); return (facts.isFile() || facts.isDirectory()) && !isRoot(facts) ? [fd] : []; } catch { return []; } });
+      const isPartOfNode = (path) => /[.]so[.0-9]*$/.test(path) || ${JSON.stringify(findNodeFiles().builtins)}.includes('/' + path);
       const seen = {
-        root: fs.readdirSync('/').filter((name) => !name.startsWith('lib') && name !== 'usr'), home: said(() => fs.readdirSync('/home')), passwd: said(() => fs.readFileSync('/etc/passwd')),
+        files: fs.readdirSync('/', { recursive: true }).filter((path) => fs.statSync(path).isFile() && !isPartOfNode(path)),
+        home: said(() => fs.readdirSync('/home')), passwd: said(() => fs.readFileSync('/etc/passwd')),
         proc: said(() => fs.readdirSync('/proc')), write: said(() => fs.writeFileSync('/x', 'x')), append: said(() => fs.appendFileSync('/host.mjs', 'x')), remove: said(() => fs.unlinkSync('/node')),
         shell: said(() => fs.existsSync('/bin/sh')), parent: process.ppid, kill: said(() => process.kill(${process.pid}, 0)),
         env: Object.keys(process.env).filter((name) => name !== 'PWD').sort(), argv: process.argv, opened, tz: process.env.TZ,
@@ -255,7 +258,7 @@ describe.runIf(host)('a compromised host process', () => {
       summary.replace(/^.*an internal error: /s, '').replace(/\. Code under test.*$/s, ''),
     ) as Record<string, unknown>;
     expect(seen).toMatchObject({
-      root: ['host.mjs', 'node'],
+      files: ['host.mjs', 'node'],
       home: 'ENOENT',
       passwd: 'ENOENT',
       proc: 'ENOENT',
