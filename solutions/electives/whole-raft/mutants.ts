@@ -209,6 +209,8 @@ export const mutants = [
   {
     about: "accepts entries from an earlier term's leader",
     step: 2,
+    // This also unsettles the leaders in step 1's runs, so it fails there first.
+    checkpointEdits: [],
     edits: [
       {
         find: 'if (rpc.term < state.currentTerm) return',
@@ -219,6 +221,8 @@ export const mutants = [
   {
     about: "compares only the logs' lengths",
     step: 2,
+    // Leaders' no-ops expose this in step 1's runs, so it fails there first.
+    checkpointEdits: [],
     edits: [{ find: 'if (lastLogTerm !== lastTerm(state)) return lastLogTerm > lastTerm(state);', replace: '' }],
   },
   {
@@ -251,6 +255,8 @@ export const mutants = [
   {
     about: 'checks only that the previous entry exists',
     step: 2,
+    // Leaders' no-ops expose this in step 1's runs, so it fails there first.
+    checkpointEdits: [],
     edits: [{ find: 'termAt(state, prevLogIndex) !== prevLogTerm)', replace: 'prevLogIndex > lastIndex(state))' }],
   },
   {
@@ -698,6 +704,8 @@ export const mutants = [
   {
     about: 'applies an entry as soon as it stores it',
     step: 2,
+    // Leaders' no-ops expose this in step 1's runs, so it fails there first.
+    checkpointEdits: [],
     edits: [
       { find: 'Math.min(leaderCommit, prevLogIndex + entries.length)', replace: 'prevLogIndex + entries.length' },
     ],
@@ -802,6 +810,8 @@ export const mutants = [
   {
     about: 'answers a retry with write_ok instead of the original reply',
     step: 4,
+    // Step 2's runs also repeat reads, so this fails there first.
+    checkpointEdits: [],
     edits: [{ find: 'return session.reply;', replace: "return { type: 'write_ok' };" }],
   },
   {
@@ -937,7 +947,9 @@ export const mutants = [
   },
   {
     about: 'rejects entries that begin inside its snapshot',
-    step: 5,
+    step: 3,
+    // The code belongs to step 5, but the reference also takes snapshots in step 3's runs.
+    checkpointEdits: [],
     edits: [{ find: 'prevLogIndex > lastIncludedIndex && termAt', replace: 'termAt' }],
   },
   {
@@ -1004,7 +1016,9 @@ export const mutants = [
   },
   {
     about: 'rejects a snapshot that it already has',
-    step: 5,
+    step: 2,
+    // The code belongs to step 5, but the reference also takes snapshots in step 2's runs.
+    checkpointEdits: [],
     edits: [
       {
         find: 'if (snapshot.lastIncludedIndex > state.commitIndex) {',
