@@ -1,4 +1,4 @@
-/** Returns a rounded percentage, which is 0 if the whole is. */
+/** Returns a rounded percentage, or 0 if `whole` is 0. */
 export function percentOf(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.round((100 * part) / whole);
 }

@@ -6,7 +6,7 @@ import glob from 'fast-glob';
 import type { CodeChange } from './code-change.ts';
 import type { Puzzle } from './puzzle.ts';
 
-// The archive also decides which tasks exist, because unpacking an update removes no folder.
+// A hand-out's archive decides which tasks exist, because unpacking an update removes no folder.
 
 /**
  * The learner edition packs solutions, hidden test suites and the catalogue of common mistakes into this compressed

@@ -51,6 +51,7 @@ export const addQuiz: AddCommand = (yargs, session, finish) =>
           'Topics add up. But if you name only `changes` or `quorums`, a protocol or task narrows them, as in ' +
             '`changes raft`. `paxos` includes Multi-Paxos, and `bft` means PBFT and Tendermint. No protocol ' +
             'includes `reads`.\n\n' +
+            'With --seed, --json or --format, or before you have points, the default is all topics. ' +
             'To repeat a quiz, give the same seed and topics. An edition with other tasks has other `changes`.',
         )
         .example([
@@ -77,7 +78,7 @@ async function runQuiz(session: Session, args: QuizArguments): Promise<ExitCode>
   if (Array.isArray(args.seed)) throw new UsageError('--seed can be given only once.');
   if (args.seed !== undefined && !isQuizSeed(args.seed)) throw new UsageError(`--seed needs ${SEED_RANGES}.`);
   const progress = await readProgress(root);
-  // A seed or a sheet without topics covers all of them, whoever asks for it.
+  // Seeded and exported quizzes are shared with others, so their topics must not depend on the learner's progress.
   const isPersonal = args.topic === '' && args.seed === undefined && output === 'terminal' && terminal.canAsk;
   const familiar = isPersonal ? familiarTopics(progress) : [];
   const request = {

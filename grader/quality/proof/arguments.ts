@@ -4,12 +4,12 @@ import type { Sample } from './diagnoses.ts';
 
 const STEPS = {
   suites: 'mutates the reference with Stryker, and counts the mutants that fail',
-  'semantic-mutations': 'does the same with human slips, in every correct design',
+  'semantic-mutations': 'mutates every correct design, such as by removing an await',
   'real-bugs': 'grades the bugs from public reports',
   hints: 'counts how often the right mistake is named',
   causes: 'counts how often the right function is named',
   idle: 'grades correct designs on new seeds',
-  designs: 'does the same on an overloaded machine',
+  designs: 'grades correct designs on an overloaded machine',
   fuzz: 'fuzzes correct designs',
   speed: 'times commands against an empty `vitest run`',
   scripts: 'runs the scripted scenarios on 10,000 seeds, which takes hours',
@@ -37,7 +37,7 @@ ${Object.entries(STEPS)
 
 These steps run only if you name them: ${ON_REQUEST.join(', ')}.
 A named task is measured in depth. Without one, a seeded sample of all tasks is measured.
---seed and --limit choose the mutants of the two listings.`;
+--seed and --limit choose the mutants for diagnoses and late-failures.`;
 
 export interface ProofArguments {
   readonly steps: readonly Step[];

@@ -65,7 +65,10 @@ function familiarityRanks(variants: readonly Variant[], progress: Progress): Rea
   return new Map(variants.map((one) => [one, met.includes(one) ? 0 : protocols.includes(one.protocol) ? 1 : 2]));
 }
 
-/** Returns the words that select the protocols in which the learner has points. A learner without points gets none. */
+/**
+ * Returns the words that select the protocols in which the learner has points. Only tasks with generated questions
+ * count, and task 10 selects the topic `reads`, which has no protocol.
+ */
 export function familiarTopics(progress: Progress): readonly string[] {
   const met = taughtBy(selectVariants(['all'], []), startedTasks(progress));
   return [...new Set(met.map(({ protocol, topic }) => protocol?.toLowerCase() ?? topic))];

@@ -209,7 +209,7 @@ export const mutants = [
   {
     about: "accepts entries from an earlier term's leader",
     step: 2,
-    // This also unsettles the leaders in step 1's runs, so it fails there first.
+    // This also makes a leader step down in step 1's runs, so it fails there first.
     checkpointEdits: [],
     edits: [
       {
