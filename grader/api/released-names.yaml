@@ -57,7 +57,7 @@ flags:
   grade compare: [json]
   grade fuzz: [time, seed, seeds, jobs]
   grade play: [failure, fuzz, servers, byzantine, liar, puzzle, list]
-  grade replay: [seed, isolated, unsafe, json, fuzz, test, whole, all, against, schedule, html, reference]
+  grade replay: [seed, isolated, unsafe, json, fuzz, test, whole, all, against, schedule, html, reference, event]
   grade debug: [seed, fuzz, test, schedule, port]
   grade report: [format, out, html, markdown, open]
   grade reset: [yes]
@@ -629,10 +629,10 @@ harnessFiles:
   explore/model.ts: [ForgedMessage, Goal, Lie, Possibility, Stale]
   kernel/layered-record.ts: [LayeredRecord, lookUp, withEntry]
   kernel/mutable.ts: [Mutable]
-  kernel/plain.ts: [canonicalText, frozenCopy, isEqual, isRecord, thawedCopy]
+  kernel/plain.ts: [canonicalText, frozenCopy, isEqual, isRecord, thawedCopy, isObject]
   kernel/random.ts: [Random, randomFor, shuffled]
   kernel/short.ts: [short]
-  localize/events/key-events.ts: [selectEventfulSteps, storyOfAttack]
+  localize/events/key-events.ts: [selectEventfulSteps, storyOfAttack, storyOfEvidence]
   localize/events/value-history.ts: [historyOf]
   network/network.ts: [calmNetwork]
   node/behaviour.ts: [Adversaries, Behaviour, Lies, behaviourKinds]
@@ -697,6 +697,8 @@ harnessFiles:
       listSenders,
       sinceRestart,
       withoutRepeats,
+      lastUnanswered,
+      ClientRequest,
     ]
   protocol/trace-formatter.ts: [StepEvent, TraceFormatter]
   protocol/value-differences.ts: [describeDifferences]
@@ -708,7 +710,7 @@ harnessFiles:
   suite/code-host.ts: [CodeHost, Instance]
   suite/counted-seeds.ts: [CountedSeeds]
   suite/culprits.ts: [culpritsIn]
-  suite/failed-run.ts: [failOver, failWithRun]
+  suite/failed-run.ts: [failOver, failWithRun, encodeTraceTail]
   suite/fixture-program.ts: [bindExport, fixtureProgram]
   suite/fixture.ts: [Call]
   suite/fuzz/dimensions.ts: [commonDimensions]
@@ -760,6 +762,10 @@ harnessFiles:
   cluster/step-observer.ts: [stepObserver]
   protocol/stage.ts: [RunSetup]
   protocol/diff-values.ts: [absent, diffValues, orUndefined, Difference, Member]
+  localize/events/evidence.ts: [Evidence]
+  localize/events/timeline.ts: [Timeline]
+  localize/findings.ts: [Story]
+  localize/attempt.ts: [attempt]
 tasks:
   task-01-log-replication:
     file: log-replication.ts
@@ -816,7 +822,7 @@ tasks:
       - loses no committed entry in four terms, whatever is lost
   task-04-state-machine:
     file: state-machine.ts
-    designs: [reference, bare-object, copy-on-write, one-by-one, single-drain]
+    designs: [reference, bare-object, copy-on-write, one-by-one, single-drain, supplied-helpers]
     tests:
       - gives every operation its result
       - compares values, however they are written
@@ -981,7 +987,7 @@ tasks:
       - keeps to it with a third ballot, in every order of messages
   task-13-paxos-safety:
     file: paxos-safety.ts
-    designs: [reference, depth-first, layers, safe-votes, cast-votes]
+    designs: [reference, depth-first, layers, safe-votes, cast-votes, short]
     tests:
       - sees where a promise or a ballot’s one value is broken
       - sees proposals that no majority makes safe
@@ -1017,7 +1023,7 @@ tasks:
       - chooses one value a slot, in every order of messages
   task-15-raft-vs-multi-paxos:
     file: comparison.ts
-    designs: [reference, by-kinds, one-pass, slow-disks]
+    designs: [reference, by-kinds, one-pass, slow-disks, without-helpers]
     tests:
       - tells what Raft’s messages are for
       - tells what Multi-Paxos’s messages are for

@@ -289,6 +289,8 @@ task-03-commitment:
         return notWritten('nextCommitIndex');
       }
 task-04-state-machine:
+  - release: 1.1.0
+    textDigest: c536f1977b6d8e1733d09d4423a70c7df910a2b1
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 4: State machine
@@ -437,6 +439,8 @@ task-04-state-machine:
         return notWritten('applyCommitted');
       }
 task-05-election-restriction:
+  - release: 1.1.0
+    textDigest: bf7b85bb1ca7214b42a831f15074a289737cd04d
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 5: Election restriction
@@ -768,6 +772,8 @@ task-07-apply-channel:
         return notWritten('onSteppedDown');
       }
 task-08-no-op:
+  - release: 1.1.0
+    textDigest: 73b58bae9cfb66774fd7834afde901ae1bc7a226
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 8: No-op on election
@@ -1059,6 +1065,8 @@ task-09-snapshots:
         return notWritten('onInstallSnapshotReply');
       }
 task-10-linearizable-kv:
+  - release: 1.1.0
+    textDigest: c8f6b1e66d52009b24c2fba66e9c0979b4ba15df
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 10: Linearizable KV under partitions
@@ -1741,6 +1749,8 @@ task-14-multi-paxos:
         return notWritten('onHeartbeat');
       }
 task-15-raft-vs-multi-paxos:
+  - release: 1.1.0
+    textDigest: 4d977c924df5456c6d39705b1fdd1c677a310b19
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 15: Raft versus Multi-Paxos
@@ -1974,6 +1984,8 @@ task-15-raft-vs-multi-paxos:
         return notWritten('runComparison');
       }
 task-16-byzantine-faults:
+  - release: 1.1.0
+    textDigest: 522a982224cf7416ad60aa7dad385660c4c074d3
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 16: Byzantine faults
@@ -2325,6 +2337,8 @@ task-17-pbft:
         return notWritten('onReply');
       }
 task-18-equivocation:
+  - release: 1.1.0
+    textDigest: bf4e4cbf8bec598b65091c4743d73732b4d0f408
   - release: 0.1.0+8bdb4d0c
     text: |
       // Task 18: Equivocation detection
@@ -2602,6 +2616,8 @@ task-19-fault-threshold:
         return notWritten('needsThirds');
       }
 task-20-tendermint:
+  - release: 1.1.0
+    textDigest: ec29df1dc6ff7478b6d60d2cd6f19e8a3756fa90
   - release: 1.0.0
     text: |
       // Task 20: Tendermint
@@ -2839,6 +2855,8 @@ task-20-tendermint:
         return notWritten('onTimeout');
       }
 view-change:
+  - release: 1.1.0
+    textDigest: bed8e51dbe6e6f81a000401540af08a3d3fb3bd6
   - release: 0.1.0+8bdb4d0c
     text: |
       // Elective: PBFT's view change

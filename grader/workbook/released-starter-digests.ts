@@ -16,9 +16,11 @@ export const RELEASED_STARTER_DIGESTS: readonly string[] = [
   'aa43510abf9d96b4', // task-04-state-machine
   '0eec9c251a269938', // task-04-state-machine
   '847859ceb6948990', // task-04-state-machine
+  '5207a1f6fbf029ec', // task-04-state-machine
   '5203512c084bf10a', // task-05-election-restriction
   '99926b9ea4720394', // task-05-election-restriction
   '2a74a54fba711773', // task-05-election-restriction
+  '8ac298243f8f44f5', // task-05-election-restriction
   'f6efe0be65375d3b', // task-06-live-commitment
   '3c9f145c7f509563', // task-06-live-commitment
   '13dd2f33e4c97e01', // task-06-live-commitment
@@ -28,12 +30,14 @@ export const RELEASED_STARTER_DIGESTS: readonly string[] = [
   '194308c594a1a2ec', // task-08-no-op
   '02bf941790a90ec4', // task-08-no-op
   '8aa3545129642746', // task-08-no-op
+  'fcb2098472cc98b7', // task-08-no-op
   'd480aba38fe740ea', // task-09-snapshots
   'ca92de0781306115', // task-09-snapshots
   '47d8236482203515', // task-09-snapshots
   '64f8e0b792ba1882', // task-10-linearizable-kv
   '0e2d9816346f8797', // task-10-linearizable-kv
   '3d4d3cc265252ffa', // task-10-linearizable-kv
+  '0775f98a0f7ce206', // task-10-linearizable-kv
   '9759db01a8c0367a', // task-11-paxos-prepare
   '0eda906c435c46dd', // task-11-paxos-prepare
   '0cd38b20026b9c13', // task-11-paxos-prepare
@@ -49,15 +53,18 @@ export const RELEASED_STARTER_DIGESTS: readonly string[] = [
   '17632030e174dac0', // task-15-raft-vs-multi-paxos
   '634dd541df30791e', // task-15-raft-vs-multi-paxos
   '27510247d663f68b', // task-15-raft-vs-multi-paxos
+  '829de57886f2ca6a', // task-15-raft-vs-multi-paxos
   'c466ca56c8760556', // task-16-byzantine-faults
   '99922526a33dbd78', // task-16-byzantine-faults
   'bc203a1d1160c520', // task-16-byzantine-faults
+  '105835acc7193a08', // task-16-byzantine-faults
   'f678c24bcc6c2573', // task-17-pbft
   '83bbfcc632fd720e', // task-17-pbft
   'a016ab2c8e0895bf', // task-17-pbft
   'f4a1fb29ee4a599f', // task-18-equivocation
   '0364645c29d01efe', // task-18-equivocation
   '0f5a171fefc9208a', // task-18-equivocation
+  'aa4716b716fcc29f', // task-18-equivocation
   '77ef4f14c85ba0ba', // task-19-fault-threshold
   '0f48869d29a5f064', // task-19-fault-threshold
   'ccb10aa7e13ca3d0', // task-19-fault-threshold
@@ -65,8 +72,10 @@ export const RELEASED_STARTER_DIGESTS: readonly string[] = [
   'cdeb191c23501024', // task-20-tendermint
   'f5188436215722d7', // task-20-tendermint
   '6db705c3c8c7e509', // task-20-tendermint
+  '8a61eab6e3bdbc94', // task-20-tendermint
   'edd31ebfc63c6396', // view-change
   '0c7c792f694f5ce5', // view-change
+  'cbfee36736104154', // view-change
   'f474cef4a82f62ff', // viewstamped
   '710ca4ca81d9874c', // viewstamped
   '273fb1141f172e9f', // whole-raft

@@ -638,7 +638,12 @@ solutions/task-04-state-machine/accepted/single-drain.ts:
         }
         state.own['isDraining'] = false;
       }
+solutions/task-04-state-machine/accepted/supplied-helpers.ts:
+  - release: 1.1.0
+    textDigest: 100adac64c277ba5bcc590fb83ca491c8936f65b
 solutions/task-04-state-machine/state-machine.ts:
+  - release: 1.1.0
+    textDigest: 069b9359f1c46f9a089529f74ae51137fd578c09
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 4: State machine.

@@ -1162,6 +1162,8 @@ solutions/task-05-election-restriction/accepted/votes-by-term.ts:
         return { lastLogTerm, lastLogIndex };
       }
 solutions/task-05-election-restriction/election.ts:
+  - release: 1.1.0
+    textDigest: f5f5864f950a86e35e760bacd1293dcd241dec39
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 5: Election restriction.

@@ -121,6 +121,8 @@ solutions/task-08-no-op/accepted/zero-delay.ts:
         return role === 'leader' && committed.some(({ term }) => term === currentTerm);
       }
 solutions/task-08-no-op/no-op.ts:
+  - release: 1.1.0
+    textDigest: 9b99cb733d51fe5a277a31ed0b74060c3880e199
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 8: No-op on election.

@@ -1846,6 +1846,8 @@ solutions/task-10-linearizable-kv/accepted/read-index.ts:
         return names.every((name) => Object.hasOwn(others, name) && isSame(some[name], others[name]));
       }
 solutions/task-10-linearizable-kv/linearizable-kv.ts:
+  - release: 1.1.0
+    textDigest: a6c901e83a743668b3c022f9669e23180b47c86d
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 10: Linearizable KV under partitions.

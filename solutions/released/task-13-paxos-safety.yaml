@@ -979,6 +979,9 @@ solutions/task-13-paxos-safety/accepted/safe-votes.ts:
         }
         return explanations;
       }
+solutions/task-13-paxos-safety/accepted/short.ts:
+  - release: 1.1.0
+    textDigest: 397c9dd54e8fab67e631cef2765001c1b913aba1
 solutions/task-13-paxos-safety/paxos-safety.ts:
   - release: 0.1.0+8bdb4d0c
     textDigest: 45609904a4d980ceef504209f88a653d69c7c632

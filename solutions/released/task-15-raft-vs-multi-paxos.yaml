@@ -1504,7 +1504,12 @@ solutions/task-15-raft-vs-multi-paxos/accepted/slow-disks.ts:
         const raftIs = signs.size > 1 ? 'mixed' : sign === 0 ? 'same' : sign === 1 ? 'more' : 'less';
         return { metric, raftIs, text: `Raft’s ${metric}: ${raftIs}`, isProxy: false };
       }
+solutions/task-15-raft-vs-multi-paxos/accepted/without-helpers.ts:
+  - release: 1.1.0
+    textDigest: d4d9b1a5b70d1e195925a1679f3cef9a57a346c5
 solutions/task-15-raft-vs-multi-paxos/comparison.ts:
+  - release: 1.1.0
+    textDigest: f29b78ef2428e04329a815f4b6c68388247732f2
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 15: Raft versus Multi-Paxos.

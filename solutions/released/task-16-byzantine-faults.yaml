@@ -1023,6 +1023,8 @@ solutions/task-16-byzantine-faults/accepted/timed.ts:
         };
       }
 solutions/task-16-byzantine-faults/byzantine-faults.ts:
+  - release: 1.1.0
+    textDigest: d68d8ee05189c86a7f7bfc7c4158fb83cbb186ac
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 16: Byzantine faults.

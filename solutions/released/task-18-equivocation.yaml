@@ -622,6 +622,8 @@ solutions/task-18-equivocation/accepted/timed-audit.ts:
         });
       }
 solutions/task-18-equivocation/equivocation.ts:
+  - release: 1.1.0
+    textDigest: 895a36b94d2dbbcebbb86049b5c2def61873f59a
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 18: Equivocation detection.

@@ -1870,6 +1870,8 @@ solutions/task-20-tendermint/real-bugs/round-books.ts:
   - release: 1.0.0
     textDigest: 01116d531d2a90c1dabe68b4b69edee71af22b6d
 solutions/task-20-tendermint/tendermint.ts:
+  - release: 1.1.0
+    textDigest: 91913afe45e215109409c41999403a0757e7fe32
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for task 20: Tendermint.

@@ -284,6 +284,8 @@ solutions/electives/view-change/accepted/ranking.ts:
         if (isValidNewView(state, message, ctx)) ctx.enterView(message);
       }
 solutions/electives/view-change/view-change.ts:
+  - release: 1.1.0
+    textDigest: 3bba3c5a80c4fd0769db4aa525dff9272d3b14fa
   - release: 0.1.0+8bdb4d0c
     text: |
       // Reference solution for the elective: PBFT's view change.
