@@ -91,7 +91,9 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     revealLine: (number) =>
       view.requestMeasure({
         read: ({ scrollDOM: { scrollTop, clientHeight } }) => {
-          const { top, bottom } = view.lineBlockAt(lineAt(view, number).from);
+          const { top } = view.lineBlockAt(lineAt(view, number).from);
+          // A note below the line belongs to the next line's block.
+          const { bottom } = view.lineBlockAt(lineAt(view, number + 1).from);
           return top >= scrollTop && bottom <= scrollTop + clientHeight ? scrollTop : top - clientHeight / 2;
         },
         write: (top) => view.scrollDOM.scrollTo({ top }),

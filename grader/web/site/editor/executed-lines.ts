@@ -3,7 +3,7 @@ import { Decoration, EditorView, showPanel, type DecorationSet, type Panel } fro
 import { spansLine } from '../../../harness/localize/path/statements.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { html } from '../../viewer/elements.ts';
-import { NoteWidget } from './note-widget.ts';
+import { noteBeside } from './notes.ts';
 
 /** A line that ran repeatedly shows its last few executions. */
 const NOTES_PER_LINE_MAX = 3;
@@ -27,13 +27,14 @@ const dimmed = Decoration.line({ class: 'cm-path-skipped' });
 const executed = Decoration.line({ class: 'cm-path-line' });
 
 function decorate({ rows }: PathView, doc: Text): DecorationSet {
-  const ranges = Array.from({ length: doc.lines }, (_, i) => doc.line(i + 1)).flatMap(({ number, from, to }) => {
+  const ranges = Array.from({ length: doc.lines }, (_, i) => doc.line(i + 1)).flatMap((line) => {
+    const { number, from } = line;
     if (!rows.some((row) => spansLine(row, number))) return [dimmed.range(from)];
     const notes = new Set(
       rows.flatMap(({ lastLine, note }) => (lastLine === number && note !== '' ? [`← ${note}`] : [])),
     );
-    const widget = new NoteWidget([...notes].slice(-NOTES_PER_LINE_MAX).join('\n'), renderValues);
-    return [executed.range(from), ...(notes.size > 0 ? [Decoration.widget({ widget, side: 1 }).range(to)] : [])];
+    const text = [...notes].slice(-NOTES_PER_LINE_MAX).join('\n');
+    return [executed.range(from), ...(notes.size > 0 ? [noteBeside(line, { text, render: renderValues })] : [])];
   });
   return Decoration.set(ranges, true);
 }

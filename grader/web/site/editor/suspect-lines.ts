@@ -11,7 +11,7 @@ import { spansLine } from '../../../harness/localize/path/statements.ts';
 import { html } from '../../viewer/elements.ts';
 import { withCodeSpans } from '../code-spans.ts';
 import { shownPath } from './executed-lines.ts';
-import { NoteWidget } from './note-widget.ts';
+import { noteBelow } from './notes.ts';
 
 export interface LineMark {
   /** 1-based. */
@@ -64,10 +64,10 @@ export function shownMarks(state: EditorState): readonly LineMark[] {
 }
 
 function decorate(state: EditorState): DecorationSet {
-  const ranges = shownMarks(state).flatMap(({ line, message }) => {
-    const { from, to } = state.doc.line(line);
-    const note = Decoration.widget({ widget: new NoteWidget(message, renderMessage), block: true, side: 1 });
-    return message === '' ? [highlight.range(from)] : [highlight.range(from), note.range(to)];
+  const ranges = shownMarks(state).flatMap(({ line: number, message }) => {
+    const line = state.doc.line(number);
+    const notes = message === '' ? [] : [noteBelow(state.doc, line, { text: message, render: renderMessage })];
+    return [highlight.range(line.from), ...notes];
   });
   return Decoration.set(ranges, true);
 }
