@@ -22,6 +22,7 @@ import { executedLines, setPath } from './executed-lines.ts';
 import { setSuspectLines, suspectLines, type LineMark } from './suspect-lines.ts';
 import { theme } from './theme.ts';
 import { typeErrors } from './type-errors.ts';
+import { typeOverLines } from './type-over-lines.ts';
 
 export type { LineMark };
 
@@ -119,6 +120,7 @@ function editing(): Extension {
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
+    typeOverLines,
     search({ top: true }),
     EditorView.lineWrapping,
     EditorState.tabSize.of(2),
