@@ -11,7 +11,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /**
  * Builds a page with only an empty editor and a button, under the site's content security policy. Returns its folder.
- * The page has the globals `editor`, `language` (the language client) and `calls` (the editor's callbacks, in order).
+ * The page has the globals `editor`, `view` (its `EditorView`), `language` (the language client), `calls` (the editor's
+ * callbacks, in order) and CodeMirror's `setDiagnostics`.
  */
 export async function buildEditorPage(taskId: string): Promise<string> {
   const tasks = (await discover(root)).tasks.filter(({ id }) => id === taskId);
@@ -19,6 +20,8 @@ export async function buildEditorPage(taskId: string): Promise<string> {
   const [task] = tasksOf({ tasks: tasks.map((one) => ({ ...one, starter: '' })), hasSolutions: false });
   const contents = `
     import './templates/report/report.css';
+    import { setDiagnostics } from '@codemirror/lint';
+    import { EditorView } from '@codemirror/view';
     import { createEditor } from './grader/web/site/editor/editor.ts';
     import * as language from './grader/web/site/language/client.ts';
     const calls = [];
@@ -29,7 +32,8 @@ export async function buildEditorPage(taskId: string): Promise<string> {
       onChange: () => calls.push('change'),
       onGrade: () => calls.push('grade'),
     });
-    Object.assign(globalThis, { editor, language, calls });`;
+    const view = EditorView.findFromDOM(document.querySelector('.cm-editor'));
+    Object.assign(globalThis, { editor, view, language, calls, setDiagnostics });`;
   const [policy = ''] =
     /<meta http-equiv="Content-Security-Policy".*/.exec(
       readFileSync(join(root, 'templates/site/layout.html.hbs'), 'utf8'),

@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { vi } from 'vitest';
 import { killTree, processTreeOptions } from '../support/platform.ts';
 import { onFileFinished } from './cleanup.ts';
 import { findFirefox } from './find-browser.ts';
+import { connectMarionette, type SendCommand } from './marionette.ts';
 import { scratchFolder } from './scratch.ts';
 
 const firefox = findFirefox();
@@ -19,14 +21,35 @@ const PREFERENCES = {
   'termsofuse.bypassNotification': true,
 };
 
+const START_TIMEOUT_MS = 120_000;
+
 export const hasFirefox = firefox.isAvailable;
 
 /** Shows a URL in headless Firefox until the test file finishes. Playwright can't control an unpatched Firefox ESR. */
 export function openInFirefox(url: string): void {
+  startFirefox(url);
+}
+
+/** Like `openInFirefox`, but waits for the page, and returns a function that sends WebDriver commands to it. */
+export async function controlFirefox(url: string): Promise<SendCommand> {
+  // Firefox chooses a free port, and writes it to the profile.
+  const portFile = join(startFirefox('--marionette', { 'marionette.port': 0 }), 'MarionetteActivePort');
+  const send = await vi.waitFor(() => connectMarionette(Number.parseInt(readFileSync(portFile, 'utf8'))), {
+    timeout: START_TIMEOUT_MS,
+  });
+  await send('WebDriver:NewSession', {});
+  await send('WebDriver:Navigate', { url });
+  return send;
+}
+
+/** Returns the folder of the new profile. */
+function startFirefox(argument: string, preferences: Readonly<Record<string, number>> = {}): string {
   const profile = scratchFolder('firefox-');
-  const lines = Object.entries(PREFERENCES).map(([name, value]) => `user_pref("${name}", ${value});\n`);
+  const lines = Object.entries({ ...PREFERENCES, ...preferences }).map(
+    ([name, value]) => `user_pref("${name}", ${value});\n`,
+  );
   writeFileSync(join(profile, 'user.js'), lines.join(''));
-  const child = spawn(firefox.executable ?? 'firefox', ['--headless', '--no-remote', '--profile', profile, url], {
+  const child = spawn(firefox.executable ?? 'firefox', ['--headless', '--no-remote', '--profile', profile, argument], {
     ...processTreeOptions,
     stdio: 'ignore',
   });
@@ -35,4 +58,5 @@ export function openInFirefox(url: string): void {
     killTree(child);
     await closed;
   });
+  return profile;
 }
