@@ -1,3 +1,5 @@
+import { eastAsianWidth } from 'get-east-asian-width';
+
 /**
  * Wraps text at spaces to `width` columns (at least 20). An overlong word is split, after a comma if the second half of
  * the line has one.
@@ -16,17 +18,15 @@ function wrapLine(line: string, width: number): readonly string[] {
       current = '';
     }
     current += word;
-    const characters = Array.from(current);
-    const end = widthOf(current.trimEnd());
-    let start = 0;
-    while (end - start > width) {
-      const piece = characters.slice(start, start + width);
-      const comma = piece.lastIndexOf(',');
-      const cut = comma > width / 2 ? comma + 1 : width;
-      lines.push(piece.slice(0, cut).join(''));
-      start += cut;
+    let remaining = widthOf(current.trimEnd());
+    while (remaining > width) {
+      const fitting = prefixWithin(current, width);
+      const toComma = fitting.slice(0, fitting.lastIndexOf(',') + 1);
+      const piece = widthOf(toComma) - 1 > width / 2 ? toComma : fitting;
+      lines.push(piece);
+      current = current.slice(piece.length);
+      remaining -= widthOf(piece);
     }
-    if (start > 0) current = characters.slice(start).join('');
   }
   return current.trimEnd() === '' ? lines : [...lines, current.trimEnd()];
 }
@@ -53,16 +53,36 @@ export function firstLines(text: string, width: number, maxLines: number): reado
 /** Fits text on one line, ending with an ellipsis if truncated. */
 function cut(text: string, width: number): string {
   const line = text.replaceAll('\n', ' ');
-  return widthOf(line) <= width
-    ? line
-    : `${Array.from(line)
-        .slice(0, Math.max(width - 1, 1))
-        .join('')
-        .trimEnd()}…`;
+  return widthOf(line) <= width ? line : `${prefixWithin(line, Math.max(width - 1, 1)).trimEnd()}…`;
 }
 
+/** Returns the longest prefix of the text that fits in `width` columns. */
+function prefixWithin(text: string, width: number): string {
+  let prefix = '';
+  let columns = 0;
+  for (const character of text) {
+    columns += characterWidth(character);
+    if (columns > width) break;
+    prefix += character;
+  }
+  return prefix;
+}
+
+/** Counts terminal columns. A sequence of joined emoji counts as its parts, because terminals differ on it. */
 export function widthOf(text: string): number {
-  return Array.from(text).length;
+  let columns = 0;
+  for (const character of text) columns += characterWidth(character);
+  return columns;
+}
+
+/** Combining marks and joiners. */
+const ZERO_WIDTH = /[\p{Mn}\p{Me}\u200c\u200d]/u;
+const FIRST_COMBINING_MARK = 0x300;
+
+function characterWidth(character: string): number {
+  const codePoint = character.codePointAt(0) ?? 0;
+  if (codePoint < FIRST_COMBINING_MARK) return 1;
+  return ZERO_WIDTH.test(character) ? 0 : eastAsianWidth(codePoint);
 }
 
 export function padTo(text: string, width: number): string {
