@@ -55,6 +55,7 @@ export const guardErrorClasses = [NondeterminismError, ExitError, SearchError, S
 const contextAlternatives: Record<string, string> = {
   'Date.now': 'ctx.now()',
   'new Date': 'ctx.now()',
+  'Temporal.Now': 'ctx.now()',
   'performance.now': 'ctx.now()',
   'process.hrtime': 'ctx.now()',
   'Math.random': 'ctx.random()',
@@ -189,6 +190,7 @@ export function installGuard(files: readonly string[]): void {
   guardFunction(globalThis.crypto, 'randomUUID', 'crypto.randomUUID');
   guardFunction(globalThis.crypto, 'getRandomValues', 'crypto.getRandomValues');
   guardDate();
+  guardTemporal();
   guardExit();
   captureConsole();
   captureStream('stdout');
@@ -256,6 +258,15 @@ function guardDate(): void {
       },
     }),
   );
+}
+
+/** Undefined in older engines. Only its `Now` depends on the clock and the machine's time zone. */
+export const nativeTemporal = (globalThis as { readonly Temporal?: { readonly Now: object } }).Temporal;
+
+function guardTemporal(): void {
+  if (!nativeTemporal) return;
+  const { Now } = nativeTemporal;
+  for (const name of Object.getOwnPropertyNames(Now)) guardFunction(Now, name, 'Temporal.Now');
 }
 
 function guardExit(): void {

@@ -1,5 +1,5 @@
 import { nodeConsole, nodeOutputStream } from './console/node-console.ts';
-import { throwNondeterminism, throwExitAttempt } from './guard.ts';
+import { nativeTemporal, throwNondeterminism, throwExitAttempt } from './guard.ts';
 
 type AnyFunction = (...args: never[]) => unknown;
 type Constructor = new (...args: never[]) => unknown;
@@ -20,6 +20,20 @@ export function createGuardedGlobals(): Readonly<Record<string, unknown>> {
       throwExitAttempt(`process.${name}`);
   return {
     Date: createGuardedDate(),
+    // SES omits `Temporal.Now`, so using it would be reported as a `TypeError`.
+    ...(nativeTemporal && {
+      Temporal: Object.defineProperties(
+        {},
+        {
+          ...Object.getOwnPropertyDescriptors(nativeTemporal),
+          Now: {
+            value: Object.fromEntries(
+              Object.getOwnPropertyNames(nativeTemporal.Now).map((name) => [name, forbidden('Temporal.Now')]),
+            ),
+          },
+        },
+      ),
+    }),
     Math: Object.defineProperties(
       {},
       { ...Object.getOwnPropertyDescriptors(Math), random: { value: forbidden('Math.random') } },

@@ -108,6 +108,12 @@ describe.runIf(hasBrowser())('Chromium gives the result of the command line', ()
     expect(JSON.stringify(await expectSameResult(inChromium, COMMITMENT, commitmentWith(statement)))).toMatch(pattern);
   });
 
+  // The command line can't be compared, because Node.js may lack `Temporal`.
+  test.runIf(isSelected(COMMITMENT))('and rejects Temporal.Now', async () => {
+    const result = await inChromium(COMMITMENT, commitmentWith(`${TERM_CHECK} Temporal.Now.instant();`));
+    expect(result.tests.map(({ failure }) => failure?.finding)).toContain('G-NONDET');
+  });
+
   test.runIf(isSelected(CAPSTONE))(
     'for a capstone with a faulty, an unfinished and a correct earlier part',
     async () => {
