@@ -8,7 +8,15 @@ import { fileURLToPath } from 'node:url';
 import { packedSources } from './packed-sources.js';
 
 /** Packages that every command or run loads. Bundled, they load in a tenth of the time. */
-const BUNDLED = new Set(['@vitest/runner', 'diff', 'fast-glob', 'get-east-asian-width', 'picocolors', 'ses', 'valibot']);
+const BUNDLED = new Set([
+  '@vitest/runner',
+  'diff',
+  'fast-glob',
+  'get-east-asian-width',
+  'picocolors',
+  'ses',
+  'valibot',
+]);
 /** CommonJS packages to load with `require`. An `import` would first scan them for export names, which is slow. */
 const LOADED_BY_REQUIRE = new Set(['esbuild', 'ts-morph']);
 const REQUIRE_SHIM =

@@ -5,7 +5,11 @@ import { runInCompartments } from '../../isolate/testing/run-in-compartments.ts'
 
 /** Older versions of Node.js have `Temporal` only with a flag, so these tests start a process. */
 const flags = 'Temporal' in globalThis ? [] : ['--harmony-temporal'];
-const USES = ['Temporal.Now.instant()', 'Temporal.Now.plainDateISO()', 'Temporal.Duration.from({ seconds: 2 }).seconds'];
+const USES = [
+  'Temporal.Now.instant()',
+  'Temporal.Now.plainDateISO()',
+  'Temporal.Duration.from({ seconds: 2 }).seconds',
+];
 const rejected = {
   thrown: expect.stringMatching(/^NondeterminismError: Temporal\.Now was called.*ctx\.now\(\)/) as string,
 };
