@@ -1,9 +1,13 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFile, execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
 import glob from 'fast-glob';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
@@ -66,6 +70,31 @@ function distinctiveLines(text: string): ReadonlySet<string> {
 test('leaves out the Dockerfile', () => {
   expect(existsSync(join(book.root, 'templates/Dockerfile'))).toBe(true);
   expect(handoutFiles).not.toContain('templates/Dockerfile');
+});
+
+test('`npx grade` says to install the packages, and asks no registry for a package of that name', async () => {
+  const requests: string[] = [];
+  const registry = createServer(({ url = '' }, response) => {
+    requests.push(url);
+    response.writeHead(404).end();
+  });
+  await once(registry.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void registry.close());
+  const root = scratchFolder();
+  cpSync(out, root, { recursive: true, filter: (path) => basename(path) !== 'node_modules' });
+  const env = {
+    // npm adds the repository's own `grade` to the path of its scripts.
+    PATH: process.env['PATH']?.replaceAll(/[^:]*node_modules[^:]*:/g, ''),
+    HOME: scratchFolder(),
+    npm_config_registry: `http://127.0.0.1:${(registry.address() as AddressInfo).port}/`,
+    npm_config_update_notifier: 'false',
+  };
+  for (const folder of ['.', dirname(file)])
+    await expect(promisify(execFile)('npx', ['grade', '3'], { cwd: join(root, folder), env })).rejects.toMatchObject({
+      code: 3,
+      stderr: expect.stringContaining('run `npm ci`') as string,
+    });
+  expect(requests).toEqual([]);
 });
 
 test('leaks no solution, hidden test, mistake or private note', async () => {
@@ -293,12 +322,13 @@ test('builds a package that creates the workbook in a new folder and refuses an 
 });
 
 test('has the compiler as its only development tool, with a matching lock file', () => {
-  const { devDependencies } = JSON.parse(read('package.json')) as { devDependencies: Record<string, string> };
+  const { bin, devDependencies } = JSON.parse(read('package.json')) as Record<'bin' | 'devDependencies', object>;
   expect(Object.keys(devDependencies)).toContain('typescript');
   const { packages } = JSON.parse(read('package-lock.json')) as {
-    packages: Record<string, { devDependencies?: unknown }>;
+    packages: Record<string, { bin?: unknown; devDependencies?: unknown }>;
   };
   expect(packages['']?.devDependencies).toEqual(devDependencies);
+  expect(packages['']?.bin).toEqual(bin);
   expect(packages).toHaveProperty(['node_modules/ts-morph']);
   expect(packages).not.toHaveProperty(['node_modules/vitest']);
 });

@@ -82,10 +82,10 @@ export function parseWithheldPoints(statement: string): number {
   return Number(allPoints) - Number(points);
 }
 
-/** The fields of package.json that this module changes. */
+/** The fields of package.json that a hand-out depends on or changes. */
 interface Manifest {
   readonly workspaces: readonly string[];
-  readonly bin?: unknown;
+  readonly bin: Readonly<Record<string, string>>;
   readonly files?: unknown;
   readonly scripts: Readonly<Record<'grade' | 'test' | 'types', string>>;
   readonly dependencies: Readonly<Record<string, string>>;
@@ -97,17 +97,18 @@ const SITE_PACKAGE = /^(?:@codemirror\/.*|@lezer\/.*|comlink|esbuild-wasm|idb|pa
 
 /**
  * Leaves out the site's packages. Keeps only the compiler and type definitions as development tools, because the
- * grader's own tests and lint rules are not handed out.
+ * grader's own tests and lint rules are not handed out. Keeps `bin`: without it, `npx grade` would download an
+ * unrelated package of that name until the dependencies are installed.
  */
 export function manifestForLearners(text: string): Manifest {
-  const { bin: _bin, files: _files, ...manifest } = JSON.parse(text) as Manifest;
+  const { files: _files, ...manifest } = JSON.parse(text) as Manifest;
   const tools = Object.entries(manifest.devDependencies).filter(
     ([name]) => name === 'typescript' || name.startsWith('@types/'),
   );
   return {
     ...manifest,
-    // npx starts a workspace's command faster than the root's `bin`. The repository has no workspace, because npm
-    // can't install such a package globally from a git URL.
+    // The workspace puts `grade` into node_modules/.bin. The repository has no workspace, because npm can't install
+    // such a package globally from a git URL.
     workspaces: ['grader'],
     scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' },
     dependencies: Object.fromEntries(

@@ -24,17 +24,8 @@ interface Requirements {
 export function pruneLockFile({ dependencies, devDependencies, workspaces }: Requirements, text: string): string {
   const lock = JSON.parse(text) as Lock;
   const { name, version, license } = lock.packages[''] ?? {};
-  // The keys are in npm's order, so that an install doesn't change the file. A hand-out has no `bin`.
-  const root = {
-    name,
-    version,
-    license,
-    workspaces,
-    ...lock.packages[''],
-    bin: undefined,
-    dependencies,
-    devDependencies,
-  };
+  // The keys are in npm's order, so that an install doesn't change the file.
+  const root = { name, version, license, workspaces, ...lock.packages[''], dependencies, devDependencies };
   const all: Record<string, LockedPackage> = { ...lock.packages, '': root };
   for (const path of workspaces ?? []) all[path] = { ...all[path], dev: undefined };
   const needed = new Set(['']);
