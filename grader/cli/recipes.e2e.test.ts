@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import glob from 'fast-glob';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { scratchFolder } from '../testing/scratch.ts';
@@ -18,6 +19,7 @@ const { grade } = gradeIn(book);
 expect((await grade('dev', 'new', 'one')).code).toBe(0);
 const [id = ''] = readdirSync(join(book.root, 'tasks'));
 const solution = readFileSync(join(book.root, 'solutions', id, 'one.ts'), 'utf8');
+const starter = readFileSync(join(book.root, 'tasks', id, 'one.ts'), 'utf8');
 
 const fakeRoot = scratchFolder();
 symlinkSync(book.root, join(fakeRoot, 'workbook'), 'junction');
@@ -37,6 +39,7 @@ function adaptToFixture(script: string): string {
     .replaceAll(/(?<=[ "])(?=\/(?:workbook|grade|autograder)\b)/g, fakeRoot)
     .replaceAll('grader/bin/grade.js', 'grade.mjs')
     .replaceAll('task-03-commitment/commitment.ts', `${id}/one.ts`)
+    .replaceAll('commitment.ts', 'one.ts')
     .replaceAll('task-03', id);
 }
 
@@ -85,14 +88,22 @@ test.skipIf(process.platform === 'win32')(
 );
 
 test.skipIf(process.platform === 'win32')(
-  'the Exercism test runner exits with 0 and writes the results to the output folder',
+  'the Exercism test runner exits with 0, writes the results to the output folder and leaves the workbook alone',
   () => {
     const script = adaptToFixture(recipe('Exercism', 'bash')[0] ?? '');
     mkdirSync(join(fakeRoot, 'output'));
+    const modificationTimes = (): readonly string[] =>
+      glob
+        .sync('**', { cwd: book.root, dot: true, followSymbolicLinks: false, stats: true })
+        .map(({ path, stats }) => `${path} ${stats?.mtimeMs}`)
+        .sort();
+    const before = modificationTimes();
     const submit = (text: string, seconds = 150): unknown => {
       const runner = writeExecutable('run.sh', script.replace(' 17 ', ` ${seconds} `));
       writeExecutable('solution/one.ts', text);
-      expect(run(runner, ['one', join(fakeRoot, 'solution/'), join(fakeRoot, 'output/')])).toBe(0);
+      expect(
+        run(runner, ['one', join(fakeRoot, 'solution/'), join(fakeRoot, 'output/')], { TMPDIR: scratchFolder() }),
+      ).toBe(0);
       return read('output/results.json');
     };
     expect(submit(solution)).toMatchObject({
@@ -107,10 +118,13 @@ test.skipIf(process.platform === 'win32')(
       status: 'error',
       message: expect.stringContaining('does not compile') as string,
     });
+    writeExecutable('solution/.meta/exemplar.ts', solution);
+    expect(submit(starter)).not.toMatchObject({ status: 'pass' });
     expect(submit(`${solution}\n/(a+)+b/.test('a'.repeat(99));`, 1)).toMatchObject({
       status: 'error',
       message: expect.stringContaining('took too long') as string,
     });
+    expect(modificationTimes()).toEqual(before);
   },
   200_000,
 );
