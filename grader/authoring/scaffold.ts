@@ -1,6 +1,7 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
+import type { HelperOptions } from 'handlebars';
 import type { TaskManifest } from '../results/model.ts';
 import { slugOf, shortId, taskNumber } from '../workbook/task-id.ts';
 import { isCommand } from '../workbook/command-words.ts';
@@ -156,6 +157,8 @@ async function render(folder: string, values: TemplateValues): Promise<ReadonlyM
   const { default: handlebars } = await import('handlebars');
   const engine = handlebars.create();
   engine.registerHelper('json', (value: unknown) => JSON.stringify(value));
+  // Marks the text that `findLeftovers` looks for.
+  engine.registerHelper('example', (block: HelperOptions) => block.fn(values));
   const files = new Map<string, string>();
   for (const [template, outputPath] of outputs) {
     const text = await readFile(join(folder, `${template}.hbs`), 'utf8');

@@ -56,6 +56,7 @@ test('the tutorial creates a task and an elective', async () => {
 test('the tutorial adds a test and a mistake to a shipped task', async () => {
   const book = emptyWorkbook();
   cpSync(join(repository, task), join(book.root, task), { recursive: true });
+  cpSync(join(repository, 'tasks/glossary.md'), join(book.root, 'tasks/glossary.md'));
   book.write(`${task}/README.md`, '# A lesson without links to other tasks\n');
   // Keep only the unit suite: it is enough to diagnose this mistake, and the other suites are checked elsewhere.
   const manifest = JSON.parse(readFileSync(join(repository, task, 'task.json'), 'utf8')) as {
@@ -68,6 +69,7 @@ test('the tutorial adds a test and a mistake to a shipped task', async () => {
     `${task}/task.json`,
     JSON.stringify({
       ...manifest,
+      needs: [],
       reaches: [],
       checkpoints: false,
       tests: tests.map((one, i) => (i === 0 ? { ...one, points: one.points + missing } : one)),

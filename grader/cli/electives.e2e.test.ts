@@ -101,7 +101,9 @@ test('a hand-out has the elective’s starter, tests, hints and solution', async
   for (const file of ['README.md', 'package-lock.json'])
     cpSync(join(import.meta.dirname, '../..', file), join(book.root, file));
   const root = scratchFolder();
-  expect(await grade('handout', root, '--solutions')).toMatchObject({ code: 0, err: '' });
+  const { code, err } = await grade('handout', root, '--solutions');
+  expect(code).toBe(0);
+  expect(err).toContain(`Warning: ${FOLDER}/README.md:3 `);
   symlinkSync(join(book.root, 'node_modules'), join(root, 'node_modules'), 'junction');
   const write = (path: string, text: string): void => writeFileSync(join(root, path), text);
   const learner = gradeIn({ ...book, root, write });

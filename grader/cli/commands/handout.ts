@@ -3,6 +3,7 @@ import { exitCodes } from '../../results/exit-code.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';
+import { warnOfLeftovers } from '../actions/warn-of-leftovers.ts';
 import { publishedTasksOption, walkthroughsOption } from '../options.ts';
 import { plural } from '../../support/plural.ts';
 import type { AddCommand } from '../session.ts';
@@ -50,6 +51,7 @@ export const addHandout: AddCommand = (yargs, session, finish) =>
         : (await import('../../authoring/hand-out.ts')).writeHandout;
       const result = await write(root, tasks, resolve(cwd, folder), { publicOnly, solutions, walkthroughs });
       if ('problem' in result) throw new UsageError(result.problem);
+      await warnOfLeftovers(session, tasks);
       const { files, points, allPoints } = result;
       const tests =
         points === allPoints ? 'all tests in an archive' : `the public tests, worth ${points} of ${allPoints} points`;

@@ -16,11 +16,15 @@ const edit = (path: string, find: string, replace: string): void => {
   book.write(path, read(path).replace(find, replace));
 };
 
-test('prints its progress into a pipe, then a table and totals for a valid task', async () => {
+test('prints its progress into a pipe, then a table, warnings and totals for a new task', async () => {
   const { code, out, err } = await grade('dev', 'check', 'one');
   expect(code).toBe(0);
   expect(err).toMatch(/^(\[[1-4]\/4\] task-41-one: .+\n){4}$/);
-  expect(out.replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
+  const warnings = /^Warning: [^]*?\n\n/gm;
+  expect(out.match(warnings)?.map(unwrapped)).toContainEqual(
+    expect.stringContaining(`${task}/interview.md:3 (also line 5) still has example text`),
+  );
+  expect(out.replaceAll(warnings, '').replace(/in [\d.]+ s, \d+ ms/, 'in T s, T ms')).toMatchInlineSnapshot(`
     "task-41 One
       1 of 1 correct design has full points: reference
         mutant    design     kind    killed by  diagnosis  with source

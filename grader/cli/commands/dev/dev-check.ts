@@ -130,7 +130,7 @@ async function check(
   const progress =
     args.json || terminal.hasStatusLine ? undefined : createCheckProgress(terminal, variantCount * hosts.size);
   const { diagnosed = [], ...findings } = await checkVariants(
-    { session, prepared, options, brief, progress, jobs },
+    { session, prepared, options, brief, progress, jobs, checksContent: mistake === undefined },
     hosts,
   );
   const report = { ...findings, ...(signals && { diagnosed }), wallMs: performance.now() - startedAt };
@@ -147,6 +147,8 @@ interface CheckContext {
   readonly brief: boolean;
   readonly progress: CheckProgress | undefined;
   readonly jobs: number | undefined;
+  /** False with `--mistake`, which checks nothing else. */
+  readonly checksContent: boolean;
 }
 
 /** Checks all variants on each host (in-process or isolated), and reports results that differ between hosts. */
@@ -154,7 +156,7 @@ async function checkVariants(
   context: CheckContext,
   hosts: ReadonlyMap<CodeHostKind, HostCommand | undefined>,
 ): Promise<CheckFindings> {
-  const { prepared } = context;
+  const { session, prepared, checksContent } = context;
   const variants = prepared.tasks.flatMap((task) => task.variants);
   const tasks: TaskCheck[] = [];
   const problems = [...prepared.problems];
@@ -166,10 +168,15 @@ async function checkVariants(
     if (first) problems.push(...findHostDifferences(first, graded));
     first = graded;
   }
+  const { contentWarnings } = await import('../../../authoring/content-warnings.ts');
+  const checkedTasks = prepared.tasks.map(({ task }) => task);
   return {
     tasks,
     problems,
-    warnings: unshownMistakeWarnings(prepared.mistakes, first ?? []),
+    warnings: [
+      ...(checksContent ? await contentWarnings(session.root, checkedTasks, first ?? []) : []),
+      ...unshownMistakeWarnings(prepared.mistakes, first ?? []),
+    ],
     variants: variants.length * hosts.size,
     interrupted: false,
     diagnosed: listDiagnoses(first ?? []),
