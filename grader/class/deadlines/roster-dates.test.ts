@@ -119,3 +119,23 @@ test.each([
   expect(scores).toMatchObject([{ points }]);
   expect(held).toMatch(reason);
 });
+
+/** The deadline is 6 November 2026, so 09/11 is plausible both as 9 November and as 11 September. */
+test.each([
+  ['day first', '05.11.2026 10:00', '08.11.2026 12:00', '09.11.2026', '10'],
+  ['day first, with slashes', '25/10/2026 10:00', '08/11/2026 12:00', '09/11/2026', '10'],
+  ['month first', '10/25/26 10:00', '11/8/26 12:00', '11/9/26', '10'],
+  ['day first, and the work is later still', '25/10/2026 10:00', '10/11/2026 12:00', '09/11/2026', '9'],
+  ['day first, which would put it before the deadline', '25/10/2026 10:00', '08/11/2026 12:00', '11/9/2026', ''],
+  ['written with another separator', '25.10.2026 10:00', '08.11.2026 12:00', '09/11/2026', ''],
+  ['in both orders', '10/25/2026 10:00', '13/11/2026 12:00', '09/11/2026', ''],
+  ['in no order', '2026-10-25 10:00', '2026-11-08 12:00', '09/11/2026', ''],
+])('an extension is read like the submission times, or held: %s', async (_name, other, time, extension, points) => {
+  const people = `Login,Submission Time,Extension\nada,${time},${extension}\nben,${other},`;
+  const { scores, held } = await runClass(
+    { 'ada/one.ts': 10, 'ben/one.ts': 10 },
+    { people, due: '2026-11-06 18:00 UTC', latePenalty: '10' },
+  );
+  expect(scores.find(({ login }) => login === 'ada')).toMatchObject({ points });
+  expect(/the extension .* order of day and month/.test(held)).toBe(points === '');
+});

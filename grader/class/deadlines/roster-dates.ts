@@ -6,11 +6,21 @@ import type { Person } from '../roster/people.ts';
 import { listDateCandidates, separatorOf, type DateCandidate, type DateOrder } from './short-dates.ts';
 import { looksLikeDate } from './unread-dates.ts';
 
-/* Narrows down the meanings of the roster's short dates, by the rest of their column and by the deadline. */
+/* Narrows down the meanings of the roster's short dates, by the other dates and by the deadline. */
 
 interface Candidate extends DateCandidate {
   /** The distance from the deadline. */
   readonly daysAway: number;
+}
+
+/** The dates under one heading that have the same separator. */
+interface Column {
+  readonly cells: readonly RosterCell[];
+  readonly separator: string | undefined;
+  /** The orders that fit all its dates. */
+  readonly orders: readonly DateOrder[];
+  /** The remaining meanings of each text that `parseTime` can't read alone. */
+  readonly candidates: ReadonlyMap<string, readonly Candidate[]>;
 }
 
 const DAY_MS = 86_400_000;
@@ -33,12 +43,22 @@ export function withDateReadings(people: readonly Person[], deadline: Deadline):
     ...unreadCells.filter(({ text }) => looksLikeDate(text)),
   ]);
   // Another separator suggests another writer, who may use another order.
-  const columns = groupBy(cells, ({ heading, text }) => [JSON.stringify([heading, separatorOf(text)])]);
+  const groups = groupBy(cells, ({ heading, text }) => [JSON.stringify([heading, separatorOf(text)])]);
+  const columns = [...groups.values()].map((group) => readColumn(group, deadline));
+  const extensions = new Set(people.flatMap((person) => person.extensions));
+  const unread = new Set(people.flatMap(({ unreadCells }) => unreadCells));
+  // An unknown column's dates, such as birthdays, need not be near the deadline.
+  const known = columns.filter((column) => column.cells.some((cell) => !unread.has(cell)));
   const read = new Map<RosterCell, RosterCell>();
-  for (const column of columns.values()) {
-    const byText = readColumn([...new Set(column.map(({ text }) => text))], deadline);
-    for (const cell of column) {
-      const readings = byText.get(cell.text);
+  for (const column of columns) {
+    const alike = known.filter(({ separator }) => separator === column.separator);
+    const rosterOrders = ORDERS.filter((order) => alike.every(({ orders }) => orders.includes(order)));
+    for (const cell of column.cells) {
+      const left = column.candidates.get(cell.text) ?? [];
+      const readings = toReadings(
+        extensions.has(cell) ? narrowExtension(left, rosterOrders, deadline) : left,
+        deadline,
+      );
       if (readings) read.set(cell, { ...cell, readings });
     }
   }
@@ -71,9 +91,8 @@ export function describeDateReadings(people: readonly Person[]): readonly string
   );
 }
 
-function readColumn(texts: readonly string[], { due, zone }: Deadline): ReadonlyMap<string, readonly string[]> {
-  const incomplete = texts.filter((text) => !tryParseTime(text, zone));
-  if (incomplete.length === 0) return new Map();
+function readColumn(cells: readonly RosterCell[], { due, zone }: Deadline): Column {
+  const texts = [...new Set(cells.map(({ text }) => text))];
   const candidates = new Map(texts.map((text) => [text, candidatesOf(text, due, zone)]));
   const dates = [...candidates.values()].filter((all) => all.length > 0);
   const shared = ORDERS.filter((order) => dates.every((all) => keepPlausible(all).some((one) => one.order === order)));
@@ -88,17 +107,35 @@ function readColumn(texts: readonly string[], { due, zone }: Deadline): Readonly
     return ORDINAL_DOTS.test(text) && closest?.order === 'day first' ? keepPlausible(inOrder('day first')) : left;
   };
 
-  const byText = new Map<string, readonly string[]>();
-  for (const text of incomplete) {
-    const left = narrow(text, candidates.get(text) ?? []);
-    const readings = [...new Set(left.map(({ day, rest }) => day + rest))].sort();
-    if (readings.length === 0 || !readings.every((one) => tryParseTime(one, zone))) continue;
-    byText.set(
-      text,
-      left.some(({ hasFullYear, daysAway }) => hasFullYear || daysAway <= HALF_YEAR_DAYS) ? readings : [],
-    );
-  }
-  return byText;
+  const incomplete = texts.filter((text) => !tryParseTime(text, zone));
+  const narrowed = new Map(incomplete.map((text) => [text, narrow(text, candidates.get(text) ?? [])]));
+  const remaining = [...narrowed.values()].filter((left) => left.length > 0);
+  return {
+    cells,
+    separator: separatorOf(cells[0]?.text ?? ''),
+    orders: shared.filter((order) => remaining.every((left) => left.some((one) => one.order === order))),
+    candidates: narrowed,
+  };
+}
+
+/**
+ * Applies the order of the roster's other dates, unless that puts the extension before the deadline. Extensions are
+ * typed by hand, so such a date was more likely written in another order.
+ */
+function narrowExtension(
+  candidates: readonly Candidate[],
+  orders: readonly DateOrder[],
+  { due }: Deadline,
+): readonly Candidate[] {
+  const left = candidates.filter(({ order }) => order !== null && orders.includes(order));
+  return left.length > 0 && left.every(({ day }) => day >= due.slice(0, 10)) ? left : candidates;
+}
+
+/** Returns undefined if the text is no date, and no readings if its year can't be completed. */
+function toReadings(candidates: readonly Candidate[], { zone }: Deadline): readonly string[] | undefined {
+  const readings = [...new Set(candidates.map(({ day, rest }) => day + rest))].sort();
+  if (readings.length === 0 || !readings.every((one) => tryParseTime(one, zone))) return undefined;
+  return candidates.some(({ hasFullYear, daysAway }) => hasFullYear || daysAway <= HALF_YEAR_DAYS) ? readings : [];
 }
 
 /** Returns nothing for text that only starts like a date, such as `1.5 days`. */

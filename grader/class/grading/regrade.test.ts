@@ -35,3 +35,15 @@ test('names a lost extension, even before the student has submitted', async () =
     expect.stringContaining('gone: ben had "2 days". To restore'),
   ]);
 });
+
+test.each([
+  ['is unclear', 'Login,Extension\nada,09/11/2026'],
+  ['can’t be read', 'Login,Extension\nada,until Monday'],
+  ['has another spelling of the login', 'Login,Extension\nADA,3 days'],
+  ['has only the name, in another order', 'Name,Extension\nKing Ada,3 days'],
+])('an extension is not gone if its row %s', async (_name, roster) => {
+  const settingsWith = async (csv: string) =>
+    (await runClass({ 'ada/one.ts': 1 }, { people: csv, due: '2026-11-06' })).settings;
+  const earlier = await settingsWith('Name,Login,Extension\nAda King,ada,2026-11-09');
+  expect(describeLostExtensions(earlier.roster, await settingsWith(roster))).toEqual([]);
+});
