@@ -6,6 +6,7 @@ import { classRows, type ClassRow } from './class-rows.ts';
 import { compareTexts } from '../compare-texts.ts';
 import { hasTaskSelection } from '../output/describe-settings.ts';
 import { findMarkColumn, readCell, type GradebookProblem, type MarkColumn } from '../roster/gradebook-column.ts';
+import { createTotalComparer } from './mark-totals.ts';
 import { collectWarnings } from './notices.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings, Member } from '../storage/settings.ts';
@@ -57,7 +58,8 @@ export async function classResults(
   const usesAttempted = !hasTaskSelection(settings, workbookTasks) && tasks.length > 0;
   const unscaledTotal = usesAttempted ? maxPointsOf(tasks) : assignedPoints(settings, workbookTasks);
   const total = gradebook && 'total' in gradebook ? gradebook.total : unscaledTotal;
-  const rows = classRows(settings, submissions, pendingIds, cellOf, total);
+  const totalChangeOf = createTotalComparer(settings, submissions, workbookTasks);
+  const rows = classRows(settings, submissions, pendingIds, { cellOf, total, totalChangeOf });
   return {
     settings,
     submissions,

@@ -4,7 +4,8 @@ import { mayContainWork } from '../uploads/download.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { holds } from './holds.ts';
 import { findManualMark } from './manual-marks.ts';
-import type { ClassSettings, Member } from '../storage/settings.ts';
+import type { TotalChange } from './total-change.ts';
+import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 
 /** A person on the roster, or a submission or file that belongs to nobody on it. */
@@ -18,22 +19,29 @@ export interface ClassRow {
   readonly decision: Decision;
 }
 
+interface Scale {
+  readonly cellOf: ((member: Member) => GradebookCell) | undefined;
+  /** The points that make a full mark. */
+  readonly total: number;
+  readonly totalChangeOf: (mark: ManualMark) => TotalChange | undefined;
+}
+
 /** Returns the marked rows, then those without a mark, then the pending ones. */
 export function classRows(
   { members = [], refused, deadline, manualMarks = [] }: ClassSettings,
   submissions: readonly StoredSubmission[],
   pendingIds: readonly string[],
-  cellOf: ((member: Member) => GradebookCell) | undefined,
-  total: number,
+  { cellOf, total, totalChangeOf }: Scale,
 ): readonly ClassRow[] {
-  const rowOf = (label: string, facts: Omit<StudentFacts, 'deadline' | 'total' | 'cell' | 'manual'>): ClassRow => {
+  const rowOf = (label: string, facts: Pick<StudentFacts, 'member' | 'submission' | 'holds'>): ClassRow => {
     const { member } = facts;
     const manual = findManualMark(manualMarks, members, member, member ? member.submission : label);
+    const totalChange = manual && totalChangeOf(manual);
     return {
       label,
       member,
       isPending: facts.submission === 'pending' && !manual,
-      decision: decide({ ...facts, deadline, total, cell: member && cellOf?.(member), manual }),
+      decision: decide({ ...facts, deadline, total, cell: member && cellOf?.(member), manual, totalChange }),
     };
   };
   const authors = groupBy(members, ({ submission }) => [submission ?? '']);

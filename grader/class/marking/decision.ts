@@ -1,6 +1,7 @@
 import type { Deadline } from '../deadlines/deadline.ts';
 import { holds, withoutDuplicates, type Hold } from './holds.ts';
 import { findMachineDoubts } from './machine-doubts.ts';
+import type { TotalChange } from './total-change.ts';
 import { markOf, roundPoints, timingOf, type Mark } from './marks.ts';
 import type { ManualMark, Member } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
@@ -18,6 +19,8 @@ export interface MarkedDecision extends Mark {
   /** How each input of the mark was established. */
   readonly basis: Readonly<Partial<Record<'person' | 'file' | 'time' | 'deadline' | 'scale' | 'mark', string>>>;
   readonly manual?: ManualMark;
+  /** Set if `manual` has kept its share of a total that has changed. */
+  readonly totalChange?: TotalChange;
 }
 
 /** A student's cell in the exported gradebook. */
@@ -46,6 +49,8 @@ export interface StudentFacts {
   readonly deadline: Deadline | undefined;
   readonly cell?: GradebookCell | undefined;
   readonly manual?: ManualMark | undefined;
+  /** How the total has changed since `manual` was set. */
+  readonly totalChange?: TotalChange | undefined;
   /** The points of the assigned tasks. */
   readonly total: number;
 }
@@ -58,11 +63,12 @@ export function decide({
   deadline,
   cell,
   manual,
+  totalChange,
   total,
 }: StudentFacts): Decision {
   if (manual) {
     const isGraded = submission !== 'pending' && !('absence' in submission);
-    return decideByHand(manual, isGraded ? markOf(submission).rawPoints : 0, cell, total);
+    return decideByHand(manual, isGraded ? markOf(submission).rawPoints : 0, { cell, total, totalChange });
   }
   if (submission === 'pending') return { kind: 'held', holds: [holds.pending()] };
   const isAbsent = 'absence' in submission;
@@ -89,8 +95,17 @@ export function decide({
   return { kind: 'marked', ...mark, ...(entry && { entry }), basis };
 }
 
-/** The mark keeps its share of the maximum if that has changed. Without a maximum, it stands but is not uploaded. */
-function decideByHand(manual: ManualMark, rawPoints: number, cell: GradebookCell | undefined, total: number): Decision {
+/**
+ * A mark on the gradebook's scale keeps its share. Without a maximum, it stands but is not uploaded. A mark in points
+ * is held if the total has changed, since the instructor may have meant either the points or the share.
+ */
+function decideByHand(
+  manual: ManualMark,
+  rawPoints: number,
+  { cell, total, totalChange }: Pick<StudentFacts, 'cell' | 'total' | 'totalChange'>,
+): Decision {
+  if (totalChange && manual.maximum === null)
+    return { kind: 'held', holds: [holds.changedTotal(manual.name, totalChange)] };
   const share = manual.mark / (manual.maximum ?? total);
   const entry = cell &&
     cell.maximum !== null && { ...cell, maximum: cell.maximum, mark: roundPoints(share * cell.maximum) };
@@ -101,6 +116,7 @@ function decideByHand(manual: ManualMark, rawPoints: number, cell: GradebookCell
     ...(entry && { entry }),
     basis: { mark: 'set by hand' },
     manual,
+    ...(totalChange && { totalChange }),
   };
 }
 

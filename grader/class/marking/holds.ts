@@ -1,6 +1,7 @@
 import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { sortAndTruncate } from '../list-names.ts';
+import { describeTotalChange, type TotalChange } from './total-change.ts';
 
 /** Something that was not understood and could change a mark, which is therefore not uploaded. */
 export interface Hold {
@@ -138,6 +139,10 @@ export const holds = {
   stoppedProcess: (task: string): Hold => ({
     why: `A test of ${task} ran out of time or lost its process, which a slow or overloaded machine can cause.`,
     remedy: `Repeat it as for an appeal, in a new folder on a quiet machine, and ${SET_MARK}`,
+  }),
+  changedTotal: (name: string, change: TotalChange): Hold => ({
+    why: describeTotalChange(name, change),
+    remedy: `Set it again with --only "${name}" --mark <number> --reason <text>, or withdraw it with --mark none.`,
   }),
   untested: (): Hold => ({
     why: 'The tests could not be run.',

@@ -5,6 +5,8 @@ import { describeGrader } from '../storage/grader-version.ts';
 import { groupBy } from '../../support/group-by.ts';
 import type { Hold } from './holds.ts';
 import { isOwnedBy } from './manual-marks.ts';
+import { describeTotalChange } from './total-change.ts';
+import { totalOf } from './mark-totals.ts';
 import { markOf, timingOf } from './marks.ts';
 import type { ClassSettings, ManualMark, Member } from '../storage/settings.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
@@ -55,6 +57,7 @@ export function collectWarnings(
     ...checkGraders([...new Set(rows.flatMap(({ submission }) => submission ?? []))]),
     ...warnings,
     ...checkManualMarks(manualMarks, members, submissions, rows),
+    ...rows.flatMap(checkManualTotal),
     ...[...new Set(decided)].flatMap((submission) => {
       const { id, problem, tooLate, isMarkedLate } = submission;
       const isUnpenalized = deadline && deadline.latePenalty !== 0 && isMarkedLate && !timingOf(submission);
@@ -116,4 +119,22 @@ function checkManualMarks(
         : [],
     ),
   ];
+}
+
+/** Warns of a manual mark that counts although its total has changed, or may have. */
+function checkManualTotal({ submission, decision }: ClassRow): readonly Warning[] {
+  if (decision.kind !== 'marked' || !decision.manual) return [];
+  const { manual, totalChange } = decision;
+  const { name, mark, maximum, taskPoints, isTotalInferred } = manual;
+  const warn = (text: string): readonly Warning[] => [
+    {
+      ...(submission && { submission: submission.id }),
+      text: `${text} To confirm or change it, set it again with --only "${name}" --mark <number> --reason <text>.`,
+    },
+  ];
+  if (totalChange) return warn(`${describeTotalChange(name, totalChange)} It keeps its share.`);
+  if (!taskPoints || !isTotalInferred || maximum !== null || mark === 0) return [];
+  return warn(
+    `The mark that you set for ${name} counts as ${mark} of ${totalOf(taskPoints)} points. An earlier version stored it without the total, which may have been different then.`,
+  );
 }

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
+import { withoutInferredTotal } from '../marking/mark-totals.ts';
 import { hashOf } from './fingerprint.ts';
 import { putFile } from './put-file.ts';
 import { readSettings, type ClassSettings } from './settings.ts';
@@ -38,7 +39,7 @@ export function listOverrides({ manualMarks = [], deadline, choices }: ClassSett
   const list = (kind: Override['kind'], values: readonly { readonly submission: string }[] = []): readonly Override[] =>
     values.map((value) => ({ kind, name: value.submission, value }));
   return [
-    ...manualMarks.map((value): Override => ({ kind: 'mark', name: value.name, value })),
+    ...manualMarks.map((mark): Override => ({ kind: 'mark', name: mark.name, value: withoutInferredTotal(mark) })),
     ...list('extension', deadline?.extensions),
     ...list('penalty', deadline?.penalties),
     ...list('chosen file', choices),

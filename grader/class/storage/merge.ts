@@ -1,4 +1,5 @@
 import { plural } from '../../support/plural.ts';
+import { withoutInferredTotal } from '../marking/mark-totals.ts';
 import type { FingerprintsFor } from './earlier-results.ts';
 import { compareAssignments, signsOfOtherAssignment } from './other-assignment.ts';
 import type { ClassSettings } from './settings.ts';
@@ -85,7 +86,10 @@ function compareSettings(first: ShardFolder, other: ShardFolder): readonly strin
     ];
   if (differs('roster'))
     return [`${first.name} and ${other.name} were graded with different --people, --teams or --column.`];
-  if (differs('takesBest') || differs('choices') || differs('manualMarks'))
+  // Each shard infers the total of an older version's mark from its own results.
+  const marksOf = ({ settings }: ShardFolder): string =>
+    JSON.stringify(settings.manualMarks?.map(withoutInferredTotal));
+  if (differs('takesBest') || differs('choices') || marksOf(first) !== marksOf(other))
     return [`${first.name} and ${other.name} were graded with different --take-best, --choose or --mark.`];
   // `entrantPrints` are fingerprints of each submission's names, attempts and due time.
   if (differs('submissions') || differs('refused') || differs('entrantPrints'))

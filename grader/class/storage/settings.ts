@@ -76,7 +76,14 @@ export interface ManualMark {
   /** The gradebook's maximum when the mark was set. Null if there was no gradebook, so that the mark is in points. */
   readonly maximum: number | null;
   readonly reason: string;
+  /** The tasks that made up the total when the mark was set. Absent in the marks of 1.1.0 and earlier. */
+  readonly taskPoints?: TaskPoints;
+  /** `taskPoints` come from the results that were stored with such a mark, which may be newer than the mark. */
+  readonly isTotalInferred?: true;
 }
+
+/** What tasks are worth, by id. */
+export type TaskPoints = Readonly<Record<string, number>>;
 
 /** A person on the roster, with their submission. */
 export type Member = Outcome & {

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { attemptedIn } from '../../../class/marking/mark-totals.ts';
 import { hasTaskSelection } from '../../../class/output/describe-settings.ts';
 import type { Entrant } from '../../../class/uploads/download.ts';
 import {
@@ -9,7 +10,7 @@ import {
 } from '../../../class/storage/other-assignment.ts';
 import { createSearchScope, readSubmission } from '../../../class/uploads/read-submission.ts';
 import { readSettings, type ClassSettings } from '../../../class/storage/settings.ts';
-import { readStored, type StoredSubmission } from '../../../class/storage/stored.ts';
+import { readStored } from '../../../class/storage/stored.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { shortId } from '../../../workbook/task-id.ts';
@@ -80,10 +81,6 @@ export async function readGradedTasks(folder: string, { submissions }: ClassSett
   const graded: (readonly string[])[] = [];
   for (const id of submissions) graded.push(attemptedIn(await readStored(folder, id)));
   return graded;
-}
-
-export function attemptedIn(submission: StoredSubmission | null): readonly string[] {
-  return submission?.tasks.flatMap(({ result, isStarter }) => (isStarter ? [] : result.task)) ?? [];
 }
 
 export async function readAttemptedTasks(

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { createFingerprintsFor } from '../../../class/storage/earlier-results.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
+import { attemptedIn } from '../../../class/marking/mark-totals.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
 import {
   findDifferences,
@@ -17,7 +18,7 @@ import { mergeTimes } from '../../../class/grading/stopwatch.ts';
 import { writeStored } from '../../../class/storage/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
-import { attemptedIn, readGradedTasks, requireSameAssignment } from './class-assignment.ts';
+import { readGradedTasks, requireSameAssignment } from './class-assignment.ts';
 import {
   parseFormats,
   printNotices,

@@ -15,6 +15,7 @@ import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasks } from '../../actions/resolve-tasks.ts';
 import { readAttemptedTasks, requireSameAssignment, requireSameDownload } from './class-assignment.ts';
 import { resolveChoices } from './class-choices.ts';
+import { withTotals } from './class-mark-totals.ts';
 import { resolveManualMarks } from './class-marks.ts';
 import type { ClassArguments } from './class-options.ts';
 import { resolveOutputFolder, requireSettings } from './class-output.ts';
@@ -78,12 +79,19 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
         });
   const { entrants, ...plan } = planClass(download, { ...rules, choices });
   const isCopy = args.settings !== undefined && resolve(session.cwd, args.settings) !== resolve(session.cwd, args.out);
-  const marks = resolveManualMarks(args, stored?.manualMarks ?? [], {
+  const resolvedMarks = resolveManualMarks(args, stored?.manualMarks ?? [], {
     ...plan,
     roster,
     selected: selectedIds,
     total: assignedPoints(rules, tasks),
     isAppeal: isCopy,
+  });
+  const selectedEntrants = entrants.filter(({ id }) => selected.has(id));
+  const marks = await withTotals(session, resolvedMarks, {
+    source: args.settings === undefined ? out : resolve(session.cwd, args.settings),
+    stored,
+    next: { ...assigned, roster, submissions: plan.submissions },
+    selected: selectedEntrants,
   });
   const settings = {
     ...seeds,
@@ -109,7 +117,7 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
     isCopy,
     isAppeal,
     settings: isConfined ? confineToSelected(only, settings, earlier, download) : settings,
-    entrants: entrants.filter(({ id }) => selected.has(id)),
+    entrants: selectedEntrants,
   };
 }
 

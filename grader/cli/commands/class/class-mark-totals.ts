@@ -1,0 +1,40 @@
+import { attemptedIn, countedTaskPoints, inferTaskPoints } from '../../../class/marking/mark-totals.ts';
+import type { ClassSettings, ManualMark, TaskPoints } from '../../../class/storage/settings.ts';
+import { readAllStored } from '../../../class/storage/stored.ts';
+import type { Entrant } from '../../../class/uploads/download.ts';
+import type { Session } from '../../session.ts';
+import { readAttemptedTasks } from './class-assignment.ts';
+
+interface TotalContext {
+  /** The folder that the stored marks come from. */
+  readonly source: string;
+  /** That folder's settings. */
+  readonly stored: ClassSettings | null;
+  /** This run's settings. */
+  readonly next: Pick<ClassSettings, 'tasks' | 'hasAllTasks' | 'roster' | 'submissions'>;
+  /** The submissions that this run grades. */
+  readonly selected: readonly Entrant[];
+}
+
+/** Records the current total in new marks. An older version's marks get the total of the results stored with them. */
+export async function withTotals(
+  session: Session,
+  marks: readonly ManualMark[],
+  { source, stored, next, selected }: TotalContext,
+): Promise<readonly ManualMark[]> {
+  if (marks.every(({ taskPoints }) => taskPoints)) return marks;
+  const { tasks } = await session.loadTasks();
+  const results = await readAllStored(source, stored?.submissions ?? []);
+  const readCurrentPoints = async (): Promise<TaskPoints> => {
+    const kept = results.filter(({ id }) => next.submissions.includes(id) && !selected.some((one) => one.id === id));
+    const attempted = [...kept.map(attemptedIn), ...(await readAttemptedTasks(session, selected, next.tasks))];
+    return countedTaskPoints(next, attempted.flat(), tasks);
+  };
+  return Promise.all(
+    marks.map(async (mark): Promise<ManualMark> => {
+      if (mark.taskPoints) return mark;
+      if (!stored?.manualMarks?.includes(mark)) return { ...mark, taskPoints: await readCurrentPoints() };
+      return { ...mark, taskPoints: inferTaskPoints(stored, results, tasks), isTotalInferred: true };
+    }),
+  );
+}
