@@ -76,9 +76,19 @@ interface GradingState {
 /** A submission that has been read, and waits for the results of its jobs. */
 interface PendingSubmission {
   readonly id: string;
+  /** Ids of the assigned tasks that it has code for. */
+  readonly tasks: readonly string[];
   /** Returns its result, or else null after adding the jobs that it needs next. */
   readonly settle: () => StoredSubmission | null;
   readonly settleWithoutTests: () => StoredSubmission;
+}
+
+/** A class whose submissions and earlier results have been read. */
+export interface OpenClass {
+  readonly state: GradingState;
+  readonly submissions: readonly PendingSubmission[];
+  /** The submissions whose code has to run, each with the ids of the tasks whose tests it needs. */
+  readonly ungraded: readonly { readonly id: string; readonly tasks: readonly string[] }[];
 }
 
 /** A submission that has no result because of a grader error. */
@@ -91,19 +101,17 @@ export interface GradingFailure {
 export async function gradeClass(
   request: ClassRequest,
   { signal: interrupt, onDone }: ClassListener,
+  opened?: OpenClass,
 ): Promise<readonly GradingFailure[]> {
-  const { root, out, entrants } = request;
+  const { root, out } = request;
   const concurrency = request.concurrency ?? countWorkers();
   const failedJobs = new Map<Job, string>();
   const failure = new AbortController();
   const signal = AbortSignal.any([interrupt, failure.signal]);
 
-  const state: GradingState = { jobs: new Map(), results: new Map() };
+  const { state, submissions: all } = opened ?? (await openClass(request));
   const isDone = ({ print }: Job): boolean => state.results.has(print);
-  const pending = new Set<PendingSubmission>();
-  const scope = await createSearchScope(root, request.tasks, request.chosen, request.rootNames);
-  for (const entrant of entrants)
-    if (!signal.aborted) pending.add(await openSubmission(request, scope, entrant, state));
+  const pending = new Set(signal.aborted ? [] : all);
 
   const storeComplete = async (submissions: Iterable<PendingSubmission>): Promise<void> => {
     for (const submission of submissions) {
@@ -179,13 +187,20 @@ export async function gradeClass(
   return [...graderErrors].map(([{ id }, why]) => ({ id, why }));
 }
 
-/** Returns the ids of the submissions whose code `gradeClass` would run. Writes nothing. */
-export async function findUngraded(request: ClassRequest): Promise<readonly string[]> {
+/** Reads the submissions, and finds those whose code `gradeClass` would run. Writes nothing. */
+export async function openClass(request: ClassRequest): Promise<OpenClass> {
   const state: GradingState = { jobs: new Map(), results: new Map() };
   const scope = await createSearchScope(request.root, request.tasks, request.chosen, request.rootNames);
   const submissions: PendingSubmission[] = [];
   for (const entrant of request.entrants) submissions.push(await openSubmission(request, scope, entrant, state));
-  return submissions.flatMap(({ id, settle }) => (settle() ? [] : id));
+  const ungraded = submissions
+    .filter(({ settle }) => !settle())
+    .map((submission) => {
+      // The versions of an unassigned task are also graded, if an assigned one builds on it.
+      const jobs = [...state.jobs.values()].filter(({ owners }) => owners.has(submission));
+      return { id: submission.id, tasks: [...submission.tasks, ...jobs.map(({ task }) => task.id)] };
+    });
+  return { state, submissions, ungraded };
 }
 
 /** Reads a submission, and the results that earlier runs have stored for it. */
@@ -197,6 +212,7 @@ async function openSubmission(
 ): Promise<PendingSubmission> {
   const { id } = entrant;
   const submission = await readSubmission(entrant, scope, chosen);
+  const attempted = submission.tasks.map(({ task }) => task.id).filter((task) => chosen.includes(task));
   const earlier = await (readEarlier?.(id) ?? readAllStored(out, [id]));
   for (const { print, result } of earlier.flatMap(({ tasks }) => tasks)) results.set(print, result);
   const compared = earlier.flatMap((stored) => stored.compared ?? []);
@@ -230,14 +246,19 @@ async function openSubmission(
   });
   for (const stored of earlier) {
     const kept = keptFingerprints && settleWith(await keptFingerprints(stored), stored.gradedBy);
-    if (kept) return { id, settle: () => kept, settleWithoutTests };
+    if (kept) return { id, tasks: attempted, settle: () => kept, settleWithoutTests };
   }
   const addJob = (task: Task, print: string): void => {
     const job = jobs.get(print) ?? { task, print, owners: new Set() };
     jobs.set(print, job);
     job.owners.add(pending);
   };
-  const pending = { id, settle: () => settleWith(suiteFingerprints, currentGrader, addJob), settleWithoutTests };
+  const pending = {
+    id,
+    tasks: attempted,
+    settle: () => settleWith(suiteFingerprints, currentGrader, addJob),
+    settleWithoutTests,
+  };
   return pending;
 }
 

@@ -47,3 +47,22 @@ export async function createEarlierReader(
   return async (id) =>
     (await Promise.all([...removed].map(async ([folder, others]) => (await readStored(folder, id)) ?? others))).flat();
 }
+
+/**
+ * Returns those of the tasks whose current tests have graded nobody in these folders. The others need no check, because
+ * a result is stored only after the reference has passed the same tests with the same seeds.
+ */
+export async function findUncheckedTasks(
+  folders: readonly string[],
+  tasks: readonly string[],
+  suiteFingerprints: ReadonlyMap<string, string>,
+): Promise<ReadonlySet<string>> {
+  const unchecked = new Set(tasks);
+  for (const folder of new Set(folders))
+    for (const id of (await readSettings(folder))?.submissions ?? []) {
+      if (unchecked.size === 0) return unchecked;
+      for (const { result, suites } of (await readStored(folder, id))?.tasks ?? [])
+        if (suites === suiteFingerprints.get(result.task)) unchecked.delete(result.task);
+    }
+  return unchecked;
+}

@@ -10,6 +10,7 @@ import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { publicSuitesOf } from '../../workbook/manifest.ts';
 import { withCache, type Grade } from '../cache/with-cache.ts';
+import { confirmFailures } from './check-tests.ts';
 import { reportFooter } from './report-footer.ts';
 import { resolveTasks } from './resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from './documents.ts';
@@ -57,7 +58,9 @@ export async function gradeTasks(session: Session, args: GradeArguments): Promis
     // A learner can edit the cache, so a course's grade never comes from it.
     const isForCourse = host !== undefined || documents.some(({ format }) => format.kind === 'grade');
     const usesCache = args.cache !== false && !args.fresh && !isForCourse && !args.reference;
-    const run = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
+    const unconfirmed = await (usesCache ? withCache({ root, toolkit, tasks, options }, grade) : grade(tasks));
+    const needsConfirmation = isForCourse && !args.reference;
+    const run = needsConfirmation ? await confirmFailures(session, unconfirmed, { tasks, options, host }) : unconfirmed;
     const result = hashes ? await withPlaceInLesson(session, run, hashes) : run;
     const seconds = Math.round((performance.now() - startedAt) / 100) / 10;
     // A report written to stdout (`file` is null) must be the only output there.

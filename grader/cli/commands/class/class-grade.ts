@@ -7,7 +7,7 @@ import {
   withStoredFingerprints,
 } from '../../../class/storage/earlier-results.ts';
 import { fingerprintSuites } from '../../../class/storage/fingerprint.ts';
-import { findUngraded, gradeClass, type ClassRequest } from '../../../class/grading/grade-class.ts';
+import { gradeClass, openClass, type ClassRequest } from '../../../class/grading/grade-class.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { manualMarksOf } from '../../../class/marking/manual-marks.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
@@ -22,9 +22,11 @@ import { plural } from '../../../support/plural.ts';
 import { wrap } from '../../../report/terminal/wrap.ts';
 import { run } from '../../../runner/run-once.ts';
 import { UsageError } from '../../../support/usage-error.ts';
+import { checkClassTests } from './class-check.ts';
 import type { ClassArguments } from './class-options.ts';
 import { parseFormats, printNotices, tryLoadMistakes, reportClassResults } from './class-output.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
+import { describeFault } from '../../actions/check-tests.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
@@ -76,7 +78,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     ...(lacksSandbox && { keptFingerprints: fingerprintsFor }),
     ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(fingerprintsFor, tasks) }),
   };
-  const toGrade = request.keptFingerprints ? await findUngraded(request) : entrants.map(({ id }) => id);
+  const opened = await openClass(request);
+  const toGrade = (request.keptFingerprints ? opened.ungraded : entrants).map(({ id }) => id);
   const mustRun: string[] = [];
   // A manual mark needs no tests, but a stored report is given up only to set one.
   for (const id of lacksSandbox ? toGrade : [])
@@ -91,6 +94,16 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     throw host;
   }
   if (lacksSandbox) terminal.note('There is no sandbox here, so no code runs. The stored test results are used.');
+  const check = lacksSandbox
+    ? { faults: [] }
+    : await checkClassTests(session, request, opened, { host, source, setsMark: args.mark !== undefined });
+  if ('exitCode' in check) return check.exitCode;
+  const runUnlessFaulty: ClassRequest['run'] = (submitted, listener) => {
+    const fault = check.faults.find(({ task }) => submitted.some(({ id }) => id === task));
+    return fault
+      ? Promise.resolve({ ...options, tasks: [], graderError: describeFault(fault) })
+      : request.run(submitted, listener);
+  };
   const stored = await readSettings(source);
   const base = await nextMergeBase(out, source, { isCopy, isShard: settings.shard !== null });
   await removeDrafts(out);
@@ -106,7 +119,11 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
 
   await reportOutdatedResults(session, source, toGrade, suiteFingerprints);
   const { graderErrors, isInterrupted } = await interruptible(async (signal) => ({
-    graderErrors: await gradeClass(request, { signal, onDone: progressReporter(session, entrants.length) }),
+    graderErrors: await gradeClass(
+      { ...request, run: runUnlessFaulty },
+      { signal, onDone: progressReporter(session, entrants.length) },
+      opened,
+    ),
     isInterrupted: signal.aborted,
   })).finally(() => terminal.status(null));
   if (isInterrupted) {

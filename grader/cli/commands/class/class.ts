@@ -30,7 +30,7 @@ export const addClass: AddCommand = (yargs, session, finish) =>
           .epilogue(
             [
               'Later runs keep the tasks, seeds, roster, column, deadline, penalty, chosen versions and marks set by hand. To remove a setting, give `none` to --people, --due, --late-penalty, --grace or --choose, or add --no-teams or --no-take-best.',
-              'Exit codes: 0 if every submission has a result or a mark set by hand, even if marks are held; 2 for bad input; 3 if the grader or the disk failed; 130 after Ctrl-C.',
+              'Exit codes: 0 if every submission has a result or a mark set by hand, even if marks are held; 2 for bad input; 3 if the grader or the disk failed, or a reference solution fails a test; 130 after Ctrl-C.',
             ].join('\n\n'),
           ),
       async (args) => finish(await (await import('./class-grade.ts')).gradeSubmissions(session, args)),
