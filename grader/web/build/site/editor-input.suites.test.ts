@@ -74,7 +74,7 @@ const INPUTS: readonly Input[] = [
   ...inputsOf('y', [1, 2, 3, 4, 5, 6]),
   ...['Enter', 'Backspace', 'Delete', 'ControlOrMeta+v'].flatMap((edit) => inputsOf(edit, [1, 2, 3])),
 ];
-/** Leaves out the empty line: over a selection that reaches its note, CodeMirror also keeps the bare accent. */
+/** Leaves out the empty line, which no real path has. Over a selection that reaches its note, the bare accent stays too. */
 const DEAD_KEY_INPUTS = inputsOf('Dead', [1, 2, 6]);
 
 function positionOf(line: number, place: Place): number {
