@@ -584,6 +584,8 @@ entryPoints:
     - withFieldsReversed
     - write
     - writesOvertaken
+    - wrong
+    - WrongFact
   '#mistake':
     - Call
     - Code

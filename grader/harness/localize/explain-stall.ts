@@ -17,6 +17,7 @@ import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { clip } from '../protocol/value-text.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Emission } from '../trace/typed-events.ts';
+import { wrong } from '../trace/wrong-fact.ts';
 import { describeMessage, describeReply, describeRequest } from '../transcript/describe.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
 import { attempt } from './attempt.ts';
@@ -29,7 +30,7 @@ const EVIDENCE_MAX = 4;
 const LAST_DELIVERIES = 3;
 
 /** Where a run that made no progress is stuck. */
-export interface Stall extends Pick<StuckNode, 'reliesOnWrite'> {
+export interface Stall extends Pick<StuckNode, 'reliesOnWrite' | 'wrong'> {
   readonly node: NodeId;
   /** The node's situation, and then its most recently changed private fields, if any. */
   readonly lines: readonly string[];
@@ -91,6 +92,7 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
     ...((run.field === undefined || stuck.awaits) && { peers }),
     ...(stuck.awaits && { awaits: stuck.awaits }),
     ...(unanswered && { unanswered: unanswered.number }),
+    ...(stuck.wrong && { wrong: stuck.wrong }),
     ...(stuck.reliesOnWrite && { reliesOnWrite: true }),
     lastDeliveries: node.received.slice(-LAST_DELIVERIES).map(({ number }) => number),
   };
@@ -181,6 +183,7 @@ function describeSilentServer(
   return {
     node: server,
     situation: [`${server} has received ${describeRequest(content)}, but has not answered it.`],
+    wrong: wrong.missing('reply'),
     unanswered,
   };
 }

@@ -3,11 +3,13 @@ import type { CallAction } from '../cluster/trial-data.ts';
 import type { RunPicture } from '../diagram/picture.ts';
 import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
 import type { FailurePath } from './path/call-path.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */
 export interface FailureFacts extends LineFindings {
+  readonly wrong?: WrongFact;
   readonly got?: string;
   readonly violation?: string;
   readonly finding?: string;

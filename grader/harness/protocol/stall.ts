@@ -1,6 +1,7 @@
 import { short } from '../kernel/short.ts';
 import type { Message, Milliseconds, NodeId } from '../node/node.ts';
 import type { Emission, ProtocolTypes } from '../trace/typed-events.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 
 /** The fields of a message or reply. Submitted code and Byzantine nodes may have put anything in them. */
 export type Content = Readonly<Record<string, unknown>>;
@@ -69,6 +70,8 @@ export interface StuckNode {
   readonly node: NodeId;
   /** Two or three short sentences. Each states a fact from the run or a requirement, never a guess at the cause. */
   readonly situation: readonly string[];
+  /** The action that it owes, or the field that is stuck. */
+  readonly wrong?: WrongFact | undefined;
   /** One or two lines with the values in its state, if the protocol doesn't keep private fields in `state.own`. */
   readonly values?: string;
   /** The deliveries to `node` that `situation` refers to. Reports show the last of them. */

@@ -9,6 +9,7 @@ import type { RunSetup } from '../protocol/stage.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
 import { explainStall, type Stall } from '../localize/explain-stall.ts';
 import { storyOf } from '../localize/events/key-events.ts';
+import { wrongFactOf } from '../localize/wrong-fact-of.ts';
 import { traceTail } from '../transcript/trace-tail.ts';
 import type { Failure } from './outcome.ts';
 import type { Session } from './session.ts';
@@ -103,8 +104,10 @@ type FailureDetails = Partial<Failure> & { readonly during: string; readonly eve
 function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolean): FailureDetails {
   const events = run.trace.events.slice(0, run.broken?.step);
   const stall = explainStall(run);
+  const wrong = wrongFactOf(run, stall);
   return {
     during,
+    ...(wrong && { wrong }),
     ...(tags && { tags }),
     servers: run.servers.length,
     events: countEvents(run),

@@ -10,6 +10,7 @@ import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
 import type { Stall } from '../localize/explain-stall.ts';
 import type { EntryPlace } from '../trace/checker.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 
 export type { Cause, CodeFrame, Deviation, LineFindings, MarkedLine, ReportedAction } from '../localize/findings.ts';
 
@@ -32,6 +33,8 @@ export interface Failure extends LineFindings {
    * (nondeterminism).
    */
   readonly finding?: string;
+  /** What the check found wrong, as data. A course's check need not say. */
+  readonly wrong?: WrongFact;
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
   readonly unwritten?: string;

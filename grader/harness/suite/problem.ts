@@ -1,5 +1,6 @@
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import type { Json } from '../kernel/codec.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 
 /** Named values that describe a row (test case) of a table-driven test, or its failure. */
 export type Facts = Readonly<Record<string, unknown>>;
@@ -13,6 +14,8 @@ export interface Problem {
    */
   readonly message: string;
   readonly details?: Facts;
+  /** What is wrong, as data. In a row without a state, the result is the default. */
+  readonly wrong?: WrongFact | undefined;
   /** The call whose outcome is wrong, from 1, if a row's `check` covers several. The example ends there, and shows its path. */
   readonly callNumber?: number;
   /** Replaces the example in the short report, if only part of a long input matters to this problem of a row's `check`. */

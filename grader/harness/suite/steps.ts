@@ -60,6 +60,7 @@ export function locateWrongStep<State extends object>(
           kind: problem.kind,
           message: `${step.label ?? `call ${start + 1} (${first?.call})`}: ${problem.message}`,
           details: { step: i + 1, call: first?.call, ...problem.details },
+          ...(problem.wrong && { wrong: problem.wrong }),
         },
       };
     }

@@ -5,6 +5,7 @@ import { differingParts } from '../protocol/value-differences.ts';
 import { valueText } from '../protocol/value-text.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
+import { wrong } from '../trace/wrong-fact.ts';
 import { NodeFixture, type Call } from './fixture.ts';
 import { exampleOf, type Focus } from './example.ts';
 import { mapInBatches } from './in-batches.ts';
@@ -19,7 +20,7 @@ import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
 import { runCheckOrJudge } from './mismatch.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
-import { splitProblem, type Mismatch } from './problem.ts';
+import { splitProblem, type Mismatch, type Problem } from './problem.ts';
 import { locateWrongStep } from './steps.ts';
 import { summarizeUnexplained } from './unexplained.ts';
 
@@ -203,7 +204,8 @@ class RowFailure extends TestFailure {
   }
 }
 
-type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> & { readonly focus?: Focus };
+type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'> &
+  Pick<Failure, 'wrong'> & { readonly focus?: Focus };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
   const failed = rows.flatMap(({ tags, inputs }, i) => {
@@ -255,6 +257,7 @@ export async function runRow(
     if (performed.isPending && !call.mayWait) {
       throw new TestFailure('learner-error', {
         ...details(),
+        wrong: wrong.result(),
         summary: `${call.call} never finished: its promise is still pending, and no event is left that could resolve it.`,
       });
     }
@@ -281,6 +284,7 @@ function resolveResultOf(
       summary: row.because,
       got: `result of ${producer}: ${canonicalText(found)}`,
       expected: `a valid input for ${call.call}`,
+      wrong: { ...wrong.result(), call: index + 1 },
       mismatch: { kind: 'result', field: '', ...toBoundedJson({ actual: found }), details: { call: producer } },
     });
   };
@@ -375,6 +379,7 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
     during: row.name,
     rule,
     schedule: describeRow(row),
+    ...(row.state === undefined && { wrong: wrong.result() }),
     ...problem,
     ...(output.length > 0 && { output }),
   });
@@ -383,13 +388,17 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
 function runCustomChecks(row: Row, { initialState, calls }: RowOutcome): Difference | undefined {
   try {
     const problem = runCheckOrJudge(row, calls);
-    if (problem !== undefined)
-      return { ...splitProblem(problem), ...(typeof problem === 'object' && { focus: problem }) };
+    if (typeof problem === 'string') return splitProblem(problem);
+    if (problem) return differenceOf(problem, problem);
     const wrongStep = row.steps && locateWrongStep(row.steps, initialState, calls);
-    return wrongStep && { ...splitProblem(wrongStep.problem), focus: { wrongStep, callNumber: wrongStep.lastCall } };
+    return wrongStep && differenceOf(wrongStep.problem, { wrongStep, callNumber: wrongStep.lastCall });
   } catch (error) {
     throw error instanceof TestFailure ? error : new RowCheckError(row.name, error);
   }
+}
+
+function differenceOf(problem: Problem, focus: Focus): Difference {
+  return { ...splitProblem(problem), focus, ...(problem.wrong && { wrong: problem.wrong }) };
 }
 
 /** Of a longer value, reports show only the parts that differ. */
@@ -423,6 +432,7 @@ function compare(
     }),
     got: `${subject}: ${canonicalText(got)}`,
     expected: canonicalText(expected),
+    wrong: { kind, path },
     mismatch: { kind, field: path.join('.'), ...toBoundedJson({ actual: got, expected }), details: { call } },
   };
 }

@@ -34,7 +34,12 @@ export function failWithFault(
   details: Partial<Failure> = {},
   output: readonly string[] = [],
 ): never {
-  throw new TestFailure(verdict, { ...details, ...fault, ...(output.length > 0 && { output }) });
+  throw new TestFailure(verdict, {
+    wrong: { kind: 'throw' },
+    ...details,
+    ...fault,
+    ...(output.length > 0 && { output }),
+  });
 }
 
 /** Runs `body` and returns the failure that it throws, if any. Rethrows `HostTerminated` and all other errors. */

@@ -1,5 +1,6 @@
 import type { TraceEvent } from './events.ts';
 import type { Subject } from './subject.ts';
+import type { WrongFact } from './wrong-fact.ts';
 
 /** Describes how a run violated a rule. */
 export interface Violation {
@@ -9,6 +10,8 @@ export interface Violation {
   readonly expected?: string;
   /** The servers involved. The run's summary focuses on them where possible. */
   readonly nodes: readonly string[];
+  /** What is wrong, as data. If an effect broke the rule, that effect is the default. */
+  readonly wrong?: WrongFact | undefined;
   /** The client request that the first of the `nodes` never answered. */
   readonly unanswered?: unknown;
   /** The values that the violation is about. Reports show the events that stored and lost them. */
@@ -32,8 +35,10 @@ export class Broken implements Violation {
   declare readonly offendingEntry?: EntryPlace;
   /** Private, so that a violation can be copied and compared as plain data. */
   readonly #subjects: Violation['subjects'];
+  readonly #wrong: Violation['wrong'];
 
-  constructor({ summary, nodes, got, expected, subjects, offendingEntry }: Violation) {
+  constructor({ summary, nodes, got, expected, subjects, wrong, offendingEntry }: Violation) {
+    this.#wrong = wrong;
     this.#subjects = subjects;
     this.summary = summary;
     this.nodes = nodes;
@@ -44,6 +49,10 @@ export class Broken implements Violation {
 
   get subjects(): Violation['subjects'] {
     return this.#subjects;
+  }
+
+  get wrong(): Violation['wrong'] {
+    return this.#wrong;
   }
 }
 

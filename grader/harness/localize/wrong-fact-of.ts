@@ -1,0 +1,22 @@
+import type { Run } from '../cluster/simulation.ts';
+import { actionOf } from '../trace/action-of.ts';
+import { wrong, type WrongFact } from '../trace/wrong-fact.ts';
+import type { Stall } from './explain-stall.ts';
+
+/**
+ * Returns what is wrong in a failed run. If the checker or protocol doesn't say, it is the effect that broke the rule,
+ * or the field that a script expected.
+ */
+export function wrongFactOf({ trace, broken, error }: Run, stall: Stall | undefined): WrongFact | undefined {
+  if (error) return { kind: 'throw', node: error.node };
+  if (!broken) return undefined;
+  const { violation, field, isInvariant, step } = broken;
+  const at = (node: string | undefined, fact: WrongFact): WrongFact => ({ ...(node && { node }), ...fact });
+  if (violation.wrong) return at(violation.nodes[0], violation.wrong);
+  if (stall?.wrong) return at(stall.node, stall.wrong);
+  if (field !== undefined) return at(violation.nodes[0], wrong.state(...field.split('.')));
+  const last = trace.events[step - 1];
+  return isInvariant && last?.kind === 'leave'
+    ? { kind: 'action', action: actionOf(last.departure), node: last.node }
+    : undefined;
+}

@@ -1,0 +1,53 @@
+import type { NodeId } from '../node/node.ts';
+
+/** A field's name, an array's index or a Map's key. */
+export type PathKey = string | number;
+
+/** Something that code does through `ctx`. A handler also replies by returning a value. */
+export interface Action {
+  readonly kind: 'send' | 'reply' | 'persist' | 'timer' | 'cancel' | 'execute' | 'apply' | 'decide';
+  /**
+   * The values that tell it from other actions of its kind: a message's `to` and top-level fields, a reply's or
+   * decision's top-level fields, a timer's `name`, or the `index` of an executed or applied entry.
+   */
+  readonly with: Readonly<Record<string, string | number | boolean | null | undefined>>;
+}
+
+/** What a check found wrong, as data. A failure's explanation starts at the code that produced it. */
+export type WrongFact = (
+  | { readonly kind: 'state' | 'disk' | 'result'; readonly path: readonly PathKey[] }
+  | { readonly kind: 'action'; readonly action: Action; readonly field?: string }
+  | { readonly kind: 'missing'; readonly action: Action }
+  | { readonly kind: 'throw' }
+) & {
+  /** In a run, the node that has it. Defaults to the violation's first node, or to the node that is stuck. */
+  readonly node?: NodeId;
+  /** In a table's row, the call by which it was wrong, from 1. Defaults to the call that was checked. */
+  readonly call?: number;
+};
+
+export interface WrongFacts {
+  /** A field of the state has a wrong value, or has failed to change: `wrong.state('matchIndex', 'S2')`. */
+  state(...path: readonly PathKey[]): WrongFact;
+  /** A field is not on the disk as it should be by now. */
+  disk(...path: readonly PathKey[]): WrongFact;
+  /** A call's result is wrong, or one part of it. */
+  result(...path: readonly PathKey[]): WrongFact;
+  /** An action should not have happened. With `field`, it was due, but that field of it is wrong. */
+  action(kind: Action['kind'], identity?: Action['with'], field?: string): WrongFact;
+  /** An action was due and did not happen: `wrong.missing('send', { type: 'commit', seq: 1 })`. */
+  missing(kind: Action['kind'], identity?: Action['with']): WrongFact;
+}
+
+/** Builds the `wrong` of a row's `Problem`, a checker's `Violation` or a `StuckNode`. */
+export const wrong: WrongFacts = {
+  state: (...path) => ({ kind: 'state', path }),
+  disk: (...path) => ({ kind: 'disk', path }),
+  result: (...path) => ({ kind: 'result', path }),
+  action: (kind, identity = {}, field) => ({
+    kind: 'action',
+    action: { kind, with: identity },
+    ...(field !== undefined && { field }),
+  }),
+  missing: (kind, identity = {}) => ({ kind: 'missing', action: { kind, with: identity } }),
+};
