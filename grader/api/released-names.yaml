@@ -373,6 +373,8 @@ entryPoints:
     - Besieged
     - Call
     - CallOutcome
+    - checkFields
+    - checkPersisted
     - CheckResult
     - CheckedStep
     - Compared
@@ -385,6 +387,7 @@ entryPoints:
     - JudgedCall
     - Leadership
     - LoneAttacked
+    - plainProblem
     - Problem
     - Random
     - Row

@@ -11,7 +11,7 @@ export {
   put,
   stepsWithin,
 } from '../protocols/raft/script.ts';
-export { findMissingWrite, findWrongField } from '../protocols/raft/checked-steps.ts';
+export { checkFields, checkPersisted, findMissingWrite, findWrongField } from '../protocols/raft/checked-steps.ts';
 export {
   drawEntries,
   drawEntryCount,

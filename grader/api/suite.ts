@@ -48,7 +48,7 @@ export { idleRuns } from '../harness/suite/fuzz/idle-runs.ts';
 // Rows and their checks
 export { canonicalText, isEqual } from '../harness/kernel/plain.ts';
 export { describeDifferences } from '../harness/protocol/value-differences.ts';
-export type { CheckResult, Problem } from '../harness/suite/problem.ts';
+export { plainProblem, type CheckResult, type Problem } from '../harness/suite/problem.ts';
 export { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
 export { inSteps } from '../harness/suite/steps.ts';
 export { persistsBeforeReply } from '../harness/suite/persists-before-reply.ts';

@@ -11,6 +11,8 @@ import { frozenCopy } from '../harness/kernel/plain.ts';
 import type { Message } from '../harness/node/node.ts';
 import type { LoadFault, PureOutcome } from '../harness/cluster/code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
+import { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
+import { simpleFieldsOf } from '../harness/trace/action-of.ts';
 import { requireCount, requireDuration, requireArray, MalformedResponse, requireRecord, text } from './read-json.ts';
 
 /**
@@ -41,7 +43,7 @@ const findings: readonly unknown[] = [
 ];
 
 export function readFault(value: unknown, mapLocation: LocationMapper): Fault {
-  const { verdict, summary, finding, location, error, unwritten } = requireRecord(value, 'fault');
+  const { verdict, summary, finding, location, error, unwritten, wrong: fact } = requireRecord(value, 'fault');
   if (!verdicts.includes(verdict)) throw new MalformedResponse('a verdict that is not allowed');
   if (finding !== undefined && !findings.includes(finding)) throw new MalformedResponse('an unknown finding');
   const mapped = location === undefined ? undefined : readLocation(location, mapLocation);
@@ -51,8 +53,26 @@ export function readFault(value: unknown, mapLocation: LocationMapper): Fault {
     ...(finding !== undefined && { finding: finding as string }),
     ...(error !== undefined && { error: readError(error) }),
     ...(unwritten !== undefined && { unwritten: text(unwritten, 'name of a function', FAULT_NAME_LENGTH_MAX) }),
+    ...(fact !== undefined && { wrong: readWrongOutput(fact) }),
     ...(mapped && { location: mapped }),
   };
+}
+
+/** Longer paths and keys are cut, because the submission chooses them. */
+const FACT_PATH_LENGTH_MAX = 16;
+
+/** Reads the fact of a fault, which is an output that has the wrong type. */
+function readWrongOutput(value: unknown): WrongFact {
+  const { kind, path, action, field } = requireRecord(value, 'fact of a fault');
+  const readKey = (key: unknown): string => text(key, 'key in a fact', FAULT_NAME_LENGTH_MAX);
+  if ((kind === 'state' || kind === 'result') && Array.isArray(path)) {
+    const keys = path.slice(0, FACT_PATH_LENGTH_MAX);
+    return { kind, path: keys.map((key) => (Number.isSafeInteger(key) ? (key as number) : readKey(key))) };
+  }
+  const { kind: actionKind, with: identity } = requireRecord(action, 'action in a fact');
+  if (kind !== 'action' || (actionKind !== 'send' && actionKind !== 'reply'))
+    throw new MalformedResponse('a fact that is not allowed');
+  return wrong.action(actionKind, simpleFieldsOf(identity), field === undefined ? undefined : readKey(field));
 }
 
 function readError(value: unknown): ThrownError {

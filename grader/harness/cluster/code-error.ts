@@ -2,6 +2,7 @@ import { NotPlain } from '../kernel/plain.ts';
 import { NotWrittenYet } from '../node/node.ts';
 import { ExitError, NondeterminismError, printable, SearchError, StepLimitError } from './guard.ts';
 import { stackTraceOf } from './stack-trace.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 
 /** A position in the learner's file. Lines and columns are 1-based. */
 export interface SourceLocation {
@@ -36,6 +37,8 @@ export interface Fault {
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
   readonly unwritten?: string;
+  /** With `G-SHAPE`: the output that has the wrong type. */
+  readonly wrong?: WrongFact;
   /** The innermost stack frame in the learner's files. */
   readonly location?: SourceLocation;
 }
@@ -44,6 +47,12 @@ export interface Fault {
 export class ContractError extends Error {
   static readonly NAME = 'ContractError';
   override readonly name = ContractError.NAME;
+  readonly wrong: WrongFact | undefined;
+
+  constructor(message: string, wrong?: WrongFact) {
+    super(message);
+    this.wrong = wrong;
+  }
 }
 
 /** Whether the code was stopped in an endless loop. Such a fault is expensive to reproduce. */
@@ -106,7 +115,13 @@ function classify(thrown: unknown): Fault {
   if (thrown instanceof NondeterminismError)
     return { verdict: 'learner-error', summary: thrown.message, finding: 'G-NONDET' };
   if (thrown instanceof ContractError)
-    return { verdict: 'learner-error', summary: thrown.message, finding: 'G-SHAPE', error: identifyError(thrown) };
+    return {
+      verdict: 'learner-error',
+      summary: thrown.message,
+      finding: 'G-SHAPE',
+      error: identifyError(thrown),
+      ...(thrown.wrong && { wrong: thrown.wrong }),
+    };
   if (thrown instanceof ExitError) return { verdict: 'crashed', summary: thrown.message };
   if (thrown instanceof StepLimitError) return { verdict: 'timeout', summary: thrown.message, finding: 'ENDLESS-LOOP' };
   if (thrown instanceof SearchError) return { verdict: 'fail', summary: thrown.message, error: identifyError(thrown) };

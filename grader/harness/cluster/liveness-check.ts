@@ -2,6 +2,7 @@ import { defined } from '../kernel/invariant.ts';
 import { isClient, type Milliseconds, type NodeId } from '../node/node.ts';
 import type { Violation } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
+import { wrong } from '../trace/wrong-fact.ts';
 import type { Cluster } from './cluster.ts';
 import type { Judge } from './judge.ts';
 import type { ProtocolView } from './scenario.ts';
@@ -44,7 +45,12 @@ export function violationOfUnanswered({ node, request }: UnansweredRequest): Vio
   const text = JSON.stringify(request);
   return isClient(node)
     ? { summary: `${node}'s operation ${text} never got a result`, nodes: [node] }
-    : { summary: `${node} never replied to the request ${text}`, nodes: [node], unanswered: request };
+    : {
+        summary: `${node} never replied to the request ${text}`,
+        nodes: [node],
+        unanswered: request,
+        wrong: wrong.missing('reply'),
+      };
 }
 
 export function runningServers(fleet: Cluster['fleet']): readonly ServerSnapshot<StateCopy>[] {

@@ -9,6 +9,7 @@ import type { Checker } from '../trace/checker.ts';
 import { CLIENTS_STOP_NOTE } from '../trace/notes.ts';
 import type { Link, StateCopy } from '../trace/events.ts';
 import type { Trace } from '../trace/trace.ts';
+import { wrong } from '../trace/wrong-fact.ts';
 import { defaultRunLimits, startCluster, type RunLimitExceeded, type RunLimits, type Cluster } from './cluster.ts';
 import { conditionHolds, valueAt, type Condition } from './condition.ts';
 import { checkConvergence } from './convergence-check.ts';
@@ -201,6 +202,8 @@ class Simulation {
       got: this.#describeUnmet(failed),
       expected: describeCondition(failed),
       nodes: [failed.node],
+      // A value that is too high is not stuck, so nothing that it waits for is to blame.
+      ...(isExceeded(failed, this.#stateOf(failed)) && { wrong: wrong.state(...failed.field.split('.')) }),
     };
     this.#judge.miss(step.rule, violation, failed.field);
   }
@@ -359,6 +362,11 @@ class Simulation {
     const node = client ?? protocol.leader(this.#cluster.fleet.states());
     if (node !== undefined) this.#cluster.fleet.ask(node, command);
   }
+}
+
+function isExceeded({ field, is, atMost }: Condition, state: StateCopy): boolean {
+  const [value, limit] = [valueAt(state, field), atMost ?? is];
+  return typeof value === 'number' && typeof limit === 'number' && value > limit;
 }
 
 function describeCondition({ node, field, ...bounds }: Condition): string {

@@ -17,7 +17,7 @@ import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { clip } from '../protocol/value-text.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Emission } from '../trace/typed-events.ts';
-import { wrong } from '../trace/wrong-fact.ts';
+import { wrong, type WrongFact } from '../trace/wrong-fact.ts';
 import { describeMessage, describeReply, describeRequest } from '../transcript/describe.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';
 import { attempt } from './attempt.ts';
@@ -67,7 +67,9 @@ export function explainStall({ trace, broken }: Pick<Run, 'trace' | 'broken'>): 
   };
   const stuck =
     attempt(() => presentationOfTrace(events).explainStall?.(run)) ??
-    attempt(() => describeSilentServer(run, cut) ?? describeInactivity(waiting, endMs));
+    attempt(
+      () => describeSilentServer(run, cut) ?? { ...describeInactivity(waiting, endMs), wrong: findOwedResult(run) },
+    );
   const node = stuck && nodes.get(stuck.node);
   if (!node) return undefined;
   const values = stuck.values ?? attempt(() => describePrivateFields(node.id, node.changes));
@@ -186,6 +188,11 @@ function describeSilentServer(
     wrong: wrong.missing('reply'),
     unanswered,
   };
+}
+
+/** A client that no server keeps waiting must finish its operation by itself. */
+function findOwedResult({ waiting, field }: StalledRun): WrongFact | undefined {
+  return isClient(waiting.id) && field === undefined ? wrong.missing('reply') : undefined;
 }
 
 /** Describes a node of any protocol: the last message that it received, and how long its state has been the same. */

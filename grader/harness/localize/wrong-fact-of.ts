@@ -2,6 +2,7 @@ import type { Run } from '../cluster/simulation.ts';
 import { actionOf } from '../trace/action-of.ts';
 import { wrong, type WrongFact } from '../trace/wrong-fact.ts';
 import type { Stall } from './explain-stall.ts';
+import { findRelayedResult } from './relayed-result.ts';
 
 /**
  * Returns what is wrong in a failed run. If the checker or protocol doesn't say, it is the effect that broke the rule,
@@ -12,6 +13,9 @@ export function wrongFactOf({ trace, broken, error }: Run, stall: Stall | undefi
   if (!broken) return undefined;
   const { violation, field, isInvariant, step } = broken;
   const at = (node: string | undefined, fact: WrongFact): WrongFact => ({ ...(node && { node }), ...fact });
+  const isWrongResult = violation.wrong?.kind === 'action' && violation.wrong.field === 'result';
+  const relayed = isWrongResult ? findRelayedResult(trace.events.slice(0, step)) : undefined;
+  if (relayed) return relayed;
   if (violation.wrong) return at(violation.nodes[0], violation.wrong);
   if (stall?.wrong) return at(stall.node, stall.wrong);
   if (field !== undefined) return at(violation.nodes[0], wrong.state(...field.split('.')));

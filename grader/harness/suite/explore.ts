@@ -21,6 +21,7 @@ import { canonicalText } from '../kernel/plain.ts';
 import { summarizeRun } from '../transcript/narrate.ts';
 import { reachOf } from '../transcript/reach.ts';
 import { digestOf } from '../trace/trace.ts';
+import { wrong } from '../trace/wrong-fact.ts';
 import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { failWithCounterexample, encodeTraceTail } from './failed-run.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
@@ -156,12 +157,18 @@ async function confirmCounterexample(
   await failWithCounterexample(session, run, states, origin);
 }
 
-function missedGoalFailure({ otherwise, rule }: Goal, { name, servers }: Model, states: number): TestFailure {
+function missedGoalFailure(
+  { node, when, otherwise, rule }: Goal,
+  { name, servers }: Model,
+  states: number,
+): TestFailure {
+  const [condition] = when;
   return new TestFailure('fail', {
     during: name,
     servers,
     states,
     rule,
+    ...(condition && { wrong: { ...wrong.state(...condition.field.split('.')), node } }),
     summary: `${otherwise}; the grader tried every order of events.`,
   });
 }

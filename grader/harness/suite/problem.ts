@@ -25,6 +25,11 @@ export interface Problem {
 /** A check returns undefined to pass. It may fail with a bare message if no signal needs a kind. */
 export type CheckResult = Problem | string | undefined;
 
+/** Adds a fact to a bare message. The problem has no kind, so signals see it as they would the message alone. */
+export function plainProblem(message: string, wrong: WrongFact | undefined): Problem {
+  return { kind: '', message, wrong };
+}
+
 /** How a row failed, as data. Diagnosis reads this, so messages can be reworded freely. */
 export interface Mismatch {
   /**
@@ -47,5 +52,6 @@ export function messageOf(problem: Problem | string): string {
 export function splitProblem(problem: Problem | string): { readonly got: string; readonly mismatch?: Mismatch } {
   if (typeof problem === 'string') return { got: problem };
   const { kind, message, details } = problem;
+  if (kind === '' && !details) return { got: message };
   return { got: message, mismatch: { kind, ...(details && { details: toBoundedJson(details) }) } };
 }

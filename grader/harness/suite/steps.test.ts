@@ -1,5 +1,15 @@
 import { expect, test } from 'vitest';
-import { inSteps, persistsBeforeReply, raftRules, type CallOutcome, type Row, type RowStep } from '../../api/suite.ts';
+import {
+  inSteps,
+  persistsBeforeReply,
+  plainProblem,
+  raftRules,
+  wrong,
+  type CallOutcome,
+  type CheckResult,
+  type Row,
+  type RowStep,
+} from '../../api/suite.ts';
 import { bindTo } from '../../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../../testing/harness/reference-parts.ts';
 
@@ -94,4 +104,17 @@ test.each([
 ])('persistsBeforeReply with the effects %j reports %s', (kinds, kind) => {
   const outcome = { effects: kinds.map((one) => ({ kind: one })) } as unknown as CallOutcome;
   expect(persistsBeforeReply([outcome])?.kind).toBe(kind);
+});
+
+test('a plain problem adds its fact, and otherwise fails as its bare message does', async () => {
+  const fact = wrong.state('currentTerm');
+  for (const rowOf of [
+    (check: () => CheckResult) => ({ calls: [raise(1)], check }),
+    (check: () => CheckResult) => inSteps([{ calls: [raise(1)], check }]),
+  ]) {
+    const bare = await run(rowOf(() => 'too high'));
+    const stated = await run(rowOf(() => plainProblem('too high', fact)));
+    expect(stated.failure?.rows).toEqual(bare.failure?.rows);
+    expect(stated.failure?.wrong).toEqual(fact);
+  }
 });

@@ -52,12 +52,12 @@ export function locateWrongStep<State extends object>(
       history,
     });
     if (result !== undefined) {
-      const problem: Problem = typeof result === 'string' ? { kind: 'wrong-step', message: result } : result;
+      const problem: Problem = typeof result === 'string' ? { kind: '', message: result } : result;
       return {
         number: i + 1,
         lastCall: history.length,
         problem: {
-          kind: problem.kind,
+          kind: problem.kind || 'wrong-step',
           message: `${step.label ?? `call ${start + 1} (${first?.call})`}: ${problem.message}`,
           details: { step: i + 1, call: first?.call, ...problem.details },
           ...(problem.wrong && { wrong: problem.wrong }),

@@ -38,6 +38,7 @@ export function failWithFault(
     wrong: { kind: 'throw' },
     ...details,
     ...fault,
+    ...(fault.wrong && details.wrong?.node !== undefined && { wrong: { ...fault.wrong, node: details.wrong.node } }),
     ...(output.length > 0 && { output }),
   });
 }

@@ -1,6 +1,15 @@
 import { isObject } from '../kernel/plain.ts';
 import type { EmittedEffect } from './events.ts';
-import type { Action } from './wrong-fact.ts';
+
+/** Something that code does through `ctx`. A handler also replies by returning a value. */
+export interface Action {
+  readonly kind: 'send' | 'reply' | 'persist' | 'timer' | 'cancel' | 'execute' | 'apply' | 'decide';
+  /**
+   * The values that tell it from other actions of its kind: a message's `to` and top-level fields, a reply's or
+   * decision's top-level fields, a timer's `name`, or the `index` of an executed or applied entry.
+   */
+  readonly with: Readonly<Record<string, string | number | boolean | null | undefined>>;
+}
 
 const FIELDS_MAX = 16;
 const STRING_LENGTH_MAX = 120;

@@ -1,17 +1,11 @@
 import type { NodeId } from '../node/node.ts';
+import { actionOf, type Action } from './action-of.ts';
+import type { EmittedEffect } from './events.ts';
 
 /** A field's name, an array's index or a Map's key. */
 export type PathKey = string | number;
 
-/** Something that code does through `ctx`. A handler also replies by returning a value. */
-export interface Action {
-  readonly kind: 'send' | 'reply' | 'persist' | 'timer' | 'cancel' | 'execute' | 'apply' | 'decide';
-  /**
-   * The values that tell it from other actions of its kind: a message's `to` and top-level fields, a reply's or
-   * decision's top-level fields, a timer's `name`, or the `index` of an executed or applied entry.
-   */
-  readonly with: Readonly<Record<string, string | number | boolean | null | undefined>>;
-}
+export type { Action };
 
 /** What a check found wrong, as data. A failure's explanation starts at the code that produced it. */
 export type WrongFact = (
@@ -35,6 +29,8 @@ export interface WrongFacts {
   result(...path: readonly PathKey[]): WrongFact;
   /** An action should not have happened. With `field`, it was due, but that field of it is wrong. */
   action(kind: Action['kind'], identity?: Action['with'], field?: string): WrongFact;
+  /** Like `action`, for an effect that the check has observed. */
+  effect(effect: EmittedEffect, field?: string): WrongFact;
   /** An action was due and did not happen: `wrong.missing('send', { type: 'commit', seq: 1 })`. */
   missing(kind: Action['kind'], identity?: Action['with']): WrongFact;
 }
@@ -49,5 +45,6 @@ export const wrong: WrongFacts = {
     action: { kind, with: identity },
     ...(field !== undefined && { field }),
   }),
+  effect: (effect, field) => ({ kind: 'action', action: actionOf(effect), ...(field !== undefined && { field }) }),
   missing: (kind, identity = {}) => ({ kind: 'missing', action: { kind, with: identity } }),
 };

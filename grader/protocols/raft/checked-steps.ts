@@ -4,6 +4,8 @@ import type { Call } from '../../harness/suite/fixture.ts';
 import { toJudgeResult } from '../../harness/suite/mismatch.ts';
 import { describeRow, type Row, type StepOutcome as AnyStepOutcome } from '../../harness/suite/row.ts';
 import { findWrongStep, inSteps } from '../../harness/suite/steps.ts';
+import { plainProblem, type Problem } from '../../harness/suite/problem.ts';
+import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
 
 export type StepOutcome = AnyStepOutcome<RaftState>;
@@ -41,6 +43,34 @@ export function findWrongField(actual: unknown, expected: object, reason: string
   return undefined;
 }
 
+/**
+ * Like `findWrongField`, but also states the fact. `whole` names the checked value, such as `wrong.state()` or
+ * `wrong.result()`, and is narrowed to the wrong field.
+ */
+export function checkFields(
+  whole: WrongFact,
+  actual: unknown,
+  expected: object,
+  reason: string,
+  prefix = '',
+): Problem | undefined {
+  for (const [field, wanted] of Object.entries(expected) as [string, unknown][]) {
+    const message = findWrongField(actual, { [field]: wanted }, reason, prefix);
+    if (message === undefined) continue;
+    if (!('path' in whole)) return plainProblem(message, whole.kind === 'action' ? { field, ...whole } : whole);
+    const got = (actual as Record<string, unknown> | undefined)?.[field];
+    return plainProblem(message, { ...whole, path: [...whole.path, field, ...firstWrongItem(got, wanted)] });
+  }
+  return undefined;
+}
+
+/** Returns the path to the first position in which two arrays differ, or an empty path for other values. */
+function firstWrongItem(got: unknown, wanted: unknown): readonly number[] {
+  if (!Array.isArray(got) || !Array.isArray(wanted)) return [];
+  const position = wanted.findIndex((item, i) => !isEqual(got[i], item));
+  return [position < 0 ? wanted.length : position];
+}
+
 function compare(name: string, got: unknown, wanted: unknown): string | undefined {
   return isEqual(got, wanted) ? undefined : describeDifferences(name, got, wanted);
 }
@@ -65,4 +95,16 @@ export function findMissingWrite(
   return kinds.slice(0, kinds.indexOf('persist')).includes('answer')
     ? `it replied before ${changed} was on disk, so a crash could lose state that the reply relies on`
     : undefined;
+}
+
+/** Like `findMissingWrite`, but also states the fact. */
+export function checkPersisted(
+  outcome: StepOutcome,
+  fields: readonly ('currentTerm' | 'votedFor' | 'log')[],
+): Problem | undefined {
+  for (const field of fields) {
+    const message = findMissingWrite(outcome, [field]);
+    if (message !== undefined) return plainProblem(message, wrong.disk(field));
+  }
+  return undefined;
 }

@@ -26,6 +26,7 @@ import { registerSpecification, type Specification } from './specification.ts';
 import type { ProtocolTypes } from '../../trace/typed-events.ts';
 import { defineChecker } from '../../trace/define-checker.ts';
 import { membersNamed } from '../../trace/subject.ts';
+import { wrong } from '../../trace/wrong-fact.ts';
 
 /**
  * The checker's state for one key: pending operations (`open`), operations with an unknown outcome that may still take
@@ -173,6 +174,7 @@ function wrongResultViolation(
       got: `${resultText(result)} as a result`,
       expected: 'a retry, or a report that the outcome is unknown',
       nodes: [client],
+      wrong: wrong.action('reply', { type: 'ok' }, 'type'),
     });
   return new Broken({
     summary: `${client}'s ${operation} returned ${resultText(result)}, but every valid order of the operations gives ${expected}`,
@@ -180,6 +182,7 @@ function wrongResultViolation(
     expected,
     nodes: [client],
     subjects: key ? [membersNamed(key)] : [],
+    wrong: wrong.action('reply', { type: 'ok' }, 'result'),
   });
 }
 
@@ -189,6 +192,7 @@ function falseFailureViolation(client: NodeId, call: Plain): Broken {
     got: 'a definite failure',
     expected: 'ok, or an indefinite error (outcome unknown)',
     nodes: [client],
+    wrong: wrong.action('reply', { type: 'fail' }, 'type'),
   });
 }
 

@@ -6,6 +6,8 @@ import { andThen } from '../../node/eventually.ts';
 import { isMessage } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { describeType, findTypeMismatch, type Contract, type TypeMismatch, type TypeName } from './shapes.ts';
+import { wrong, type PathKey, type WrongFact } from '../../trace/wrong-fact.ts';
+import { simpleFieldsOf } from '../../trace/action-of.ts';
 
 /** The pure call that starts checking outputs against a `Contract`, or stops if it has no argument. */
 export const CHECK_OUTPUTS = '$checkOutputs';
@@ -68,7 +70,12 @@ class OutputChecker {
     const knownPaths = this.#stateMismatches(args[0]).map(({ path }) => path);
     const checkState = (): void => {
       const mismatch = this.#stateMismatches(args[0]).find(({ path }) => !knownPaths.includes(path));
-      if (mismatch) this.#fail(`After ${this.#name}, state${mismatch.path} is ${textOf(mismatch.value)}`, mismatch);
+      if (mismatch)
+        this.#fail(
+          `After ${this.#name}, state${mismatch.path} is ${textOf(mismatch.value)}`,
+          mismatch,
+          wrong.state(...keysOf(mismatch)),
+        );
     };
     const returned = call(...args.map((arg) => this.#withCheckedMessages(arg)));
     // Check the state before waiting for an async result, because its promise may never settle.
@@ -80,7 +87,7 @@ class OutputChecker {
     }
     return andThen(returned, (value) => {
       if (returned instanceof Promise) checkState();
-      this.#check('returned', value, result === 'unknown' ? this.#messageType(value) : result);
+      this.#check('result', value, result === 'unknown' ? this.#messageType(value) : result);
       return value;
     });
   }
@@ -102,7 +109,7 @@ class OutputChecker {
         const [member, position] = [Reflect.get(context, key) as unknown, MESSAGE_POSITIONS.get(key)];
         if (position === undefined || typeof member !== 'function') return member;
         return (...args: unknown[]) => {
-          this.#check('sent', args[position], this.#messageType(args[position]));
+          this.#check(key === 'reply' ? 'reply' : 'send', args[position], this.#messageType(args[position]));
           return (member as Callable).apply(context, args);
         };
       },
@@ -114,19 +121,29 @@ class OutputChecker {
     return (isMessage(value) && Object.hasOwn(messages, value.type) && messages[value.type]) || 'unknown';
   }
 
-  #check(verb: 'returned' | 'sent', value: unknown, type: TypeName): void {
+  #check(output: 'result' | 'send' | 'reply', value: unknown, type: TypeName): void {
     const mismatch = findTypeMismatch(value, type, this.#contract.shapes);
     if (!mismatch) return;
     const place = mismatch.path.startsWith('.') ? mismatch.path.slice(1) : `item ${mismatch.path}`;
     const detail = mismatch.path === '' ? '' : `. Its ${place} is ${textOf(mismatch.value)}`;
-    this.#fail(`${this.#name} ${verb} ${textOf(value)}${detail}`, mismatch);
+    const keys = keysOf(mismatch);
+    const [verb, fact] =
+      output === 'result'
+        ? ['returned', wrong.result(...keys)]
+        : ['sent', wrong.action(output, simpleFieldsOf(value), keys[0]?.toString())];
+    this.#fail(`${this.#name} ${verb} ${textOf(value)}${detail}`, mismatch, fact);
   }
 
-  #fail(fact: string, { type }: TypeMismatch): never {
-    throw new ContractError(`${fact}, but the contract requires ${describeType(type, this.#contract.shapes)}.`);
+  #fail(text: string, { type }: TypeMismatch, fact: WrongFact): never {
+    throw new ContractError(`${text}, but the contract requires ${describeType(type, this.#contract.shapes)}.`, fact);
   }
 }
 
 function textOf(value: unknown): string {
   return copyText(safeCopy(value, VALUE_ITEMS_MAX).value, VALUE_LENGTH);
+}
+
+/** Splits a path such as `.entries[2].term` into its keys. */
+function keysOf({ path }: TypeMismatch): readonly PathKey[] {
+  return [...path.matchAll(/\.([^.[]*)|\[(\d+)\]/g)].map(([, name, index]) => name ?? Number(index));
 }
