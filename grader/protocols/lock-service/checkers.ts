@@ -3,6 +3,7 @@ import type { Milliseconds } from '../../harness/node/node.ts';
 import { Broken, type Checker } from '../../harness/trace/checker.ts';
 import type { ProtocolTypes, ReplyEffect } from '../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { clockDriftMax } from '../raft/assemble.ts';
 import type { Index } from '../raft/state.ts';
 import type { ClientMessage, LockEntry, StorageRead, StorageWrite } from './messages.ts';
@@ -44,6 +45,7 @@ const lockResults = defineChecker<
       got,
       expected: model.expected,
       nodes: [node],
+      wrong: wrong.action('apply', { index }, 'result'),
     });
   },
 });
@@ -90,6 +92,7 @@ const fencing = defineChecker<LockTypes, Readonly<Record<string, number>>>({
       got: 'ok',
       expected: 'fenced',
       nodes: [storage, effect.to],
+      wrong: wrong.effect(effect, 'ok'),
     });
   },
 });
@@ -114,6 +117,7 @@ const noLostUpdate = defineChecker<
       got: `${lock} = ${write.value}`,
       expected: `a rejection, or a value above ${last.value}`,
       nodes: [storage, effect.to],
+      wrong: wrong.effect(effect, 'ok'),
     });
   },
 });

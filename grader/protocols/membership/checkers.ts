@@ -2,6 +2,8 @@ import type { NodeId } from '../../harness/node/node.ts';
 import { Broken, type Checker, type Rule, type Violation } from '../../harness/trace/checker.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { wrongEntry } from '../raft/checkers/subjects.ts';
 import { lastIndexOf, termOf } from '../raft/accessors.ts';
 import { configurationAt, formatConfiguration, formatMembers, isSameMembership } from './configuration.ts';
 import { membershipRules } from './rules.ts';
@@ -24,13 +26,24 @@ function stepChecker(rule: Rule, check: (step: Step) => Problem | undefined): Ch
   });
 }
 
-function compareConfigurations(actual: Configuration, expected: Configuration, summary: string): Problem | undefined {
+function compareConfigurations(
+  field: keyof ServerState,
+  actual: Configuration,
+  expected: Configuration,
+  summary: string,
+): Problem | undefined {
   if (actual.index === expected.index && isSameMembership(actual.servers, expected.servers)) return undefined;
-  return { summary, got: formatConfiguration(actual), expected: formatConfiguration(expected) };
+  return {
+    summary,
+    got: formatConfiguration(actual),
+    expected: formatConfiguration(expected),
+    wrong: wrong.state(field),
+  };
 }
 
 function checkLatest({ node, after }: Step): Problem | undefined {
   return compareConfigurations(
+    'configuration',
     after.configuration,
     configurationAt(after),
     `${node} does not use the latest configuration in its log or snapshot`,
@@ -54,6 +67,7 @@ function checkSnapshot({ node, event, before, after }: Step): Problem | undefine
         )
       : configurationAt(before, index);
   return compareConfigurations(
+    'baseConfiguration',
     after.baseConfiguration,
     expected,
     `${node} stored the wrong configuration with its snapshot of entries 1 to ${index}`,
@@ -75,6 +89,7 @@ function checkOwnTerm(step: Step): Problem | undefined {
     summary: `${node} appended ${formatConfiguration(added)} before it had committed an entry of term ${after.currentTerm}`,
     got: `commitIndex ${after.commitIndex}`,
     expected: 'no membership change until the leader’s no-op is committed',
+    wrong: wrongEntry(after, added.index),
   };
 }
 
@@ -89,6 +104,7 @@ function checkOneChange(step: Step): Problem | undefined {
       summary: `${change}, but that earlier configuration is not committed yet`,
       got: `commitIndex ${after.commitIndex}`,
       expected: `${previous.index} or more`,
+      wrong: wrongEntry(after, added.index),
     };
   const [old, now] = [new Set(previous.servers), new Set(added.servers)];
   const differences = [...old, ...now].filter((id) => old.has(id) !== now.has(id));
@@ -97,13 +113,14 @@ function checkOneChange(step: Step): Problem | undefined {
     summary: change,
     got: formatMembers(added.servers),
     expected: 'exactly one server added or removed, and at least one member left',
+    wrong: wrongEntry(after, added.index, 'command', 'servers'),
   };
 }
 
 function checkQuorum({ node, event, before, after }: Step): Problem | undefined {
   if (before.role !== 'leader')
     return after.role === 'leader'
-      ? checkMajority(after.votesGranted, after, `${node} became leader of term ${after.currentTerm}`)
+      ? checkMajority('role', after.votesGranted, after, `${node} became leader of term ${after.currentTerm}`)
       : undefined;
   if (before.currentTerm !== after.currentTerm || after.commitIndex <= before.commitIndex) return undefined;
   const storedOn = [
@@ -111,12 +128,17 @@ function checkQuorum({ node, event, before, after }: Step): Problem | undefined 
     ...Object.keys(after.matchIndex).filter((peer) => (after.matchIndex[peer] ?? 0) >= after.commitIndex),
   ];
   const action = `${node} committed entry ${after.commitIndex}`;
-  const problem = checkMajority(storedOn, before, action);
+  const problem = checkMajority('commitIndex', storedOn, before, action);
   // A request may have changed the configuration earlier in this step.
-  return problem && event.kind === 'client' ? checkMajority(storedOn, after, action) : problem;
+  return problem && event.kind === 'client' ? checkMajority('commitIndex', storedOn, after, action) : problem;
 }
 
-function checkMajority(supporters: readonly NodeId[], state: ServerState, action: string): Problem | undefined {
+function checkMajority(
+  field: keyof ServerState,
+  supporters: readonly NodeId[],
+  state: ServerState,
+  action: string,
+): Problem | undefined {
   const { servers } = configurationAt(state);
   const count = servers.filter((id) => supporters.includes(id)).length;
   if (2 * count > servers.length) return undefined;
@@ -124,6 +146,7 @@ function checkMajority(supporters: readonly NodeId[], state: ServerState, action
     summary: `${action} with the support of only ${formatMembers(supporters)}, which is not a majority of ${formatMembers(servers)}`,
     got: `${count} of ${servers.length} members`,
     expected: `${Math.floor(servers.length / 2) + 1} or more`,
+    wrong: wrong.state(field),
   };
 }
 

@@ -9,8 +9,10 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { attempt } from '../../harness/localize/attempt.ts';
 import { lastIndexOf, termOf } from './accessors.ts';
 import type { RaftTypes } from './trace-types.ts';
+import { findStuckFact } from './stuck-fact.ts';
 
 type Server = FinalNode<RaftTypes>;
 
@@ -20,7 +22,12 @@ const APPLIED_FIELDS = [undefined, 'lastApplied', 'machine'];
 const REPLICATED_FIELDS = [...APPLIED_FIELDS, 'log', 'commitIndex'];
 
 /** Describes the leader if the waiting server lacks something that the leader must provide, and otherwise that server. */
-export function explainRaftStall({ waiting, field, reachable }: StalledRun<RaftTypes>): StuckNode | undefined {
+export function explainRaftStall(run: StalledRun<RaftTypes>): StuckNode | undefined {
+  const stuck = describeStall(run);
+  return stuck && { ...stuck, wrong: attempt(() => findStuckFact(run)) };
+}
+
+function describeStall({ waiting, field, reachable }: StalledRun<RaftTypes>): StuckNode | undefined {
   const { id, state } = waiting;
   if (isClient(id) || !('currentTerm' in state)) return undefined;
   if (field === 'votedFor' || field === 'currentTerm') return describeVoter(waiting);

@@ -4,6 +4,7 @@ import { isResultCode, type KvError } from '../../harness/node/kv.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { Broken, type Rule } from '../../harness/trace/checker.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
 import { applyOrder } from '../raft/checkers/apply-order.ts';
 import { electionSafety, recordLeader, type LeadersByTerm } from '../raft/checkers/election-safety.ts';
@@ -11,7 +12,7 @@ import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
 import type { Index, Term } from '../raft/state.ts';
 import { committed, committedOnDisk } from './commit-checkers.ts';
 import { formatValue } from './presentation/format-value.ts';
-import type { WholeRaftTypes } from './trace-types.ts';
+import { wrongStatus, type WholeRaftTypes } from './trace-types.ts';
 
 const ruleOf = ({ id, name, source }: Rule): Rule => ({ id, name, source });
 
@@ -34,6 +35,7 @@ const elected = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Term>>>({
       got: `at most ${reached.length} of ${servers.length} votes`,
       expected: `${(servers.length >> 1) + 1} votes from different servers, all cast in term ${term}`,
       nodes: [node],
+      wrong: wrongStatus('isLeader'),
     });
   },
 });
@@ -61,6 +63,7 @@ const heardVoters = defineChecker<WholeRaftTypes, Contacts>({
       got: `at most ${heard.length + 1} of ${servers.length} votes`,
       expected: `${(servers.length >> 1) + 1} votes from different servers, all cast in term ${term}`,
       nodes: [node],
+      wrong: wrongStatus('isLeader'),
     });
   },
 });
@@ -78,6 +81,7 @@ const risingTerms = defineChecker<WholeRaftTypes, null>({
       got: `term ${after.term}`,
       expected: `term ${before.term} or higher, or it could vote twice in a term and follow a deposed leader`,
       nodes: [node],
+      wrong: wrongStatus('term'),
     });
   },
 });
@@ -85,7 +89,7 @@ const risingTerms = defineChecker<WholeRaftTypes, null>({
 const oneLeaderPerTerm = defineChecker<WholeRaftTypes, LeadersByTerm>({
   ...ruleOf(electionSafety),
   initial: {},
-  onDecide: (leaders, { value }, node) => recordLeader(leaders, node, value.$leads),
+  onDecide: (leaders, { value }, node) => recordLeader(leaders, node, value.$leads, wrongStatus('isLeader')),
 });
 
 /** For each index, the first value that any server reported. */
@@ -106,6 +110,7 @@ const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
       got: formatValue(value, ENTRY_LENGTH_MAX),
       expected: formatValue(first.value, ENTRY_LENGTH_MAX),
       nodes: [...new Set([first.node, node])],
+      wrong: { ...wrong.action('apply', { index }, 'entry'), node },
     });
   },
 });
@@ -123,6 +128,7 @@ const appliedInOrder = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Ind
       got: `lastApplied ${from} → ${to}`,
       expected: `${from} or more`,
       nodes: [node],
+      wrong: wrongStatus('lastApplied'),
     });
   },
   onApply(lastIndexes, { index }, node) {
@@ -161,6 +167,7 @@ const sameResults = defineChecker<WholeRaftTypes, FirstReports>({
       got: describeKvReply(value) ?? '',
       expected: describeKvReply(first.value) ?? '',
       nodes: [...new Set([first.node, node])],
+      wrong: { ...wrong.action('apply', { index }, 'result'), node },
     });
   },
 });

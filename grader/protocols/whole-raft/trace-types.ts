@@ -6,6 +6,7 @@ import { isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { ProtocolTypes } from '../../harness/trace/typed-events.ts';
+import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import type { Term } from '../raft/state.ts';
 import type { Status } from './parts.ts';
 
@@ -50,3 +51,8 @@ export const isWrappedMessage = (message: Message): message is WrappedMessage =>
 export const isWrappedEntry = (entry: unknown): entry is WrappedEntry => isRecord(entry) && '$entry' in entry;
 
 export const isLeaderReport = (value: unknown): value is LeaderReport => isRecord(value) && '$leads' in value;
+
+/** The fact that `status` returns a wrong field. Only the submission knows which of its own fields that is. */
+export function wrongStatus(field: keyof Status): WrongFact {
+  return wrong.state('$status', field);
+}

@@ -2,6 +2,7 @@ import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import type { Command } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import {
   emptyHistory,
   matchesOutcome,
@@ -29,7 +30,8 @@ export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
   onBegin: recordSnapshots,
   onStep: recordCommits,
   onApply: recordApplied,
-  onClientReply(history, { request, reply }, node) {
+  onClientReply(history, effect, node) {
+    const { request, reply } = effect;
     const command = (request as { readonly command?: Command } | null | undefined)?.command;
     if (command === undefined || (reply as { readonly ok?: unknown } | null)?.ok !== true) return history;
     // A missing match is no violation if the history has gaps, because a snapshot may contain the command.
@@ -56,6 +58,7 @@ export const clientReplyChecker = defineChecker<ApplyTypes, CommittedHistory>({
       expected: outcomeText(first.outcome),
       nodes: [node],
       subjects: [commandSubject(command)],
+      wrong: wrong.effect(effect, first.outcome !== 'any' && first.outcome.ok ? 'value' : 'ok'),
     });
   },
 });

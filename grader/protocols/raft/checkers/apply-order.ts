@@ -4,6 +4,7 @@ import type { Index } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, ApplyEffect } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import { lastSnapshotIndex, type ApplyState, type ApplyTypes } from './apply-state.ts';
 
 /** A server's progress in applying entries since its last restart. */
@@ -63,6 +64,7 @@ function onStep(byNode: ProgressByNode, step: StepEvent<ApplyTypes>): ProgressBy
       got: `lastApplied ${before.lastApplied} → ${after.lastApplied}`,
       expected: `${before.lastApplied} or more`,
       nodes: [node],
+      wrong: wrong.state('lastApplied'),
     });
   }
   // With no write pending, all effects of earlier steps have been emitted.
@@ -73,6 +75,7 @@ function onStep(byNode: ProgressByNode, step: StepEvent<ApplyTypes>): ProgressBy
       got: `lastApplied ${before.lastApplied}`,
       expected: `lastApplied ${appliedThrough}, until the next entry has been applied`,
       nodes: [node],
+      wrong: wrong.state('lastApplied'),
     });
   }
   const commitIndex = after.commitIndex ?? Infinity;
@@ -133,5 +136,6 @@ function outOfOrder(node: NodeId, index: Index, { applied, restored }: ApplyProg
     got: `entry ${index}`,
     expected: `entry ${last + 1}`,
     nodes: [node],
+    wrong: wrong.action('apply', { index }, index <= applied ? undefined : 'index'),
   });
 }

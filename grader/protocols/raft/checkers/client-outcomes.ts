@@ -2,6 +2,7 @@ import { isKvRequest, requestIdOf, type KvOutcome, type KvReply } from '../../..
 import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { ApplyResult } from '../parts.ts';
 import type { Index } from '../state.ts';
 import type { RaftTypes } from '../trace-types.ts';
@@ -60,6 +61,7 @@ export const clientOutcomes = defineChecker<RaftTypes, Operations>({
       got: 'ok',
       expected: 'a retry, or a report that the outcome is unknown',
       nodes: [node],
+      wrong: wrong.action('reply', { type: 'ok' }, 'type'),
     });
   },
 });
@@ -87,5 +89,6 @@ function updateLatest(
     got: 'fail',
     expected: 'the result, or a report that the outcome is unknown',
     nodes: [client, executed.node],
+    wrong: wrong.action('reply', { type: 'fail' }, 'type'),
   });
 }

@@ -1,5 +1,6 @@
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that commitIndex never decreases, except on restart. */
@@ -15,6 +16,7 @@ export const commitMonotonic = defineChecker<RaftTypes, null>({
       got: `commitIndex ${before.commitIndex} → ${after.commitIndex}`,
       expected: `${before.commitIndex} or more`,
       nodes: [node],
+      wrong: wrong.state('commitIndex'),
     });
   },
 });

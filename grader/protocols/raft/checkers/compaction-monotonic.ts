@@ -1,5 +1,6 @@
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import { lastDiscardedIndexOf } from '../accessors.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
@@ -17,6 +18,7 @@ export const compactionMonotonic = defineChecker<RaftTypes, null>({
       got: `lastDiscardedIndex ${before} → ${after}`,
       expected: `${before} or more`,
       nodes: [step.node],
+      wrong: wrong.state('lastDiscardedIndex'),
     });
   },
 });

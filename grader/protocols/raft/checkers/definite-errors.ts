@@ -2,6 +2,7 @@ import { isDenial, isKvRequest, requestIdOf, type KvReply, type KvRequest } from
 import { isClient, type Message, type NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { ApplyResult } from '../parts.ts';
 import type { Index } from '../state.ts';
 import type { RaftTypes } from '../trace-types.ts';
@@ -70,5 +71,6 @@ function updateAndCheck(
     got: `error ${denied.code}`,
     expected: 'the result, or an indefinite error: 0 or 13',
     nodes: [...new Set([denied.node, executed.node, denied.client])],
+    wrong: wrong.action('reply', { type: 'error', code: denied.code }, 'code'),
   });
 }

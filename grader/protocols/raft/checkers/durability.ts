@@ -9,6 +9,7 @@ import type {
 import { snapshotIndexOf, lastIndexOf, termOf, type RaftDisk } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 import type { Disks } from './disks.ts';
 
@@ -24,6 +25,8 @@ interface Memory {
 interface Unpersisted {
   readonly claim: string;
   readonly onDisk: string;
+  /** The first field that is not on the disk as claimed. */
+  readonly field: keyof RaftDisk;
   readonly fields?: readonly (keyof TermAndVote)[];
 }
 
@@ -56,6 +59,7 @@ export const durability = defineChecker<RaftTypes, Memory>({
       got: `${node}'s disk holds ${onDisk}${since}`,
       expected: 'first the change, then ctx.persist(), then the reply',
       nodes: [node, to],
+      wrong: wrong.disk(missing.field),
     });
   },
 });
@@ -79,6 +83,7 @@ function findUnpersisted(request: RaftTypes['message'], reply: unknown, disk: Ra
     return {
       claim: `its vote for ${request.candidateId} in term ${request.term}`,
       onDisk: `term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
+      field: disk.currentTerm < request.term ? 'currentTerm' : 'votedFor',
       fields: ['currentTerm', 'votedFor'],
     };
   }
@@ -106,13 +111,19 @@ function findUnpersistedSnapshot(
       ...(disk.currentTerm < request.term ? [`term ${request.term}`] : []),
     ].join(' and '),
     onDisk: `entries up to ${persistedThrough}, currentTerm ${disk.currentTerm}`,
+    field: persistedThrough < lastIncludedIndex ? 'snapshot' : 'currentTerm',
     fields: ['currentTerm'],
   };
 }
 
 function findUnpersistedEntries(request: AppendEntries, disk: RaftDisk): Unpersisted | undefined {
   if (disk.currentTerm < request.term) {
-    return { claim: `term ${request.term}`, onDisk: `currentTerm ${disk.currentTerm}`, fields: ['currentTerm'] };
+    return {
+      claim: `term ${request.term}`,
+      onDisk: `currentTerm ${disk.currentTerm}`,
+      field: 'currentTerm',
+      fields: ['currentTerm'],
+    };
   }
   // An async handler may reply after a newer leader has overwritten the entries.
   if (disk.currentTerm > request.term) return undefined;
@@ -123,6 +134,7 @@ function findUnpersistedEntries(request: AppendEntries, disk: RaftDisk): Unpersi
     return {
       claim: `entry ${index} of term ${entry.term}`,
       onDisk: onDisk === undefined ? `no entry ${index}` : `entry ${index} of term ${onDisk}`,
+      field: 'log',
     };
   }
   return undefined;

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import type { Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 export type LeadersByTerm = Readonly<Record<Term, NodeId>>;
@@ -16,7 +17,14 @@ export const electionSafety = defineChecker<RaftTypes, LeadersByTerm>({
     after.role === 'leader' ? recordLeader(leaders, node, after.currentTerm) : leaders,
 });
 
-export function recordLeader(leaders: LeadersByTerm, node: NodeId, term: Term): LeadersByTerm | Broken {
+const wrongRole = wrong.state('role');
+
+export function recordLeader(
+  leaders: LeadersByTerm,
+  node: NodeId,
+  term: Term,
+  roleFact = wrongRole,
+): LeadersByTerm | Broken {
   const other = leaders[term];
   if (other === node) return leaders;
   if (other === undefined) return { ...leaders, [term]: node };
@@ -25,5 +33,6 @@ export function recordLeader(leaders: LeadersByTerm, node: NodeId, term: Term): 
     expected: `one leader in term ${term}`,
     got: `${other} and ${node}`,
     nodes: [other, node],
+    wrong: { ...roleFact, node },
   });
 }

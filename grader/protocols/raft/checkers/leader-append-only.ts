@@ -1,6 +1,7 @@
 import { firstDifference, lastIndexOf } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrongEntry } from './subjects.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** A leader never overwrites or deletes entries in its log; it only appends new entries. */
@@ -20,6 +21,7 @@ export const leaderAppendOnly = defineChecker<RaftTypes, null>({
       expected: `entries 1 to ${lastIndexOf(before)} unchanged`,
       offendingEntry: { node, index },
       nodes: [node],
+      wrong: wrongEntry(before, index),
     });
   },
 });

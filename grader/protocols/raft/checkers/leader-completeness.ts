@@ -3,6 +3,7 @@ import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 import { entrySubject, indexSubject, lastEntrySubject } from './subjects.ts';
 
@@ -49,7 +50,9 @@ function recordElection(memory: CheckerState, { node, before, after }: StepEvent
     terms: after.log.map((entry) => entry.term),
   };
   const lost = memory.committed.find((entry) => lacks(elected, entry));
-  return lost ? missingEntryViolation(elected, lost) : { ...memory, elected: [...memory.elected, elected] };
+  return lost
+    ? missingEntryViolation(elected, lost, { ...wrong.state('role'), node })
+    : { ...memory, elected: [...memory.elected, elected] };
 }
 
 /** Records the entries that a leader commits in this step, and checks them against known leaders of later terms. */
@@ -61,7 +64,7 @@ function recordCommits(memory: CheckerState, { node, before, after }: StepEvent<
     if (term === undefined) continue;
     const entry = { index, term, inTerm: after.currentTerm, by: node };
     const incomplete = memory.elected.find((leader) => lacks(leader, entry));
-    if (incomplete) return missingEntryViolation(incomplete, entry);
+    if (incomplete) return missingEntryViolation(incomplete, entry, wrong.state('commitIndex'));
     committed.push(entry);
   }
   return committed.length === 0 ? memory : { ...memory, committed: [...memory.committed, ...committed] };
@@ -72,7 +75,7 @@ function lacks(leader: ElectedLeader, entry: CommittedEntry): boolean {
   return leader.terms[entry.index - leader.offset - 1] !== entry.term;
 }
 
-function missingEntryViolation(leader: ElectedLeader, entry: CommittedEntry): Broken {
+function missingEntryViolation(leader: ElectedLeader, entry: CommittedEntry, fact: WrongFact): Broken {
   const actualTerm = leader.terms[entry.index - leader.offset - 1];
   return new Broken({
     summary: `${leader.node} is the leader of term ${leader.term}, but lacks entry ${entry.index} of term ${entry.term}, which ${entry.by} committed in term ${entry.inTerm}`,
@@ -88,5 +91,6 @@ function missingEntryViolation(leader: ElectedLeader, entry: CommittedEntry): Br
       indexSubject(entry.index, [leader.node]),
       lastEntrySubject(leader.node, leader.term),
     ],
+    wrong: fact,
   });
 }

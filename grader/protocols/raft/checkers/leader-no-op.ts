@@ -4,6 +4,7 @@ import { entryOf, firstDifference, lastIndexOf } from '../accessors.ts';
 import type { Command, Index, LogEntry, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrongEntry } from './subjects.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -44,6 +45,7 @@ export const leaderNoOp = defineChecker<RaftTypes, CheckerState>({
           ...problem,
           summary: `${node}, ${after.role} in term ${after.currentTerm}, ${problem.summary}`,
           nodes: [node],
+          wrong: wrongEntry(after, index, ...(problem.field ? [problem.field] : [])),
         });
       next = { ...next, noOpIndexByTerm: { ...next.noOpIndexByTerm, [entry.term]: index } };
     }
@@ -66,6 +68,8 @@ interface Problem {
   readonly summary: string;
   readonly got: string;
   readonly expected: string;
+  /** The entry's wrong field. Absent if the entry should not exist. */
+  readonly field?: keyof LogEntry;
 }
 
 function nonLeaderProblem({ term, command }: LogEntry, index: Index): Problem {
@@ -85,18 +89,25 @@ function checkNoOp(
   const { op, clientId, seq } = (command as Partial<Command> | undefined) ?? {};
   const got = `entry ${index} of term ${term}: ${canonicalText(command)}`;
   if (term !== currentTerm)
-    return { summary: `added entry ${index} of term ${term}`, got, expected: `an entry of term ${currentTerm}` };
+    return {
+      summary: `added entry ${index} of term ${term}`,
+      got,
+      expected: `an entry of term ${currentTerm}`,
+      field: 'term',
+    };
   if (op !== 'noop')
     return {
       summary: `added entry ${index}, which is neither a client's command nor a no-op`,
       got,
       expected: 'a command with op noop',
+      field: 'command',
     };
   if (clientId !== undefined && seq !== undefined)
     return {
       summary: `added entry ${index}, which opens a session for a client that doesn't exist`,
       got,
       expected: 'a no-op without clientId and seq',
+      field: 'command',
     };
   const first = noOpIndexByTerm[term];
   if (first === undefined || first === index) return undefined;

@@ -10,7 +10,7 @@ import {
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { indexSubject } from './subjects.ts';
+import { indexSubject, wrongEntry } from './subjects.ts';
 
 interface SeenEntry {
   readonly command: string;
@@ -82,6 +82,7 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, fro
         nodes: [known.node, node],
         offendingEntry: { node, index },
         subjects: [indexSubject(index, [known.node, node])],
+        wrong: { ...wrongEntry(state, index), node },
       });
     } else if (known.prevTerm !== prevTerm && prevTerm !== undefined && known.prevTerm !== undefined) {
       return new Broken({
@@ -91,6 +92,7 @@ function checkEntries(seen: SeenEntries, node: string, state: RaftStateCopy, fro
         nodes: [known.node, node],
         offendingEntry: { node, index: index - 1 },
         subjects: [indexSubject(index - 1, [known.node, node])],
+        wrong: { ...wrongEntry(state, index), node },
       });
     }
   }

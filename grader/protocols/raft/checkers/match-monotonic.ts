@@ -1,5 +1,6 @@
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** Checks that a leader's matchIndex never decreases within its term. */
@@ -19,6 +20,7 @@ export const matchMonotonic = defineChecker<RaftTypes, null>({
           got: `matchIndex[${peer}] ${previous} → ${matchIndex}`,
           expected: `${previous} or more while it leads term ${after.currentTerm}`,
           nodes: [node, peer],
+          wrong: wrong.state('matchIndex', peer),
         });
       }
     }

@@ -11,8 +11,9 @@ import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, WrittenEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
-import { indexSubject } from './subjects.ts';
+import { indexSubject, wrongEntry } from './subjects.ts';
 
 /** Each server's disk and current term, and each leader's log and matchIndex. */
 interface CheckerState {
@@ -53,7 +54,8 @@ function onStep(memory: CheckerState, { node, after, changed }: StepEvent<RaftTy
   if (!leaderState || !changed.includes('matchIndex')) return next;
   for (const peer of Object.keys(leaderState.matchIndex)) {
     const persistedThrough = findOverstatedMatch(leaderState, peer, next);
-    if (persistedThrough !== undefined) return matchViolation(node, peer, leaderState, persistedThrough);
+    if (persistedThrough !== undefined)
+      return matchViolation(node, peer, leaderState, persistedThrough, wrong.state('matchIndex', peer));
   }
   return next;
 }
@@ -77,7 +79,10 @@ function onWritten(memory: CheckerState, { node: peer, disk }: WrittenEvent<Raft
   const next: CheckerState = { ...memory, disks: { ...memory.disks, [peer]: disk } };
   for (const [leader, leaderState] of Object.entries(memory.leaders)) {
     const persistedThrough = findOverstatedMatch(leaderState, peer, next);
-    if (persistedThrough !== undefined) return matchViolation(leader, peer, leaderState, persistedThrough);
+    if (persistedThrough === undefined) continue;
+    // The count was right until this write, so the follower has dropped an entry that it had confirmed.
+    const fact = { ...wrongEntry(disk, persistedThrough + 1), node: peer };
+    return matchViolation(leader, peer, leaderState, persistedThrough, fact);
   }
   return next;
 }
@@ -90,7 +95,13 @@ function findOverstatedMatch(leader: LeaderState, peer: NodeId, { disks, terms }
   return (leader.matchIndex[peer] ?? 0) > persistedThrough ? persistedThrough : undefined;
 }
 
-function matchViolation(leader: NodeId, peer: NodeId, { matchIndex }: LeaderState, persistedThrough: Index): Broken {
+function matchViolation(
+  leader: NodeId,
+  peer: NodeId,
+  { matchIndex }: LeaderState,
+  persistedThrough: Index,
+  fact: WrongFact,
+): Broken {
   const believed = matchIndex[peer] ?? 0;
   return new Broken({
     summary: `${leader} has matchIndex ${believed} for ${peer}, but ${peer} has persisted ${persistedThrough === 0 ? `none of ${leader}'s entries` : `${leader}'s log only up to entry ${persistedThrough}`}`,
@@ -99,6 +110,7 @@ function matchViolation(leader: NodeId, peer: NodeId, { matchIndex }: LeaderStat
     nodes: [leader, peer],
     offendingEntry: { node: peer, index: persistedThrough + 1 },
     subjects: [indexSubject(persistedThrough + 1, [leader, peer])],
+    wrong: fact,
   });
 }
 

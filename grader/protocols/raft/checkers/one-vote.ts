@@ -3,6 +3,7 @@ import type { RequestVote, RequestVoteReply } from '../messages.ts';
 import type { Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 interface Vote {
@@ -57,5 +58,6 @@ function doubleVoteViolation(node: NodeId, term: Term, first: NodeId, second: No
     got: `votes of ${node} in term ${term}: ${first} and ${second}`,
     expected: `only the vote for ${first} in term ${term}`,
     nodes: [node, second],
+    wrong: second === node ? wrong.state('votedFor') : wrong.action('reply', { voteGranted: true }, 'voteGranted'),
   });
 }

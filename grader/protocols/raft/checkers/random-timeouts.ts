@@ -1,6 +1,7 @@
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** With 151 possible timeouts, this many coincide by chance once in 10^15 times. */
@@ -24,6 +25,7 @@ export const randomTimeouts = defineChecker<
       got: 'the same timeout on each server',
       expected: 'a random timeout, such as the one that resetElectionTimer(ctx) sets',
       nodes,
+      wrong: { ...wrong.action('timer', { name: 'election' }), node },
     });
   },
 });

@@ -3,6 +3,7 @@ import type { Index, Term } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** A pending read: the commit index that it must cover, and the leader and term that committed it. */
@@ -77,6 +78,7 @@ function staleReadViolation(node: NodeId, returnedIndex: Index, { index, by, inT
     got: `read index ${returnedIndex}`,
     expected: `${index} or more, or no read index yet`,
     nodes: by === node ? [node] : [by, node],
+    wrong: { ...wrong.action('reply', { ok: true, readIndex: returnedIndex }), node },
   });
 }
 

@@ -2,6 +2,7 @@ import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { Index } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { ApplyTypes, ApplyState } from './apply-state.ts';
 
 /** For each value of lastApplied, the state of the first server that reached it. */
@@ -34,6 +35,7 @@ export const replicaConsistency = defineChecker<ApplyTypes, StatesByIndex>({
       got: known.digest === digest ? sessions : digest,
       expected: `as ${isSameNode ? 'before' : `at ${known.node}`}: ${known.digest === digest ? known.sessions : known.digest}`,
       nodes: isSameNode ? [node] : [known.node, node],
+      wrong: { ...wrong.state(known.digest === digest ? 'sessions' : 'machine'), node },
     });
   },
 });

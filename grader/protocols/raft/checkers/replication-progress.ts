@@ -1,5 +1,6 @@
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import { matchMonotonic } from './match-monotonic.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
@@ -25,7 +26,8 @@ export const replicationProgress = defineChecker<RaftTypes, null>({
           `${node} lowered nextIndex[${peer}] below 1, but the log's first entry is entry 1`,
           `nextIndex[${peer}] = ${nextIndex}`,
           `nextIndex[${peer}] ≥ ${matchIndex + 1}`,
-          [node, peer],
+          node,
+          peer,
         );
       }
       if (nextIndex !== undefined && nextIndex <= matchIndex) {
@@ -33,7 +35,8 @@ export const replicationProgress = defineChecker<RaftTypes, null>({
           `${node} has nextIndex ${nextIndex} for ${peer}, although the entries up to ${matchIndex} are already known to match`,
           `nextIndex[${peer}] ${nextIndex}, matchIndex[${peer}] ${matchIndex}`,
           `nextIndex[${peer}] ${matchIndex + 1} or more`,
-          [node, peer],
+          node,
+          peer,
         );
       }
     }
@@ -41,6 +44,6 @@ export const replicationProgress = defineChecker<RaftTypes, null>({
   },
 });
 
-function violation(summary: string, got: string, expected: string, nodes: readonly string[]): Broken {
-  return new Broken({ summary, got, expected, nodes });
+function violation(summary: string, got: string, expected: string, node: string, peer: string): Broken {
+  return new Broken({ summary, got, expected, nodes: [node, peer], wrong: wrong.state('nextIndex', peer) });
 }

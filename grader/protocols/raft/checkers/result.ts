@@ -1,6 +1,7 @@
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import {
   emptyHistory,
   matchesOutcome,
@@ -47,6 +48,7 @@ export const applyResultChecker = defineChecker<ApplyTypes, CommittedHistory>({
       expected: outcomeText(executed.outcome),
       nodes: [node],
       subjects: [commandSubject(executed.command)],
+      wrong: wrong.effect(applied, 'result'),
     });
   },
 });

@@ -2,6 +2,7 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StepEvent, SendEffect, ReplyEffect } from '../../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RequestVoteReply } from '../messages.ts';
 import type { Term } from '../state.ts';
 import type { RaftTypes } from '../trace-types.ts';
@@ -36,9 +37,12 @@ function checkStep(elections: Elections, { node, before, after }: StepEvent<Raft
       got: `currentTerm ${term}`,
       expected: `${before.currentTerm} or more`,
       nodes: [node],
+      wrong: wrong.state('currentTerm'),
     });
   }
-  return after.role === 'leader' ? checkWonTerm(elections, node, term, 'leads') : elections;
+  return after.role === 'leader'
+    ? checkWonTerm(elections, node, term, 'leads', before.role === 'leader' ? 'currentTerm' : 'role')
+    : elections;
 }
 
 /**
@@ -60,7 +64,13 @@ function recordVote(elections: Elections, { to, request, reply }: ReplyEffect<Ra
     : { ...elections, voters: { ...elections.voters, [key]: [...voters, node] } };
 }
 
-function checkWonTerm(elections: Elections, node: NodeId, term: Term, action: string): Elections | Broken {
+function checkWonTerm(
+  elections: Elections,
+  node: NodeId,
+  term: Term,
+  action: string,
+  field?: 'currentTerm' | 'role',
+): Elections | Broken {
   const voters = elections.voters[keyOf(node, term)] ?? [];
   const needed = Math.floor(elections.servers / 2);
   if (voters.length >= needed) return elections;
@@ -69,6 +79,7 @@ function checkWonTerm(elections: Elections, node: NodeId, term: Term, action: st
     got: `votes of other servers for ${node} in term ${term}: ${voters.join(', ') || 'none'}`,
     expected: `${needed} or more, in addition to its own vote`,
     nodes: [node],
+    wrong: field && wrong.state(field),
   });
 }
 

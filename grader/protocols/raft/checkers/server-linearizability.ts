@@ -4,6 +4,7 @@ import { isClient, type NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 interface Memory {
@@ -41,12 +42,18 @@ export const serverLinearizability = defineChecker<RaftTypes, Memory>({
       },
     );
   },
-  onReply(memory, { to, request, reply, id }, _node, at) {
+  onReply(memory, effect, node, at) {
+    const { to, request, reply, id } = effect;
     if (!isKvRequest(request) || request.seq !== memory.latest[to]) return memory;
     const result = reply as KvReply | null | undefined;
     if (!result || (result.type === 'error' && !isResultCode(result.code))) return memory;
     const departure = { kind: 'answer', request, reply: { type: 'ok', result }, id } as const;
-    return record(memory, { kind: 'leave', at, node: to, departure });
+    const next = record(memory, { kind: 'leave', at, node: to, departure });
+    if (!(next instanceof Broken)) return next;
+    // The history has the reply as the client's result, but the server is at fault.
+    const { summary, nodes, got = '', expected = '', subjects } = next;
+    const fact = { ...wrong.effect(effect, result.type === 'read_ok' ? 'value' : 'type'), node };
+    return new Broken({ summary, nodes, got, expected, ...(subjects && { subjects }), wrong: fact });
   },
 });
 

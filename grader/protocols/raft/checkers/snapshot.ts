@@ -1,6 +1,7 @@
 import { snapshotIndexOf, lastDiscardedIndexOf, type RaftDisk } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
@@ -32,5 +33,6 @@ function checkCoverage(node: NodeId, disk: RaftDisk): Broken | undefined {
         : `a snapshot up to entry ${snapshotIndexOf(disk)} on ${node}'s disk`,
     expected: `a snapshot up to entry ${lastDiscardedIndexOf(disk)} or more, written before the shorter log or together with it`,
     nodes: [node],
+    wrong: wrong.disk('snapshot'),
   });
 }

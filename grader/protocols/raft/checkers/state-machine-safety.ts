@@ -3,6 +3,7 @@ import { snapshotIndexOf, entryOf, lastIndexOf } from '../accessors.ts';
 import type { Index, LogEntry } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftTypes } from '../trace-types.ts';
 import { entrySubject, indexSubject } from './subjects.ts';
 
@@ -29,6 +30,7 @@ export const stateMachineSafety = defineChecker<RaftTypes, CommittedEntries>({
         got: `commitIndex ${after.commitIndex}`,
         expected: `at most ${lastIndexOf(after)}`,
         nodes: [node],
+        wrong: wrong.state('commitIndex'),
       });
     }
     let updated: CommittedEntries | Broken = committed;
@@ -63,5 +65,6 @@ function recordEntry(
     nodes: [known.node, node],
     offendingEntry: { node, index },
     subjects: [...(isSameTerm ? [] : [entrySubject(index, known.term)]), indexSubject(index, [node, known.node])],
+    wrong: { ...(verb === 'applied' ? wrong.action('apply', { index }, 'entry') : wrong.state('commitIndex')), node },
   });
 }

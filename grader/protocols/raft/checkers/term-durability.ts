@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../harness/node/node.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { RaftDisk } from '../accessors.ts';
 import type { RaftReply } from '../messages.ts';
 import type { RaftTypes } from '../trace-types.ts';
@@ -18,7 +19,7 @@ export const termDurability = defineChecker<RaftTypes, Disks>({
     if (!disk || !('term' in request) || (request.type === 'RequestVote' && request.preVote)) return disks;
     const hasAdopted = (reply as RaftReply | null)?.term === request.term;
     return hasAdopted && disk.currentTerm < request.term
-      ? violation(node, disk, `replied to ${to} in term ${request.term} before that term was on its disk`)
+      ? violation(node, disk, request.term, `replied to ${to} in term ${request.term} before that term was on its disk`)
       : disks;
   },
   onSend(disks, { message }, node) {
@@ -26,15 +27,21 @@ export const termDurability = defineChecker<RaftTypes, Disks>({
     if (!disk || message.type !== 'RequestVote' || message.preVote || disk.currentTerm > message.term) return disks;
     return disk.currentTerm === message.term && disk.votedFor === node
       ? disks
-      : violation(node, disk, `asked for votes in term ${message.term} before its own vote was on its disk`);
+      : violation(
+          node,
+          disk,
+          message.term,
+          `asked for votes in term ${message.term} before its own vote was on its disk`,
+        );
   },
 });
 
-function violation(node: NodeId, disk: RaftDisk, action: string): Broken {
+function violation(node: NodeId, disk: RaftDisk, term: number, action: string): Broken {
   return new Broken({
     summary: `${node} ${action}`,
     got: `${node}'s disk holds term ${disk.currentTerm}, vote ${disk.votedFor ?? 'none'}`,
     expected: 'ctx.persist() after the change and before the message',
     nodes: [node],
+    wrong: wrong.disk(disk.currentTerm < term ? 'currentTerm' : 'votedFor'),
   });
 }

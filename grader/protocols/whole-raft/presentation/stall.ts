@@ -11,7 +11,8 @@ import {
 } from '../../../harness/protocol/stall.ts';
 import { describeDisk, describeRequest } from '../../../harness/transcript/describe.ts';
 import { describeKvReply } from '../../../harness/transcript/narrate-kv.ts';
-import { nodeFieldNames, type WholeRaftTypes } from '../trace-types.ts';
+import { wrong, type WrongFact } from '../../../harness/trace/wrong-fact.ts';
+import { nodeFieldNames, wrongStatus, type WholeRaftTypes } from '../trace-types.ts';
 import { leaderOf } from '../view.ts';
 import { countOf, formatValue } from './format-value.ts';
 
@@ -58,6 +59,7 @@ export function explainWholeRaftStall({
     ...(values.length > 0 && { values: values.join('\n') }),
     evidence: [delivery ?? [], request ?? []].flat(),
     unanswered,
+    wrong: findOwed(node, leader, reachable, unanswered !== undefined),
   };
 }
 
@@ -82,8 +84,16 @@ function furthestAmong(servers: readonly Node[], waiting: Node): Node | undefine
   return [...(isClient(waiting.id) ? [] : [waiting]), ...servers].sort((a, b) => termOf(b) - termOf(a))[0];
 }
 
-/** Names the reachable server to which the leader has sent nothing for longest, if that is much longer than a heartbeat. */
-function describeNeglectedFollower({ id, emitted }: Node, reachable: readonly Node[]): readonly string[] {
+function describeNeglectedFollower(leader: Node, reachable: readonly Node[]): readonly string[] {
+  const neglected = findNeglectedFollower(leader, reachable);
+  return neglected ? [`It has sent ${neglected.to} no request since ${neglected.at} ms.`] : [];
+}
+
+/** Finds the reachable server to which the leader has sent nothing for longest, if that is much longer than a heartbeat. */
+function findNeglectedFollower(
+  { id, emitted }: Node,
+  reachable: readonly Node[],
+): { readonly to: string; readonly at: number } | undefined {
   const lastSentAt = (to: string): number =>
     emitted.findLast(({ effect }) => effect.kind === 'send' && effect.to === to)?.at ?? 0;
   const contacts = reachable
@@ -91,9 +101,7 @@ function describeNeglectedFollower({ id, emitted }: Node, reachable: readonly No
     .map((other) => ({ to: other.id, at: lastSentAt(other.id) }))
     .sort((a, b) => a.at - b.at);
   const [oldest, newest] = [contacts[0], contacts.at(-1)];
-  return oldest && newest && newest.at - oldest.at > NEGLECT_MS
-    ? [`It has sent ${oldest.to} no request since ${oldest.at} ms.`]
-    : [];
+  return oldest && newest && newest.at - oldest.at > NEGLECT_MS ? oldest : undefined;
 }
 
 function describeLeaderContact({ id, state, emitted, hasRestarted }: Node, follower: Node): string {
@@ -140,4 +148,17 @@ function describeLastSent({ emitted, hasRestarted }: Node): string {
   if (last?.effect.kind === 'reply')
     return `It last sent a reply to ${last.effect.to}'s ${last.effect.request.type} at ${last.at} ms.`;
   return `It has sent nothing to a server${sinceRestart(hasRestarted)}.`;
+}
+
+/** Returns what the stuck node owes, as far as statuses and messages show it. */
+function findOwed(node: Node, leader: Node | undefined, reachable: readonly Node[], owesReply: boolean): WrongFact {
+  if (!leader) return node.sent.length > 0 || reachable.length === 1 ? wrongStatus('isLeader') : wrong.missing('send');
+  const termOf = ({ state }: Node): number => state.$status?.term ?? 0;
+  if (reachable.some((other) => termOf(other) > termOf(leader))) return { ...wrongStatus('isLeader'), node: leader.id };
+  const neglected = findNeglectedFollower(leader, reachable);
+  if (neglected) return { ...wrong.missing('send', { to: neglected.to }), node: leader.id };
+  if (node !== leader) return termOf(node) === termOf(leader) ? wrong.missing('apply') : wrongStatus('term');
+  if (owesReply) return wrong.missing(leader.state.$status?.lastApplied === 0 ? 'apply' : 'reply');
+  const lagging = reachable.find((other) => termOf(other) < termOf(leader));
+  return lagging ? wrong.missing('send', { to: lagging.id }) : wrong.missing('apply');
 }
