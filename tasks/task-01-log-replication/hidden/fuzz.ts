@@ -1,4 +1,5 @@
 import {
+  checkFields,
   drawCluster,
   drawEntries,
   drawFollowerLog,
@@ -6,12 +7,12 @@ import {
   drawLaterTerm,
   drawList,
   drawLogCommand,
-  findWrongField,
   inSteps,
   property,
   raftCoreSpace,
   raftRules,
   swarm,
+  wrong,
   type Call,
   type ConfigurationSpace,
   type FuzzTarget,
@@ -131,7 +132,13 @@ class LeaderScript {
     this.#addAsLeader(
       { call: 'makeAppendEntries', with: from },
       (outcome) =>
-        findWrongField(outcome.result, { type: 'AppendEntries' }, 'every heartbeat needs a message', 'the result’s ') ??
+        checkFields(
+          wrong.result(),
+          outcome.result,
+          { type: 'AppendEntries' },
+          'every heartbeat needs a message',
+          'the result’s ',
+        ) ??
         keepsMatchIndex(this.#peers)(outcome) ??
         check?.(outcome),
     );

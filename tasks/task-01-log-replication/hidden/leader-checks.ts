@@ -1,6 +1,14 @@
-import { findMissingWrite, findWrongField, type RowStep, type StepOutcome } from '#harness/suite';
+import {
+  checkFields,
+  checkPersisted,
+  findWrongField,
+  plainProblem,
+  wrong,
+  type RowStep,
+  type StepOutcome,
+} from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, NodeId, RaftState, Term } from '#tasks/task-01-log-replication';
-import { findMessageProblem, messagesOf } from './messages.ts';
+import { findMessageProblem, messagesOf, wrongMessage } from './messages.ts';
 
 type Check = NonNullable<RowStep['check']>;
 
@@ -14,14 +22,33 @@ export function staysLeader(self: NodeId, currentTerm: Term, log: readonly LogEn
     const { state } = outcome;
     const tooLow = Object.entries(nextIndicesOf(state)).find(([peer, next]) => !(next > matchIndexOf(state, peer)));
     return (
-      findWrongField(state, { role: 'leader', currentTerm, votedFor: self }, 'no reply had a higher term') ??
-      findWrongField(state, { log }, 'a leader appends each command, unchanged, as one entry of its own term') ??
-      findMissingWrite(outcome, ['log']) ??
-      findWrongField(state.matchIndex, { [self]: undefined }, 'matchIndex is only for the peers', 'matchIndex of ') ??
+      checkFields(
+        wrong.state(),
+        state,
+        { role: 'leader', currentTerm, votedFor: self },
+        'no reply had a higher term',
+      ) ??
+      checkFields(
+        wrong.state(),
+        state,
+        { log },
+        'a leader appends each command, unchanged, as one entry of its own term',
+      ) ??
+      checkPersisted(outcome, ['log']) ??
+      checkFields(
+        wrong.state('matchIndex'),
+        state.matchIndex,
+        { [self]: undefined },
+        'matchIndex is only for the peers',
+        'matchIndex of ',
+      ) ??
       (tooLow &&
-        `nextIndex of ${tooLow[0]} is ${tooLow[1]}; nextIndex must stay above matchIndex, which is ${matchIndexOf(state, tooLow[0])}`) ??
+        plainProblem(
+          `nextIndex of ${tooLow[0]} is ${tooLow[1]}; nextIndex must stay above matchIndex, which is ${matchIndexOf(state, tooLow[0])}`,
+          wrong.state('nextIndex', tooLow[0]),
+        )) ??
       messagesOf(outcome)
-        .map((message) => findMessageProblem(message, state, self))
+        .map((message) => findMessageProblem(message, outcome, self))
         .find(Boolean)
     );
   };
@@ -30,14 +57,16 @@ export function staysLeader(self: NodeId, currentTerm: Term, log: readonly LogEn
 export function resetsProgress(peers: readonly NodeId[]): Check {
   return ({ state }) => {
     const next = state.log.length + 1;
-    const problems = peers.map((peer) =>
-      findWrongField(
-        { matchIndex: matchIndexOf(state, peer), nextIndex: nextIndicesOf(state)[peer] ?? next },
+    const problems = peers.map((peer) => {
+      const matchIndex = matchIndexOf(state, peer);
+      const message = findWrongField(
+        { matchIndex, nextIndex: nextIndicesOf(state)[peer] ?? next },
         { matchIndex: 0, nextIndex: next },
         'a new leader knows nothing about its peers’ logs yet',
         `for ${peer}, `,
-      ),
-    );
+      );
+      return message && plainProblem(message, wrong.state(matchIndex === 0 ? 'nextIndex' : 'matchIndex', peer));
+    });
     return problems.find(Boolean);
   };
 }
@@ -47,7 +76,10 @@ export function keepsMatchIndex(peers: readonly NodeId[]): Check {
     const peer = peers.find((id) => matchIndexOf(before, id) !== matchIndexOf(state, id));
     return (
       peer &&
-      `matchIndex of ${peer} went from ${matchIndexOf(before, peer)} to ${matchIndexOf(state, peer)}; only a successful reply from ${peer} in this term may change it`
+      plainProblem(
+        `matchIndex of ${peer} went from ${matchIndexOf(before, peer)} to ${matchIndexOf(state, peer)}; only a successful reply from ${peer} in this term may change it`,
+        wrong.state('matchIndex', peer),
+      )
     );
   };
 }
@@ -62,7 +94,10 @@ export function countsSuccess(peer: NodeId, sentAt: number): Check {
     const [previousMatch, match] = [matchIndexOf(before, peer), matchIndexOf(state, peer)];
     const expected = Math.max(previousMatch, confirmed);
     if (match === expected || (match === previousMatch && sentAt < history.length - 2)) return undefined;
-    return `matchIndex of ${peer} is ${match}; expected ${expected}, because matchIndex was ${previousMatch} before the reply and the request ended at entry ${confirmed}`;
+    return plainProblem(
+      `matchIndex of ${peer} is ${match}; expected ${expected}, because matchIndex was ${previousMatch} before the reply and the request ended at entry ${confirmed}`,
+      wrong.state('matchIndex', peer),
+    );
   };
 }
 
@@ -77,7 +112,10 @@ export function probesBefore(peer: NodeId, rejectedIndex: Index): Check {
   return (outcome) =>
     recentMessages(peer, outcome).some(({ prevLogIndex }) => prevLogIndex < rejectedIndex)
       ? undefined
-      : `${peer} rejected prevLogIndex ${rejectedIndex}, but the leader has not tried a lower prevLogIndex since then`;
+      : plainProblem(
+          `${peer} rejected prevLogIndex ${rejectedIndex}, but the leader has not tried a lower prevLogIndex since then`,
+          wrong.result('prevLogIndex'),
+        );
 }
 
 export function sendsNewEntry(peer: NodeId, index: Index): Check {
@@ -85,13 +123,20 @@ export function sendsNewEntry(peer: NodeId, index: Index): Check {
     matchIndexOf(outcome.state, peer) < index - 1 ||
     recentMessages(peer, outcome).some((message) => message.prevLogIndex < index && lastIndexOf(message) >= index)
       ? undefined
-      : `${peer} has confirmed all entries before entry ${index}, but the leader had not sent entry ${index} by the next heartbeat`;
+      : plainProblem(
+          `${peer} has confirmed all entries before entry ${index}, but the leader had not sent entry ${index} by the next heartbeat`,
+          wrong.result('entries'),
+        );
 }
 
 export function isFollowerIn(currentTerm: Term, votedFor: NodeId | null, reason: string): Check {
   return (outcome) =>
-    findWrongField(outcome.state, { currentTerm, role: 'follower', votedFor }, reason) ??
-    findWrongField(outcome.state, { log: outcome.before.log }, 'only another leader may replace entries') ??
-    findMissingWrite(outcome, ['currentTerm']) ??
-    (messagesOf(outcome).length > 0 ? 'it sent AppendEntries, although it no longer leads' : undefined);
+    checkFields(wrong.state(), outcome.state, { currentTerm, role: 'follower', votedFor }, reason) ??
+    checkFields(wrong.state(), outcome.state, { log: outcome.before.log }, 'only another leader may replace entries') ??
+    checkPersisted(outcome, ['currentTerm']) ??
+    messagesOf(outcome)
+      .map((message) =>
+        plainProblem('it sent AppendEntries, although it no longer leads', wrongMessage(message, outcome)),
+      )
+      .at(0);
 }

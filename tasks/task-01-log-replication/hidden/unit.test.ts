@@ -1,13 +1,15 @@
 import {
   allOf,
+  checkFields,
   figure7,
-  findWrongField,
   logOf,
+  plainProblem,
   raftRules,
   results,
   table,
   tagged,
   test,
+  wrong,
   type CallOutcome,
   type Row,
 } from '#harness/suite';
@@ -101,9 +103,8 @@ function row({
 const wellFormed: Check = (outcomes) => {
   for (const [i, outcome] of outcomes.entries()) {
     for (const message of messagesOf(outcome)) {
-      const problem = findMessageProblem(message, outcome.state);
-      if (typeof problem === 'string') return { kind: 'malformed-message', message: problem, callNumber: i + 1 };
-      if (problem) return { ...problem, callNumber: i + 1 };
+      const problem = findMessageProblem(message, outcome);
+      if (problem) return { ...problem, kind: problem.kind || 'malformed-message', callNumber: i + 1 };
     }
   }
   return undefined;
@@ -123,6 +124,7 @@ const matchIndexIs =
           kind: 'match-index',
           message: `matchIndex[S2] is ${actual}, but it should be ${index}`,
           details: { actual, expected: index },
+          wrong: wrong.state('matchIndex', 'S2'),
         };
   };
 
@@ -146,6 +148,7 @@ const matchIndexStays =
             before,
             after,
           },
+          wrong: wrong.state('matchIndex', peer),
         };
   };
 
@@ -159,6 +162,7 @@ const prevIndexBetween =
       kind: 'prev-index',
       message: `the next message to S2 has prevLogIndex ${prevLogIndex}; expected ${min === max ? min : `${min} to ${max}`}`,
       details: { actual: prevLogIndex },
+      wrong: wrong.result('prevLogIndex'),
     };
   };
 
@@ -183,7 +187,9 @@ const sendsEntry =
   (outcomes) => {
     const carries = ({ prevLogIndex, entries }: AppendEntries): boolean =>
       prevLogIndex < index && index <= prevLogIndex + entries.length;
-    return outcomes.flatMap(messagesOf).some(carries) ? undefined : `no message carries entry ${index}`;
+    return outcomes.flatMap(messagesOf).some(carries)
+      ? undefined
+      : plainProblem(`no message carries entry ${index}`, wrong.result('entries'));
   };
 
 /** Requires matchIndex 0 for every peer, and nextIndex (if set) just past the end of the log. */
@@ -196,10 +202,15 @@ const progressIsReset: Check = (outcomes) => {
         kind: 'match-index',
         message: `matchIndex[${peer}] is ${match}, but it should be 0`,
         details: { actual: match, expected: 0 },
+        wrong: wrong.state('matchIndex', peer),
       };
     const next = finalNextIndex(outcomes, peer) ?? expected;
     if (next !== expected)
-      return { kind: 'next-index', message: `nextIndex[${peer}] is ${next}, but it should be ${expected}` };
+      return {
+        kind: 'next-index',
+        message: `nextIndex[${peer}] is ${next}, but it should be ${expected}`,
+        wrong: wrong.state('nextIndex', peer),
+      };
   }
   return undefined;
 };
@@ -285,9 +296,12 @@ const appended =
   (outcomes) => {
     const log = outcomes.at(-1)?.state.log ?? [];
     if (log.length !== before.length + keys.length)
-      return `the log has ${log.length} entries; expected ${before.length + keys.length}`;
+      return plainProblem(
+        `the log has ${log.length} entries; expected ${before.length + keys.length}`,
+        wrong.state('log'),
+      );
     const changed = before.findIndex((entry, i) => !isSameEntry(entry, log[i]));
-    if (changed >= 0) return `entry ${changed + 1} was changed`;
+    if (changed >= 0) return plainProblem(`entry ${changed + 1} was changed`, wrong.state('log', changed));
     for (const [i, key] of keys.entries()) {
       const index = before.length + 1 + i;
       const entry = log[index - 1];
@@ -298,9 +312,13 @@ const appended =
           details: {
             actual: entry?.term,
           },
+          wrong: wrong.state('log', index - 1, 'term'),
         };
       if (!isSameEntry(entry, { term, command: put(key) as LogEntry['command'] }))
-        return `entry ${index} does not hold the client’s command`;
+        return plainProblem(
+          `entry ${index} does not hold the client’s command`,
+          wrong.state('log', index - 1, 'command'),
+        );
     }
     return undefined;
   };
@@ -406,7 +424,8 @@ const longLog = logOf(...Array<Term>(1100).fill(1));
 const backlog = longLog.slice(0, 130);
 
 const returnsMessage: Check = (outcomes) =>
-  findWrongField(
+  checkFields(
+    wrong.result(),
     outcomes.at(-1)?.result,
     { type: 'AppendEntries' },
     'every heartbeat needs a message',
@@ -417,7 +436,9 @@ const leaderCommitIs =
   (index: Index): Check =>
   (outcomes) => {
     const actual = (outcomes.at(-1)?.result as AppendEntries | undefined)?.leaderCommit;
-    return actual === index ? undefined : `it sent leaderCommit ${actual}; expected ${index}`;
+    return actual === index
+      ? undefined
+      : plainProblem(`it sent leaderCommit ${actual}; expected ${index}`, wrong.result('leaderCommit'));
   };
 
 /**
@@ -517,8 +538,11 @@ test("builds AppendEntries from the follower's nextIndex", async () => {
  * Checks the heartbeats in reverse order, because the last one starts at the same index with every backtracking
  * strategy.
  */
-const heartbeatsAreWellFormed: Check = (outcomes) =>
-  wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
+const heartbeatsAreWellFormed: Check = (outcomes) => {
+  const problem = wellFormed(outcomes.map((outcome) => ({ ...outcome, effects: [] })).reverse());
+  if (typeof problem !== 'object' || !problem.wrong) return problem;
+  return { ...problem, wrong: { ...problem.wrong, call: outcomes.length + 1 - (problem.callNumber ?? 1) } };
+};
 
 const confirmLongLog = replyTo(appendEntries(2, longLog, longLog.length), true);
 /** The heartbeats continue for two seconds, because a correct leader may delay retransmission. */
@@ -531,7 +555,10 @@ const resendsLostEntry: Check = (outcomes) => {
   const messages = outcomes.slice(-heartbeatsFor2s.length).flatMap(messagesOf);
   return messages.some(({ prevLogIndex, entries }) => prevLogIndex + entries.length > longLog.length)
     ? undefined
-    : `no heartbeat carries entry ${longLog.length + 1}`;
+    : plainProblem(`no heartbeat carries entry ${longLog.length + 1}`, {
+        ...wrong.result('entries'),
+        call: outcomes.length - 1,
+      });
 };
 
 const backlogRows: readonly Row[] = [
@@ -880,6 +907,7 @@ const nextIsAboveMatch: Check = (outcomes) => {
           next,
           match,
         },
+        wrong: wrong.state('nextIndex', 'S2'),
       };
 };
 
@@ -974,7 +1002,7 @@ test('keeps its progress when a reply is late or duplicated', () =>
 const persistsTerm: Check = (outcomes) =>
   outcomes.at(-1)?.effects.some((effect) => effect.kind === 'persist')
     ? undefined
-    : 'the higher term was not written to disk';
+    : plainProblem('the higher term was not written to disk', wrong.disk('currentTerm'));
 
 test('steps down on a higher term and ignores replies from old terms', () =>
   table({

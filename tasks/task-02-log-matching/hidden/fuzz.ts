@@ -1,19 +1,21 @@
 import {
+  checkFields,
+  checkPersisted,
   drawCluster,
   drawEntryCount,
   drawIndex,
   drawLeaderships,
   drawList,
-  findMissingWrite,
-  findWrongField,
   inSteps,
   property,
   raftCoreSpace,
   raftRules,
   swarm,
+  wrong,
   type ConfigurationSpace,
   type FuzzTarget,
   type Leadership,
+  type Problem,
   type Random,
   type Row,
   type RowStep,
@@ -23,24 +25,25 @@ import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 
 /** Checks one call against the steps for an AppendEntries receiver in Raft Fig. 2. */
-function checkReceiver(message: AppendEntries, outcome: StepOutcome): string | undefined {
+function checkReceiver(message: AppendEntries, outcome: StepOutcome): Problem | undefined {
   const { before, state, result } = outcome;
   const { currentTerm, votedFor, role, log, commitIndex, leaderId } = before;
   const { term, prevLogIndex, prevLogTerm } = message;
-  const checkReply = (expected: object, reason: string): string | undefined =>
-    findWrongField(result, expected, reason, 'the reply’s ');
+  const checkReply = (expected: object, reason: string): Problem | undefined =>
+    checkFields(wrong.result(), result, expected, reason, 'the reply’s ');
   if (term < currentTerm) {
     const reason = `a message from term ${term} is stale in term ${currentTerm}, so it must be rejected and change nothing`;
     return (
       checkReply({ term: currentTerm, success: false }, reason) ??
-      findWrongField(state, { currentTerm, votedFor, role, log, commitIndex, leaderId }, reason)
+      checkFields(wrong.state(), state, { currentTerm, votedFor, role, log, commitIndex, leaderId }, reason)
     );
   }
   const localPrevTerm = prevLogIndex === 0 ? 0 : log[prevLogIndex - 1]?.term;
   const success = localPrevTerm === prevLogTerm;
   return (
-    findWrongField(state, { currentTerm: term, role: 'follower' }, `the sender leads term ${term}`) ??
-    findWrongField(
+    checkFields(wrong.state(), state, { currentTerm: term, role: 'follower' }, `the sender leads term ${term}`) ??
+    checkFields(
+      wrong.state(),
       state,
       { votedFor: term > currentTerm ? null : votedFor },
       'votedFor is cleared when the term rises, and only then',
@@ -51,14 +54,14 @@ function checkReceiver(message: AppendEntries, outcome: StepOutcome): string | u
       `this log has ${localPrevTerm === undefined ? 'no entry' : `term ${localPrevTerm}`} at prevLogIndex`,
     ) ??
     (success ? checkAccepted(message, outcome) : checkRejected(message, outcome)) ??
-    findMissingWrite(outcome, success ? ['currentTerm', 'log'] : ['currentTerm'])
+    checkPersisted(outcome, success ? ['currentTerm', 'log'] : ['currentTerm'])
   );
 }
 
 function checkAccepted(
   { prevLogIndex, entries, leaderCommit }: AppendEntries,
   { before, state }: StepOutcome,
-): string | undefined {
+): Problem | undefined {
   const firstNew = entries.findIndex(({ term }, i) => before.log[prevLogIndex + i]?.term !== term);
   const [log, reason] =
     firstNew < 0
@@ -69,8 +72,9 @@ function checkAccepted(
         ];
   const lastVerifiedIndex = prevLogIndex + entries.length;
   return (
-    findWrongField(state, { log }, reason) ??
-    findWrongField(
+    checkFields(wrong.state(), state, { log }, reason) ??
+    checkFields(
+      wrong.state(),
       state,
       { commitIndex: Math.max(before.commitIndex, Math.min(leaderCommit, lastVerifiedIndex)) },
       `commitIndex was ${before.commitIndex}, leaderCommit is ${leaderCommit}, and the message verifies the log up to index ${lastVerifiedIndex}`,
@@ -82,9 +86,14 @@ function checkAccepted(
  * Checks the state after a failed consistency check. The follower may delete the mismatched entry and all later
  * entries, because they conflict with the leader's log.
  */
-function checkRejected({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): string | undefined {
+function checkRejected({ prevLogIndex }: AppendEntries, { before, state }: StepOutcome): Problem | undefined {
   const log = before.log.slice(0, Math.max(prevLogIndex - 1, (state as Partial<RaftState>).log?.length ?? 0));
-  return findWrongField(state, { log, commitIndex: before.commitIndex }, 'the message failed the consistency check');
+  return checkFields(
+    wrong.state(),
+    state,
+    { log, commitIndex: before.commitIndex },
+    'the message failed the consistency check',
+  );
 }
 
 /** Draws an AppendEntries from `leader`. Favours messages that start near the index where the two logs diverge. */

@@ -1,4 +1,15 @@
-import { figure7, logOf, persistsBeforeReply, raftRules, table, tagged, test, type Row } from '#harness/suite';
+import {
+  figure7,
+  logOf,
+  persistsBeforeReply,
+  plainProblem,
+  raftRules,
+  table,
+  tagged,
+  test,
+  wrong,
+  type Row,
+} from '#harness/suite';
 import type { AppendEntries, AppendEntriesReply, Index, LogEntry, RaftState, Term } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 
@@ -55,7 +66,10 @@ function preservesLog(log: Log, conflict: Index | undefined): Check {
     const minLength = conflict === undefined ? log.length : conflict - 1;
     const isPrefix = after.every((entry, i) => entry?.term === log[i]?.term);
     if (isPrefix && after.length >= minLength) return undefined;
-    return `the log ${formatTerms(log)} became ${formatTerms(after)}, although the message was rejected`;
+    return plainProblem(
+      `the log ${formatTerms(log)} became ${formatTerms(after)}, although the message was rejected`,
+      wrong.state('log'),
+    );
   };
 }
 
@@ -345,9 +359,13 @@ function hintRow(log: Log, prevLogIndex: Index): Row {
     check([outcome]) {
       const { success, conflictIndex = 0, conflictTerm = 0 } = (outcome?.result ?? {}) as Partial<AppendEntriesReply>;
       if (success !== false) return undefined;
-      if (conflictIndex > prevLogIndex) return `conflictIndex is ${conflictIndex}; expected at most ${prevLogIndex}`;
+      if (conflictIndex > prevLogIndex)
+        return plainProblem(
+          `conflictIndex is ${conflictIndex}; expected at most ${prevLogIndex}`,
+          wrong.result('conflictIndex'),
+        );
       if (ownTerm !== undefined && conflictTerm > ownTerm)
-        return `conflictTerm is ${conflictTerm}; expected ${ownTerm}`;
+        return plainProblem(`conflictTerm is ${conflictTerm}; expected ${ownTerm}`, wrong.result('conflictTerm'));
       return undefined;
     },
     because: 'Hints must lead the leader to an earlier entry. Otherwise it may repeat the rejected message for ever.',

@@ -44,3 +44,11 @@ export const apply = (index: Index, command: Command): Call => ({
   on: 'machine',
   with: { index, command },
 });
+
+/** Returns the path of the part of a result that does not match. */
+export function wrongPartOf(actual: unknown, expectedResult: ExpectedResult): readonly string[] {
+  if (typeof actual !== 'object' || actual === null) return [];
+  const isOk = expectedResult !== anyFailure && expectedResult.ok;
+  if ((actual as { ok?: unknown }).ok !== isOk) return ['ok'];
+  return [isOk ? 'value' : 'error'];
+}

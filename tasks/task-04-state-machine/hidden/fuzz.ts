@@ -1,31 +1,41 @@
 import {
   canonicalText,
+  checkFields,
   connect,
   drawCluster,
   drawCounter,
   drawIndex,
   drawList,
-  findWrongField,
   inSteps,
+  plainProblem,
   property,
   raftCoreSpace,
   raftRules,
   simulate,
   stepsWithin,
   swarm,
+  wrong,
   type ConfigurationSpace,
   type FuzzTarget,
+  type Problem,
   type Random,
   type Row,
   type RowStep,
   type Simulated,
 } from '#harness/suite';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
-import { apply, describeMismatch, get, matchesExpected, set, type Step } from './commands.ts';
+import { apply, describeMismatch, get, matchesExpected, set, wrongPartOf, type Step } from './commands.ts';
 import { ModelStore } from './model-store.ts';
 
-function checkResult(index: Index, [command, expectedResult]: Step, result: unknown): string | undefined {
-  return matchesExpected(result, expectedResult) ? undefined : describeMismatch(index, command, result, expectedResult);
+function checkResult(
+  index: Index,
+  [command, expectedResult]: Step,
+  result: unknown,
+  fact = wrong.result(...wrongPartOf(result, expectedResult)),
+): Problem | undefined {
+  return matchesExpected(result, expectedResult)
+    ? undefined
+    : plainProblem(describeMismatch(index, command, result, expectedResult), fact);
 }
 
 /** Builds a step that applies a command and then mutates the result, as a caller may do. */
@@ -48,7 +58,10 @@ function outOfOrderStep(random: Random, nextIndex: Index, command: Command): Row
     check: ({ result }) =>
       result === 'refused'
         ? undefined
-        : `it accepted entry ${index}; expected an Error, because the next entry is ${nextIndex}`,
+        : plainProblem(
+            `it accepted entry ${index}; expected an Error, because the next entry is ${nextIndex}`,
+            wrong.result(),
+          ),
   };
 }
 
@@ -60,15 +73,22 @@ function digestStep(contentsAt: ReadonlyMap<number, string>): RowStep {
   return {
     calls: [{ call: 'digest', on: 'machine', hasLargeInput: true }],
     check: ({ result, history }) => {
-      if (typeof result !== 'string') return `it returned ${canonicalText(result)}; expected a string`;
+      if (typeof result !== 'string')
+        return plainProblem(`it returned ${canonicalText(result)}; expected a string`, wrong.result());
       const contents = contentsAt.get(history.length - 1);
       const mismatch = [...contentsAt].find(
         ([at, other]) => at < history.length && (other === contents) !== (history[at]?.result === result),
       );
       if (!mismatch) return undefined;
       return mismatch[1] === contents
-        ? `the digest differs from that of call ${mismatch[0] + 1}, although the commands since then must leave the same contents`
-        : `the digest equals that of call ${mismatch[0] + 1}, although the commands since then must change the contents`;
+        ? plainProblem(
+            `the digest differs from that of call ${mismatch[0] + 1}, although the commands since then must leave the same contents`,
+            wrong.result(),
+          )
+        : plainProblem(
+            `the digest equals that of call ${mismatch[0] + 1}, although the commands since then must change the contents`,
+            wrong.result(),
+          );
     },
   };
 }
@@ -113,20 +133,31 @@ function commitStep(
     calls: [{ call: 'applyCommitted', sets }],
     check: ({ state, effects }) => {
       const applied = effects.filter((effect) => effect.kind === 'apply');
+      const stray = applied.find(({ index }, i) => index !== indices[i]);
+      const reportFact = stray
+        ? wrong.effect(stray, 'index')
+        : wrong.missing('apply', { index: indices[applied.length] });
       const reason = `each entry up to commitIndex ${commitIndex} is applied once, in order`;
       return (
-        findWrongField({ indices: applied.map(({ index }) => index) }, { indices }, reason, 'the list of reported ') ??
-        findWrongField(state, { lastApplied: commitIndex }, reason) ??
-        findWrongField(state, { log, commitIndex }, 'applyCommitted only reads the log and commitIndex') ??
+        checkFields(
+          reportFact,
+          { indices: applied.map(({ index }) => index) },
+          { indices },
+          reason,
+          'the list of reported ',
+        ) ??
+        checkFields(wrong.state(), state, { lastApplied: commitIndex }, reason) ??
+        checkFields(wrong.state(), state, { log, commitIndex }, 'applyCommitted only reads the log and commitIndex') ??
         applied
           .map(
             ({ index, entry, result }, i) =>
-              findWrongField(
+              checkFields(
+                wrong.action('apply', { index }, 'entry'),
                 entry,
                 { ...log[index - 1] },
                 'the reported entry must equal the log entry',
                 `in the report of entry ${index}, `,
-              ) ?? checkResult(index, batch[i] as Step, result),
+              ) ?? checkResult(index, batch[i] as Step, result, wrong.action('apply', { index }, 'result')),
           )
           .find(Boolean)
       );

@@ -1,28 +1,32 @@
 import {
   canonicalText,
+  plainProblem,
   raftRules,
   results,
   table,
   tagged,
   test,
+  wrong,
   type Call,
   type CallOutcome,
   type Row,
+  type WrongFact,
 } from '#harness/suite';
 import type { ApplyResult, Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 import {
+  anyFailure,
   apply,
   cas,
   describeMismatch,
-  okNull,
   found,
   get,
   matchesExpected,
   noop,
-  anyFailure,
+  okNull,
   remove,
   set,
   unknownCommand,
+  wrongPartOf,
   type Step,
 } from './commands.ts';
 
@@ -49,6 +53,7 @@ const commandsRow = ({ name, steps, because }: Example): Row => ({
         kind: 'command-result',
         message: describeMismatch(at + 1, command, outcomes[at]?.result, expectedResult),
         callNumber: at + 1,
+        wrong: wrong.result(...wrongPartOf(outcomes[at]?.result, expectedResult)),
       }
     );
   },
@@ -231,6 +236,15 @@ function appliedIn(outcomes: readonly CallOutcome[]): readonly Applied[] {
   ) as unknown as readonly Applied[];
 }
 
+/** Returns the first report that is out of order or too many, or else the first that is missing. */
+function findWrongReport(outcomes: readonly CallOutcome[], count: number): WrongFact {
+  const reports = outcomes.flatMap((outcome, i) => appliedIn([outcome]).map(({ index }) => ({ index, call: i + 1 })));
+  const at = reports.findIndex(({ index }, i) => index !== i + 1 || i >= count);
+  const report = reports[at];
+  if (!report) return wrong.missing('apply', { index: reports.length + 1 });
+  return { ...wrong.action('apply', { index: report.index }, at < count ? 'index' : undefined), call: report.call };
+}
+
 interface LogExample extends Example {
   /** commitIndex before each call of applyCommitted. Defaults to one call with all steps committed. */
   readonly commits?: readonly Index[];
@@ -270,6 +284,7 @@ const reportsApplied =
         kind: 'applied-indices',
         message: `it reported the entries [${indices.join(', ')}] as applied, but should report [${expectedIndices.join(', ')}]`,
         details: { actual: indices, expected: expectedIndices },
+        wrong: findWrongReport(outcomes, steps.length),
       };
     for (const [i, [command, expectedResult]] of steps.entries()) {
       const { entry, result } = applied[i] as Applied;
@@ -279,12 +294,14 @@ const reportsApplied =
           kind: 'wrong-entry-reported',
           message: `entry ${i + 1} is reported as ${canonicalText(entry)}; expected ${canonicalText({ term: 1, command })}`,
           callNumber,
+          wrong: wrong.action('apply', { index: i + 1 }, 'entry'),
         };
       if (!matchesExpected(result, expectedResult))
         return {
           kind: 'wrong-result-reported',
           message: describeMismatch(i + 1, command, result, expectedResult),
           callNumber,
+          wrong: wrong.action('apply', { index: i + 1 }, 'result'),
         };
     }
     return undefined;
@@ -374,10 +391,14 @@ const outOfOrderRow = (name: string, index: Index, command: Command, because: st
         kind: 'refused-entry-applied',
         message: `entry ${index} is out of order, but it changed the digest from ${canonicalText(before?.result)} to ${canonicalText(after?.result)}`,
         callNumber: 4,
+        wrong: wrong.state('machine'),
       };
     return matchesExpected(third?.result, found(1))
       ? undefined
-      : describeMismatch(3, get('k'), third?.result, found(1));
+      : plainProblem(
+          describeMismatch(3, get('k'), third?.result, found(1)),
+          wrong.result(...wrongPartOf(third?.result, found(1))),
+        );
   },
   because,
 });
@@ -546,6 +567,7 @@ function digestRow(
           kind: 'digest-not-a-string',
           message: `digest returned ${canonicalText(first)}; expected a string`,
           callNumber: firstCall,
+          wrong: wrong.result(),
         };
       if (at < 0) return undefined;
       const returned = `digest() returned ${canonicalText(first)} in call ${firstCall}`;
@@ -556,6 +578,7 @@ function digestRow(
             ? `${returned} and ${canonicalText(digests[at])} in call ${at + 1}, although the contents should be the same`
             : `${returned} and again in call ${at + 1}, although the contents should differ`,
         callNumber: at + 1,
+        wrong: wrong.result(),
       };
     },
     because,
@@ -774,12 +797,14 @@ const mutatedResultRow = (name: string, commands: readonly Command[], value: Pla
         kind: 'command-result',
         message: describeMismatch(commands.length + 1, get('k'), before?.result, found(value)),
         callNumber: 2,
+        wrong: wrong.result(...wrongPartOf(before?.result, found(value))),
       };
     return matchesExpected(after?.result, found(value))
       ? undefined
       : {
           kind: 'machine-value-changed',
           message: `after the caller modified an earlier result, get returned ${canonicalText(after?.result)}; expected ${canonicalText(found(value))}`,
+          wrong: { ...wrong.result('value'), call: 3 },
         };
   },
   because: 'The caller mutated a result in place. That must not change the state machine or the log.',
@@ -845,10 +870,12 @@ const sendsNoReplies: Check = (outcomes) => {
   const replies = effects.filter(({ kind }) => kind === 'answer');
   const isEarly =
     effects.findIndex(({ kind }) => kind === 'answer') < effects.findLastIndex(({ kind }) => kind === 'apply');
-  if (replies.length === 0 || (replies.length === 1 && !isEarly)) return undefined;
+  const [reply] = replies;
+  if (!reply || (replies.length === 1 && !isEarly)) return undefined;
   return {
     kind: 'replied-while-applying',
     message: `it sent replies while applying entries: ${replies.map((effect) => canonicalText('reply' in effect ? effect.reply : undefined)).join(', ')}; expected none`,
+    wrong: wrong.effect(reply),
   };
 };
 

@@ -1,13 +1,16 @@
 import {
+  checkFields,
+  checkPersisted,
   drawCounter,
   drawEntries,
   drawIndex,
   drawLaterTerm,
   drawList,
-  findMissingWrite,
-  findWrongField,
+  plainProblem,
   shuffled,
+  wrong,
   type Call,
+  type Problem,
   type Random,
   type RowStep,
   type StepOutcome,
@@ -51,16 +54,22 @@ export function checkRequests(
   { effects }: Pick<StepOutcome, 'effects'>,
   peers: readonly NodeId[],
   request: RequestVote,
-): string | undefined {
+): Problem | undefined {
   const sends = effects
     .filter((effect) => effect.kind === 'send')
     .filter(({ message }) => !(message as RequestVote).preVote);
   const skippedPeer = peers.find((peer) => !sends.some(({ to }) => to === peer));
-  if (skippedPeer) return `it sent no RequestVote to ${skippedPeer}; a candidate asks every peer`;
+  if (skippedPeer)
+    return plainProblem(
+      `it sent no RequestVote to ${skippedPeer}; a candidate asks every peer`,
+      wrong.missing('send', { type: 'RequestVote', to: skippedPeer }),
+    );
   if (sends[0] && effects.indexOf(sends[0]) < effects.findIndex(({ kind }) => kind === 'persist'))
-    return 'it asked for votes before its own vote was on disk';
+    return plainProblem('it asked for votes before its own vote was on disk', wrong.disk('votedFor'));
   const reason = 'a RequestVote carries the candidate’s id, its term, and the index and term of its last entry';
-  return sends.map(({ message }) => findWrongField(message, request, reason, 'the request’s ')).find(Boolean);
+  return sends
+    .map((send) => checkFields(wrong.effect(send), send.message, request, reason, 'the request’s '))
+    .find(Boolean);
 }
 
 /** Builds calls for one server and tracks its expected state. Skips events on which correct designs may disagree. */
@@ -92,7 +101,9 @@ export class ElectionScript {
     if (rejectionReason === undefined) state.votedFor = request.candidateId;
     const reply = { term: state.currentTerm, voteGranted: rejectionReason === undefined };
     const reason = `${isHigherTerm ? 'the request has a higher term, and ' : ''}${rejectionReason ?? 'the candidate’s log is up-to-date and this server has not voted for another candidate'}`;
-    this.#add([deliverRequest(request)], reason, ({ result }) => findWrongField(result, reply, reason, 'the reply’s '));
+    this.#add([deliverRequest(request)], reason, ({ result }) =>
+      checkFields(wrong.result(), result, reply, reason, 'the reply’s '),
+    );
   }
 
   /** Fires the election timer, and delivers replies from some of the peers. */
@@ -207,10 +218,20 @@ export class ElectionScript {
     this.steps.push({
       calls: calls.map((call, i) => ({ atMs: this.#nowMs, mayWait: true, ...call, ...(i === 0 && sets && { sets }) })),
       check: (outcome) =>
-        findWrongField(outcome.state, expected, reason) ??
-        findWrongField(outcome.state, knowsNoLeader ? { leaderId } : {}, 'the leader of this term is unknown') ??
-        findWrongField(outcome.state, { log, commitIndex }, 'elections change neither the log nor commitIndex') ??
-        findMissingWrite(outcome, ['currentTerm', 'votedFor']) ??
+        checkFields(wrong.state(), outcome.state, expected, reason) ??
+        checkFields(
+          wrong.state(),
+          outcome.state,
+          knowsNoLeader ? { leaderId } : {},
+          'the leader of this term is unknown',
+        ) ??
+        checkFields(
+          wrong.state(),
+          outcome.state,
+          { log, commitIndex },
+          'elections change neither the log nor commitIndex',
+        ) ??
+        checkPersisted(outcome, ['currentTerm', 'votedFor']) ??
         check?.(outcome),
     });
   }

@@ -1,4 +1,4 @@
-import { connect, logOf, raftRules, stepsWithin, wait, type Scenario, type ScriptStep } from '#harness/suite';
+import { connect, logOf, raftRules, stepsWithin, wait, wrong, type Scenario, type ScriptStep } from '#harness/suite';
 import type { NodeId, RaftState, RequestVote } from '#tasks/task-05-election-restriction';
 import { voteRequest } from './votes.ts';
 
@@ -83,6 +83,7 @@ function withoutVote(description: string, message: RequestVote): Scenario {
         summary: `${silent} did not time out after ${description}`,
         expected: 'a server that grants no real vote and hears from no leader asks for pre-votes within 300 ms',
         got: `no request from ${silent} in ${TIMEOUT_MS} ms`,
+        wrong: wrong.action('timer', { name: 'election' }),
       };
     },
   };

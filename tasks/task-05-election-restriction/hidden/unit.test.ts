@@ -2,6 +2,7 @@ import {
   figure7,
   logOf,
   persistsBeforeReply,
+  plainProblem,
   raftRules,
   results,
   sample,
@@ -10,6 +11,7 @@ import {
   table,
   tagged,
   test,
+  wrong,
   type CallOutcome,
   type CheckResult,
   type Row,
@@ -344,7 +346,7 @@ const votedDuringPreVote: Row = {
     const { currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
     const hasVoted = outcomes[1]?.state.votedFor === 'S4';
     return hasVoted && currentTerm === 5 && votedFor !== 'S4'
-      ? `it voted for S4 in term 5, and now votedFor is ${votedFor}`
+      ? plainProblem(`it voted for S4 in term 5, and now votedFor is ${votedFor}`, wrong.state('votedFor'))
       : undefined;
   },
   because:
@@ -540,7 +542,11 @@ const requestDuringWriteRow = (term: Term): Row => ({
     const replies = outcomes.flatMap(({ effects }) => effects.filter((effect) => effect.kind === 'answer'));
     const votes = replies.filter(({ reply }) => (reply as RequestVoteReply | undefined)?.voteGranted);
     return term === 5 && new Set(votes.map(({ id }) => id)).size > 1
-      ? { kind: 'vote-during-write', message: 'it granted both requests' }
+      ? {
+          kind: 'vote-during-write',
+          message: 'it granted both requests',
+          wrong: wrong.action('reply', { voteGranted: true }, 'voteGranted'),
+        }
       : undefined;
   },
   because: 'Each term’s vote goes to one candidate of that term. Other requests are handled during an await.',
@@ -578,21 +584,26 @@ function clearsOldLeader(outcomes: readonly CallOutcome[]): CheckResult {
     ? {
         kind: 'stale-leader',
         message: `leaderId is still S3 in term ${state.currentTerm}, but S3 was the leader of term 3`,
+        wrong: wrong.state('leaderId'),
       }
     : undefined;
 }
 
-function termNeverDecreases(outcomes: readonly CallOutcome[]): string | undefined {
+function termNeverDecreases(outcomes: readonly CallOutcome[]): CheckResult {
   const terms = outcomes.map(({ state }) => state.currentTerm);
   const [highest, last = 0] = [Math.max(...terms), terms.at(-1)];
-  return last < highest ? `currentTerm went back from ${highest} to ${last}` : undefined;
+  return last < highest
+    ? plainProblem(`currentTerm went back from ${highest} to ${last}`, wrong.state('currentTerm'))
+    : undefined;
 }
 
 /** Requires the last call's reply to carry `term`. */
 function repliesWithTerm(term: Term): NonNullable<Row['check']> {
   return (outcomes) => {
     const reply = outcomes.at(-1)?.result as RequestVoteReply | undefined;
-    return reply?.term === term ? undefined : `the reply has term ${String(reply?.term)}; expected ${term}`;
+    return reply?.term === term
+      ? undefined
+      : plainProblem(`the reply has term ${String(reply?.term)}; expected ${term}`, wrong.result('term'));
   };
 }
 
@@ -640,9 +651,13 @@ function requestToLeaderRow(hasStickiness: boolean): Row {
       const { role, currentTerm, votedFor } = (outcomes.at(-1) as CallOutcome).state;
       const staysLeader = role === 'leader' && currentTerm === 3 && votedFor === 'S2';
       const stepsDown = role === 'follower' && currentTerm === 5 && votedFor === null;
+      const roleOrVote = role === (currentTerm === 3 ? 'leader' : 'follower') ? 'votedFor' : 'role';
       return staysLeader || stepsDown
         ? repliesWithTerm(currentTerm)(outcomes)
-        : `the server is a ${role} in term ${currentTerm} with votedFor ${votedFor}; expected either no change, or a follower in term 5 with votedFor null`;
+        : plainProblem(
+            `the server is a ${role} in term ${currentTerm} with votedFor ${votedFor}; expected either no change, or a follower in term 5 with votedFor null`,
+            wrong.state(currentTerm === 3 || currentTerm === 5 ? roleOrVote : 'currentTerm'),
+          );
     },
     because:
       'With leader stickiness, a leader may reject the request and change nothing. If it adopts term 5, it must become a follower and clear votedFor.',
@@ -808,7 +823,9 @@ const replyPersistenceRow: Row = {
   state: { currentTerm: 5, votedFor: 'S1', log: commonLog, ...candidateInTerm5 },
   calls: [deliverReply('S2', 5, { term: 7, voteGranted: false }, commonLog)],
   check: (outcomes) =>
-    outcomes.at(-1)?.effects.some(({ kind }) => kind === 'persist') ? undefined : 'it did not write term 7 to disk',
+    outcomes.at(-1)?.effects.some(({ kind }) => kind === 'persist')
+      ? undefined
+      : plainProblem('it did not write term 7 to disk', wrong.disk('currentTerm')),
   because: 'A crash must not undo a new term, whichever message brought it.',
 };
 
@@ -831,6 +848,7 @@ function persistsOwnVote([outcome]: readonly CallOutcome[]): CheckResult {
     message: first
       ? 'it asked for votes before it wrote its own vote to disk'
       : 'it did not write its own vote to disk',
+    wrong: { ...wrong.disk('votedFor'), call: 1 },
   };
 }
 
@@ -843,9 +861,16 @@ function candidacyRow(name: string, state: Partial<RaftState>, peers: readonly N
     calls: Array.from({ length: elections }, (_, i) => ({ ...campaign, atMs: AFTER_STICKINESS_MS + 200 * i })),
     leaves: { currentTerm: term, role: 'candidate', votedFor: 'S1' },
     // A later election's effects may include retries of the earlier one's requests.
-    check: (outcomes) =>
-      persistsOwnVote(outcomes) ??
-      checkRequests(outcomes[0] as CallOutcome, peers, voteRequest('S1', term - elections + 1, state.log ?? [])),
+    check: (outcomes) => {
+      const problem = checkRequests(
+        outcomes[0] as CallOutcome,
+        peers,
+        voteRequest('S1', term - elections + 1, state.log ?? []),
+      );
+      return (
+        persistsOwnVote(outcomes) ?? (problem && { ...problem, wrong: problem.wrong && { ...problem.wrong, call: 1 } })
+      );
+    },
     because:
       'A server that times out becomes a candidate in the next term, persists its own vote, and asks every peer. It leads only with votes from more than half of all servers.',
   };
@@ -868,6 +893,7 @@ const requestDuringCandidacy: Row = {
           kind: 'request-as-follower',
           message: `it requested votes for term ${state.currentTerm}, in which it is a follower`,
           details: { votedFor: state.votedFor },
+          wrong: wrong.action('send', { type: 'RequestVote', term: state.currentTerm }),
         }
       : undefined;
   },
@@ -934,7 +960,11 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
 function doesNotLead(outcomes: readonly CallOutcome[]): CheckResult {
   const state = outcomes.at(-1)?.state;
   return state?.role === 'leader'
-    ? { kind: 'leads-without-majority', message: `it leads term ${state.currentTerm} without votes from a majority` }
+    ? {
+        kind: 'leads-without-majority',
+        message: `it leads term ${state.currentTerm} without votes from a majority`,
+        wrong: wrong.state('role'),
+      }
     : undefined;
 }
 

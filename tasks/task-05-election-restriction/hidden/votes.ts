@@ -1,4 +1,4 @@
-import type { Call, CallOutcome, Row } from '#harness/suite';
+import { plainProblem, wrong, type Call, type CallOutcome, type Row } from '#harness/suite';
 import type {
   LogEnd,
   LogEntry,
@@ -43,7 +43,10 @@ export const requirePreVotes = (baseRow: Row): Row => ({
   check: (outcomes) =>
     outcomes.some(asksForPreVotes)
       ? baseRow.check?.(outcomes)
-      : 'it requested no pre-votes, although it does in other elections',
+      : plainProblem(
+          'it requested no pre-votes, although it does in other elections',
+          wrong.missing('send', { type: 'RequestVote', preVote: true }),
+        ),
 });
 
 export function expectedVote(candidate: LogEnd, voter: LogEnd): readonly [returns: boolean, because: string] {

@@ -5,6 +5,7 @@ import {
   inOrder,
   logOf,
   note,
+  plainProblem,
   put,
   raftRules,
   results,
@@ -17,6 +18,7 @@ import {
   test,
   wait,
   writesOvertaken,
+  wrong,
   type Row,
   type Scenario,
   type ScriptStep,
@@ -787,7 +789,10 @@ const equalCommands: Row = {
       appended.filter(({ command }) => 'key' in command && command.key === key).length;
     // Until the last command is in the log, the earlier commands may still be queued.
     return entriesFor('y') > 0 && entriesFor('x') === 1
-      ? 'it appended one entry for the two commands that put x; expected two entries'
+      ? plainProblem('it appended one entry for the two commands that put x; expected two entries', {
+          ...wrong.state('log'),
+          call: 3,
+        })
       : undefined;
   },
   because:

@@ -182,7 +182,8 @@ function proposalsRow(random: Random): Row {
       })),
     ],
     leaves: { commitIndex: 0 },
-    check: (outcomes) => expectReplies([])(outcomes.slice(1)),
+    check: (outcomes) =>
+      expectReplies([])(outcomes.map((outcome, i) => (i === 0 ? { ...outcome, effects: [] } : outcome))),
     because:
       'Only the leader holds these entries, and the leader has not stepped down. Nothing is committed, so every client keeps waiting.',
   };

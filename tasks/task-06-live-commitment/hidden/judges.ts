@@ -1,4 +1,4 @@
-import { canonicalText, type CallOutcome, type Row } from '#harness/suite';
+import { canonicalText, plainProblem, wrong, type CallOutcome, type Row, type WrongFact } from '#harness/suite';
 import type { Waiter } from '#tasks/task-06-live-commitment';
 
 export type Check = NonNullable<Row['check']>;
@@ -51,11 +51,19 @@ export function expectReplies(required: readonly ClientReply[], optional: readon
         details: {
           ok: (unexpected[1] as { readonly ok?: unknown } | undefined)?.ok,
         },
+        wrong: wrongReply(outcomes, replies.indexOf(unexpected), wrongFieldOf(unexpected, required)),
       };
     const duplicate = replies.find(([request], i) => replies.findIndex((other) => other[0] === request) !== i);
-    if (duplicate) return `request ${duplicate[0]} got two replies`;
+    if (duplicate)
+      return plainProblem(`request ${duplicate[0]} got two replies`, wrongReply(outcomes, replies.indexOf(duplicate)));
     const missing = required.find(([request]) => !replies.some((reply) => reply[0] === request));
-    return missing && `request ${missing[0]} got no reply`;
+    return (
+      missing &&
+      plainProblem(
+        `request ${missing[0]} got no reply`,
+        wrong.missing('reply', { ok: (missing[1] as { readonly ok: boolean }).ok }),
+      )
+    );
   };
 }
 
@@ -64,10 +72,32 @@ export function expectWaiting(requests: readonly number[], answered: readonly nu
   return (outcomes) => {
     const waiting = (outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request);
     const lost = requests.find((request) => !waiting.includes(request));
-    if (lost !== undefined) return `request ${lost} was removed from state.waiting before its entry was applied`;
+    if (lost !== undefined)
+      return plainProblem(
+        `request ${lost} was removed from state.waiting before its entry was applied`,
+        wrong.state('waiting'),
+      );
     const stillWaiting = answered.find((request) => waiting.includes(request));
     return stillWaiting === undefined
       ? undefined
-      : `request ${stillWaiting} is still in state.waiting; it must get a reply and be removed`;
+      : plainProblem(
+          `request ${stillWaiting} is still in state.waiting; it must get a reply and be removed`,
+          wrong.state('waiting'),
+        );
   };
+}
+
+/** The fact that the reply at this position of `clientReplies` is wrong. */
+function wrongReply(outcomes: readonly CallOutcome[], position: number, field?: string): WrongFact | undefined {
+  return outcomes.flatMap(({ effects }, i) =>
+    effects.filter(({ kind }) => kind === 'answer').map((effect) => ({ ...wrong.effect(effect, field), call: i + 1 })),
+  )[position];
+}
+
+/** Returns the first field that differs from the request's required reply, if it has one. */
+function wrongFieldOf([request, reply]: ClientReply, required: readonly ClientReply[]): string | undefined {
+  const [, expected = {}] = required.find(([id]) => id === request) ?? [];
+  return Object.entries(expected as Record<string, unknown>).find(
+    ([name, value]) => !matchesReply([request, reply], [request, { [name]: value }]),
+  )?.[0];
 }

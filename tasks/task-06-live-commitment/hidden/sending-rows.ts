@@ -1,6 +1,16 @@
 // The rows of step 2. No follower replies in them, because step 3 handles the replies.
 
-import { allOf, canonicalText, logOf, tagged, type Call, type CallOutcome, type Row } from '#harness/suite';
+import {
+  allOf,
+  canonicalText,
+  logOf,
+  plainProblem,
+  tagged,
+  wrong,
+  type Call,
+  type CallOutcome,
+  type Row,
+} from '#harness/suite';
 import type { ClientCommand, NodeId } from '#tasks/task-06-live-commitment';
 import { expectReplies, type Check } from './judges.ts';
 
@@ -57,6 +67,10 @@ function heartbeatRow(serverCount: number, withinMs: number): Row {
         kind: isDelayed ? 'delayed-peers' : 'skipped-peers',
         message: `it sent no AppendEntries to ${missed.join(', ')} within ${withinMs} ms`,
         details: { keepsSending: reached.length > new Set(reached).size },
+        wrong: {
+          ...wrong.missing('send', { type: 'AppendEntries', to: missed[0] }),
+          call: withinMs / HEARTBEAT_INTERVAL_MS + 1,
+        },
       };
     },
     because: 'Every follower needs heartbeats, even if it has every entry and the other followers are silent.',
@@ -93,16 +107,21 @@ const hasEntriesAndWaiters =
     for (const [i, text] of texts.slice(0, count).entries()) {
       const request = FIRST_REQUEST + i;
       index = appended.indexOf(text, index) + 1;
-      if (index === 0) return `the log has no entry for request ${request}`;
+      if (index === 0) return plainProblem(`the log has no entry for request ${request}`, wrong.state('log'));
       const waiter = waiting.find((candidate) => candidate.request === request);
-      if (!waiter) return `state.waiting has no waiter for request ${request}`;
+      if (!waiter) return plainProblem(`state.waiting has no waiter for request ${request}`, wrong.state('waiting'));
       if (waiter.index !== index)
         return {
           kind: 'waiter-index',
           message: `request ${request} waits for index ${waiter.index}, but its command is entry ${index}`,
           details: { isTooHigh: waiter.index > index },
+          wrong: wrong.state('waiting', waiting.indexOf(waiter), 'index'),
         };
-      if (waiter.term !== TERM) return `the waiter of request ${request} has term ${waiter.term}; expected ${TERM}`;
+      if (waiter.term !== TERM)
+        return plainProblem(
+          `the waiter of request ${request} has term ${waiter.term}; expected ${TERM}`,
+          wrong.state('waiting', waiting.indexOf(waiter), 'term'),
+        );
     }
     return undefined;
   };

@@ -7,6 +7,7 @@ import {
   drawRequests,
   drawStableLeader,
   expectedOutcomes,
+  plainProblem,
   property,
   raftRules,
   raftSpace,
@@ -18,6 +19,7 @@ import {
   tagged,
   type Call,
   type CallOutcome,
+  type CheckResult,
   type ConfigurationSpace,
   type FuzzTarget,
   type Random,
@@ -25,18 +27,19 @@ import {
 } from '#harness/suite';
 import type { Command, LogEntry, RaftState, Term, Waiter } from '#tasks/task-07-apply-channel';
 import {
+  anyFailure,
   anyResult,
   appliedIn,
   applies,
   dropsNoRequest,
   expectReplies,
   formatCommand,
-  anyFailure,
   removesAnswered,
   unknownOutcome,
+  wrongEffect,
+  type Check,
   type ExpectedReply,
   type ExpectedResult,
-  type Check,
 } from './judges.ts';
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL', 'COMMIT-MONO', 'LAO', 'LM'];
@@ -186,16 +189,19 @@ function backlogRow(random: Random): Row {
 }
 
 /** Requires a retry to get the stored error text too, which `applies` ignores. Task 10 depends on it. */
-function repeatsResults(outcomes: readonly CallOutcome[]): string | undefined {
+function repeatsResults(outcomes: readonly CallOutcome[]): CheckResult {
   const latest = new Map<string, { readonly seq: number; readonly error: unknown }>();
-  for (const { index, entry, result } of appliedIn(outcomes)) {
+  for (const [position, { index, entry, result }] of appliedIn(outcomes).entries()) {
     const { clientId, seq } = (entry as LogEntry).command;
     if (clientId === undefined || seq === undefined) continue;
     const { error } = (result ?? {}) as { readonly error?: unknown };
     const stored = latest.get(clientId);
     if (!stored || seq > stored.seq) latest.set(clientId, { seq, error });
     else if (seq === stored.seq && error !== stored.error)
-      return `entry ${index} is a retry and had the error ${canonicalText(error)}; expected the stored error ${canonicalText(stored.error)}`;
+      return plainProblem(
+        `entry ${index} is a retry and had the error ${canonicalText(error)}; expected the stored error ${canonicalText(stored.error)}`,
+        wrongEffect(outcomes, 'apply', position, 'result'),
+      );
   }
   return undefined;
 }
@@ -271,7 +277,12 @@ async function snapshotRow(random: Random): Promise<Row> {
       commitCall(random, { machine, sessions, lastApplied, commitIndex: log.length }),
       ...timeToApply(log.length, 0),
     ],
-    check: (outcomes) => applies(log, expectedResults(log), lastApplied)(outcomes.slice(1)),
+    check: (outcomes) =>
+      applies(
+        log,
+        expectedResults(log),
+        lastApplied,
+      )(outcomes.map((outcome, i) => (i === 0 ? { ...outcome, effects: [] } : outcome))),
     because:
       'After a snapshot (task 9), continue with the entry after lastApplied, using the new state.machine and state.sessions.',
   };

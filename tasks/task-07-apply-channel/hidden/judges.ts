@@ -1,4 +1,12 @@
-import { canonicalText, describeDifferences, type CallOutcome, type Row } from '#harness/suite';
+import {
+  canonicalText,
+  describeDifferences,
+  plainProblem,
+  wrong,
+  type CallOutcome,
+  type Row,
+  type WrongFact,
+} from '#harness/suite';
 import type { ApplyResult, Command, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 
 export type Check = NonNullable<Row['check']>;
@@ -54,10 +62,21 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
     for (const [i, expected] of [...results.entries()].slice(skipped)) {
       const { index, entry, result } = applied[i - skipped] ?? {};
       const entryLabel = `entry ${i + 1}, ${formatCommand((log[i] as LogEntry).command)}`;
-      if (index === undefined) return `${entryLabel}, is committed, but was not reported with ctx.apply`;
-      if (index !== i + 1) return `ctx.apply reported entry ${index} next; expected ${entryLabel}`;
+      if (index === undefined)
+        return plainProblem(
+          `${entryLabel}, is committed, but was not reported with ctx.apply`,
+          wrong.missing('apply', { index: i + 1 }),
+        );
+      if (index !== i + 1)
+        return plainProblem(
+          `ctx.apply reported entry ${index} next; expected ${entryLabel}`,
+          wrongEffect(outcomes, 'apply', i - skipped, 'index'),
+        );
       if (canonicalText(entry) !== canonicalText(log[i]))
-        return `${entryLabel}, was reported wrongly:\n${describeDifferences('entry', entry, log[i])}`;
+        return plainProblem(
+          `${entryLabel}, was reported wrongly:\n${describeDifferences('entry', entry, log[i])}`,
+          wrongEffect(outcomes, 'apply', i - skipped, 'entry'),
+        );
       if (!matchesExpected(result, expected))
         return {
           kind: 'wrong-result',
@@ -66,15 +85,19 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
             op: log[i]?.command.op,
             result,
           },
+          wrong: wrongEffect(outcomes, 'apply', i - skipped, 'result'),
         };
     }
     const extra = applied[results.length - skipped];
     if (extra)
-      return `ctx.apply also reported entry ${extra.index}; expected ${results.length === 0 ? 'nothing to be applied' : `it to stop after entry ${results.length}`}`;
+      return plainProblem(
+        `ctx.apply also reported entry ${extra.index}; expected ${results.length === 0 ? 'nothing to be applied' : `it to stop after entry ${results.length}`}`,
+        wrongEffect(outcomes, 'apply', results.length - skipped),
+      );
     const { lastApplied } = outcomes.at(-1)?.state ?? {};
     return lastApplied === results.length
       ? undefined
-      : `lastApplied is ${lastApplied ?? '?'}; expected ${results.length}`;
+      : plainProblem(`lastApplied is ${lastApplied ?? '?'}; expected ${results.length}`, wrong.state('lastApplied'));
   };
 }
 
@@ -104,11 +127,22 @@ export function expectReplies(required: readonly ExpectedReply[], optional: read
         details: {
           ok: (unexpected[1] as { readonly ok?: unknown } | undefined)?.ok,
         },
+        wrong: wrongEffect(outcomes, 'answer', replies.indexOf(unexpected), wrongFieldOf(unexpected, required)),
       };
     const duplicate = replies.find(([request], i) => replies.findIndex(([other]) => other === request) !== i);
-    if (duplicate) return `request ${duplicate[0]} got two replies`;
+    if (duplicate)
+      return plainProblem(
+        `request ${duplicate[0]} got two replies`,
+        wrongEffect(outcomes, 'answer', replies.indexOf(duplicate)),
+      );
     const missing = required.find(([request]) => !replies.some(([id]) => id === request));
-    return missing && { kind: 'no-reply', message: `request ${missing[0]} got no reply` };
+    return (
+      missing && {
+        kind: 'no-reply',
+        message: `request ${missing[0]} got no reply`,
+        wrong: wrong.missing('reply', missing[1] === unknownOutcome ? { ok: false, error: 'unknown' } : {}),
+      }
+    );
   };
 }
 
@@ -121,7 +155,9 @@ export const dropsNoRequest =
       ...(outcomes.at(-1)?.state.waiting ?? []).map(({ request }) => request),
     ];
     const lost = requests.find((request) => !accountedFor.includes(request));
-    return lost === undefined ? undefined : `request ${lost} was removed from state.waiting without a reply`;
+    return lost === undefined
+      ? undefined
+      : plainProblem(`request ${lost} was removed from state.waiting without a reply`, wrong.state('waiting'));
   };
 
 /** Requires every request that got a reply to be removed from `state.waiting`. */
@@ -130,5 +166,29 @@ export const removesAnswered: Check = (outcomes) => {
   const stillWaiting = clientReplies(outcomes).find(([request]) =>
     waiting.some((waiter) => waiter.request === request),
   );
-  return stillWaiting && `request ${stillWaiting[0]} got a reply but is still in state.waiting`;
+  return (
+    stillWaiting &&
+    plainProblem(`request ${stillWaiting[0]} got a reply but is still in state.waiting`, wrong.state('waiting'))
+  );
 };
+
+/** The fact that an effect is wrong. `position` counts the effects of its kind in all calls. */
+export function wrongEffect(
+  outcomes: readonly CallOutcome[],
+  kind: 'apply' | 'answer',
+  position: number,
+  field?: string,
+): WrongFact | undefined {
+  return outcomes.flatMap(({ effects }, i) =>
+    effects.filter((effect) => effect.kind === kind).map((effect) => ({ ...wrong.effect(effect, field), call: i + 1 })),
+  )[position];
+}
+
+/** Returns the field that differs from the request's required reply, if it has one. */
+function wrongFieldOf([request, reply]: ClientReply, required: readonly ExpectedReply[]): string | undefined {
+  const [, expected] = required.find(([id]) => id === request) ?? [];
+  if (expected === undefined) return undefined;
+  const isOk = typeof expected === 'object' && expected.ok;
+  if ((reply as { readonly ok?: unknown } | undefined)?.ok !== isOk) return 'ok';
+  return isOk ? 'value' : 'error';
+}

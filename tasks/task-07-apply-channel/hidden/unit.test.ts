@@ -1,12 +1,14 @@
 import {
   allOf,
   canonicalText,
+  plainProblem,
   raftRules,
   results as outcomesOf,
   sample,
   table,
   tagged,
   test,
+  wrong,
   type Call,
   type CallOutcome,
   type Row,
@@ -128,11 +130,20 @@ const snapshotDuringApplyRow = (snapshot: Partial<RaftState>, index: Index, time
     const { state } = outcomes.at(-1) as CallOutcome;
     const applied = appliedIn(outcomes.slice(-1));
     const indices = applied.map(({ index }) => index).join(', ');
+    const stray = applied.find(({ index }, i) => index !== [4, 5][i]);
     if (indices !== '4, 5')
-      return `after the snapshot, ctx.apply reported ${indices === '' ? 'nothing' : `entries ${indices}`}; expected entries 4, 5`;
+      return plainProblem(
+        `after the snapshot, ctx.apply reported ${indices === '' ? 'nothing' : `entries ${indices}`}; expected entries 4, 5`,
+        stray ? wrong.effect(stray, 'index') : wrong.missing('apply', { index: 4 + applied.length }),
+      );
     if (!matchesExpected(applied[0]?.result, found(3)))
-      return `entry 4, get "x", had the result ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`;
-    return state.lastApplied === 5 ? undefined : `lastApplied is ${state.lastApplied}; expected 5`;
+      return plainProblem(
+        `entry 4, get "x", had the result ${canonicalText(applied[0]?.result)}; expected ${formatExpected(found(3))}`,
+        wrong.action('apply', { index: 4 }, 'result'),
+      );
+    return state.lastApplied === 5
+      ? undefined
+      : plainProblem(`lastApplied is ${state.lastApplied}; expected 5`, wrong.state('lastApplied'));
   },
   because:
     'From task 9 on, a snapshot may advance lastApplied to or past the entry being applied. In that case, skip the entry and continue after lastApplied.',
@@ -183,7 +194,11 @@ const busyMachineRow = (timers: number): Row => ({
   check: (outcomes) => {
     const { lastApplied } = (outcomes.at(-1) as CallOutcome).state;
     return lastApplied > (appliedIn(outcomes).at(-1)?.index ?? 0)
-      ? { kind: 'ahead', message: `lastApplied is ${lastApplied}, but ctx.apply has not reported that entry yet` }
+      ? {
+          kind: 'ahead',
+          message: `lastApplied is ${lastApplied}, but ctx.apply has not reported that entry yet`,
+          wrong: wrong.state('lastApplied'),
+        }
       : undefined;
   },
   because: 'Other handlers run while a command does, so lastApplied may cover only finished entries.',
@@ -457,7 +472,7 @@ test("skips a request whose seq is lower than the client's latest seq", async ()
 const hasSessions: Check = (outcomes) => {
   const sessions = outcomes.at(-1)?.state.sessions ?? {};
   return canonicalText(sessions) === canonicalText({})
-    ? 'state.sessions is still empty; expected a session for client c1'
+    ? plainProblem('state.sessions is still empty; expected a session for client c1', wrong.state('sessions'))
     : undefined;
 };
 
@@ -518,7 +533,10 @@ const retryRow = (
   ],
   check: (outcomes) =>
     matchesExpected(appliedIn(outcomes).find(({ index }) => index === log.length)?.result, found(valueIfReexecuted))
-      ? `entry ${log.length}, get "x", returned ${valueIfReexecuted}, the value in the retried put; expected the value of the later put`
+      ? plainProblem(
+          `entry ${log.length}, get "x", returned ${valueIfReexecuted}, the value in the retried put; expected the value of the later put`,
+          wrong.action('apply', { index: log.length }, 'result'),
+        )
       : undefined,
   because,
 });

@@ -5,6 +5,7 @@ import {
   drawList,
   inSteps,
   logOf,
+  plainProblem,
   property,
   put,
   raftRules,
@@ -12,6 +13,7 @@ import {
   sessionDimensions,
   shuffled,
   swarm,
+  wrong,
   type Call,
   type ConfigurationSpace,
   type FuzzTarget,
@@ -66,7 +68,10 @@ function readStep(isAllowed: boolean, when: string, sets?: Partial<RaftState>): 
     ([outcome]) =>
       outcome?.result === isAllowed
         ? undefined
-        : `canServeRead returned ${canonicalText(outcome?.result)} ${when}; expected ${isAllowed}`,
+        : plainProblem(
+            `canServeRead returned ${canonicalText(outcome?.result)} ${when}; expected ${isAllowed}`,
+            wrong.result(),
+          ),
   ];
 }
 
@@ -76,7 +81,11 @@ function lateVoteStep(length: number): Step {
     ([outcome]) =>
       outcome?.state.log.length === length
         ? undefined
-        : { kind: 'several-entries', message: 'another vote in the same term changed the log' },
+        : {
+            kind: 'several-entries',
+            message: 'another vote in the same term changed the log',
+            wrong: wrong.state('log', length),
+          },
   ];
 }
 
@@ -101,7 +110,10 @@ function winStep({ self, peers }: Cluster, state: ServerState): Step {
   const commitsNothing: Check = ([outcome]) =>
     outcome?.state.commitIndex === commitIndex && outcome.state.lastApplied === lastApplied
       ? undefined
-      : 'onElected changed commitIndex or lastApplied; winning commits nothing';
+      : plainProblem(
+          'onElected changed commitIndex or lastApplied; winning commits nothing',
+          wrong.state(outcome?.state.commitIndex === commitIndex ? 'lastApplied' : 'commitIndex'),
+        );
   return [
     { call: 'onElected', sets },
     [appendsOneEntry(currentTerm, log), appendsNoop(log), persistsState, commitsNothing].reduce(both),

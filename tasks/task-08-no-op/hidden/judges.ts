@@ -1,4 +1,4 @@
-import type { CallOutcome, Row } from '#harness/suite';
+import { plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
 import type { LogEntry, Term } from '#tasks/task-08-no-op';
 
 export type Log = readonly LogEntry[];
@@ -19,15 +19,25 @@ export function appendsOneEntry(term: Term, log: Log): Check {
     const after = outcomes.at(-1)?.state.log ?? [];
     const added = appendedEntries(log, outcomes);
     if (log.some((entry, i) => JSON.stringify(after[i]) !== JSON.stringify(entry)))
-      return { kind: 'log-rewritten', message: `the log ${formatTerms(log)} became ${formatTerms(after)}` };
-    if (added.length === 0) return { kind: 'no-entry', message: 'no entry was added' };
+      return {
+        kind: 'log-rewritten',
+        message: `the log ${formatTerms(log)} became ${formatTerms(after)}`,
+        wrong: wrong.state('log'),
+      };
+    if (added.length === 0)
+      return { kind: 'no-entry', message: 'no entry was added', wrong: wrong.state('log', log.length) };
     if (added.length > 1)
-      return { kind: 'several-entries', message: `${added.length} entries were added: ${formatTerms(added)}` };
+      return {
+        kind: 'several-entries',
+        message: `${added.length} entries were added: ${formatTerms(added)}`,
+        wrong: wrong.state('log', log.length + 1),
+      };
     return added[0]?.term === term
       ? undefined
       : {
           kind: 'entry-term',
           message: `entry ${log.length + 1} has term ${String(added[0]?.term)}; expected the current term, ${term}`,
+          wrong: wrong.state('log', log.length, 'term'),
         };
   };
 }
@@ -35,7 +45,7 @@ export function appendsOneEntry(term: Term, log: Log): Check {
 export const persistsState: Check = (outcomes) =>
   outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
     ? undefined
-    : 'nothing was written to disk';
+    : plainProblem('nothing was written to disk', wrong.disk('log'));
 
 /** Combines two checks into one that returns the first problem. */
 export function both(first: Check, second: Check): Check {
@@ -45,7 +55,7 @@ export function both(first: Check, second: Check): Check {
 /** Requires the new entry to affect neither the state machine nor the sessions. Extra fields are allowed. */
 export function appendsNoop(log: Log): Check {
   return (outcomes) => {
-    for (const entry of appendedEntries(log, outcomes)) {
+    for (const [i, entry] of appendedEntries(log, outcomes).entries()) {
       const { op, clientId, seq } = (entry.command ?? {}) as {
         readonly op?: unknown;
         readonly clientId?: unknown;
@@ -55,13 +65,17 @@ export function appendsNoop(log: Log): Check {
         return {
           kind: 'not-a-no-op',
           message: `the new entry’s command is ${JSON.stringify(entry.command)}; expected op "noop"`,
+          wrong: wrong.state('log', log.length + i, 'command'),
         };
       if (clientId !== undefined && seq !== undefined)
         return {
           kind: 'not-a-no-op',
           message: `the no-op has a clientId and a seq, which would open a session: ${JSON.stringify(entry.command)}`,
+          wrong: wrong.state('log', log.length + i, 'command'),
         };
     }
-    return appendedEntries(log, outcomes).length === 0 ? 'no entry was added' : undefined;
+    return appendedEntries(log, outcomes).length === 0
+      ? plainProblem('no entry was added', wrong.state('log', log.length))
+      : undefined;
   };
 }

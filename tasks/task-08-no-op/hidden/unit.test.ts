@@ -1,4 +1,4 @@
-import { logOf, raftRules, table, tagged, test, type Row } from '#harness/suite';
+import { logOf, plainProblem, raftRules, table, tagged, test, wrong, type Row } from '#harness/suite';
 import type { RaftState, Term } from '#tasks/task-08-no-op';
 import { appendedEntries, appendsNoop, appendsOneEntry, both, noopOf, persistsState, type Log } from './judges.ts';
 
@@ -96,7 +96,7 @@ test("appends and persists one entry with the leader's current term", () =>
         check: (outcomes) =>
           appendedEntries(outcomes[0]?.state.log ?? [], outcomes).length === 0
             ? undefined
-            : 'it appended an entry as a follower in term 4',
+            : plainProblem('it appended an entry as a follower in term 4', wrong.state('log')),
         because:
           'Only a leader creates entries. If your code waits before appending, check afterwards that this server is still the leader.',
       },
@@ -192,7 +192,11 @@ function commitUnchangedRow(name: string, term: Term, log: Log, commitIndex: num
     leaves: { commitIndex, lastApplied: commitIndex },
     check: (outcomes) =>
       outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'))
-        ? { kind: 'applied', message: 'it applied an entry, although nothing new is committed' }
+        ? {
+            kind: 'applied',
+            message: 'it applied an entry, although nothing new is committed',
+            wrong: wrong.action('apply'),
+          }
         : appendsOneEntry(term, log)(outcomes),
     explains: ['state', 'applied'],
     because,

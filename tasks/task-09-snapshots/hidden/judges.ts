@@ -1,4 +1,4 @@
-import { describeDifferences, isEqual, type CallOutcome, type Row } from '#harness/suite';
+import { describeDifferences, isEqual, plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
 import type { AppendEntries, Index, LogEntry, Machine, RaftState, Term } from '#tasks/task-09-snapshots';
 
 export type Check = NonNullable<Row['check']>;
@@ -39,9 +39,13 @@ export const logEndsAt =
           `the log ends at index ${end} (lastDiscardedIndex ${lastDiscardedIndex} plus ${log.length} entries); ` +
           `expected it to end at ${index}`,
         details: { actual: end, expected: index },
+        wrong: wrong.state('log'),
       };
     if (isEqual(log, entries(lastDiscardedIndex + 1, index))) return undefined;
-    return `with lastDiscardedIndex ${lastDiscardedIndex}, state.log must hold the entries from index ${lastDiscardedIndex + 1} on; it holds different entries, with terms ${listTerms(log)}`;
+    return plainProblem(
+      `with lastDiscardedIndex ${lastDiscardedIndex}, state.log must hold the entries from index ${lastDiscardedIndex + 1} on; it holds different entries, with terms ${listTerms(log)}`,
+      wrong.state('log'),
+    );
   };
 
 export const describeWrongMachine = (lastApplied: Index, actual: unknown, expected: unknown): string =>
@@ -59,6 +63,7 @@ export const appliedUpTo =
         details: {
           index: lastApplied,
         },
+        wrong: wrong.state('lastApplied'),
       };
     if (!isEqual(machine, machineAt(lastApplied)))
       return {
@@ -67,6 +72,7 @@ export const appliedUpTo =
         details: {
           index: lastApplied,
         },
+        wrong: wrong.state('machine'),
       };
     return isEqual(sessions, sessionsAt(lastApplied))
       ? undefined
@@ -76,6 +82,7 @@ export const appliedUpTo =
           details: {
             index: lastApplied,
           },
+          wrong: wrong.state('sessions'),
         };
   };
 
@@ -89,6 +96,7 @@ export const commitIndexIs =
           kind: 'commit-index',
           message: `commitIndex is ${commitIndex}; expected ${index}`,
           details: { index: commitIndex },
+          wrong: wrong.state('commitIndex'),
         };
   };
 
@@ -106,6 +114,7 @@ export const hasBoundedLog: Check = (outcomes) => {
     : {
         kind: 'not-compacted',
         message: `${retained} applied entries remain in the log; expected at most ${RETAINED_MAX}`,
+        wrong: wrong.state('lastDiscardedIndex'),
       };
 };
 
@@ -119,12 +128,14 @@ export const hasValidSnapshot =
       return {
         kind: 'cut-beyond-snapshot',
         message: `the log is discarded up to entry ${lastDiscardedIndex}, but ${snapshot ? `the snapshot ends at entry ${index}` : 'there is no snapshot'}`,
+        wrong: wrong.state(snapshot ? 'lastDiscardedIndex' : 'snapshot'),
       };
     if (index > lastApplied)
       return {
         kind: 'wrong-snapshot',
         message: `the snapshot has lastIncludedIndex ${index}; expected at most lastApplied, ${lastApplied}`,
         details: { index },
+        wrong: wrong.state('snapshot', 'lastIncludedIndex'),
       };
     return snapshot === null || snapshot.lastIncludedTerm === termOf(index)
       ? undefined
@@ -132,6 +143,7 @@ export const hasValidSnapshot =
           kind: 'wrong-snapshot',
           message: `the snapshot of entry ${index} has lastIncludedTerm ${snapshot.lastIncludedTerm}; expected ${termOf(index)}`,
           details: { index },
+          wrong: wrong.state('snapshot', 'lastIncludedTerm'),
         };
   };
 
@@ -145,18 +157,19 @@ export const trimsTo =
     const actual = last(outcomes).result as Partial<AppendEntries> | undefined;
     const prev = actual?.prevLogIndex ?? -1;
     const end = message.prevLogIndex + message.entries.length;
-    const isCorrect =
-      prev >= minPrevIndex &&
-      prev <= Math.max(end, minPrevIndex) &&
-      actual?.prevLogTerm === termOf(prev) &&
-      stringify(actual.entries) === stringify(end > prev ? entries(prev + 1, end) : []) &&
-      actual.term === message.term &&
-      actual.leaderCommit === message.leaderCommit;
-    if (isCorrect) return undefined;
+    const findWrongPart = (): keyof AppendEntries | undefined => {
+      if (!(prev >= minPrevIndex && prev <= Math.max(end, minPrevIndex))) return 'prevLogIndex';
+      if (actual?.prevLogTerm !== termOf(prev)) return 'prevLogTerm';
+      if (stringify(actual.entries) !== stringify(end > prev ? entries(prev + 1, end) : [])) return 'entries';
+      return (['term', 'leaderCommit'] as const).find((name) => actual[name] !== message[name]);
+    };
+    const field = findWrongPart();
+    if (field === undefined) return undefined;
     return {
       kind: 'wrong-trim',
       message: `trim returned prevLogIndex ${actual?.prevLogIndex}, prevLogTerm ${actual?.prevLogTerm}, entries ${listTerms(Array.isArray(actual?.entries) ? actual.entries : [])}, leaderCommit ${actual?.leaderCommit}, term ${actual?.term}; expected prevLogIndex ${end > minPrevIndex ? `${minPrevIndex} to ${end}` : minPrevIndex} with that entry’s term, the message’s entries after it, and unchanged leaderCommit and term`,
       details: { prevLogIndex: actual?.prevLogIndex },
+      wrong: wrong.result(field),
     };
   };
 
@@ -164,8 +177,13 @@ export const roleIs =
   (role: RaftState['role'], currentTerm: Term, votedFor: string | null): Check =>
   (outcomes) => {
     const { state } = last(outcomes);
-    if (state.role === role && state.currentTerm === currentTerm && state.votedFor === votedFor) return undefined;
-    return `the server has role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`;
+    const expected = { currentTerm, role, votedFor };
+    const field = (['currentTerm', 'role', 'votedFor'] as const).find((name) => state[name] !== expected[name]);
+    if (field === undefined) return undefined;
+    return plainProblem(
+      `the server has role ${state.role}, currentTerm ${state.currentTerm}, votedFor ${state.votedFor}; expected role ${role}, currentTerm ${currentTerm}, votedFor ${votedFor}`,
+      wrong.state(field),
+    );
   };
 
 export const snapshotIs =
@@ -180,6 +198,7 @@ export const snapshotIs =
           details: {
             index: found,
           },
+          wrong: wrong.state('snapshot', 'lastIncludedIndex'),
         };
   };
 

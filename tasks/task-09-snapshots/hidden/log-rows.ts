@@ -4,6 +4,7 @@ import {
   drawCluster,
   drawList,
   isEqual,
+  wrong,
   type Call,
   type Random,
   type Row,
@@ -34,6 +35,7 @@ const returnsAt =
           kind: 'accessor-result',
           message: `${description}: ${describeDifferences('result', outcomes[callIndex]?.result, expected)}`,
           callNumber: callIndex + 1,
+          wrong: wrong.result(),
         };
 
 /**
@@ -142,13 +144,16 @@ export function compactionRows(random: Random): readonly Row[] {
   );
   const isCompacted =
     (index: Index, i: number): Check =>
-    (outcomes) =>
-      allOf(
+    (outcomes) => {
+      const call = 2 * i + 2;
+      const problem = allOf(
         hasBoundedLog,
         hasValidSnapshot(history),
         logEndsAt(history, lastIndex),
         appliedUpTo(history, index),
-      )(outcomes.slice(0, 2 * i + 2));
+      )(outcomes.slice(0, call));
+      return typeof problem === 'object' && problem.wrong ? { ...problem, wrong: { ...problem.wrong, call } } : problem;
+    };
   const compactRow: Row = {
     name: `${self}, one of ${servers.length} servers, compacts its log at lastApplied ${compactionPoints.join(', ')}`,
     servers,

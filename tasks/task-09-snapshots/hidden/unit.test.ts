@@ -4,6 +4,7 @@ import {
   isEqual,
   logOf,
   persistsBeforeReply,
+  plainProblem,
   raftRules,
   results,
   sample,
@@ -11,6 +12,7 @@ import {
   table,
   tagged,
   test,
+  wrong,
   type CallOutcome,
   type Row,
 } from '#harness/suite';
@@ -121,7 +123,7 @@ function accessorRow(
   const check: Check = (outcomes) =>
     last(outcomes).result === undefined
       ? undefined
-      : `${call} returned ${stringify(last(outcomes).result)}; expected undefined`;
+      : plainProblem(`${call} returned ${stringify(last(outcomes).result)}; expected undefined`, wrong.result());
   return {
     name,
     state,
@@ -335,7 +337,10 @@ const termsAt =
       const { result, state } = termAtCalls[i] as CallOutcome;
       const isDiscarded = result === undefined && index <= state.lastDiscardedIndex;
       if (result !== termOf(index) && !isDiscarded)
-        return `termAt(${index}) returned ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`;
+        return plainProblem(
+          `termAt(${index}) returned ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`,
+          { ...wrong.result(), call: outcomes.length - indices.length + i + 1 },
+        );
     }
     return undefined;
   };
@@ -386,6 +391,7 @@ const machineAsAfterCall =
         kind: 'last-applied',
         message: `lastApplied is ${lastApplied}; expected ${index}`,
         details: { index: lastApplied },
+        wrong: wrong.state('lastApplied'),
       };
     return isEqual(machine, outcomes[callIndex]?.state.machine)
       ? undefined
@@ -395,6 +401,7 @@ const machineAsAfterCall =
           details: {
             index: lastApplied,
           },
+          wrong: wrong.state('machine'),
         };
   };
 
@@ -414,6 +421,7 @@ const rollsBackSessions: Check = (outcomes) => {
     ? {
         kind: 'later-sessions',
         message: 'after restore, the sessions are those of entry 26; expected those of entry 24',
+        wrong: wrong.state('sessions'),
       }
     : undefined;
 };
@@ -463,6 +471,7 @@ const sharesNothingRow: Row = {
     const shares = (field: string) => ({
       kind: 'shared-state',
       message: `the snapshot shares an object with state.${field}`,
+      wrong: wrong.result('data'),
     });
     if (!isEqual(machine, machineAt(24))) return shares('machine');
     return isEqual(Object.keys(sessions).sort(), Object.keys(sessionsAt(24))) ? undefined : shares('sessions');
@@ -627,7 +636,11 @@ function stopsWritingRow(lastApplied: Index): Row {
     calls: Array.from({ length: lastApplied + 3 }, () => ({ call: 'compact' })),
     check: (outcomes) =>
       outcomes.every(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
-        ? { kind: 'endless-writes', message: 'every call writes to disk, although no further entry is applied' }
+        ? {
+            kind: 'endless-writes',
+            message: 'every call writes to disk, although no further entry is applied',
+            wrong: wrong.action('persist'),
+          }
         : undefined,
     because:
       'A finished write is an event, so it causes another call of compact. If that call has nothing to discard and still writes, the server writes for ever.',
@@ -689,7 +702,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
         check: (outcomes) =>
           outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'persist'))
             ? undefined
-            : 'nothing was written to disk',
+            : plainProblem('nothing was written to disk', wrong.disk('snapshot')),
         because:
           'The log and the snapshot are persistent state. Without a write, a restart would bring back the old log.',
       },
@@ -719,6 +732,7 @@ const sendsSnapshot: Check = (outcomes) => {
     return {
       kind: 'no-snapshot-sent',
       message: `makeInstallSnapshot returned ${String(message)}; expected an InstallSnapshot message`,
+      wrong: wrong.result(),
     };
   const { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset } = message;
   const actual = { type, term, leaderId, lastIncludedIndex, lastIncludedTerm, offset };
@@ -730,12 +744,17 @@ const sendsSnapshot: Check = (outcomes) => {
     lastIncludedTerm: 3,
     offset: 0,
   };
-  return stringify(actual) === stringify(expected) ? undefined : describeDifferences('result', actual, expected);
+  const [field] =
+    Object.entries(actual).find(([name, value]) => value !== expected[name as keyof typeof expected]) ?? [];
+  return field && plainProblem(describeDifferences('result', actual, expected), wrong.result(field));
 };
 const sendsNothing: Check = (outcomes) =>
   last(outcomes).result === undefined
     ? undefined
-    : `makeInstallSnapshot returned ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`;
+    : plainProblem(
+        `makeInstallSnapshot returned ${last(outcomes).result === null ? 'null' : 'a message'}; expected undefined`,
+        wrong.result(),
+      );
 
 /** Builds a row in which the leader has entries 25 and 26 in its log, and all earlier entries in its snapshot. */
 const sendRow = (name: string, nextIndex: Index, check: Check, because: string): Row => ({
@@ -775,6 +794,7 @@ async function firstRetainedEntryRow(): Promise<Row> {
         ? {
             kind: 'no-snapshot-sent',
             message: `makeInstallSnapshot and termAt(${lastDiscardedIndex}) both returned undefined, so the leader can send neither a snapshot nor AppendEntries`,
+            wrong: wrong.result(),
           }
         : undefined,
     because: 'If prevLogTerm is no longer known, the leader can’t send AppendEntries and must send the snapshot.',
@@ -1014,7 +1034,10 @@ function installRow({
     const { result } = last(outcomes);
     const actual = (result as { term?: unknown } | undefined)?.term;
     if (actual !== replyTerm)
-      return `onInstallSnapshot returned ${stringify(result)}; expected a reply with term ${replyTerm}`;
+      return plainProblem(
+        `onInstallSnapshot returned ${stringify(result)}; expected a reply with term ${replyTerm}`,
+        wrong.result('term'),
+      );
     // A snapshot sent in chunks is not installed after the first one.
     const { done } = outcomes[2]?.result as InstallSnapshot;
     return roleCheck?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
@@ -1027,7 +1050,7 @@ const keepsWaitingClient: Check = (outcomes) => {
   const hasReplied = effects.some((effect) => effect.kind === 'answer' && effect.id === 105);
   return hasReplied || state.waiting.length > 0
     ? undefined
-    : 'request 105 was removed from state.waiting without a reply';
+    : plainProblem('request 105 was removed from state.waiting without a reply', wrong.state('waiting'));
 };
 
 const installedChecks: readonly Check[] = [
@@ -1323,7 +1346,10 @@ const acceptedRow = (name: string, leader: Partial<RaftState>, reply: InstallSna
     const [match, next] = done ? [24, 25] : [0, nextIndex['S2']];
     return matchIndex['S2'] === match && nextIndex['S2'] === next
       ? undefined
-      : `matchIndex[S2] is ${matchIndex['S2']} and nextIndex[S2] is ${nextIndex['S2']}; expected ${done ? 'matchIndex 24, nextIndex 25' : 'matchIndex 0 until the last chunk is acknowledged'}`;
+      : plainProblem(
+          `matchIndex[S2] is ${matchIndex['S2']} and nextIndex[S2] is ${nextIndex['S2']}; expected ${done ? 'matchIndex 24, nextIndex 25' : 'matchIndex 0 until the last chunk is acknowledged'}`,
+          wrong.state(matchIndex['S2'] === match ? 'nextIndex' : 'matchIndex', 'S2'),
+        );
   },
   because,
 });
@@ -1372,7 +1398,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
         check: (outcomes) =>
           last(outcomes).effects.some(({ kind }) => kind === 'persist')
             ? undefined
-            : 'the higher term was not written to disk',
+            : plainProblem('the higher term was not written to disk', wrong.disk('currentTerm')),
         because: 'Persist the new currentTerm, or the server would return to term 3 after a crash.',
       },
       duringLastWrite({
@@ -1381,7 +1407,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
         check: (outcomes) => {
           const { role, currentTerm } = last(outcomes).state;
           return role === 'leader' && currentTerm === 5
-            ? 'it is the leader of term 5, which it has not won'
+            ? plainProblem('it is the leader of term 5, which it has not won', wrong.state('role'))
             : undefined;
         },
         because: 'Other handlers run during a write, so the role must change together with the term.',

@@ -11,6 +11,7 @@ import {
   restart,
   stepsWithin,
   wait,
+  wrong,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
@@ -287,6 +288,7 @@ export function failover(oldLeader: NodeId, follower: NodeId, newLeader: NodeId)
         got: `${FAILOVER_OPERATIONS} operations without a result`,
         expected: 'a result within a few operations',
         nodes: ['C1', newLeader],
+        wrong: wrong.missing('send', { type: 'write', to: newLeader }),
       };
     },
   };

@@ -1,4 +1,4 @@
-import { allOf, canonicalText, isEqual, logOf, type CallOutcome, type Row } from '#harness/suite';
+import { allOf, canonicalText, isEqual, logOf, plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
 import type {
   Command,
   KvOperation,
@@ -82,18 +82,23 @@ export const appends =
               appendedCommands(outcomes).some((command) => 'op' in command) &&
               !appendedCommands(outcomes).some((command) => 'seq' in command),
           },
+          wrong: wrong.state('log', 2 + firstWrongCommand(appendedCommands(outcomes), commands), 'command'),
         };
 
 /** Fails on any reply that reports an operation's result, because nothing has been committed or confirmed yet. */
 export const noEarlyResult: Check = (outcomes) => {
-  for (const { result, effects } of outcomes) {
+  for (const [i, { result, effects }] of outcomes.entries()) {
     const replies = [result, ...effects.flatMap((effect) => (effect.kind === 'answer' ? [effect.reply] : []))];
     // Errors 20 (no such key) and 22 (precondition failed) are results of the state machine.
     const early = replies
       .map(asReply)
       .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
     if (early)
-      return { kind: 'premature-reply', message: `it replied ${stringify(early)} without waiting for a majority` };
+      return {
+        kind: 'premature-reply',
+        message: `it replied ${stringify(early)} without waiting for a majority`,
+        wrong: { ...wrong.action('reply', { type: early.type }), call: i + 1 },
+      };
   }
   return undefined;
 };
@@ -136,7 +141,10 @@ export const storedValue = (logOf(1)[0]?.command as Extract<Command, { op: 'put'
 export const readsStoredValue: Check = (outcomes) => {
   const reply = asReply(last(outcomes).result);
   return reply && noEarlyResult(outcomes) && !isReadOf(storedValue)(reply)
-    ? `it replied ${stringify(reply)}, but the key holds ${stringify(storedValue)}`
+    ? plainProblem(
+        `it replied ${stringify(reply)}, but the key holds ${stringify(storedValue)}`,
+        wrong.result(reply.type === 'read_ok' ? 'value' : 'type'),
+      )
     : undefined;
 };
 
@@ -154,7 +162,11 @@ export const notDroppedRow = (name: string, state: Partial<RaftState>, request: 
   ],
   check: ([before, after]) =>
     after?.effects.length === 0 && isEqual(after.state, before?.state)
-      ? { kind: 'dropped-request', message: 'it neither returned a reply nor proposed the request' }
+      ? {
+          kind: 'dropped-request',
+          message: 'it neither returned a reply nor proposed the request',
+          wrong: wrong.missing('reply'),
+        }
       : undefined,
   because,
 });
@@ -191,6 +203,7 @@ export function replyRow(
             details: {
               hasErrorCode: typeof (result as { readonly code?: unknown } | undefined)?.code === 'number',
             },
+            wrong: wrong.result(...wrongPartOf(actual, expected)),
           };
     },
     because,
@@ -252,11 +265,17 @@ export const specRow = ({ name, value, operation, after, isCorrect, expected }: 
     const { result } = last(outcomes);
     const actual = (result ?? {}) as { readonly value?: Plain; readonly result?: unknown };
     if (stringify(actual.value) !== stringify(after))
-      return `afterwards the key holds ${stringify(actual.value)}; expected ${stringify(after)}`;
+      return plainProblem(
+        `afterwards the key holds ${stringify(actual.value)}; expected ${stringify(after)}`,
+        wrong.result('value'),
+      );
     const actualReply = asReply(actual.result);
     return actualReply && isCorrect(actualReply)
       ? undefined
-      : `the result is ${stringify(actual.result)}; expected ${expected}`;
+      : plainProblem(
+          `the result is ${stringify(actual.result)}; expected ${expected}`,
+          wrong.result('result', ...wrongPartOf(actualReply, expected)),
+        );
   },
   because:
     'The specification runs one operation at a time. A read changes nothing, a write always succeeds, and a ' +
@@ -274,3 +293,15 @@ export const successRow = (name: string, value: Plain, operation: KvOperation, a
   });
 export const failedCasRow = (name: string, value: Plain, operation: KvOperation): Row =>
   specRow({ name, value, operation, after: value, isCorrect: isErrorCode(22), expected: 'error 22' });
+
+function firstWrongCommand(actual: readonly object[], expected: readonly Command[]): number {
+  const position = expected.findIndex((command, i) => stringify(actual[i]) !== stringify(command));
+  return position < 0 ? expected.length : position;
+}
+
+/** Returns the path of the wrong part of a reply. `expected` describes the correct reply, and names its type. */
+function wrongPartOf(reply: KvReply | undefined, expected: string): readonly string[] {
+  if (!reply) return [];
+  if (!expected.includes(reply.type)) return ['type'];
+  return [reply.type === 'error' ? 'code' : 'value'];
+}

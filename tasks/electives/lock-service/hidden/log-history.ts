@@ -4,6 +4,7 @@ import {
   formatLockCommand,
   inSteps,
   noLocks,
+  wrong,
   type Call,
   type Problem,
   type Row,
@@ -134,7 +135,12 @@ function createSteps(calls: readonly Call[]): RowStep<LockState>[] {
     const next = checkLockResult(model, { index, command: resolved }, result);
     if ('kind' in next) {
       const { kind, got, expected } = next;
-      return { kind, message: `it returned ${got}; expected ${expected}`, details: { op: command.op, got, expected } };
+      return {
+        kind,
+        message: `it returned ${got}; expected ${expected}`,
+        details: { op: command.op, got, expected },
+        wrong: wrong.result(),
+      };
     }
     model = next;
     tokens.set(index, (result as { readonly token?: number }).token);
@@ -169,6 +175,7 @@ function checkExpiries(
     return {
       kind: 'not-a-lease',
       message: `it returned ${canonicalText(result)}; expected only expire commands for current leases`,
+      wrong: wrong.result(),
     };
   for (const [lock, { lease }] of Object.entries(locks)) {
     const expiryWindow = expiryWindows.get(lease?.since ?? 0);
@@ -178,11 +185,16 @@ function checkExpiries(
     const isReported = (result as Expire[]).some((command) => command.lock === lock);
     const name = `the lease on ${lock} from entry ${lease?.since}`;
     if (isReported && nowMs < expiryWindow.earliestMs)
-      return { kind: 'early', message: `it reported ${name}, ${expiryWindow.earliestMs - nowMs} ms too early` };
+      return {
+        kind: 'early',
+        message: `it reported ${name}, ${expiryWindow.earliestMs - nowMs} ms too early`,
+        wrong: wrong.result((result as Expire[]).findIndex((command) => command.lock === lock)),
+      };
     if (!isReported && nowMs > expiryWindow.latestMs)
       return {
         kind: 'late',
         message: `it did not report ${name}, which ended at least ${nowMs - expiryWindow.latestMs} ms ago`,
+        wrong: wrong.result(),
       };
   }
   return undefined;

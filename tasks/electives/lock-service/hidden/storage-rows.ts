@@ -2,6 +2,7 @@ import {
   canonicalText,
   inSteps,
   isEqual,
+  wrong,
   type Call,
   type CallOutcome,
   type Problem,
@@ -79,7 +80,11 @@ export function overlapRow(
       const replies = new Map(requests.map((request, i) => [request, replyTo(i + 1, outcomes)]));
       if (fitsOrder(replies, requests) || fitsOrder(replies, [second, first, ...reads])) return undefined;
       const listed = [...replies.values()].map((reply, i) => `${i + 1}. ${canonicalText(reply)}`).join(', ');
-      return { kind: 'not-atomic', message: `neither order of requests 1 and 2 gives these replies: ${listed}` };
+      return {
+        kind: 'not-atomic',
+        message: `neither order of requests 1 and 2 gives these replies: ${listed}`,
+        wrong: { ...wrong.action('reply'), call: Math.max(2, firstWrongCall(replies, requests)) },
+      };
     },
   };
 }
@@ -119,5 +124,11 @@ function checkReply(result: unknown, expected: StorageReply): Problem | undefine
     kind: field,
     message: `it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`,
     details: { isAccepted: actual?.['ok'] },
+    wrong: wrong.result(field),
   };
+}
+
+/** Returns the first call whose reply differs from the one that it would get if the requests did not overlap. */
+function firstWrongCall(replies: ReadonlyMap<StorageRequest, unknown>, requests: readonly StorageRequest[]): number {
+  return requests.findIndex((_, i) => !fitsOrder(replies, requests.slice(0, i + 1))) + 1;
 }

@@ -1,10 +1,12 @@
 import {
   canonicalText,
   isSameMembership,
+  wrong,
   type Call,
   type CallOutcome,
   type Problem,
   type RowStep,
+  type WrongFact,
 } from '#harness/suite';
 import type { ChangeReply, MembershipEntry, MembershipState, NodeId } from '#tasks/electives/membership';
 import { formatSet } from './query-rows.ts';
@@ -53,7 +55,14 @@ export function toSteps(stages: readonly Stage[]): RowStep<MembershipState>[] {
         checkReplies(stage, outcomes) ??
         checkRole(stage, outcomes) ??
         checkTargets(stage, outcomes);
-      return problem && { ...problem, details: { stage: stage.id, ...problem.details } };
+      if (!problem) return undefined;
+      // The checks count the calls of their stage only.
+      const call = history.length - stage.calls.length + (problem.wrong?.call ?? lastOwnCall(stage));
+      return {
+        ...problem,
+        details: { stage: stage.id, ...problem.details },
+        wrong: problem.wrong && { ...problem.wrong, call },
+      };
     },
   }));
 }
@@ -63,7 +72,7 @@ function checkLog(
   logBefore: readonly MembershipEntry[],
   outcomes: readonly Outcome[],
 ): Problem | undefined {
-  const appended: { entry: MembershipEntry; callIndex: number }[] = [];
+  const appended: AppendedEntry[] = [];
   for (const [callIndex, { state }] of outcomes.entries()) {
     if (calls[callIndex]?.call.startsWith('parts.')) continue;
     const before =
@@ -71,10 +80,16 @@ function checkLog(
       outcomes[callIndex - 1]?.state.log ??
       logBefore;
     if (before.some((entry, i) => entry !== state.log[i] && canonicalText(entry) !== canonicalText(state.log[i])))
-      return { kind: 'log-rewritten', message: 'the leader changed or deleted an existing entry' };
-    appended.push(...state.log.slice(before.length).map((entry) => ({ entry, callIndex })));
+      return {
+        kind: 'log-rewritten',
+        message: 'the leader changed or deleted an existing entry',
+        wrong: { ...wrong.state('log'), call: callIndex + 1 },
+      };
+    appended.push(
+      ...state.log.slice(before.length).map((entry, i) => ({ entry, callIndex, position: before.length + i })),
+    );
   }
-  const [first] = appended;
+  const [first, second] = appended;
   if (!first) {
     const [reply] = repliesIn(outcomes);
     return (
@@ -82,6 +97,7 @@ function checkLog(
         kind: 'no-entry',
         message: `the leader ${reply === undefined ? 'appended nothing' : `replied ${reply}`}; expected the configuration ${formatSet(appends)}`,
         details: { reply },
+        wrong: reply === undefined ? wrong.state('log') : wrongReply(outcomes),
       }
     );
   }
@@ -89,15 +105,21 @@ function checkLog(
     return {
       kind: 'unexpected-entry',
       message: `the leader appended ${canonicalText(first.entry.command)}; expected no entry`,
+      wrong: wrongEntry(first),
     };
-  if (appended.length > 1)
-    return { kind: 'several-entries', message: `the leader appended ${appended.length} entries; expected one` };
+  if (second)
+    return {
+      kind: 'several-entries',
+      message: `the leader appended ${appended.length} entries; expected one`,
+      wrong: wrongEntry(second),
+    };
   const { term, command } = first.entry as Partial<MembershipEntry>;
   const currentTerm = outcomes[first.callIndex]?.state.currentTerm;
   if (term !== currentTerm || command?.op !== 'configure' || !isSameMembership(command.servers, appends))
     return {
       kind: 'wrong-entry',
       message: `the leader appended ${canonicalText(first.entry)}; expected ${canonicalText({ term: currentTerm, command: { op: 'configure', servers: appends } })}`,
+      wrong: wrongEntry(first, term === currentTerm ? 'command' : 'term'),
     };
   const isWritten = outcomes.some(
     ({ effects }, callIndex) =>
@@ -107,7 +129,11 @@ function checkLog(
   );
   return isWritten
     ? undefined
-    : { kind: 'not-persisted', message: 'the leader appended the configuration without ctx.persist()' };
+    : {
+        kind: 'not-persisted',
+        message: 'the leader appended the configuration without ctx.persist()',
+        wrong: { ...wrong.disk('log'), call: first.callIndex + 1 },
+      };
 }
 
 function repliesIn(outcomes: readonly Outcome[]): string[] {
@@ -123,16 +149,24 @@ function repliesIn(outcomes: readonly Outcome[]): string[] {
 
 function checkReplies({ replies, request }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
   if (outcomes.some(({ effects }) => effects.some((effect) => effect.kind === 'answer' && effect.id !== request)))
-    return { kind: 'other-request', message: 'the leader replied to the wrong request' };
+    return {
+      kind: 'other-request',
+      message: 'the leader replied to the wrong request',
+      wrong: wrongReply(outcomes, ({ id }) => id !== request),
+    };
   const actual = repliesIn(outcomes);
   const [reply] = actual;
   const expected = `expected ${replies?.join(' or ') ?? 'no reply'}`;
-  if (reply === undefined) return replies && { kind: 'no-reply', message: `the request got no reply; ${expected}` };
+  if (reply === undefined)
+    return (
+      replies && { kind: 'no-reply', message: `the request got no reply; ${expected}`, wrong: wrong.missing('reply') }
+    );
   if (actual.length === 1 && replies?.some((allowed) => allowed === reply)) return undefined;
   return {
     kind: 'wrong-reply',
     message: `the leader replied ${actual.join(', then ')}; ${expected}`,
     details: { reply },
+    wrong: wrongReply(outcomes),
   };
 }
 
@@ -141,18 +175,62 @@ function checkRole({ stepsDown = false, calls }: Stage, outcomes: readonly Outco
   const expected = stepsDown ? 'follower' : 'leader';
   return role === undefined || role === expected
     ? undefined
-    : { kind: 'role', message: `S1 is ${role}; expected ${expected}`, details: { role } };
+    : { kind: 'role', message: `S1 is ${role}; expected ${expected}`, details: { role }, wrong: wrong.state('role') };
 }
 
 function checkTargets({ targets }: Stage, outcomes: readonly Outcome[]): Problem | undefined {
   if (!targets) return undefined;
   const result = outcomes.at(-1)?.result;
   const returned = `replicationTargets returned ${canonicalText(result)}`;
-  if (!Array.isArray(result)) return { kind: 'no-targets', message: `${returned}; expected an array` };
+  if (!Array.isArray(result))
+    return {
+      kind: 'no-targets',
+      message: `${returned}; expected an array`,
+      wrong: { ...wrong.result(), call: outcomes.length },
+    };
   const missing = targets.required.find((id) => id !== 'S1' && !result.includes(id));
-  if (missing !== undefined) return { kind: 'missing-target', message: `${returned}, without ${missing}` };
+  if (missing !== undefined)
+    return {
+      kind: 'missing-target',
+      message: `${returned}, without ${missing}`,
+      wrong: { ...wrong.result(), call: outcomes.length },
+    };
   const extra = (result as NodeId[]).find((id) => !['S1', ...targets.required, ...targets.optional].includes(id));
   return extra === undefined
     ? undefined
-    : { kind: 'extra-target', message: `${returned}, but ${extra} is neither a member nor catching up` };
+    : {
+        kind: 'extra-target',
+        message: `${returned}, but ${extra} is neither a member nor catching up`,
+        wrong: { ...wrong.result(result.indexOf(extra)), call: outcomes.length },
+      };
+}
+
+/** Returns the number of the stage's last call that may change anything. */
+function lastOwnCall({ calls, targets }: Stage): number {
+  return targets ? calls.length - 1 : calls.length;
+}
+
+interface AppendedEntry {
+  readonly entry: MembershipEntry;
+  readonly callIndex: number;
+  /** Its position in `state.log`. */
+  readonly position: number;
+}
+
+function wrongEntry({ position, callIndex }: AppendedEntry, ...fields: readonly string[]): WrongFact {
+  return { ...wrong.state('log', position, ...fields), call: callIndex + 1 };
+}
+
+/** The fact that the last of the selected replies is wrong. */
+function wrongReply(
+  outcomes: readonly Outcome[],
+  isSelected: (reply: { readonly id: number }) => boolean = () => true,
+): WrongFact | undefined {
+  return outcomes
+    .flatMap(({ effects }, i) =>
+      effects
+        .filter((effect) => effect.kind === 'answer' && isSelected(effect))
+        .map((effect) => ({ ...wrong.effect(effect), call: i + 1 })),
+    )
+    .at(-1);
 }

@@ -8,6 +8,7 @@ import {
   isSameMembership,
   replicasOf,
   shuffled,
+  wrong,
   type Random,
   type Row,
 } from '#harness/suite';
@@ -98,6 +99,7 @@ function returnsConfiguration(
         ...details,
         hasRightServers: isSameMembership(result?.servers, expected.servers),
       },
+      wrong: wrong.result(isSameMembership(result?.servers, expected.servers) ? 'index' : 'servers'),
     };
   };
 }

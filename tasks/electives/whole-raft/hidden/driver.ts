@@ -1,4 +1,4 @@
-import { canonicalText, connect, raftRules, wait, type Scenario } from '#harness/suite';
+import { canonicalText, connect, raftRules, wait, type Scenario, type WrongFact } from '#harness/suite';
 import type { KvOperation, KvOutcome, KvReply, KvRequest, NodeId, Status } from '#tasks/electives/whole-raft';
 import {
   connectedServers,
@@ -185,9 +185,15 @@ export class Driver {
     return Math.min(PROGRESS_MS, ELECTION_MS + MS_PER_REQUEST * (this.#submittedCount + this.#begunCount));
   }
 
-  *fail(rule: typeof raftRules.progress, nodes: readonly NodeId[], summary: string, expected: string): Steps<never> {
+  *fail(
+    rule: typeof raftRules.progress,
+    nodes: readonly NodeId[],
+    summary: string,
+    expected: string,
+    fact?: WrongFact,
+  ): Steps<never> {
     const got = this.servers.map((server) => this.#describe(server)).join('; ');
-    yield { do: 'fail', rule, nodes, summary, expected, got };
+    yield { do: 'fail', rule, nodes, summary, expected, got, wrong: fact };
     throw new Error('A failed run does not continue.');
   }
 
@@ -214,7 +220,7 @@ export class Driver {
   /** Fails if the leadership has ended without a fault, which explains a missed deadline better than its symptom. */
   *#failIfLost(group: readonly NodeId[], leadership: Leadership | undefined, expected: string): Steps {
     const lost = leadership && explainLostLeadership(this, group, leadership);
-    if (lost) yield* this.fail(electionRule, lost.nodes, lost.summary, expected);
+    if (lost) yield* this.fail(electionRule, lost.nodes, lost.summary, expected, lost.wrong);
   }
 
   /** Requires a leader whose term all members share for `forMs`. */

@@ -1,4 +1,4 @@
-import { connect, heal, hold, note, raftRules, release, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, raftRules, release, test, wait, wrong, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
 import { keptVotes } from './kept-votes.ts';
@@ -72,6 +72,7 @@ const deposedLeader = scripted(
       [old],
       `${old} stepped down and then heard from no leader, but it never started an election`,
       'a server that hears from no leader asks the others for their votes',
+      wrong.missing('send'),
     );
   },
 );

@@ -1,4 +1,4 @@
-import { connect, heal, hold, note, raftRules, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, raftRules, test, wait, wrong, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
 import { conflictAfterSharedEntries, figure8Singly } from './early-commits.ts';
@@ -76,6 +76,7 @@ const halfOfTheServers = scripted(
       [old],
       `${old} applied entry ${lastApplied + 1}, which cannot have reached ${rest.join(' or ')}`,
       'an entry is applied only when three of the four servers store it',
+      wrong.action('apply', { index: lastApplied + 1 }),
     );
   },
 );

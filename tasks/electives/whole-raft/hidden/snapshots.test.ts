@@ -1,4 +1,4 @@
-import { connect, heal, hold, note, release, test, wait, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, release, test, wait, wrong, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { keptVotes } from './kept-votes.ts';
@@ -46,6 +46,7 @@ function* requireSmallDisks(d: Driver, group: readonly NodeId[]): Steps {
     summary: `${large}'s durable state is too large`,
     got: `${d.diskSize(large)} characters after ${d.status(large).lastApplied} applied entries`,
     expected: `at most ${DISK_SIZE_MAX} characters`,
+    wrong: wrong.disk(),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Explains a missed deadline from the run's statuses and deliveries. The first of `nodes` is the server that ought to act. */
-import type { Scenario } from '#harness/suite';
+import { wrong, type Scenario, type WrongFact } from '#harness/suite';
 import type { NodeId, Status } from '#tasks/electives/whole-raft';
 
 type ObservedRun = Parameters<NonNullable<Scenario['reactions']>>[0];
@@ -14,6 +14,8 @@ interface Observer {
 export interface Stall {
   readonly nodes: readonly NodeId[];
   readonly summary: string;
+  /** Absent if the protocol's explanation of a stall can tell. */
+  readonly wrong?: WrongFact;
 }
 
 type Step = Extract<ObservedRun['events'][number], { kind: 'step' }>;
@@ -93,7 +95,7 @@ export function explainLostLeadership(
       return silenceMs === undefined || isUsual ? [] : `; ${server} had not heard from it for ${silenceMs} ms`;
     });
     const summary = `${leader} stopped leading term ${term}, although no connected server had a newer term`;
-    return { nodes: [leader], summary: summary + (neglected[0] ?? '') };
+    return { nodes: [leader], summary: summary + (neglected[0] ?? ''), wrong: wrong.state('$status', 'isLeader') };
   }
   const { silenceMs, isUsual } = silenceOf(driver, leader, node, term, end.at);
   const heard =
@@ -103,6 +105,7 @@ export function explainLostLeadership(
   return {
     nodes: isUsual ? [node, leader] : [leader, node],
     summary: `${node} began an election against the connected leader ${leader}, ${heard}`,
+    wrong: isUsual ? wrong.state('$status', 'term') : wrong.missing('send', { to: node }),
   };
 }
 
