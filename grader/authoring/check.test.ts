@@ -185,3 +185,21 @@ test('reports a capstone mix in which a design had to be replaced by its referen
     }),
   ).toEqual([]);
 });
+
+test('lists a mutant whose failure has no fact, without making it a problem', () => {
+  const bare = mutant(['fail', 'pass'], 'X');
+  const tests = bare.result.tests.map((one) =>
+    one.failure ? { ...one, failure: { ...one.failure, wrong: { kind: 'throw' } as const } } : one,
+  );
+  const found = checkTask(taskInput(starter, reference, bare, { ...bare, result: { ...bare.result, tests } }));
+  expect(found.withoutFacts).toEqual([
+    {
+      mutant: 'task-01-a: X in other (second mutant)',
+      test: 'test 0',
+      verdict: 'fail',
+      finding: null,
+      summary: 'seen in 0',
+    },
+  ]);
+  expect(found.problems).toEqual([]);
+});

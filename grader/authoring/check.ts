@@ -4,6 +4,7 @@ import { taskFolder } from '../workbook/task-folders.ts';
 import { checkpointProblems, doNothingProblems, ownStepProblems, pointProblems } from './checkpoints/step-problems.ts';
 import type { GradedVariant, Variant } from './variant.ts';
 import { isFailed } from '../results/current-step.ts';
+import { counterexampleOf } from '../results/counterexample.ts';
 
 /** Names of the workbook's built-in test suites. */
 export const builtInSuites = ['unit', 'cluster', 'exhaustive'] as const;
@@ -37,12 +38,22 @@ export interface TaskCheck {
   readonly undiagnosed: readonly MutantOutcome[];
   /** Results of the mutants that correspond to no catalogued mistake. */
   readonly slips: readonly UnnamedMutantCheck[];
+  /** The mutants whose reported failure doesn't say in data what is wrong. That is no problem for a course's checks. */
+  readonly withoutFacts: readonly FailureWithoutFact[];
   /** For a task that builds on earlier ones: how many combinations of their solutions its reference was run with. */
   readonly mixes: number;
   /** How often the reference reached each situation listed under `reaches` in task.json. */
   readonly reached: Readonly<Record<string, number>>;
   /** Messages for the author; empty if the task passes the check. */
   readonly problems: readonly string[];
+}
+
+export interface FailureWithoutFact {
+  readonly mutant: string;
+  readonly test: string;
+  readonly verdict: TestResult['verdict'];
+  readonly finding: string | null;
+  readonly summary: string;
 }
 
 /** The score of a design: a correct solution, either the reference or an alternative. */
@@ -94,6 +105,7 @@ export function checkTask({ task, title, host, reaches, graded }: TaskCheckInput
     slips: graded.flatMap(({ variant: { design, about }, result }) =>
       about === undefined ? [] : [{ about, design, killedBy: failingSuites(result) }],
     ),
+    withoutFacts: graded.flatMap(failureWithoutFact),
     mixes: graded.filter(({ variant }) => variant.kind === 'mix').length,
     reached,
     problems: [
@@ -261,6 +273,21 @@ function designCheck({ variant, result: { points, maxPoints } }: GradedVariant):
 function mutantCheck({ variant: { design, planted }, result, alone, withCode }: GradedVariant): readonly MutantCheck[] {
   if (!planted) return [];
   return [{ ...planted, design, killedBy: failingSuites(result), alone, withCode }];
+}
+
+function failureWithoutFact({ variant, result }: GradedVariant): readonly FailureWithoutFact[] {
+  const shown = variant.kind === 'mutant' || variant.kind === 'slip' ? counterexampleOf(result) : undefined;
+  if (!shown || shown.failure.wrong) return [];
+  const { name, verdict, failure } = shown;
+  return [
+    {
+      mutant: describeVariant(variant),
+      test: name,
+      verdict,
+      finding: failure.finding ?? null,
+      summary: failure.got ?? failure.summary,
+    },
+  ];
 }
 
 function failingSuites({ tests }: TaskResult): readonly string[] {

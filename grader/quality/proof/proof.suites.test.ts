@@ -8,10 +8,22 @@ import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 import { isFullRun } from '../../testing/sample.ts';
 import { isSelected } from '../../testing/task-selection.ts';
+import type { TaskCheck } from '../../authoring/check.ts';
 
 const TIMEOUT_MS = 60 * 60 * 1000;
 /** Two tasks are checked at once, and every further process has to warm up its own JIT. */
 const JOBS = Math.ceil(availableParallelism() / 2);
+
+/** The findings and verdicts of failures that need no fact (`failure.wrong`), and the reasons. */
+const WITHOUT_FACT: Readonly<Record<string, string>> = {
+  'G-HIDDEN-STATE': 'Two runs differ, and the data that makes them differ is outside the state.',
+  'MESSAGE-STORM': 'The number of messages is wrong, and no single one of them.',
+  LIVELOCK: 'The number of events is wrong, and no single one of them.',
+  timeout: 'The process was stopped from outside, before any check ran.',
+  memory: 'The process was stopped from outside, before any check ran.',
+  'output-limit': 'The process was stopped from outside, before any check ran.',
+  crashed: 'The process ended before any check ran.',
+};
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { tasks, broken } = await discover(root);
@@ -31,7 +43,7 @@ const ids = [...tasks, ...broken]
   .sort((a, b) => Number(b === 'whole-raft') - Number(a === 'whole-raft'));
 
 test.concurrent.for(ids)(
-  '%s: correct designs pass, every mutant is killed, and every mistake is diagnosed',
+  '%s: correct designs pass, every mutant is killed with a fact, and every mistake is diagnosed',
   { timeout: TIMEOUT_MS },
   async (task) => {
     const { code, out, err } = await grade(
@@ -41,7 +53,13 @@ test.concurrent.for(ids)(
       ...(isFullRun ? [] : ['--brief']),
       '--jobs',
       String(JOBS),
+      '--json',
     );
-    expect(code, out || err).toBe(0);
+    expect(out, err).not.toBe('');
+    const report = JSON.parse(out) as { tasks: TaskCheck[]; problems: string[]; graderError?: string };
+    expect([...report.problems, ...report.tasks.flatMap(({ problems }) => problems)]).toEqual([]);
+    expect(code, report.graderError ?? err).toBe(0);
+    const withoutFacts = report.tasks.flatMap((check) => check.withoutFacts);
+    expect(withoutFacts.filter(({ finding, verdict }) => !((finding ?? verdict) in WITHOUT_FACT))).toEqual([]);
   },
 );
