@@ -429,6 +429,7 @@ entryPoints:
     - connect
     - crash
     - describeDifferences
+    - differingField
     - digest
     - drawAdversaries
     - drawCluster
@@ -465,6 +466,7 @@ entryPoints:
     - figure7
     - figure7Peers
     - figure7Start
+    - findAcceptorProblem
     - findHistoryViolations
     - findMissingWrite
     - findWrongField
@@ -478,6 +480,7 @@ entryPoints:
     - historyShown
     - hold
     - idleRuns
+    - inCallAt
     - inOrder
     - inSteps
     - increment
@@ -544,6 +547,7 @@ entryPoints:
     - results
     - retry
     - roundOf
+    - rowProblem
     - sample
     - say
     - scenarioOf
@@ -559,6 +563,7 @@ entryPoints:
     - sizeRow
     - staleFields
     - startWith
+    - stepProblem
     - stepsWithin
     - swap
     - swarm
@@ -588,6 +593,8 @@ entryPoints:
     - write
     - writesOvertaken
     - wrong
+    - wrongAction
+    - wrongSend
     - WrongFact
   '#mistake':
     - Call

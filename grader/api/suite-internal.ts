@@ -289,6 +289,20 @@ export {
   /** @deprecated Internal to lock-service. */
   noLocks,
 } from '../protocols/lock-service/specification.ts';
+export {
+  /** @deprecated Internal to the grader. */
+  differingField,
+  /** @deprecated Internal to the grader. */
+  inCallAt,
+  /** @deprecated Internal to the grader. */
+  rowProblem,
+  /** @deprecated Internal to the grader. */
+  stepProblem,
+  /** @deprecated Internal to the grader. */
+  wrongAction,
+  /** @deprecated Internal to the grader. */
+  wrongSend,
+} from '../protocols/wrong-facts.ts';
 export type {
   /** @deprecated Internal to the grader. */
   DeprecatedVerbs,

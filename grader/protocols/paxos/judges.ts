@@ -6,6 +6,9 @@ import type { CallOutcome, Row, RowStep } from '../../harness/suite/row.ts';
 import { findWrongStep } from '../../harness/suite/steps.ts';
 import { ballotText, isBelow, orderOf } from './ballots.ts';
 import type { Ballot } from './state.ts';
+import type { Problem } from '../../harness/suite/problem.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { stepProblem } from '../wrong-facts.ts';
 
 /** @deprecated Use `RowStep`. */
 export interface JudgedCall<State extends object> {
@@ -42,8 +45,13 @@ export interface AcceptorExpectation {
   readonly leaves: object;
 }
 
-/** Checks an acceptor's reply, write and state after one request, in Paxos or Multi-Paxos. */
+/** Like `findAcceptorProblem`, but returns only the message. */
 export function checkAcceptor(outcome: CallOutcome, expected: AcceptorExpectation): string | undefined {
+  return findAcceptorProblem(outcome, expected)?.message;
+}
+
+/** Checks an acceptor's reply, write and state after one step's request, in Paxos or Multi-Paxos. */
+export function findAcceptorProblem(outcome: CallOutcome, expected: AcceptorExpectation): Problem | undefined {
   const { promised, reply, leaves } = expected;
   return (
     checkReply(outcome, expected) ??
@@ -54,25 +62,39 @@ export function checkAcceptor(outcome: CallOutcome, expected: AcceptorExpectatio
 function checkReply(
   { result, effects }: CallOutcome,
   { promised, reply, isRepeat }: AcceptorExpectation,
-): string | undefined {
+): Problem | undefined {
   const { n, type } = reply;
   const mustReject = promised !== null && orderOf(n, promised) < 0;
   if (result === undefined)
     return mustReject || isRepeat
       ? undefined
-      : `it did not reply, although it has promised nothing above ${ballotText(n)}`;
+      : stepProblem(`it did not reply, although it has promised nothing above ${ballotText(n)}`, wrong.result());
   const rejectsRepeatedPrepare = isRepeat && type === 'promise' && isRecord(result) && result['type'] === 'nack';
   if (mustReject || rejectsRepeatedPrepare) return findWrongField('reply', result, { type: 'nack', n, promised });
-  return findWrongField('reply', result, reply) ?? (isRepeat ? undefined : checkWritesFirst(effects));
+  return findWrongField('reply', result, reply) ?? (isRepeat ? undefined : checkWritesFirst(effects, reply));
 }
 
-function checkWritesFirst(effects: CallOutcome['effects']): string | undefined {
+function checkWritesFirst(
+  effects: CallOutcome['effects'],
+  { type, slot }: AcceptorExpectation['reply'],
+): Problem | undefined {
+  const vote = typeof slot === 'number' ? ['accepted', slot] : ['acceptedN'];
   const first = effects.find(({ kind }) => kind === 'persist' || kind === 'answer');
-  return first?.kind === 'persist' ? undefined : 'it replied without writing to disk first';
+  return first?.kind === 'persist'
+    ? undefined
+    : stepProblem(
+        'it replied without writing to disk first',
+        type === 'promise' ? wrong.disk('promised') : wrong.disk(...vote),
+      );
 }
 
-function findWrongField(subject: string, actual: unknown, expected: object): string | undefined {
+function findWrongField(subject: 'state' | 'reply', actual: unknown, expected: object): Problem | undefined {
   const fields = isRecord(actual) ? actual : {};
-  const wrong = Object.entries(expected).find(([field, value]) => !isEqual(fields[field], value));
-  return wrong && describeDifferences(`${subject}.${wrong[0]}`, fields[wrong[0]], wrong[1]);
+  const incorrect = Object.entries(expected).find(([field, value]) => !isEqual(fields[field], value));
+  if (!incorrect) return undefined;
+  const [field, value]: readonly [string, unknown] = incorrect;
+  return stepProblem(
+    describeDifferences(`${subject}.${field}`, fields[field], value),
+    subject === 'state' ? wrong.state(field) : wrong.result(field),
+  );
 }
