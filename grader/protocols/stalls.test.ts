@@ -8,6 +8,7 @@ import { explainStall } from '../harness/localize/explain-stall.ts';
 import { storyOf } from '../harness/localize/events/key-events.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import { connect, crash, restart, wait } from '../harness/suite/script.ts';
+import { wrong } from '../harness/trace/wrong-fact.ts';
 import { multiPaxosParts, paxosParts, pbftParts, referenceParts } from '../testing/harness/reference-parts.ts';
 import { openWith } from '../testing/harness/small-cluster.ts';
 import './index.ts';
@@ -33,6 +34,7 @@ async function stallOf(parts: object, part: string, overrides: object, scenario:
   return {
     node: stall?.node,
     text: stall?.lines.join('\n'),
+    wrong: stall?.wrong,
     evidence: stall?.evidence,
     keyEvents: storyOf(run).keyEvents ?? [],
   };
@@ -210,5 +212,52 @@ describe('Viewstamped Replication', () => {
     expect(text).toMatchInlineSnapshot(
       `"S3 is still recovering. For its nonce 1, it has received a response of view 0 with a log from S1; a response of view 0 from S2. It needs f + 1 = 2 responses, including one from the primary of the latest view."`,
     );
+  });
+});
+
+describe('the stuck field or the owed action', () => {
+  const factOf = async (...args: Parameters<typeof stallOf>) => (await stallOf(...args)).wrong;
+
+  test.each([
+    ['startAccept', wrong.missing('send', { type: 'accept' })],
+    ['onAccepted', wrong.state('chosen')],
+  ])('Paxos without %s', async (handler, fact) => {
+    const scenario = { servers: 3, clients: 1, manualTimers: ['retry'], script: [asks('C1', 'a'), learns('C1', 'a')] };
+    expect(await factOf(paxosParts, 'accept', { [handler]: ignore }, scenario)).toEqual(fact);
+  });
+
+  test.each([
+    ['onRequest', wrong.missing('send', { type: 'pre-prepare', view: 0 })],
+    ['onPrepare', wrong.missing('send', { type: 'commit', view: 0, seq: 1 })],
+    ['onCommit', wrong.missing('execute', { index: 1 })],
+    ['onReply', wrong.missing('reply')],
+  ])('PBFT without %s', async (handler, fact) => {
+    const scenario = { servers: 4, clients: 1, settleWithinMs: 500, mustAnswer: true };
+    expect(await factOf(pbftParts, 'pbft', { [handler]: ignore }, scenario)).toEqual(fact);
+  });
+
+  test.each([
+    ['onStart', wrong.missing('send', { type: 'proposal', height: 1, round: 0 })],
+    ['onPrevote', wrong.missing('send', { type: 'precommit', height: 1, round: 0 })],
+    ['onPrecommit', wrong.missing('decide', { height: 1 })],
+  ])('Tendermint without %s', async (handler, fact) => {
+    const scenario = { servers: 4, settleWithinMs: 500 };
+    expect(await factOf({ tendermint }, 'tendermint', { [handler]: ignore }, scenario)).toEqual(fact);
+  });
+
+  test('Tendermint without the propose timeout', async () => {
+    const script = [until([{ node: 'S2', field: 'step', is: 'prevote' }], 'S2 waits')];
+    expect(await factOf({ tendermint }, 'tendermint', { onStart: ignore }, { servers: 4, script })).toEqual(
+      wrong.missing('timer', { name: 'propose 1/0' }),
+    );
+  });
+
+  test('Viewstamped Replication names the peer that owes a response', async () => {
+    const parts = { machine: referenceParts.machine, viewstamped };
+    const script = [crash('S3'), restart('S3'), until([{ node: 'S3', field: 'status', is: 'normal' }], 'S3 waits')];
+    expect(await factOf(parts, 'viewstamped', { onRecovery: ignore }, { servers: 3, script })).toEqual({
+      ...wrong.missing('send', { type: 'RecoveryResponse', to: 'S3', nonce: 1 }),
+      node: 'S1',
+    });
   });
 });

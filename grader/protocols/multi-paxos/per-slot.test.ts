@@ -10,6 +10,7 @@ import {
 } from '../../testing/harness/multi-paxos-trace-builder.ts';
 import type { Command } from '../raft/state.ts';
 import type { Checker } from '../../harness/trace/checker.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { multiPaxosCheckers } from './checkers.ts';
 
 const [ballot1, ballot2, ballot3] = [ballotOf(1, 'S1'), ballotOf(2, 'S2'), ballotOf(3, 'S3')];
@@ -183,5 +184,30 @@ describe('promises and acceptances per slot', () => {
     expect(summaryOf('SLOT-ONE-VALUE', trace().send('S1', 'S3', acceptIn(ballot1, 2, x)))).toContain(
       'Slot 2: S1 proposes',
     );
+  });
+});
+
+describe('what is wrong names the slot', () => {
+  test('for a second value under one ballot', () => {
+    const trace = multiPaxosTraceBuilder()
+      .send('S1', 'S2', acceptIn(ballot1, 2, x))
+      .send('S1', 'S3', acceptIn(ballot1, 2, y));
+    expect(trace.violation(checker('SLOT-ONE-VALUE'))?.wrong).toEqual(
+      wrong.action('send', { type: 'accept', to: 'S3', slot: 2 }, 'v'),
+    );
+  });
+
+  test('for a second chosen value, at the acceptor that completes its majority', () => {
+    const trace = multiPaxosTraceBuilder()
+      .stepAndPersist('S1', votedState(ballot1, { 2: { n: ballot1, v: x } }))
+      .stepAndPersist('S2', votedState(ballot1, { 2: { n: ballot1, v: x } }))
+      .stepAndPersist('S2', votedState(ballot2, { 2: { n: ballot2, v: y } }))
+      .stepAndPersist('S3', votedState(ballot2, { 2: { n: ballot2, v: y } }));
+    expect(trace.violation(checker('SLOT-AGREE'))?.wrong).toEqual({ ...wrong.state('accepted', 2), node: 'S3' });
+  });
+
+  test('for executing a value that is not chosen', () => {
+    const trace = multiPaxosTraceBuilder().apply('S1', 1, x as never);
+    expect(trace.violation(checker('SLOT-AGREE'))?.wrong).toEqual(wrong.action('apply', { index: 1 }));
   });
 });

@@ -14,6 +14,7 @@ import {
   type WrittenEvent,
 } from '../../harness/trace/typed-events.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
+import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import type { MultiPaxosTypes } from './trace-types.ts';
 
 type Disk = MultiPaxosTypes['disk'];
@@ -99,13 +100,24 @@ function checkProjection<Inner>(
   return nextRest instanceof Broken ? nextRest : { ...state, slots, rest: nextRest };
 }
 
-function withSlotPrefix(slot: Slot, { summary, nodes, got, expected }: Broken): Broken {
+function withSlotPrefix(slot: Slot, { summary, nodes, got, expected, wrong: fact }: Broken): Broken {
   return new Broken({
     summary: `Slot ${slot}: ${summary}`,
     nodes,
     ...(got !== undefined && { got }),
     ...(expected !== undefined && { expected }),
+    wrong: fact && factInSlot(slot, fact),
   });
+}
+
+/** Translates a fact about a single-decree node into one about a replica's slot. */
+function factInSlot(slot: Slot, fact: WrongFact): WrongFact {
+  if ('path' in fact) return fact.path[0] === 'promised' ? fact : { ...fact, path: ['accepted', slot] };
+  if (fact.kind !== 'action') return fact;
+  const { action, field } = fact;
+  return action.kind === 'decide'
+    ? wrong.action('apply', { index: slot }, field && 'entry')
+    : { ...fact, action: { ...action, with: { ...action.with, slot } } };
 }
 
 function withPrepare<Inner>(state: CheckerState<Inner>, node: NodeId, prepare: PrepareSlots): CheckerState<Inner> {

@@ -8,6 +8,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { ballotText } from '../paxos/ballots.ts';
 import { repliesTo } from '../paxos/stall.ts';
 import type { MultiPaxosTypes } from './trace-types.ts';
@@ -22,11 +23,20 @@ export function explainMultiPaxosStall({
   reachable,
 }: StalledRun<MultiPaxosTypes>): StuckNode | undefined {
   const { id, state } = waiting;
-  if (state.role === 'candidate') return describeCandidate(waiting);
+  if (state.role === 'candidate') {
+    const needsLeader = field === undefined || field === 'lastApplied';
+    return { ...describeCandidate(waiting), wrong: needsLeader ? wrong.state('role') : undefined };
+  }
   if (field !== undefined && field !== 'lastApplied') return undefined;
   const slot = state.lastApplied + 1;
-  if (slot in state.chosen)
-    return { node: id, situation: [describeProgress(waiting), `It knows the value chosen in slot ${slot}.`] };
+  if (slot in state.chosen) {
+    const isApplied = waiting.emitted.some(({ effect }) => effect.kind === 'apply' && effect.index === slot);
+    return {
+      node: id,
+      situation: [describeProgress(waiting), `It knows the value chosen in slot ${slot}.`],
+      wrong: isApplied ? wrong.state('lastApplied') : wrong.missing('apply', { index: slot }),
+    };
+  }
   if (state.role === 'leader') return describeLeader(waiting, slot);
   const leaderId = leaderOf(new Map(reachable.map((replica) => [replica.id, replica.state])));
   const leader = reachable.find((replica) => replica.id === leaderId);
@@ -68,6 +78,7 @@ function describeLeader(leader: Replica, slot: number): StuckNode {
         : `For slot ${slot} under this ballot, it has sent ${leader.sent.some(isProposal) ? 'an accept, but received no reply' : 'no accept'}.`,
       describeGap(leader, slot),
     ],
+    wrong: leader.sent.some(isProposal) ? wrong.state('chosen', slot) : wrong.missing('send', { type: 'accept', slot }),
     awaits: leader.sent.findLast(isProposal),
     evidence: replies,
   };
@@ -86,6 +97,7 @@ function describeFollower(follower: Replica, slot: number): StuckNode {
       describeReceived(follower, `slot ${slot}`, messages),
       describeGap(follower, slot),
     ],
+    wrong: wrong.state('chosen', slot),
     evidence: messages,
   };
 }

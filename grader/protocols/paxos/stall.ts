@@ -11,18 +11,29 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { ballotText } from './ballots.ts';
 import type { PaxosTypes } from './trace-types.ts';
 
 /** Describes a proposer's last ballot. Acceptors only respond, so they never wait for anything. */
-export function explainPaxosStall({ waiting, serverCount }: StalledRun<PaxosTypes>): StuckNode | undefined {
+export function explainPaxosStall({ waiting, field, serverCount }: StalledRun<PaxosTypes>): StuckNode | undefined {
   const { id, state, sent } = waiting;
   if (!('chosen' in state)) return undefined;
   const learned = `${id} has learned ${state.chosen ? `the value ${short(state.chosen.v)}` : 'no value'}.`;
   const prepare = sent.findLast(({ type }) => type === 'prepare');
-  if (!prepare) return { node: id, situation: [learned, describeSent(waiting, ['prepare'], sent)] };
+  const isLearning = !state.chosen && (field === undefined || field === 'chosen');
+  if (!prepare)
+    return {
+      node: id,
+      situation: [learned, describeSent(waiting, ['prepare'], sent)],
+      wrong: isLearning ? wrong.missing('send', { type: 'prepare' }) : undefined,
+    };
   const isOfBallot = ({ n }: Content): boolean => isEqual(n, prepare['n']);
   const replies = repliesTo(waiting, isOfBallot);
+  const owesAccept =
+    2 * replies.filter(({ label }) => label === 'promise').length > serverCount &&
+    !sent.some((message) => message['type'] === 'accept' && isOfBallot(message));
+  const fact = owesAccept ? wrong.missing('send', { type: 'accept' }) : wrong.state('chosen');
   return {
     node: id,
     situation: [
@@ -32,6 +43,7 @@ export function explainPaxosStall({ waiting, serverCount }: StalledRun<PaxosType
       `A majority is ${(serverCount >> 1) + 1} acceptors.`,
     ],
     evidence: replies,
+    wrong: isLearning ? fact : undefined,
   };
 }
 

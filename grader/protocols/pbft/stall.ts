@@ -11,6 +11,7 @@ import {
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
+import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { digestText, requestKey } from './accessors.ts';
 import { primaryOf } from './assemble.ts';
 import { isPbftMessage, type PbftRequest } from './messages.ts';
@@ -32,7 +33,13 @@ export function authenticated(node: NodeId, deliveries: readonly Delivery[]): re
  * Follows a client's pending request to the first node that has not passed it on: the primary, a replica that has not
  * replied, or the client itself.
  */
-export function explainPbftStall({ waiting, reachable }: StalledRun): StuckNode | undefined {
+export function explainPbftStall(run: StalledRun): StuckNode | undefined {
+  const stuck = findStuckNode(run);
+  // A script may wait for something other than progress, such as evidence.
+  return run.field === undefined || run.field === 'lastExecuted' ? stuck : stuck && { ...stuck, wrong: undefined };
+}
+
+function findStuckNode({ waiting, reachable }: StalledRun): StuckNode | undefined {
   if (!isClient(waiting.id)) return describeReplica(waiting);
   const { request, config } = waiting.state as unknown as PbftClientState;
   if (!request) return undefined;
@@ -56,7 +63,14 @@ export function explainPbftStall({ waiting, reachable }: StalledRun): StuckNode 
   );
   if (!next) return undefined;
   const stuck = describeReplica(next);
-  return { ...stuck, situation: [...stuck.situation, `It has not replied to ${requestKey(request)}.`] };
+  const hasExecuted = next.emitted.some(({ effect }) => effect.kind === 'apply' && isOfRequest(effect.entry));
+  return {
+    ...stuck,
+    situation: [...stuck.situation, `It has not replied to ${requestKey(request)}.`],
+    ...(hasExecuted && {
+      wrong: wrong.missing('send', { type: 'reply', to: request.client, timestamp: request.timestamp }),
+    }),
+  };
 }
 
 function fieldsOf({ state }: FinalNode): ReplicaFields {
@@ -104,8 +118,32 @@ function describeReplica(replica: FinalNode): StuckNode {
       describeReceived(replica, `sequence number ${fieldsOf(replica).lastExecuted + 1}`, messages),
       describeSent(replica, [isPrimary(replica) ? 'pre-prepare' : 'prepare', 'commit'], sent),
     ],
+    wrong: findOwedAction(replica, ballots, sent) ?? wrong.state('lastExecuted'),
     evidence: messages,
   };
+}
+
+/** Returns the first action for the next sequence number that the replica omits although it has the votes for it. */
+function findOwedAction(
+  replica: FinalNode,
+  ballots: readonly Delivery[],
+  sent: readonly Content[],
+): WrongFact | undefined {
+  const { config, view, lastExecuted } = fieldsOf(replica);
+  const [seq, primary] = [lastExecuted + 1, primaryOf(view, config.n)];
+  const [vote] = sent;
+  if (!vote) {
+    const isProposed = ballots.some(({ from, content }) => from === primary && content['type'] === 'pre-prepare');
+    return isProposed && !isPrimary(replica) ? wrong.missing('send', { type: 'prepare', view, seq }) : undefined;
+  }
+  const hasQuorum = (type: string, ...implied: readonly NodeId[]): boolean => {
+    const matching = ballots.filter(({ content }) => content['type'] === type && content['digest'] === vote['digest']);
+    return new Set([...implied, ...matching.map(({ from }) => from)]).size >= config.quorum;
+  };
+  if (!hasSentCommit(replica))
+    return hasQuorum('prepare', replica.id, primary) ? wrong.missing('send', { type: 'commit', view, seq }) : undefined;
+  const isExecuted = replica.emitted.some(({ effect }) => effect.kind === 'apply' && effect.index === seq);
+  return hasQuorum('commit', replica.id) && !isExecuted ? wrong.missing('execute', { index: seq }) : undefined;
 }
 
 function describePrimary(primary: FinalNode, request: PbftRequest, isOfRequest: (one: unknown) => boolean): StuckNode {
@@ -118,6 +156,9 @@ function describePrimary(primary: FinalNode, request: PbftRequest, isOfRequest: 
         ? `It has received ${requestKey(request)}, but has sent no pre-prepare for it.`
         : `It has not received ${requestKey(request)}.`,
     ],
+    wrong: arrival
+      ? wrong.missing('send', { type: 'pre-prepare', view: fieldsOf(primary).view })
+      : wrong.state('lastExecuted'),
     evidence: arrival ? [arrival] : [],
     unanswered: arrival,
   };
@@ -141,6 +182,7 @@ function describeClient(
       `${client.id} needs f + 1 = ${f + 1} matching replies.`,
       describeReceived(client, `its request ${request.timestamp}`, replies),
     ],
+    wrong: wrong.missing('reply'),
     evidence: replies,
   };
 }

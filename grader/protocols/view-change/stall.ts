@@ -8,6 +8,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { primaryOf } from '../pbft/assemble.ts';
 import { configFor } from '../pbft/state.ts';
 import { authenticated, explainPbftStall } from '../pbft/stall.ts';
@@ -40,6 +41,12 @@ function describeChange(replica: FinalNode, view: number, serverCount: number): 
   const messages = labelByType(authenticated(replica.id, ofView));
   const primary = primaryOf(view, serverCount);
   const isPrimary = primary === replica.id;
+  const { f, quorum } = configFor(serverCount);
+  const senders = messages.filter(({ label, from }) => label === 'view-change' && from !== replica.id).length;
+  const owed = [
+    ...(senders > f || (isChanging(replica) && viewOf(replica) === view) ? ['view-change'] : []),
+    ...(isPrimary && senders + 1 >= quorum ? ['new-view'] : []),
+  ].find((type) => !replica.sent.some((message) => message['type'] === type && message['view'] === view));
   return {
     node: replica.id,
     situation: [
@@ -47,6 +54,7 @@ function describeChange(replica: FinalNode, view: number, serverCount: number): 
       describeReceived(replica, `the change to view ${view}`, messages),
       describeSent(replica, ['view-change', ...(isPrimary ? ['new-view'] : [])], replica.sent.filter(isOfView)),
     ],
+    wrong: owed ? wrong.missing('send', { type: owed, view }) : wrong.state(viewOf(replica) < view ? 'view' : 'status'),
     evidence: messages,
   };
 }

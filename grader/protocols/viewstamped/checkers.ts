@@ -2,6 +2,7 @@ import { isEqual } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import { Broken } from '../../harness/trace/checker.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 import type { Command } from '../raft/state.ts';
 import { describeStatus, formatLog } from './presentation.ts';
 import { vrRules } from './rules.ts';
@@ -38,6 +39,7 @@ const operationKept = defineChecker<VrTypes, readonly Committed[]>({
             read: (state) => isEqual((state['log'] as readonly Command[])[at], lost.command) || undefined,
           },
         ],
+        wrong: { ...wrong.state('log', at), node },
       });
     const added = log.slice(committed.length, commitNumber).map((command) => ({ command, by: node, view }));
     return added.length === 0 ? committed : [...committed, ...added];
@@ -57,6 +59,7 @@ const recoverFirst = defineChecker<VrTypes, null>({
       got: describeStatus(after),
       expected: 'status recovering, until it has f + 1 responses',
       nodes: [node],
+      wrong: wrong.state('status'),
     });
   },
 });

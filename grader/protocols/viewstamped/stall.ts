@@ -11,6 +11,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { primaryOf } from '../pbft/assemble.ts';
 import { isActivePrimary } from './normal-operation.ts';
 import { describeStatus } from './presentation.ts';
@@ -19,15 +20,15 @@ import type { VrTypes } from './trace-types.ts';
 type Replica = FinalNode<VrTypes>;
 
 /** Describes the primary if the waiting replica has done its part of a view change, and otherwise that replica. */
-export function explainVrStall({ waiting, reachable }: StalledRun<VrTypes>): StuckNode {
+export function explainVrStall({ waiting, field, reachable }: StalledRun<VrTypes>): StuckNode {
   const { status, view, replicas } = waiting.state;
-  if (status === 'recovering') return describeRecovery(waiting);
-  if (status === 'normal') return describeNormalOperation(waiting);
+  if (status === 'recovering') return describeRecovery(waiting, reachable);
+  if (status === 'normal') return describeNormalOperation(waiting, field);
   const primary = reachable.find(({ id }) => id === primaryOf(view, replicas));
   const hasReported = waiting.sent.some((message) => message['type'] === 'DoViewChange' && message['view'] === view);
   if (!primary || !hasReported) return describeViewChange(waiting, view);
   const { state } = primary;
-  if (state.status === 'recovering') return describeRecovery(primary);
+  if (state.status === 'recovering') return describeRecovery(primary, reachable);
   const isBehind = state.view < view || (state.view === view && state.status === 'view-change');
   return describeViewChange(isBehind ? primary : waiting, view);
 }
@@ -50,6 +51,11 @@ function describeViewChange(replica: Replica, view: number): StuckNode {
   const messages = labelByType(currentDeliveries(replica).filter(({ content }) => isOfView(content)));
   const primary = primaryOf(view, state.replicas);
   const received = describeReceived(replica, `view ${view}`, messages);
+  const joined = messages.filter(({ label }) => label === 'StartViewChange').length;
+  const owed = ['StartViewChange', ...(primary !== id && joined >= state.replicas >> 1 ? ['DoViewChange'] : [])].find(
+    (type) => !sent.some((message) => message['type'] === type && isOfView(message)),
+  );
+  const fact = owed ? wrong.missing('send', { type: owed, view }) : wrong.state('status');
   return {
     node: id,
     situation:
@@ -64,11 +70,31 @@ function describeViewChange(replica: Replica, view: number): StuckNode {
             received,
             describeSent(replica, ['StartViewChange', 'DoViewChange'], sent.filter(isOfView)),
           ],
+    wrong: state.view < view ? wrong.state('view') : fact,
     evidence: messages,
   };
 }
 
-function describeRecovery(replica: Replica): StuckNode {
+/** Returns the message that a recovery lacks: the replica's request, or the response of a peer that has received it. */
+function findOwedRecoveryMessage(
+  { id, state: { nonce }, sent }: Replica,
+  reachable: readonly Replica[],
+): WrongFact | undefined {
+  if (!sent.some((message) => message['type'] === 'Recovery')) return wrong.missing('send', { type: 'Recovery' });
+  const silent = reachable.find(
+    ({ state, received, emitted }) =>
+      state.status === 'normal' &&
+      received.some(
+        ({ from, content }) => from === id && content['type'] === 'Recovery' && content['nonce'] === nonce,
+      ) &&
+      !emitted.some(
+        ({ effect }) => effect.kind === 'send' && effect.to === id && effect.message.type === 'RecoveryResponse',
+      ),
+  );
+  return silent && { ...wrong.missing('send', { type: 'RecoveryResponse', to: id, nonce }), node: silent.id };
+}
+
+function describeRecovery(replica: Replica, reachable: readonly Replica[]): StuckNode {
   const { id, state, sent } = replica;
   const isCurrent = ({ nonce }: Content): boolean => nonce === state.nonce;
   const all = currentDeliveries(replica)
@@ -89,11 +115,12 @@ function describeRecovery(replica: Replica): StuckNode {
         ? describeSent(replica, ['Recovery'], sent.filter(isCurrent))
         : `It needs ${quorumOf(replica)} responses, including one from the primary of the latest view.`,
     ],
+    wrong: findOwedRecoveryMessage(replica, reachable) ?? wrong.state('status'),
     evidence: responses,
   };
 }
 
-function describeNormalOperation({ id, state, received }: Replica): StuckNode {
+function describeNormalOperation({ id, state, received }: Replica, field: string | undefined): StuckNode {
   const { view, log, commitNumber } = state;
   const standing = isActivePrimary(state, id) ? 'the primary of' : 'a backup in';
   const later = received.findLast(({ content }) => typeof content['view'] === 'number' && content['view'] > view);
@@ -107,6 +134,7 @@ function describeNormalOperation({ id, state, received }: Replica): StuckNode {
           ]
         : []),
     ],
+    wrong: later || field === undefined ? wrong.state(later ? 'view' : 'commitNumber') : undefined,
     evidence: later ? [later] : [],
   };
 }

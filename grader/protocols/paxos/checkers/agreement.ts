@@ -6,6 +6,8 @@ import type { AcceptorState } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
+import { wrongAction } from '../../wrong-facts.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -59,6 +61,7 @@ function recordVote(memory: CheckerState, node: NodeId, { acceptedN, acceptedV }
     got: `two chosen values`,
     expected: `every ballot above ${chosen.n} proposes ${canonicalText(chosen.v)}`,
     nodes: voters,
+    wrong: { ...wrong.state('acceptedV'), node },
   });
 }
 
@@ -71,5 +74,6 @@ function checkLearned(memory: CheckerState, node: NodeId, value: Plain): Checker
     expected:
       chosen === null ? 'a value that a majority has accepted and persisted under one ballot' : canonicalText(chosen.v),
     nodes: [node],
+    wrong: wrongAction('decide', value, chosen === null ? undefined : 'value'),
   });
 }

@@ -4,6 +4,7 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { ballotText } from '../ballots.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrongSend } from '../../wrong-facts.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -23,7 +24,7 @@ export const ballotUnique = defineChecker<PaxosTypes, CheckerState>({
     hasUsedBallot(memory, node)
       ? { ...memory, crashCounts: { ...memory.crashCounts, [node]: (memory.crashCounts[node] ?? 0) + 1 } }
       : memory,
-  onSend(memory, { message }, node) {
+  onSend(memory, { to, message }, node) {
     const n = message.type === 'prepare' ? message.n : undefined;
     if (n === undefined) return memory;
     const key = canonicalText(n);
@@ -44,6 +45,7 @@ export const ballotUnique = defineChecker<PaxosTypes, CheckerState>({
           ? 'a new ballot after every crash: persist each ballot before sending its prepare'
           : 'ballots that are unique to each proposer',
       nodes: [...new Set([firstUse.by, node])],
+      wrong: { ...wrongSend({ to, message }, 'n'), node },
     });
   },
 });

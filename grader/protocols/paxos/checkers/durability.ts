@@ -4,6 +4,7 @@ import type { Accept, Prepare } from '../messages.ts';
 import { ballotText, isBelow } from '../ballots.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PaxosTypes, AcceptorDisk } from '../trace-types.ts';
 
 /**
@@ -34,7 +35,13 @@ function checkPersisted(
   const { n } = request;
   if (request.type === 'prepare' && replyType === 'promise') {
     return isBelow(disk.promised, n)
-      ? durabilityViolation(node, to, `a promise for ballot ${ballotText(n)}`, `promised ${ballotText(disk.promised)}`)
+      ? durabilityViolation(
+          node,
+          to,
+          'promised',
+          `a promise for ballot ${ballotText(n)}`,
+          `promised ${ballotText(disk.promised)}`,
+        )
       : undefined;
   }
   if (request.type === 'accept' && replyType === 'accepted') {
@@ -47,6 +54,7 @@ function checkPersisted(
       : durabilityViolation(
           node,
           to,
+          isEqual(acceptedN, n) ? 'acceptedV' : 'acceptedN',
           `its acceptance of ${canonicalText(request.v)} under ballot ${ballotText(n)}`,
           acceptedN === null
             ? 'no acceptance'
@@ -56,11 +64,18 @@ function checkPersisted(
   return undefined;
 }
 
-function durabilityViolation(node: NodeId, to: NodeId, claim: string, onDisk: string): Broken {
+function durabilityViolation(
+  node: NodeId,
+  to: NodeId,
+  field: keyof AcceptorDisk,
+  claim: string,
+  onDisk: string,
+): Broken {
   return new Broken({
     summary: `${node} replied to ${to} before it had persisted ${claim}; a crash now would lose that state`,
     got: `${node}'s disk holds ${onDisk}`,
     expected: 'first the change, then ctx.persist(), then the reply',
     nodes: [node, to],
+    wrong: wrong.disk(field),
   });
 }

@@ -4,6 +4,7 @@ import { ballotText } from '../ballots.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrongSend } from '../../wrong-facts.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 /** For each ballot, the value that was proposed under it. */
@@ -15,7 +16,7 @@ export const oneValue = defineChecker<PaxosTypes, CheckerState>({
   name: 'One value per ballot',
   source: 'Paxos Made Simple §2.2',
   initial: [],
-  onSend(memory, { message }, node) {
+  onSend(memory, { to, message }, node) {
     if (message.type !== 'accept') return memory;
     const { n, v } = message;
     const key = canonicalText(n);
@@ -27,6 +28,7 @@ export const oneValue = defineChecker<PaxosTypes, CheckerState>({
       got: `two values under ballot ${ballotText(n)}`,
       expected: 'the same value in every accept request of a ballot',
       nodes: [node],
+      wrong: wrongSend({ to, message }, 'v'),
     });
   },
 });

@@ -5,6 +5,7 @@ import { ballotText, isBelow, orderOf } from '../ballots.ts';
 import type { Ballot } from '../state.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PaxosTypes, AcceptorDisk } from '../trace-types.ts';
 
 interface CheckerState {
@@ -55,6 +56,7 @@ function checkWrite(memory: CheckerState, node: NodeId, { promised, acceptedN }:
       got: `promised ${ballotText(promised)}`,
       expected: `${ballotText(highestSent)} or higher`,
       nodes: [node],
+      wrong: wrong.disk('promised'),
     });
   }
   if (highestSent !== undefined && isNew && isBelow(acceptedN, highestSent)) {
@@ -63,6 +65,7 @@ function checkWrite(memory: CheckerState, node: NodeId, { promised, acceptedN }:
       got: `accepted ballot ${ballotText(acceptedN)}`,
       expected: `a rejection of every ballot below ${ballotText(highestSent)}`,
       nodes: [node],
+      wrong: wrong.state('acceptedN'),
     });
   }
   return isNew ? { ...memory, accepted: { ...memory.accepted, [node]: acceptedN } } : memory;

@@ -7,6 +7,7 @@ import type { Ballot } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrongAction } from '../../wrong-facts.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 /** The vote reported in a promise; null if the acceptor had accepted nothing. */
@@ -64,8 +65,9 @@ function findViolation(
   servers: number,
   promises: Readonly<Record<NodeId, ReportedVote>>,
   node: NodeId,
-  { n, v }: Accept,
+  accept: Accept,
 ): Broken | undefined {
+  const { n, v } = accept;
   const reported = Object.entries(promises);
   const proposalText = `${node} proposes ${canonicalText(v)} under ballot ${ballotText(n)}`;
   if (2 * reported.length <= servers) {
@@ -95,6 +97,7 @@ function findViolation(
     got: canonicalText(v),
     expected: `${canonicalText(highest.v)}, the reported value with the highest ballot`,
     nodes: [node, ...reported.map(([from]) => from)],
+    wrong: wrongAction('send', accept, 'v'),
   });
 }
 

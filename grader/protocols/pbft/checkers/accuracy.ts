@@ -5,6 +5,7 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { simulatedSigner } from '../../../harness/signing/simulated.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { wrong, type PathKey } from '../../../harness/trace/wrong-fact.ts';
 import type { PbftTypes } from '../trace-types.ts';
 
 /** The faulty nodes. */
@@ -27,7 +28,7 @@ export const accuracy = defineChecker<PbftTypes, CheckerState>({
   onStep(faulty, { node, before, after: { reported } }) {
     if (faulty.includes(node) || reported === before['reported']) return faulty;
     if (!Array.isArray(reported))
-      return createViolation(node, 'reports a value that is not a list of evidence', typeof reported);
+      return createViolation(node, [], 'reports a value that is not a list of evidence', typeof reported);
     const checked: readonly unknown[] = Array.isArray(before['reported']) ? before['reported'] : [];
     for (let i = 0; i < reported.length; i++) {
       const evidence: unknown = reported[i];
@@ -36,6 +37,7 @@ export const accuracy = defineChecker<PbftTypes, CheckerState>({
       if (!isEvidence(evidence))
         return createViolation(
           node,
+          [i],
           'reports a value that does not have the shape of evidence',
           isRecord(evidence) ? `fields ${Object.keys(evidence).join(', ')}` : typeof evidence,
         );
@@ -44,6 +46,7 @@ export const accuracy = defineChecker<PbftTypes, CheckerState>({
       if (flaw !== undefined)
         return createViolation(
           node,
+          [i],
           faulty.includes(signer)
             ? `accuses ${signer} with evidence that proves nothing`
             : `accuses ${signer}, but ${signer} is a correct replica`,
@@ -55,12 +58,20 @@ export const accuracy = defineChecker<PbftTypes, CheckerState>({
   },
 });
 
-function createViolation(node: NodeId, summary: string, got: string, ...others: readonly NodeId[]): Broken {
+/** `path` leads into the result of `report`, which the node stores as `reported` after each step. */
+function createViolation(
+  node: NodeId,
+  path: readonly PathKey[],
+  summary: string,
+  got: string,
+  ...others: readonly NodeId[]
+): Broken {
   return new Broken({
     summary: `${node} ${summary}`,
     got,
     expected: 'two messages signed by one replica, with the same type, view and sequence number but different digests',
     nodes: [...new Set([node, ...others])],
+    wrong: wrong.result(...path),
   });
 }
 
