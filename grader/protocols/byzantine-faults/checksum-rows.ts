@@ -3,6 +3,8 @@ import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
 import type { CheckResult } from '../../harness/suite/problem.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { rowProblem } from '../wrong-facts.ts';
 
 /**
  * Table-test rows for task 16's `withChecksum`. The submission chooses the wire format, so the rows feed its own frames
@@ -106,14 +108,22 @@ function checkIntactDelivery(messages: readonly Message[], delivered: readonly u
     : {
         kind: 'wrong-delivery',
         message: `it delivered ${canonicalText(delivered)}; expected ${canonicalText(messages)}`,
+        wrong: wrong.result('delivered'),
       };
 }
 
-function checkSender(peer: NodeId, outcomes: readonly CallOutcome[]): string | undefined {
+function checkSender(peer: NodeId, outcomes: readonly CallOutcome[]): CheckResult {
   const senders = deliveredIn(outcomes, 'from');
   return senders.every((from) => from === peer)
     ? undefined
-    : `it named the senders ${canonicalText(senders)}; expected ${peer}`;
+    : rowProblem(
+        `it named the senders ${canonicalText(senders)}; expected ${peer}`,
+        wrong.result(
+          'delivered',
+          senders.findIndex((from) => from !== peer),
+          'from',
+        ),
+      );
 }
 
 function checkCorruptDelivery(
@@ -122,15 +132,19 @@ function checkCorruptDelivery(
   outcomes: readonly CallOutcome[],
 ): CheckResult {
   const originals = new Set(messages.map((message) => canonicalText(message)));
-  const wrong = deliveredIn(outcomes)
+  const incorrect = deliveredIn(outcomes)
     .map((message) => canonicalText(message))
     .filter((text) => !originals.has(text));
-  return wrong.length === 0
+  return incorrect.length === 0
     ? undefined
     : {
         kind: 'corruption-delivered',
-        message: `it delivered corrupted contents for ${wrong.length} of ${flipped.length} bit flips, such as ${wrong[0] ?? ''}`,
-        details: { flips: flipped.length, delivered: wrong.length },
+        message: `it delivered corrupted contents for ${incorrect.length} of ${flipped.length} bit flips, such as ${incorrect[0] ?? ''}`,
+        details: { flips: flipped.length, delivered: incorrect.length },
+        wrong: wrong.result(
+          'delivered',
+          deliveredIn(outcomes).findIndex((message) => !originals.has(canonicalText(message))),
+        ),
       };
 }
 

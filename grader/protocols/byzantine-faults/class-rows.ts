@@ -3,6 +3,8 @@ import type { Classified, FaultClass, Observation } from './observations.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
 import type { CheckResult } from '../../harness/suite/problem.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { rowProblem } from '../wrong-facts.ts';
 
 /**
  * Table-test rows for task 16's `classifyFault`. A row checks the returned fault class, then checks that the returned
@@ -100,7 +102,10 @@ function isAcceptable(claimed: FaultClass, seen: readonly Observation[]): boolea
 
 function checkClassification(seen: readonly Observation[], result: unknown): CheckResult {
   if (!isClassified(result))
-    return `it returned ${canonicalText(result)}; expected an object with a class and a witness`;
+    return rowProblem(
+      `it returned ${canonicalText(result)}; expected an object with a class and a witness`,
+      wrong.result(),
+    );
   const { class: claimed, witness } = result;
   const expected = classOf(seen);
   if (!isAcceptable(claimed, seen))
@@ -109,6 +114,7 @@ function checkClassification(seen: readonly Observation[], result: unknown): Che
           kind: 'class-too-weak',
           message: `it returned ${claimed}, which is too weak to explain the observations (${summarizeHistory(seen)}); expected ${expected}`,
           details: { actual: claimed, expected },
+          wrong: wrong.result('class'),
         }
       : {
           kind: 'class-too-strong',
@@ -117,15 +123,23 @@ function checkClassification(seen: readonly Observation[], result: unknown): Che
             actual: claimed,
             expected,
           },
+          wrong: wrong.result('class'),
         };
   const witnessed = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
   const prefix = `it returned ${claimed}, but its witness [${witness.join(', ')}]`;
-  if (!witnessed.every((item) => item !== undefined)) return `${prefix} refers to an observation that does not exist`;
+  if (!witnessed.every((item) => item !== undefined))
+    return rowProblem(`${prefix} refers to an observation that does not exist`, wrong.result('witness'));
   const chosen = witnessed as readonly Observation[];
   if (!isAcceptable(claimed, chosen))
-    return `${prefix} doesn’t prove that class: the observations in the witness show only the class ${classOf(chosen)}`;
+    return rowProblem(
+      `${prefix} doesn’t prove that class: the observations in the witness show only the class ${classOf(chosen)}`,
+      wrong.result('witness'),
+    );
   const irrelevant = chosen.find((item) => !isRelevant(claimed, item, chosen));
-  return irrelevant && `${prefix} includes an irrelevant “${irrelevant.kind}” observation`;
+  return (
+    irrelevant &&
+    rowProblem(`${prefix} includes an irrelevant “${irrelevant.kind}” observation`, wrong.result('witness'))
+  );
 }
 
 const classesByStrength: readonly unknown[] = [

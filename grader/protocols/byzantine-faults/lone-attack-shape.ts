@@ -2,6 +2,7 @@ import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import { behaviourKinds } from '../../harness/node/behaviour.ts';
 import type { Goal, LoneAttack, LoneAttackStep } from './attack.ts';
 import type { NodeId } from '../../harness/node/node.ts';
+import type { PathKey } from '../../harness/trace/wrong-fact.ts';
 
 /** Maximum number of faulty servers. */
 const FAULTY_MAX = 1;
@@ -15,6 +16,8 @@ const proposers: readonly NodeId[] = ['C1', 'C2'];
 export interface AttackRejection {
   readonly kind: 'no-attack' | 'too-strong';
   readonly message: string;
+  /** The part of the attack that is invalid, if it is not the whole. */
+  readonly path?: readonly PathKey[];
 }
 
 /**
@@ -31,20 +34,30 @@ export function validateAttack(attack: unknown, goal: Goal): AttackRejection | u
     return {
       kind: 'too-strong',
       message: `${nonServer} is listed as faulty, but only one of the servers ${servers.join(', ')} may be faulty`,
+      path: ['faulty', nonServer],
     };
   if (names.length > FAULTY_MAX)
     return {
       kind: 'too-strong',
       message: `${names.join(' and ')} are listed as faulty, but at most ${FAULTY_MAX} of ${servers.length} servers may be faulty`,
+      path: ['faulty'],
     };
   const invalidNode = names.find((name) => !isBehaviour(faulty[name]));
   if (invalidNode !== undefined)
-    return malformed(`${canonicalText(faulty[invalidNode])} is not a valid behaviour for ${invalidNode}`);
-  if (script.length > STEPS_MAX) return malformed(`its script has ${script.length} steps; the limit is ${STEPS_MAX}`);
+    return {
+      ...malformed(`${canonicalText(faulty[invalidNode])} is not a valid behaviour for ${invalidNode}`),
+      path: ['faulty', invalidNode],
+    };
+  if (script.length > STEPS_MAX)
+    return { ...malformed(`its script has ${script.length} steps; the limit is ${STEPS_MAX}`), path: ['script'] };
   for (const [i, step] of script.entries()) {
     const rejection = validateStep(step, names, goal);
     if (rejection)
-      return { ...rejection, message: `step ${i + 1} of its script, ${canonicalText(step)}, ${rejection.message}` };
+      return {
+        ...rejection,
+        message: `step ${i + 1} of its script, ${canonicalText(step)}, ${rejection.message}`,
+        path: ['script', i],
+      };
   }
   return undefined;
 }

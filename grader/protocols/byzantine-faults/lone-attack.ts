@@ -19,6 +19,8 @@ import { encodeTraceTail } from '../../harness/suite/failed-run.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type Problem } from '../../harness/suite/problem.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
+import { rowProblem } from '../wrong-facts.ts';
 
 /** The safety properties that can be attacked, each with its protocol and a checker that ignores faulty nodes. */
 export const goals = {
@@ -86,6 +88,7 @@ export function defineLoneAttack(session: Session) {
         rule,
         summary: `The attack on ${goal} proves nothing: ${messageOf(problem)}.`,
         rows: [{ name: goal, ...splitProblem(problem) }],
+        wrong: (typeof problem === 'object' && problem.wrong) || wrong.result(),
         ...runDetails,
       });
     };
@@ -99,9 +102,14 @@ export function defineLoneAttack(session: Session) {
         finding: 'G-HIDDEN-STATE',
       });
     const rejection = validateAttack(firstCall.result, goal);
+    const fact = wrong.result(...(rejection?.path ?? []));
     if (rejection?.kind === 'too-strong')
-      fail({ kind: 'attacker-too-strong', message: `it exceeds the attacker’s powers: ${rejection.message}` });
-    if (rejection) fail(rejection.message);
+      fail({
+        kind: 'attacker-too-strong',
+        message: `it exceeds the attacker’s powers: ${rejection.message}`,
+        wrong: fact,
+      });
+    if (rejection) fail(rowProblem(rejection.message, fact));
     const { firstSeed, seeds: seedsOverride } = session.binding.options;
     const lastSeed = firstSeed + (seedsOverride ?? seeds) - 1;
     for (let seed = firstSeed; seed <= lastSeed; seed++) {
@@ -158,6 +166,7 @@ async function runWithControl(
       {
         kind: 'malformed-message',
         message: `${run.error.node} stopped with an error, probably because of a malformed message: ${run.error.fault.summary}`,
+        wrong: wrong.result('script'),
       },
       run,
     );

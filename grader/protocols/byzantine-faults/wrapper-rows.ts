@@ -8,6 +8,8 @@ import type { WrapperCall, Victim } from './factory.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
 import type { CheckResult } from '../../harness/suite/problem.ts';
+import { wrong, type PathKey } from '../../harness/trace/wrong-fact.ts';
+import { differingField, rowProblem } from '../wrong-facts.ts';
 
 /**
  * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node
@@ -72,11 +74,15 @@ export interface IncomingCase extends WrapperSetup {
 export function hearsRow({ from, message, says = [], grants, ...setup }: IncomingCase): Row {
   return buildRow(setup, 'hears', { from, message }, (result) => {
     if (!isRecord(result) || !Array.isArray(result['says']))
-      return `it returned ${canonicalText(result)}; expected an object with a \`says\` array`;
+      return rowProblem(
+        `it returned ${canonicalText(result)}; expected an object with a \`says\` array`,
+        wrong.result(),
+      );
     const sent = result['says'] as readonly unknown[];
     const granted = result['grants'];
-    if (says.length === 0 && sent.length > 0) return `\`says\` is ${canonicalText(sent)}; expected no messages`;
-    const forgery = findForgery(sent, message, setup);
+    if (says.length === 0 && sent.length > 0)
+      return rowProblem(`\`says\` is ${canonicalText(sent)}; expected no messages`, wrong.result('says'));
+    const forgery = findForgery(sent, message, setup, ['says']);
     if (forgery !== undefined) return forgery;
     const missing = says.find(
       (one) =>
@@ -85,15 +91,23 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
     const surplus = sent.find(
       (output): output is Record<string, unknown> => isRecord(output) && !says.some(({ to }) => to === output['to']),
     );
-    if (surplus) return `\`says\` is ${canonicalText(sent)}; expected no message to ${short(surplus['to'])}`;
+    if (surplus)
+      return rowProblem(
+        `\`says\` is ${canonicalText(sent)}; expected no message to ${short(surplus['to'])}`,
+        wrong.result('says', sent.indexOf(surplus)),
+      );
     if (missing)
-      return `\`says\` is ${canonicalText(sent)}; expected a message to ${missing.to} with ${canonicalText(missing.with)}`;
+      return rowProblem(
+        `\`says\` is ${canonicalText(sent)}; expected a message to ${missing.to} with ${canonicalText(missing.with)}`,
+        wrong.result('says'),
+      );
     if (grants === undefined && granted !== undefined)
-      return `\`grants\` is ${canonicalText(granted)}; expected undefined`;
+      return rowProblem(`\`grants\` is ${canonicalText(granted)}; expected undefined`, wrong.result('grants'));
     if (grants !== undefined && !hasAll(granted, grants))
       return {
         kind: granted === undefined ? 'no-grant' : 'wrong-grant',
         message: `\`grants\` is ${canonicalText(granted)}; expected ${canonicalText(grants)}`,
+        wrong: wrong.result('grants', ...differingField(granted, grants)),
       };
     return undefined;
   });
@@ -134,36 +148,41 @@ function buildRow(
 }
 
 function checkOutput(expected: ExpectedOutput, original: object, setup: WrapperSetup, result: unknown): CheckResult {
-  if (!Array.isArray(result)) return `it returned ${canonicalText(result)}; expected an array of outgoing messages`;
+  if (!Array.isArray(result))
+    return rowProblem(`it returned ${canonicalText(result)}; expected an array of outgoing messages`, wrong.result());
   const outputs = result as readonly unknown[];
   const prefix = `it sends ${canonicalText(outputs)}`;
   const isOriginal = (output: unknown): boolean => canonicalText(output) === canonicalText(original);
   switch (expected) {
     case 'nothing':
-      return outputs.length === 0 ? undefined : `${prefix}; expected no messages`;
+      return outputs.length === 0 ? undefined : rowProblem(`${prefix}; expected no messages`, wrong.result());
     case 'itself':
       return outputs.length === 1 && isOriginal(outputs[0])
         ? undefined
-        : `${prefix}; expected the original message, once`;
+        : rowProblem(`${prefix}; expected the original message, once`, wrong.result());
     case 'twice':
       return outputs.length >= 2 && outputs.every(isOriginal)
         ? undefined
-        : `${prefix}; expected the original message, at least twice`;
+        : rowProblem(`${prefix}; expected the original message, at least twice`, wrong.result());
     case 'a lie':
     case 'a flip': {
       const [output] = outputs;
       if (outputs.length !== 1 || isOriginal(output))
-        return `${prefix}; expected one message that differs from the original`;
+        return rowProblem(`${prefix}; expected one message that differs from the original`, wrong.result());
       if (!hasSameShape(output, original))
         return {
           kind: 'malformed-message',
           message: `${prefix}, which is malformed; expected the same shape as ${canonicalText(original)}`,
+          wrong: wrong.result(0),
         };
       if (expected === 'a lie') return findForgery(outputs, original, setup);
       const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
       return changed === 1
         ? undefined
-        : `${prefix}, with ${changed} values changed; expected one flipped bit in one value`;
+        : rowProblem(
+            `${prefix}, with ${changed} values changed; expected one flipped bit in one value`,
+            wrong.result(0),
+          );
     }
   }
 }
@@ -199,20 +218,27 @@ function findForgery(
   outputs: readonly unknown[],
   original: object,
   { self = DEFAULT_SELF, heard = [] }: WrapperSetup,
+  path: readonly PathKey[] = [],
 ): CheckResult {
   const known = new Set([original, ...heard].flatMap(signedWithin).map((one) => canonicalText(one)));
   const problem = outputs
     .flatMap(signedWithin)
     .find((one) => !known.has(canonicalText(one)) && !(one.signer === self && simulatedSigner(self).verify(one)));
+  const fact = wrong.result(
+    ...path,
+    outputs.findIndex((output) => signedWithin(output).some((one) => one === problem)),
+  );
   if (problem?.signer === self)
     return {
       kind: 'invalid-signature',
       message: `its signature doesn’t match the message, so receivers would ignore it: ${canonicalText(problem)}`,
+      wrong: fact,
     };
   return (
     problem && {
       kind: 'forged-signature',
       message: `it forges a signature of ${problem.signer}: ${canonicalText(problem)}`,
+      wrong: fact,
     }
   );
 }

@@ -12,6 +12,7 @@ import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem, type CheckResult, type Problem } from '../../harness/suite/problem.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 
 /**
  * A scenario in which all nodes run the reference solutions, and the submission's Byzantine wrapper (its "shell")
@@ -53,6 +54,7 @@ export function defineExpectViolation(session: Session) {
       readonly problem: Problem | string;
       readonly run: Run;
       readonly rule: Rule;
+      readonly faulty: string | undefined;
     }[] = [];
     for (const { scenario, breaks, rule, seeds } of cases) {
       host.during = scenario.name;
@@ -84,13 +86,14 @@ export function defineExpectViolation(session: Session) {
         )
           continue;
         reportProgress();
-        if (problem !== undefined) failed.push({ name: scenario.name, problem, run, rule });
+        if (problem !== undefined)
+          failed.push({ name: scenario.name, problem, run, rule, faulty: Object.keys(scenario.adversaries ?? {})[0] });
         else session.record.addHash(run.trace.hash());
       }
     }
     const [first] = failed;
     if (!first) return;
-    const { run, rule, name, problem } = first;
+    const { run, rule, name, problem, faulty } = first;
     session.reporter.transcript(run, { during: name, seed: run.seed }, 'shown');
     const rows = failed.map((one) => ({ name: one.name, ...splitProblem(one.problem) }));
     throw new TestFailure('fail', {
@@ -98,6 +101,7 @@ export function defineExpectViolation(session: Session) {
       rule,
       summary: `The Byzantine behaviour did not cause the expected violation: ${messageOf(problem)}.`,
       rows,
+      wrong: { ...wrong.result(), ...(faulty && { node: faulty }) },
       seed: run.seed,
       servers: run.servers.length,
       schedule: summarizeRun(run.trace.events, 60),

@@ -26,6 +26,7 @@ import { NO_PROGRESS, type Failure, type Measurement, type Reach } from '../../h
 import type { Session } from '../../harness/suite/session.ts';
 import { TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, splitProblem } from '../../harness/suite/problem.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 
 /**
  * A test case for task 15, which compares two "stacks": complete Raft and Multi-Paxos implementations. `looksAt` lists
@@ -93,6 +94,7 @@ export function defineCompare(session: Session) {
       comparison.fail({
         summary: `The report doesn’t have the shape that the contract requires: ${messageOf(shapeError)}.`,
         rows: [{ name: 'the report', ...splitProblem(shapeError) }],
+        wrong: shapeError.wrong ?? wrong.result(),
       });
     const { completedRuns: runs } = comparison;
     const lines = (): readonly string[] => [describeOptions(options), ...reportLines(report as Report, runs)];
@@ -219,9 +221,9 @@ class Comparison {
   }
 
   failWithProblems(problems: readonly Problem[]): never {
-    const [{ name, got, expected, because }] = problems as readonly [Problem, ...Problem[]];
-    const rows = problems.map(({ aspect: _aspect, because: _because, ...row }) => row);
-    this.fail({ summary: `${name}: ${because}`, got, expected, rows });
+    const [{ name, got, expected, because, wrong: fact }] = problems as readonly [Problem, ...Problem[]];
+    const rows = problems.map(({ aspect: _aspect, because: _because, wrong: _wrong, ...row }) => row);
+    this.fail({ summary: `${name}: ${because}`, got, expected, rows, wrong: fact });
   }
 
   async #handleRunRequest(message: Message): Promise<unknown> {

@@ -9,6 +9,7 @@ import type { Carried } from './replicated-log.ts';
 import type { MetricName } from './report.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
 import type { Row } from '../../harness/suite/row.ts';
+import { wrong } from '../../harness/trace/wrong-fact.ts';
 
 interface RowDescription {
   readonly name: string;
@@ -44,6 +45,7 @@ export function measureRow({
             kind: 'metric-not-a-number',
             message: `${metric} is ${canonicalText(got)}, but it should be ${formatMetric(expected)}`,
             shown: traceLinesFor(metric, parsed),
+            wrong: wrong.result(phase, field),
           };
         if (!isClose(got, expected))
           return {
@@ -58,6 +60,7 @@ export function measureRow({
               stack: trace.spec.stack,
               countingErrors: errorsProducing(got, metric, parsed),
             },
+            wrong: wrong.result(phase, field),
           };
       }
       return undefined;

@@ -11,6 +11,9 @@ import {
   paxosRules,
   results,
   shuffled,
+  stepProblem,
+  wrong,
+  type CheckResult,
   type Random,
   type RowStep,
 } from '#harness/suite';
@@ -29,9 +32,11 @@ import type {
 import {
   acceptedState,
   makeBallot,
+  missingPrepare,
   preparesSentBy,
   returnedQuorum,
   startPrepare,
+  wrongBallotSent,
   type Outcome,
   type ProposerRow,
 } from './calls.ts';
@@ -125,10 +130,16 @@ function startStep(highest: Ballot | null, majority: number): Step {
     check: (outcome) => {
       const { n, to } = preparesSentBy(outcome);
       if (n === undefined || to.length < majority)
-        return `it sent a prepare to ${to.join(', ') || 'no acceptor'}; expected at least a majority`;
+        return stepProblem(
+          `it sent a prepare to ${to.join(', ') || 'no acceptor'}; expected at least a majority`,
+          missingPrepare,
+        );
       return isBelowBallot(highest, n)
         ? undefined
-        : `it began ballot ${ballotText(n)}; expected a ballot above ${ballotText(highest)}`;
+        : stepProblem(
+            `it began ballot ${ballotText(n)}; expected a ballot above ${ballotText(highest)}`,
+            wrongBallotSent(n),
+          );
     },
   };
 }
@@ -164,16 +175,23 @@ function checkQuorum(
   { n, majority, promises, isRejected }: Attempt,
   returned: readonly Promised[] | undefined,
   hasStartedPhase2: boolean,
-): string | undefined {
+): CheckResult {
   if (returned === undefined)
     return hasStartedPhase2 || isRejected || promises.length < majority
       ? undefined
-      : `it did not start phase 2, although a majority has promised ${ballotText(n)}`;
-  if (hasStartedPhase2) return `it started phase 2 of ${ballotText(n)} a second time`;
+      : stepProblem(`it did not start phase 2, although a majority has promised ${ballotText(n)}`, wrong.result());
+  if (hasStartedPhase2) return stepProblem(`it started phase 2 of ${ballotText(n)} a second time`, wrong.result());
   const unknown = returned.map(promiseText).find((text) => !promises.map(promiseText).includes(text));
-  if (unknown !== undefined) return `it returned ${unknown}, which is not among the promises for ${ballotText(n)}`;
+  if (unknown !== undefined)
+    return stepProblem(
+      `it returned ${unknown}, which is not among the promises for ${ballotText(n)}`,
+      wrong.result(returned.map(promiseText).indexOf(unknown)),
+    );
   const senders = returned.map(({ from }) => from);
   return new Set(senders).size >= majority
     ? undefined
-    : `it started phase 2 with promises from [${senders.join(', ')}]; a majority is ${majority}`;
+    : stepProblem(
+        `it started phase 2 with promises from [${senders.join(', ')}]; a majority is ${majority}`,
+        wrong.result(),
+      );
 }

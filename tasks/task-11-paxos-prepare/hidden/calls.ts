@@ -1,4 +1,16 @@
-import { ballotText, canonicalText, paxosRules, results, type Call, type CallOutcome, type Row } from '#harness/suite';
+import {
+  ballotText,
+  canonicalText,
+  inCallAt,
+  paxosRules,
+  results,
+  wrong,
+  wrongAction,
+  type Call,
+  type CallOutcome,
+  type Row,
+  type WrongFact,
+} from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
 
 export type Outcome = CallOutcome<ProposerState>;
@@ -42,6 +54,7 @@ export function uniqueBallotsRow(seenBallots: readonly (Ballot | null)[], propos
             kind: 'ballot-collision',
             message: `nextBallot returned ${ballotText(result)} for both ${owner} and ${id}`,
             callNumber: i + 1,
+            wrong: inCallAt(i, wrong.result()),
           };
         owners.set(canonicalText(result), id);
       }
@@ -90,3 +103,9 @@ export const acceptedState = (
 /** Returns the promises that `onPromise` passed to phase 2, or undefined if the call did not start phase 2. */
 export const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undefined =>
   Array.isArray(result) ? (result as Promised[]) : undefined;
+
+/** States that the ballot `n` of a call's prepares is wrong. */
+export const wrongBallotSent = (n: Ballot | undefined): WrongFact => wrongAction('send', { type: 'prepare', n }, 'n');
+
+/** States that a prepare is missing. It names no recipient, because any majority is enough. */
+export const missingPrepare = wrong.missing('send', { type: 'prepare' });

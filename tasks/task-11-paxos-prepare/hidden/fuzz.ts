@@ -1,21 +1,24 @@
 import {
   ballotText,
   canonicalText,
-  checkAcceptor,
   drawCluster,
   drawCounter,
   drawList,
   drawRisingBallot,
   edgeValues,
+  findAcceptorProblem,
   inSteps,
   isBelowBallot,
   orderOf,
   paxosRules,
   paxosSpace,
+  stepProblem,
   swarm,
   table,
   tagged,
+  wrong,
   type Call,
+  type CheckResult,
   type FuzzTarget,
   type Random,
   type RowStep,
@@ -51,13 +54,16 @@ const anyRound: RoundGenerator = (random) =>
 export const moderateRound: RoundGenerator = (random) => Math.min(anyRound(random), 70_000);
 
 /** Checks the result of comparing `a` with `b`. `opposite` is the result for `b` and `a`, if known. */
-function checkOrder(a: Ballot, b: Ballot, result: unknown, opposite?: unknown): string | undefined {
+function checkOrder(a: Ballot, b: Ballot, result: unknown, opposite?: unknown): CheckResult {
   const order = requiredOrder(a, b) ?? (opposite === undefined ? undefined : -Math.sign(opposite as number));
   const sign = Math.sign(result as number);
   if (order === undefined ? Math.abs(sign) === 1 : sign === order) return undefined;
   const expected =
     order === undefined ? 'a number other than 0' : ['a negative number', '0', 'a positive number'][order + 1];
-  return `comparing ${ballotText(a)} with ${ballotText(b)} returned ${canonicalText(result)}; expected ${expected}`;
+  return stepProblem(
+    `comparing ${ballotText(a)} with ${ballotText(b)} returned ${canonicalText(result)}; expected ${expected}`,
+    wrong.result(),
+  );
 }
 
 const callCompare = (a: Ballot, b: Ballot): Call => ({ call: 'compareBallots', stateless: true, args: [a, b] });
@@ -84,7 +90,10 @@ export const ballotTarget = (drawRound: RoundGenerator): FuzzTarget => ({
         check: ({ result }) =>
           (result as number) < 0
             ? undefined
-            : `nextBallot returned ${ballotText(a)} for ${firstId}, which is not above ${ballotText(seenBallot)} by compareBallots`,
+            : stepProblem(
+                `nextBallot returned ${ballotText(a)} for ${firstId}, which is not above ${ballotText(seenBallot)} by compareBallots`,
+                wrong.result(),
+              ),
       },
       { calls: [callCompare(a, b)], check: ({ result }) => checkOrder(a, b, result) },
       { calls: [callCompare(b, a)], check: ({ result, history }) => checkOrder(b, a, result, history.at(-2)?.result) },
@@ -131,7 +140,7 @@ export const acceptorTarget: FuzzTarget = {
       const isRepeat = !isBelowBallot(promised, n);
       const expected = { promised, reply: { type: 'promise', n, ...vote }, isRepeat, leaves: vote } as const;
       if (!isRepeat) promised = n;
-      return { calls: [call], check: (outcome) => checkAcceptor(outcome, expected) };
+      return { calls: [call], check: (outcome) => findAcceptorProblem(outcome, expected) };
     };
     const row = {
       name: 'a series of prepares',

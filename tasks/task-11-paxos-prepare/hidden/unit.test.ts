@@ -2,17 +2,21 @@ import {
   asks,
   ballotText,
   canonicalText,
+  differingField,
+  inCallAt,
   onlyHears,
   orderOf,
   paxosRules,
   persistsBeforeReply,
   results,
+  rowProblem,
   sample,
   simulate,
   table,
   tagged,
   test,
   wait,
+  wrong,
   type Call,
   type CheckResult,
   type Row,
@@ -23,11 +27,13 @@ import {
   acceptedState,
   callNextBallot,
   makeBallot,
+  missingPrepare,
   prepare,
   preparesSentBy,
   returnedQuorum,
   startPrepare,
   uniqueBallotsRow,
+  wrongBallotSent,
   type Outcome,
   type ProposerRow,
   type SentPrepares,
@@ -58,17 +64,18 @@ function compareRow(a: Ballot, others: readonly Ballot[]): ProposerRow {
     state: { lastBallot: a },
     calls: others.map((b) => ({ call: 'compareBallots', on: 'lastBallot', args: [b] })),
     check: (outcomes) => {
-      const wrong = outcomes.findIndex(
+      const incorrect = outcomes.findIndex(
         ({ result }, i) => Math.sign(result as number) !== Math.sign(orderOf(a, others[i] as Ballot)),
       );
-      if (wrong < 0) return undefined;
-      const b = others[wrong] as Ballot;
+      if (incorrect < 0) return undefined;
+      const b = others[incorrect] as Ballot;
       const order = orderOf(a, b);
       return {
         kind: 'wrong-order',
-        message: `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[wrong]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
+        message: `compareBallots(${ballotText(a)}, ${ballotText(b)}) returned ${canonicalText(outcomes[incorrect]?.result)}; expected ${order === 0 ? '0' : order < 0 ? 'a negative number' : 'a positive number'}`,
         details: { areEqual: order === 0 },
-        callNumber: wrong + 1,
+        callNumber: incorrect + 1,
+        wrong: inCallAt(incorrect, wrong.result()),
       };
     },
     because:
@@ -109,13 +116,14 @@ async function higherBallotRow(highest: Ballot): Promise<ProposerRow> {
     state: { lastBallot: highest },
     calls: [...ballots.map((ballot) => ({ call: 'compareBallots', on: 'lastBallot', args: [ballot] })), ...repeated],
     check: (outcomes) => {
-      const wrong = ballots.findIndex((_, i) => !((outcomes[i]?.result as number) < 0));
-      return wrong < 0
+      const incorrect = ballots.findIndex((_, i) => !((outcomes[i]?.result as number) < 0));
+      return incorrect < 0
         ? undefined
         : {
             kind: 'next-ballot-not-above',
-            message: `nextBallot(${ballotText(highest)}, ${proposers[wrong] ?? ''}) returned ${ballotText(ballots[wrong])}, which is not above ${ballotText(highest)} by compareBallots`,
-            callNumber: (wrong === tooLow ? ballots.length : wrong) + 1,
+            message: `nextBallot(${ballotText(highest)}, ${proposers[incorrect] ?? ''}) returned ${ballotText(ballots[incorrect])}, which is not above ${ballotText(highest)} by compareBallots`,
+            callNumber: (incorrect === tooLow ? ballots.length : incorrect) + 1,
+            wrong: inCallAt(incorrect === tooLow ? ballots.length : incorrect, wrong.result()),
           };
     },
     shown: [],
@@ -148,7 +156,7 @@ test('creates higher ballots that are unique to each proposer', async () => {
 /** Returns a problem unless the last call sent a prepare with a ballot above `highest`. */
 const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): CheckResult => {
   const { n } = preparesSentBy(outcomes.at(-1) as Outcome);
-  if (n === undefined) return 'it sent no prepare with a ballot';
+  if (n === undefined) return rowProblem('it sent no prepare with a ballot', missingPrepare);
   return orderOf(n, highest) > 0
     ? undefined
     : {
@@ -157,6 +165,7 @@ const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): CheckR
         details: {
           isReused: orderOf(n, highest) === 0,
         },
+        wrong: wrongBallotSent(n),
       };
 };
 
@@ -164,7 +173,10 @@ function checkCurrentBallot(outcome: Outcome): CheckResult {
   const { n } = preparesSentBy(outcome);
   return canonicalText(n) === canonicalText(outcome.state.ballot)
     ? undefined
-    : `it sent a prepare with ballot ${ballotText(n)}, but state.ballot is ${ballotText(outcome.state.ballot)}`;
+    : rowProblem(
+        `it sent a prepare with ballot ${ballotText(n)}, but state.ballot is ${ballotText(outcome.state.ballot)}`,
+        n === undefined ? missingPrepare : wrong.state('ballot'),
+      );
 }
 
 const threeAcceptors: readonly NodeId[] = ['S1', 'S2', 'S3'];
@@ -225,7 +237,10 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       check: ([outcome]) => {
         const { to } = preparesSentBy(outcome as Outcome);
         if (to.length < 2)
-          return `it sent a prepare to ${to.join(' and ') || 'no acceptor'}; expected at least a majority`;
+          return rowProblem(
+            `it sent a prepare to ${to.join(' and ') || 'no acceptor'}; expected at least a majority`,
+            missingPrepare,
+          );
         return checkCurrentBallot(outcome as Outcome);
       },
       because: 'The proposer sends a prepare with state.ballot to at least a majority.',
@@ -237,10 +252,14 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       calls: [startPrepare],
       check: ([outcome]) => {
         const { n, isPersistedFirst } = preparesSentBy(outcome as Outcome);
-        if (n === undefined) return 'it sent no prepare with a ballot';
+        if (n === undefined) return rowProblem('it sent no prepare with a ballot', missingPrepare);
         return isPersistedFirst
           ? undefined
-          : { kind: 'sent-before-write', message: 'it sent a prepare before writing to disk' };
+          : {
+              kind: 'sent-before-write',
+              message: 'it sent a prepare before writing to disk',
+              wrong: wrong.disk('lastBallot'),
+            };
       },
       because:
         'The proposer must persist before sending a prepare. Otherwise it could reuse the ballot with another value after a crash.',
@@ -281,7 +300,9 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       calls: [startPrepare],
       check: ([outcome]) => {
         const { to } = preparesSentBy(outcome as Outcome);
-        return to.length > 6 ? undefined : `it sent a prepare to ${to.length} acceptors; expected at least a majority`;
+        return to.length > 6
+          ? undefined
+          : rowProblem(`it sent a prepare to ${to.length} acceptors; expected at least a majority`, missingPrepare);
       },
       because: 'The proposer sends its prepare to more than half of ctx.peers.',
     },
@@ -304,6 +325,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
           ? {
               kind: 'ballot-collision',
               message: `it sent a prepare with ${ballotText(b1)}, which is also the first ballot of C1`,
+              wrong: wrongBallotSent(b1),
             }
           : undefined,
       because: 'Two proposers must never use the same ballot.',
@@ -325,11 +347,17 @@ const rejectsPrepare =
       | undefined;
     if (result === undefined) return undefined;
     if (result?.type !== 'nack')
-      return `it replied to prepare(${ballotText(n)}) with ${canonicalText(result)}; expected a nack or no reply`;
+      return rowProblem(
+        `it replied to prepare(${ballotText(n)}) with ${canonicalText(result)}; expected a nack or no reply`,
+        wrong.result('type'),
+      );
     const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
     return isCorrect
       ? undefined
-      : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;
+      : rowProblem(
+          `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`,
+          wrong.result(...differingField(result, { n, promised })),
+        );
   };
 
 test('promises higher ballots and rejects lower ones', async () => {
@@ -517,7 +545,10 @@ test('reports the accepted ballot and value in its promise', async () => {
         const reply = outcome?.result as Partial<PromiseReply> | undefined;
         return reply?.type === 'promise' &&
           canonicalText([reply.acceptedN, reply.acceptedV]) !== canonicalText([first, 'a'])
-          ? `it replied with ${canonicalText(reply)}; expected acceptedN ${ballotText(first)} and acceptedV "a"`
+          ? rowProblem(
+              `it replied with ${canonicalText(reply)}; expected acceptedN ${ballotText(first)} and acceptedV "a"`,
+              wrong.result(...differingField(reply, { acceptedN: first, acceptedV: 'a' })),
+            )
           : undefined;
       },
       because: 'The acceptor may ignore this prepare. If it promises again, it must report its vote again.',
@@ -525,6 +556,11 @@ test('reports the accepted ballot and value in its promise', async () => {
   ];
   await table({ rule: paxosRules.promiseTells, rows });
 });
+
+const persistsPromise: NonNullable<AcceptorRow['check']> = (outcomes) => {
+  const problem = persistsBeforeReply(outcomes);
+  return problem && { ...problem, wrong: wrong.disk('promised') };
+};
 
 test('persists a promise before replying', async () => {
   const [b1, b2] = await makeIncreasingBallots('C1', 'C2');
@@ -538,7 +574,7 @@ test('persists a promise before replying', async () => {
         state: {},
         calls: [prepare(b1)],
         returns: { type: 'promise' },
-        check: persistsBeforeReply,
+        check: persistsPromise,
         because,
       },
       {
@@ -546,7 +582,7 @@ test('persists a promise before replying', async () => {
         state: { promised: b1 },
         calls: [prepare(b2)],
         returns: { type: 'promise' },
-        check: persistsBeforeReply,
+        check: persistsPromise,
         because,
       },
       {
@@ -554,7 +590,7 @@ test('persists a promise before replying', async () => {
         state: { promised: b1, ...acceptedState(b1, 'a') },
         calls: [prepare(b2)],
         returns: { type: 'promise' },
-        check: persistsBeforeReply,
+        check: persistsPromise,
         because,
       },
     ],
@@ -613,13 +649,20 @@ function countRowAfter(
           : {
               kind: 'unexpected-phase-2',
               message: `the last call started phase 2 with promises from [${senders.join(', ')}]; expected it not to start phase 2`,
+              wrong: wrong.result(),
             };
       if (returned === undefined)
-        return `the last call did not start phase 2, although ${quorum.join(' and ')} have promised`;
+        return rowProblem(
+          `the last call did not start phase 2, although ${quorum.join(' and ')} have promised`,
+          wrong.result(),
+        );
       const isCorrect = quorum.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
       return isCorrect
         ? undefined
-        : `it started phase 2 with promises from [${senders.join(', ')}]; expected one each from ${quorum.join(' and ')}`;
+        : rowProblem(
+            `it started phase 2 with promises from [${senders.join(', ')}]; expected one each from ${quorum.join(' and ')}`,
+            wrong.result(),
+          );
     },
   };
 }
@@ -638,7 +681,8 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     state: { proposal },
     calls: [startFirst, startAgain, promise('S1', second), promise('S3', second, acceptedState(b1, value))],
     check: (outcomes) => {
-      const found = returnedQuorum(outcomes.at(-1) as Outcome)?.find(({ from }) => from === 'S3');
+      const quorum = returnedQuorum(outcomes.at(-1) as Outcome) ?? [];
+      const found = quorum.find(({ from }) => from === 'S3');
       return canonicalText([found?.acceptedN, found?.acceptedV]) === canonicalText([b1, value])
         ? undefined
         : {
@@ -647,6 +691,9 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
             details: {
               isMissing: found === undefined,
             },
+            wrong: found
+              ? wrong.result(quorum.indexOf(found), ...differingField(found, acceptedState(b1, value)))
+              : wrong.result(),
           };
     },
     because: 'Pass each promise’s acceptedN and acceptedV to phase 2 unchanged.',

@@ -1,4 +1,4 @@
-import type { Call, CallOutcome } from '#harness/suite';
+import { wrongAction, type Call, type CallOutcome, type WrongFact } from '#harness/suite';
 import type { Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 
 export type Outcome = CallOutcome<ProposerState>;
@@ -26,3 +26,6 @@ export const acceptsSentBy = ({ effects }: Outcome): readonly SentAccept[] =>
   );
 
 export const accept = (n: Ballot, v: Plain = 'a'): Call => ({ call: 'onAccept', with: { type: 'accept', n, v } });
+
+/** States that one field of an accept request is wrong. */
+export const wrongAccept = (request: SentAccept, field: 'n' | 'v'): WrongFact => wrongAction('send', request, field);

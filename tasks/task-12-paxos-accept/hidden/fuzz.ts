@@ -1,13 +1,13 @@
 import {
   ballotText,
   canonicalText,
-  checkAcceptor,
   drawCluster,
   drawCounter,
   drawList,
   drawPromisers,
   drawRisingBallot,
   edgeValues,
+  findAcceptorProblem,
   highestVote,
   inSteps,
   isBelowBallot,
@@ -17,16 +17,21 @@ import {
   paxosSpace,
   property,
   results,
+  rowProblem,
   shuffled,
+  stepProblem,
   swarm,
   table,
   tagged,
+  wrong,
+  wrongAction,
+  type CheckResult,
   type FuzzTarget,
   type Random,
   type RowStep,
 } from '#harness/suite';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
-import { accept, acceptsSentBy, toPromises, type Outcome } from './calls.ts';
+import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome } from './calls.ts';
 
 /** Builds a ballot from a round and a proposer's number. */
 type BallotFormat = (round: number, proposer: number) => Ballot;
@@ -93,7 +98,10 @@ export const valueChoiceTarget = (formats: readonly BallotFormat[]): FuzzTarget 
         check: ([outcome]) =>
           isEqual(outcome?.result, v)
             ? undefined
-            : `chooseValue returned ${canonicalText(outcome?.result)}; expected ${canonicalText(v)}`,
+            : rowProblem(
+                `chooseValue returned ${canonicalText(outcome?.result)}; expected ${canonicalText(v)}`,
+                wrong.result(),
+              ),
         because:
           'Use the value of the highest reported ballot, or your own if every acceptedN is null. A ballot may be a number, a list or an object, so use ctx.compare.',
       };
@@ -120,7 +128,7 @@ export const acceptorTarget = (formats: readonly BallotFormat[]): FuzzTarget =>
         const before = { promised, isRepeat: expectedState.acceptedN === n };
         if (orderOf(n, promised ?? n) >= 0) [promised, expectedState] = [n, { acceptedN: n, acceptedV: v }];
         const expected = { reply: { type: 'accepted', n, v }, leaves: expectedState, ...before } as const;
-        return { calls: [call], check: (outcome) => checkAcceptor(outcome, expected) };
+        return { calls: [call], check: (outcome) => findAcceptorProblem(outcome, expected) };
       };
       return {
         name: 'a series of accept requests',
@@ -152,21 +160,29 @@ const decisionsIn = (outcomes: readonly Outcome[]): readonly unknown[] =>
  * Checks what a learner reports. It may report `provable`, the value that it knows a majority has accepted under some
  * ballot. It must report that value if that majority is for its current ballot (`mustDecide`).
  */
-function checkLearner(
-  outcomes: readonly Outcome[],
-  provable: Proposal | undefined,
-  mustDecide: boolean,
-): string | undefined {
+function checkLearner(outcomes: readonly Outcome[], provable: Proposal | undefined, mustDecide: boolean): CheckResult {
   const decided = decisionsIn(outcomes);
   const chosen = outcomes.at(-1)?.state.chosen ?? null;
   if (decided.length === 0 && chosen === null && !mustDecide) return undefined;
-  if (!provable) return 'it treated a value as chosen without knowing that a majority accepted it under one ballot';
+  if (!provable)
+    return stepProblem(
+      'it treated a value as chosen without knowing that a majority accepted it under one ballot',
+      decided.length > 0 ? wrongAction('decide', decided[0]) : wrong.state('chosen'),
+    );
   const { v } = provable;
   if (chosen === null || !isEqual(chosen.v, v))
-    return `state.chosen is ${canonicalText(chosen)}; expected ${canonicalText({ v })}`;
+    return stepProblem(
+      `state.chosen is ${canonicalText(chosen)}; expected ${canonicalText({ v })}`,
+      wrong.state('chosen'),
+    );
   return isEqual(decided, [v])
     ? undefined
-    : `it called ctx.decide with the values ${canonicalText(decided)}; expected one call, with ${canonicalText(v)}`;
+    : stepProblem(
+        `it called ctx.decide with the values ${canonicalText(decided)}; expected one call, with ${canonicalText(v)}`,
+        decided.length === 0
+          ? wrong.missing('decide')
+          : wrongAction('decide', decided.at(-1), decided.length === 1 ? 'value' : undefined),
+      );
 }
 
 function proposalStep(
@@ -185,10 +201,19 @@ function proposalStep(
     ],
     check: (outcome) => {
       const sent = acceptsSentBy(outcome).filter((request) => isEqual(request.n, n));
-      const wrong = sent.find((request) => !isEqual(request.v, v));
-      if (wrong) return `it proposed ${canonicalText(wrong.v)}; expected ${canonicalText(v)}`;
+      const incorrect = sent.find((request) => !isEqual(request.v, v));
+      if (incorrect)
+        return stepProblem(
+          `it proposed ${canonicalText(incorrect.v)}; expected ${canonicalText(v)}`,
+          wrongAccept(incorrect, 'v'),
+        );
       const isEnough = outcome.state.chosen !== null || 2 * new Set(sent.map(({ to }) => to)).size > acceptors.length;
-      return isEnough ? undefined : `it did not send accept requests for its ballot ${ballotText(n)} to a majority`;
+      return isEnough
+        ? undefined
+        : stepProblem(
+            `it did not send accept requests for its ballot ${ballotText(n)} to a majority`,
+            wrong.missing('send', { type: 'accept' }),
+          );
     },
   };
 }

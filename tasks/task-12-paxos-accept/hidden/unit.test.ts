@@ -1,21 +1,28 @@
 import {
   ballotText,
   canonicalText,
+  differingField,
+  inCallAt,
+  isEqual,
   paxosRules,
   persistsBeforeReply,
+  rowProblem,
   sample,
   simulateAll,
   table,
   tagged,
   test,
   wait,
+  wrong,
+  wrongAction,
   type Call,
   type Row,
   type Scenario,
   type ScriptStep,
+  type WrongFact,
 } from '#harness/suite';
 import type { Accept, AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
-import { accept, acceptsSentBy, toPromises, type Outcome, type ReportedVote } from './calls.ts';
+import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome, type ReportedVote } from './calls.ts';
 import { acceptorTarget, ballotFormats, valueChoiceTarget } from './fuzz.ts';
 
 type ProposerRow = Row<ProposerState>;
@@ -225,13 +232,19 @@ function proposalRow(
       const proposals = acceptsSentBy(outcomes.at(-1) as Outcome);
       const recipients = new Set(proposals.map(({ to }) => to));
       if (2 * recipients.size <= servers.length)
-        return `it sent an accept request to ${[...recipients].join(' and ') || 'no acceptor'}; expected at least a majority`;
-      const wrong = proposals.find((request) => canonicalText([request.n, request.v]) !== canonicalText([n, value]));
+        return rowProblem(
+          `it sent an accept request to ${[...recipients].join(' and ') || 'no acceptor'}; expected at least a majority`,
+          wrong.missing('send', { type: 'accept' }),
+        );
+      const incorrect = proposals.find(
+        (request) => canonicalText([request.n, request.v]) !== canonicalText([n, value]),
+      );
       return (
-        wrong && {
+        incorrect && {
           kind: 'wrong-proposal',
-          message: `it has asked ${wrong.to} to accept ${canonicalText(wrong.v)} under ballot ${ballotText(wrong.n)}; expected ${canonicalText(value)} under ballot ${ballotText(n)}`,
-          details: { value: wrong.v },
+          message: `it has asked ${incorrect.to} to accept ${canonicalText(incorrect.v)} under ballot ${ballotText(incorrect.n)}; expected ${canonicalText(value)} under ballot ${ballotText(n)}`,
+          details: { value: incorrect.v },
+          wrong: wrongAccept(incorrect, isEqual(incorrect.n, n) ? 'v' : 'n'),
         }
       );
     },
@@ -310,8 +323,16 @@ test('sends the same accept request to at least a majority', () =>
           },
         ],
         check: (outcomes) => {
-          const wrong = outcomes.flatMap(acceptsSentBy).find(({ n }) => canonicalText(n) !== canonicalText(ballot1));
-          return wrong && `it sent an accept request for ballot ${ballotText(wrong.n)}, which no acceptor has promised`;
+          const incorrect = outcomes
+            .flatMap(acceptsSentBy)
+            .find(({ n }) => canonicalText(n) !== canonicalText(ballot1));
+          return (
+            incorrect &&
+            rowProblem(
+              `it sent an accept request for ballot ${ballotText(incorrect.n)}, which no acceptor has promised`,
+              wrongAccept(incorrect, 'n'),
+            )
+          );
         },
         because: 'A value is safe only for the ballot of its promises. state.ballot may change during an await.',
       },
@@ -352,11 +373,17 @@ function rejectionRow(
         | undefined;
       if (result === undefined) return undefined;
       if (result?.type !== 'nack')
-        return `it replied to accept(${ballotText(n)}, ${canonicalText(v)}) with ${canonicalText(result)}; expected a nack or no reply`;
+        return rowProblem(
+          `it replied to accept(${ballotText(n)}, ${canonicalText(v)}) with ${canonicalText(result)}; expected a nack or no reply`,
+          wrong.result('type'),
+        );
       const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
       return isCorrect
         ? undefined
-        : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(expectedState.promised)}`;
+        : rowProblem(
+            `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(expectedState.promised)}`,
+            wrong.result(...differingField(result, { n, promised: expectedState.promised })),
+          );
     },
   };
 }
@@ -431,7 +458,10 @@ test('accepts a ballot unless it has promised a higher one', () =>
         // No reply is needed: either the first reply arrives or the proposer retries.
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
-            ? 'it replied to the duplicate request with a nack; expected accepted or no reply'
+            ? rowProblem(
+                'it replied to the duplicate request with a nack; expected accepted or no reply',
+                wrong.result('type'),
+              )
             : undefined,
         because: 'The network may duplicate a message. A duplicate changes nothing, and must not be rejected.',
       },
@@ -538,7 +568,10 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
         leaves: { promised: ballot2 },
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise'
-            ? 'it replied to the prepare for ballot 1 with a promise; expected a nack or no reply'
+            ? rowProblem(
+                'it replied to the prepare for ballot 1 with a promise; expected a nack or no reply',
+                wrong.result('type'),
+              )
             : undefined,
         because:
           'The acceptor must accept ballot 2. That also promises ballot 2, so it must reject a prepare for ballot 1.',
@@ -553,7 +586,10 @@ const persistenceRow = (name: string, state: Partial<AcceptorState>, n: Ballot):
     n,
     because: 'Persist an accepted value before replying. Otherwise a crash could lose a chosen value.',
   }),
-  check: persistsBeforeReply,
+  check: (outcomes) => {
+    const problem = persistsBeforeReply(outcomes);
+    return problem && { ...problem, wrong: wrong.disk('acceptedN') };
+  },
   explains: ['reply-before-write'],
 });
 
@@ -654,16 +690,26 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
       const decided = outcomes.flatMap(({ effects }) =>
         effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])),
       );
+      const callIndexes = outcomes.flatMap(({ effects }, i) =>
+        effects.filter(({ kind }) => kind === 'decide').map(() => i),
+      );
+      const wrongDecision = (index: number, field?: string): WrongFact =>
+        inCallAt(callIndexes[index] ?? -1, wrongAction('decide', decided[index], field));
       if (chosen === null)
         return decided.length === 0
           ? undefined
-          : `it has reported ${canonicalText(decided[0])} as chosen without enough votes`;
-      if (decided.length === 0) return `it did not report ${canonicalText(chosen.v)} as chosen`;
-      if (decided.length > 1) return `it called ctx.decide ${decided.length} times; expected one call`;
-      const wrong = decided.find((v) => canonicalText(v) !== canonicalText(chosen.v));
-      return wrong === undefined
+          : rowProblem(`it has reported ${canonicalText(decided[0])} as chosen without enough votes`, wrongDecision(0));
+      if (decided.length === 0)
+        return rowProblem(`it did not report ${canonicalText(chosen.v)} as chosen`, wrong.missing('decide'));
+      if (decided.length > 1)
+        return rowProblem(`it called ctx.decide ${decided.length} times; expected one call`, wrongDecision(1));
+      const incorrect = decided.find((v) => canonicalText(v) !== canonicalText(chosen.v));
+      return incorrect === undefined
         ? undefined
-        : `it has reported ${canonicalText(wrong)} as chosen; expected ${canonicalText(chosen.v)}`;
+        : rowProblem(
+            `it has reported ${canonicalText(incorrect)} as chosen; expected ${canonicalText(chosen.v)}`,
+            wrongDecision(0, 'value'),
+          );
     },
     because,
   };

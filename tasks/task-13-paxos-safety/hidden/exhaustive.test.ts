@@ -4,11 +4,13 @@ import {
   firstSeed,
   lookup,
   paxosRules,
+  rowProblem,
   sample,
   searchRow,
   table,
   tagged,
   test,
+  wrong,
   type Row,
   type Searched,
 } from '#harness/suite';
@@ -273,15 +275,20 @@ function singleRunRow({ name, acceptors = 3, events, expectedChoiceStates, break
               message:
                 `explore returned the counterexample ${canonicalText(counterexample)}; ` +
                 `expected one that breaks ${breaks} and lists all ${events.length} steps`,
+              wrong: wrong.result('counterexample'),
             };
       }
       if (counterexample)
         return {
           kind: 'accuses-correct-protocol',
           message: `explore reported a violation of ${counterexample.violated} in a correct protocol`,
+          wrong: wrong.result('counterexample'),
         };
       if (statesWithChoice === expectedChoiceStates && states < steps.length)
-        return `explore counted ${states} states; this run has at least ${steps.length}`;
+        return rowProblem(
+          `explore counted ${states} states; this run has at least ${steps.length}`,
+          wrong.result('states'),
+        );
       return statesWithChoice === expectedChoiceStates
         ? undefined
         : {
@@ -290,6 +297,7 @@ function singleRunRow({ name, acceptors = 3, events, expectedChoiceStates, break
               `explore counted ${canonicalText(statesWithChoice)} states with a chosen value; expected ` +
               `${expectedChoiceStates}`,
             details: { actual: statesWithChoice },
+            wrong: wrong.result('statesWithChoice'),
           };
     },
     because,

@@ -1,4 +1,4 @@
-import { canonicalText, findHistoryViolations, historyShown, type Row } from '#harness/suite';
+import { canonicalText, findHistoryViolations, historyShown, rowProblem, wrong, type Row } from '#harness/suite';
 import type {
   BallotNumber,
   NodeId,
@@ -64,7 +64,10 @@ export function explainRow(
     check: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       if (!Array.isArray(result) || !result.every(isExplanation))
-        return `explain returned ${canonicalText(result)}; expected an array of explanations`;
+        return rowProblem(
+          `explain returned ${canonicalText(result)}; expected an array of explanations`,
+          wrong.result(),
+        );
       const explained = result as readonly {
         readonly step: number;
         readonly n: number;
@@ -72,21 +75,31 @@ export function explainRow(
         readonly forcedBy: readonly NodeId[];
       }[];
       if (formatBallots(explained) !== formatBallots(expected))
-        return (
+        return rowProblem(
           `explain returned the ballots ${formatBallots(explained)}; expected every ballot that proposed a value, in ` +
-          `order: ${formatBallots(expected)}`
+            `order: ${formatBallots(expected)}`,
+          wrong.result(),
         );
       for (const [i, { n, by }] of expected.entries()) {
         const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
         if (actual !== formatAcceptors(by))
-          return `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`;
+          return rowProblem(
+            `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`,
+            wrong.result(i, 'forcedBy'),
+          );
       }
-      const wrong = explained.find(
+      const incorrect = explained.find(
         ({ step, v }, i) => step !== steps[i] || (trace.events[step] as ValueProposed).v !== v,
       );
       return (
-        wrong &&
-        `the explanation of ballot ${wrong.n} has step ${wrong.step} and value ${canonicalText(wrong.v)}; expected the step and value of that ballot’s first proposal`
+        incorrect &&
+        rowProblem(
+          `the explanation of ballot ${incorrect.n} has step ${incorrect.step} and value ${canonicalText(incorrect.v)}; expected the step and value of that ballot’s first proposal`,
+          wrong.result(
+            explained.indexOf(incorrect),
+            incorrect.step === steps[explained.indexOf(incorrect)] ? 'v' : 'step',
+          ),
+        )
       );
     },
     because,

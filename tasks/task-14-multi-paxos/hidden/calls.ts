@@ -1,4 +1,18 @@
-import { canonicalText, describeDifferences, isEqual, type Call, type CallOutcome, type Row } from '#harness/suite';
+import {
+  canonicalText,
+  describeDifferences,
+  inCallAt,
+  isEqual,
+  rowProblem,
+  wrong,
+  wrongAction,
+  wrongSend,
+  type Call,
+  type CallOutcome,
+  type CheckResult,
+  type Row,
+  type WrongFact,
+} from '#harness/suite';
 import type {
   AcceptSlot,
   Ballot,
@@ -141,18 +155,20 @@ export function executedRow({ name, calls, results: expected, because }: Executi
         return {
           kind: 'wrong-slots',
           message: `it executed ${slots === '' ? 'nothing' : `slots ${slots}`}; expected ${expected.length === 0 ? 'nothing' : `slots ${expected.map((_, i) => i + 1).join(', ')}`}`,
+          wrong: findWrongSlot(outcomes, expected.length),
         };
       const unrecorded = checkLearnedCommands(calls, outcomes);
       if (unrecorded !== undefined) return unrecorded;
-      const wrong = applied.find(
+      const incorrect = applied.find(
         ({ result }, i) =>
           expected[i] !== undefined &&
           canonicalText(normalizeResult(result)) !== canonicalText(normalizeResult(expected[i])),
       );
       return (
-        wrong && {
+        incorrect && {
           kind: 'wrong-result',
-          message: `slot ${wrong.index} had the result ${canonicalText(wrong.result)}; expected ${canonicalText(normalizeResult(expected[wrong.index - 1]))}`,
+          message: `slot ${incorrect.index} had the result ${canonicalText(incorrect.result)}; expected ${canonicalText(normalizeResult(expected[incorrect.index - 1]))}`,
+          wrong: wrongApply(incorrect, outcomes, 'result'),
         }
       );
     },
@@ -161,15 +177,31 @@ export function executedRow({ name, calls, results: expected, because }: Executi
   };
 }
 
+function wrongApply(effect: { readonly index: Slot }, outcomes: readonly Outcome[], field?: string): WrongFact {
+  const index = outcomes.findIndex((outcome) => appliedIn([outcome]).some((one) => one === effect));
+  return inCallAt(index, wrongAction('apply', { index: effect.index }, field));
+}
+
+/** Finds the first departure from executing slots 1 to `count` in order. */
+function findWrongSlot(outcomes: readonly Outcome[], count: number): WrongFact {
+  const applied = appliedIn(outcomes);
+  const misplaced = applied.find(({ index }, i) => i >= count || index !== i + 1);
+  return misplaced ? wrongApply(misplaced, outcomes) : wrong.missing('apply', { index: applied.length + 1 });
+}
+
 /** Requires each learned command to be in `state.chosen`, and to be reported unchanged. */
-function checkLearnedCommands(calls: readonly Call[], outcomes: readonly Outcome[]): string | undefined {
+function checkLearnedCommands(calls: readonly Call[], outcomes: readonly Outcome[]): CheckResult {
   const applied = appliedIn(outcomes);
   for (const call of calls.filter((one) => one.call === 'learn')) {
     const { slot, v } = call.with as Pick<SlotVote, 'slot' | 'v'>;
     const [recorded, reported] = [outcomes.at(-1)?.state.chosen[slot], applied[slot - 1]];
-    if (!isEqual(recorded, v)) return describeDifferences(`state.chosen[${slot}]`, recorded, v);
+    if (!isEqual(recorded, v))
+      return rowProblem(describeDifferences(`state.chosen[${slot}]`, recorded, v), wrong.state('chosen', slot));
     if (reported && !isEqual(reported.entry, v))
-      return `it passed ctx.apply ${canonicalText(reported.entry)} for slot ${slot}; expected the chosen command, ${canonicalText(v)}`;
+      return rowProblem(
+        `it passed ctx.apply ${canonicalText(reported.entry)} for slot ${slot}; expected the chosen command, ${canonicalText(v)}`,
+        wrongApply(reported, outcomes, 'entry'),
+      );
   }
   return undefined;
 }
@@ -179,3 +211,11 @@ function normalizeResult(result: unknown): unknown {
   const { ok: isOk, value } = (result ?? {}) as { readonly ok?: unknown; readonly value?: unknown };
   return isOk === true ? { ok: true, value: value ?? null } : { ok: isOk };
 }
+
+/** Finds a decide message that announces `slot` as chosen. */
+export const findAnnouncement = (outcomes: readonly Outcome[], slot: Slot): Sent<Decide> | undefined =>
+  decidesOf(outcomes).find(({ message }) => ('slot' in message ? message.slot === slot : message.chosenUpTo >= slot));
+
+/** States that announcing a slot was wrong. A watermark may be due, but with a lower value. */
+export const wrongAnnouncement = (sent: Sent<Decide>, outcomes?: readonly Outcome[]): WrongFact =>
+  wrongSend(sent, 'slot' in sent.message ? undefined : 'chosenUpTo', outcomes);

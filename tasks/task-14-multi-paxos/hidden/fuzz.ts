@@ -1,12 +1,12 @@
 import {
   ballotText,
   canonicalText,
-  checkAcceptor,
   drawCluster,
   drawCounter,
   drawList,
   drawRisingBallot,
   edgeValues,
+  findAcceptorProblem,
   inSteps,
   multiPaxosRules,
   multiPaxosSpace,
@@ -16,11 +16,14 @@ import {
   read,
   roundOf,
   shuffled,
+  stepProblem,
   swap,
   swarm,
   table,
   tagged,
   write,
+  wrong,
+  type CheckResult,
   type FuzzTarget,
   type Random,
   type RowStep,
@@ -49,21 +52,22 @@ import { drawLeaderRow } from './leader-rows.ts';
 import { commandIn, drawLogLength, learnUpTo, slotVotesOf, votesUpTo } from './logs.ts';
 
 /** Checks that a promise reports every vote in the prepare's range, and nothing that wasn't accepted. */
-function checkReported(
-  { result }: Outcome,
-  votes: ReplicaState['accepted'],
-  request: PrepareSlots,
-): string | undefined {
+function checkReported({ result }: Outcome, votes: ReplicaState['accepted'], request: PrepareSlots): CheckResult {
   const reply = result as PromiseSlots | undefined;
   if (reply?.type !== 'promise') return undefined;
-  if (!Array.isArray(reply.accepted)) return 'its promise has no list of accepted values';
+  if (!Array.isArray(reply.accepted))
+    return stepProblem('its promise has no list of accepted values', wrong.result('accepted'));
   const reported = reply.accepted.map(canonicalText);
   const allVotes = slotVotesOf(votes);
   const missing = allVotes.find((vote) => covers([request], vote.slot) && !reported.includes(canonicalText(vote)));
   const voteTexts = new Set(allVotes.map(canonicalText));
   const invented = (reply.accepted as readonly unknown[]).findIndex((vote) => !voteTexts.has(canonicalText(vote)));
-  if (invented >= 0) return describeWrongVote({ ...reply.accepted[invented] } as SlotVote, votes);
-  return missing && `its promise omits ${canonicalText(missing)}`;
+  if (invented >= 0)
+    return stepProblem(
+      describeWrongVote({ ...reply.accepted[invented] } as SlotVote, votes),
+      wrong.result('accepted', invented),
+    );
+  return missing && stepProblem(`its promise omits ${canonicalText(missing)}`, wrong.result('accepted'));
 }
 
 /** An acceptor receives prepares and accept requests in any order, also for slots that it has executed. */
@@ -92,7 +96,7 @@ export const acceptorTarget: FuzzTarget = property<ReplicaState>({
       return {
         calls: [call],
         check: (outcome) =>
-          checkAcceptor(outcome, expected) ?? checkReported(outcome, votesAtPrepare, call.with as PrepareSlots),
+          findAcceptorProblem(outcome, expected) ?? checkReported(outcome, votesAtPrepare, call.with as PrepareSlots),
       };
     };
     const drawAccept = (n: Ballot): RowStep<ReplicaState> => {
@@ -102,7 +106,7 @@ export const acceptorTarget: FuzzTarget = property<ReplicaState>({
       const isRepeat = canonicalText(votes[slot]?.n) === canonicalText(n);
       const expected = { promised, reply: { type: 'accepted', n, slot }, isRepeat, leaves: {} } as const;
       if (orderOf(n, promised) >= 0) votes = { ...votes, [slot]: { n, v } };
-      return { calls: [accept(n, slot, v)], check: (outcome) => checkAcceptor(outcome, expected) };
+      return { calls: [accept(n, slot, v)], check: (outcome) => findAcceptorProblem(outcome, expected) };
     };
     const steps = drawList(random, 14, (i) => {
       const n = drawRisingBallot(random, ballots, i);

@@ -5,6 +5,9 @@ import {
   isEqual,
   noop,
   orderOf,
+  stepProblem,
+  wrong,
+  wrongSend,
   type Call,
   type CheckResult,
 } from '#harness/suite';
@@ -18,7 +21,7 @@ import type {
   Slot,
   SlotVote,
 } from '#tasks/task-14-multi-paxos';
-import { acceptsOf, decidesOf, preparesOf, type Outcome } from './calls.ts';
+import { acceptsOf, decidesOf, findAnnouncement, preparesOf, wrongAnnouncement, type Outcome } from './calls.ts';
 import { slotsBetween, slotVotesOf } from './logs.ts';
 
 /** What a server knows about its latest ballot. */
@@ -59,11 +62,15 @@ export class LeaderChecker {
     if (call.call === 'onBallot') this.#leadership = undefined;
     const leadership = this.#leadership;
     if (!leadership)
-      return outcome.state.role === 'leader' ? 'its role is leader, although it has seen a higher ballot' : undefined;
+      return outcome.state.role === 'leader'
+        ? stepProblem('its role is leader, although it has seen a higher ballot', wrong.state('role'))
+        : undefined;
     this.#record(leadership, call);
     leadership.hasLed ||= outcome.state.role === 'leader';
     if (!this.#isMajority(leadership.promisers))
-      return outcome.state.role === 'leader' ? 'it became the leader without promises from a majority' : undefined;
+      return outcome.state.role === 'leader'
+        ? stepProblem('it became the leader without promises from a majority', wrong.state('role'))
+        : undefined;
     return (
       checkSkipsPhase1(leadership, outcome) ??
       checkProposals(leadership, outcome) ??
@@ -78,16 +85,22 @@ export class LeaderChecker {
     return (peers?.size ?? 0) + 1 >= this.#majority;
   }
 
-  #checkStartPrepare(outcome: Outcome): string | undefined {
+  #checkStartPrepare(outcome: Outcome): CheckResult {
     const [first] = preparesOf([outcome]);
-    if (!first) return 'it sent no prepare';
+    if (!first) return stepProblem('it sent no prepare', wrong.missing('send', { type: 'prepare' }));
     const { n, fromSlot, toSlot = Infinity } = first.message;
     const { role, accepted: votes, lastApplied } = outcome.state;
-    if (role !== 'candidate') return `its role is ${role}; expected candidate`;
+    if (role !== 'candidate') return stepProblem(`its role is ${role}; expected candidate`, wrong.state('role'));
     if (fromSlot !== lastApplied + 1)
-      return `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`;
+      return stepProblem(
+        `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`,
+        wrongSend(first, 'fromSlot'),
+      );
     if (toSlot < fromSlot + 9)
-      return `its prepare covers slots ${fromSlot} to ${toSlot}; a batch must cover at least ten slots`;
+      return stepProblem(
+        `its prepare covers slots ${fromSlot} to ${toSlot}; a batch must cover at least ten slots`,
+        wrongSend(first, 'toSlot'),
+      );
     this.#leadership = {
       n,
       fromSlot,
@@ -121,17 +134,20 @@ export class LeaderChecker {
     if (this.#isMajority(this.#knownVoters.get(key))) this.#provablyChosen.add(slot);
   }
 
-  #checkChosenSlotsLearned({ voters, proposed }: Leadership, outcome: Outcome): string | undefined {
+  #checkChosenSlotsLearned({ voters, proposed }: Leadership, outcome: Outcome): CheckResult {
     const missed = [...proposed].find(
       ([slot, v]) => this.#isMajority(voters.get(slot)) && !isEqual(outcome.state.chosen[slot], v),
     );
     return (
       missed &&
-      `a majority has accepted ${canonicalText(missed[1])} in slot ${missed[0]}, but state.chosen has ${canonicalText(outcome.state.chosen[missed[0]])} there`
+      stepProblem(
+        `a majority has accepted ${canonicalText(missed[1])} in slot ${missed[0]}, but state.chosen has ${canonicalText(outcome.state.chosen[missed[0]])} there`,
+        wrong.state('chosen', missed[0]),
+      )
     );
   }
 
-  #checkNoEarlyDecision({ n, fromSlot }: Leadership, outcome: Outcome): string | undefined {
+  #checkNoEarlyDecision({ n, fromSlot }: Leadership, outcome: Outcome): CheckResult {
     const early = decidesOf([outcome])
       .filter(({ message }) => isEqual(message.n, n))
       .flatMap(({ message }) =>
@@ -139,24 +155,29 @@ export class LeaderChecker {
       )
       .concat(Object.keys(outcome.state.chosen).map(Number))
       .find((slot) => slot >= fromSlot && !this.#provablyChosen.has(slot));
-    return early === undefined
-      ? undefined
-      : `it treated slot ${early} as chosen without knowing that a majority accepted it under one ballot`;
+    if (early === undefined) return undefined;
+    const announcement = early in outcome.state.chosen ? undefined : findAnnouncement([outcome], early);
+    return stepProblem(
+      `it treated slot ${early} as chosen without knowing that a majority accepted it under one ballot`,
+      announcement ? wrongAnnouncement(announcement) : wrong.state('chosen', early),
+    );
   }
 }
 
-function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome): string | undefined {
+function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome): CheckResult {
   if (isBatched || !hasLed) return undefined;
-  if (outcome.state.role !== 'leader') return `it stepped down, although it has seen no ballot above ${ballotText(n)}`;
-  return preparesOf([outcome]).some(({ message }) => orderOf(message.n, n) > 0)
-    ? 'it started another ballot while it was the leader; expected it to skip phase 1'
-    : undefined;
+  if (outcome.state.role !== 'leader')
+    return stepProblem(`it stepped down, although it has seen no ballot above ${ballotText(n)}`, wrong.state('role'));
+  const higher = preparesOf([outcome]).find(({ message }) => orderOf(message.n, n) > 0);
+  return (
+    higher &&
+    stepProblem('it started another ballot while it was the leader; expected it to skip phase 1', wrongSend(higher))
+  );
 }
 
 function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
-  for (const {
-    message: { n, slot, v },
-  } of acceptsOf([outcome])) {
+  for (const sent of acceptsOf([outcome])) {
+    const { n, slot, v } = sent.message;
     if (!isEqual(n, leadership.n) || slot < leadership.fromSlot) continue;
     const allowed = allowedCommands(leadership, slot);
     if (!allowed.some((command) => isEqual(command, v)))
@@ -164,8 +185,12 @@ function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
         ? {
             kind: 'wrong-proposal',
             message: `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`,
+            wrong: wrongSend(sent, allowed.length > 0 ? 'v' : 'slot'),
           }
-        : `it sent an accept request for slot ${canonicalText(slot)}; expected a number`;
+        : stepProblem(
+            `it sent an accept request for slot ${canonicalText(slot)}; expected a number`,
+            wrongSend(sent, 'slot'),
+          );
     leadership.proposed.set(slot, v);
   }
   return undefined;

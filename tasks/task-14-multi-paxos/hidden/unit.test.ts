@@ -2,6 +2,8 @@ import {
   ballotText,
   canonicalText,
   describeDifferences,
+  differingField,
+  inCallAt,
   isEqual,
   multiPaxosRules,
   noop,
@@ -9,6 +11,7 @@ import {
   read,
   results,
   roundOf,
+  rowProblem,
   sample,
   simulate,
   simulateAll,
@@ -17,10 +20,13 @@ import {
   tagged,
   test,
   write,
+  wrong,
+  wrongSend,
   type Call,
   type CheckResult,
 } from '#harness/suite';
 import type {
+  AcceptSlot,
   Ballot,
   Command,
   Decide,
@@ -40,6 +46,7 @@ import {
   decidesOf,
   describeWrongVote,
   executedRow,
+  findAnnouncement,
   heartbeat,
   learn,
   ok,
@@ -52,8 +59,10 @@ import {
   startPrepare,
   threeServerDefaults,
   threeServers,
+  wrongAnnouncement,
   type BallotAttempt,
   type ReplicaRow,
+  type Sent,
 } from './calls.ts';
 import { acceptorTarget, executionTarget, ordinaryClients } from './fuzz.ts';
 import { acceptorCrashes, candidateCrashes, leaderCrashes, prepareDuringWrite } from './single-server.ts';
@@ -159,7 +168,10 @@ function prepareRow({
       const sent = preparesOf(last);
       const recipients = new Set(sent.map(({ to }) => to));
       if (recipients.size < 2)
-        return `it sent a prepare to ${[...recipients].join(' and ') || 'no peer'}; expected both peers`;
+        return rowProblem(
+          `it sent a prepare to ${[...recipients].join(' and ') || 'no peer'}; expected both peers`,
+          wrong.missing('send', { type: 'prepare' }),
+        );
       const missing = [...recipients].flatMap((to) =>
         slots.filter(
           (slot) =>
@@ -169,31 +181,43 @@ function prepareRow({
             ),
         ),
       );
+      const [first] = sent as readonly [Sent<PrepareSlots>];
       if (missing.length > 0)
-        return { kind: 'slot-not-prepared', message: `its prepare does not cover slot ${String(missing[0])}` };
+        return {
+          kind: 'slot-not-prepared',
+          message: `its prepare does not cover slot ${String(missing[0])}`,
+          wrong: wrongSend(first, first.message.fromSlot > (missing[0] ?? 0) ? 'fromSlot' : 'toSlot'),
+        };
       const early = sent.find(({ message }) => message.fromSlot < Math.min(...slots));
       if (early)
-        return `its prepare has fromSlot ${early.message.fromSlot}; expected the first open slot, ${Math.min(...slots)}`;
-      const wrong = sent.find(
+        return rowProblem(
+          `its prepare has fromSlot ${early.message.fromSlot}; expected the first open slot, ${Math.min(...slots)}`,
+          wrongSend(early, 'fromSlot'),
+        );
+      const incorrect = sent.find(
         ({ message }) =>
           orderOf(message.n, sent[0]?.message.n ?? ballot1) !== 0 || (above !== null && orderOf(message.n, above) <= 0),
       );
-      if (wrong)
+      if (incorrect)
         return {
           kind: 'wrong-prepare-ballot',
-          message: `it sent a prepare with ballot ${ballotText(wrong.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`,
+          message: `it sent a prepare with ballot ${ballotText(incorrect.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`,
+          wrong: wrongSend(incorrect, 'n'),
         };
       const n = sent[0]?.message.n;
       const stale = (['ballot', 'promised'] as const).find(
         (field) => canonicalText(last[0]?.state[field]) !== canonicalText(n),
       );
       if (stale)
-        return `it sent a prepare with ballot ${ballotText(n)}, but state.${stale} is ${ballotText(last[0]?.state[stale])}`;
+        return rowProblem(
+          `it sent a prepare with ballot ${ballotText(n)}, but state.${stale} is ${ballotText(last[0]?.state[stale])}`,
+          wrong.state(stale),
+        );
       const kinds = last.flatMap(({ effects }) => effects.map(({ kind }) => kind));
       const firstWrite = kinds.indexOf('persist');
       return firstWrite >= 0 && firstWrite < kinds.indexOf('send')
         ? undefined
-        : 'it sent the prepare before its own promise was on disk';
+        : rowProblem('it sent the prepare before its own promise was on disk', wrong.disk('promised'));
     },
     because,
     explains: [isAboutBallot ? 'wrong-prepare-ballot' : 'slot-not-prepared'],
@@ -268,7 +292,10 @@ test('sends a prepare that covers all open slots', async () => {
         calls: [overlapping(startPrepare), prepare(highBallot)],
         check: ([, last]) =>
           last && keepsLeading(last.state, highBallot)
-            ? `it is a ${last.state.role} with ballot ${ballotText(last.state.ballot)}; expected a follower`
+            ? rowProblem(
+                `it is a ${last.state.role} with ballot ${ballotText(last.state.ballot)}; expected a follower`,
+                wrong.state('role'),
+              )
             : undefined,
         because: 'A candidate must give up its ballot when it sees a higher one, even during an await.',
       },
@@ -303,11 +330,19 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
     check: (outcomes) => {
       const outcome = outcomes.at(-1);
       const list = (outcome?.result as Partial<PromiseSlots> | undefined)?.accepted;
-      if (!Array.isArray(list)) return `the accepted field of its promise is ${canonicalText(list)}; expected an array`;
+      if (!Array.isArray(list))
+        return rowProblem(
+          `the accepted field of its promise is ${canonicalText(list)}; expected an array`,
+          wrong.result('accepted'),
+        );
       const slots = list as readonly SlotVote[];
       const missing = expected.find(({ slot }) => !slots.some((reported) => reported.slot === slot));
       const asText = missing && slots.find(({ slot }) => (slot as unknown) === String(missing.slot));
-      if (asText) return describeWrongVote(asText, state.accepted ?? {});
+      if (asText)
+        return rowProblem(
+          describeWrongVote(asText, state.accepted ?? {}),
+          wrong.result('accepted', slots.indexOf(asText), 'slot'),
+        );
       if (missing)
         return {
           kind: 'slot-not-reported',
@@ -315,16 +350,21 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
           details: {
             slot: missing.slot,
           },
+          wrong: wrong.result('accepted'),
         };
-      const wrong = slots.find(
+      const incorrect = slots.find(
         (reported) =>
           canonicalText({ ...state.accepted?.[reported.slot], slot: reported.slot }) !== canonicalText(reported),
       );
-      if (wrong) return describeWrongVote(wrong, state.accepted ?? {});
+      if (incorrect)
+        return rowProblem(
+          describeWrongVote(incorrect, state.accepted ?? {}),
+          wrong.result('accepted', slots.indexOf(incorrect)),
+        );
       const kinds = outcome?.effects.map(({ kind }) => kind) ?? [];
       return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
         ? undefined
-        : 'it did not write the promise to disk before replying';
+        : rowProblem('it did not write the promise to disk before replying', wrong.disk('promised'));
     },
     because,
     explains: [reportedSlots.length > 0 ? 'slot-not-reported' : 'result'],
@@ -353,10 +393,17 @@ function rejectionRow(
         | undefined;
       if (result === undefined) return undefined;
       if (result?.type !== 'nack')
-        return { kind: 'not-rejected', message: `it replied ${canonicalText(result)}; expected a nack or no reply` };
+        return {
+          kind: 'not-rejected',
+          message: `it replied ${canonicalText(result)}; expected a nack or no reply`,
+          wrong: wrong.result('type'),
+        };
       return canonicalText([result.n, result.promised]) === canonicalText([n, promised])
         ? undefined
-        : `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`;
+        : rowProblem(
+            `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`,
+            wrong.result(...differingField(result, { n, promised })),
+          );
     },
   };
 }
@@ -450,7 +497,10 @@ test('reports its vote in every slot that the prepare covers', async () => {
         calls: [overlapping(accept(ballot1, 1, a)), prepare(ballot2)],
         check: ([, last]) =>
           last?.state.accepted[1] && (last.result as Partial<PromiseSlots> | undefined)?.accepted?.length === 0
-            ? 'it voted in slot 1 under the lower ballot, but its promise reports no vote'
+            ? rowProblem(
+                'it voted in slot 1 under the lower ballot, but its promise reports no vote',
+                wrong.result('accepted'),
+              )
             : undefined,
         because:
           'The acceptor must either report the vote or reject the request, even if the prepare arrives during an await.',
@@ -485,11 +535,13 @@ const highPromise: Partial<ReplicaState> = { promised: roundOf(11, 'S3') };
 const slotNotProposed = (slot: Slot): CheckResult => ({
   kind: 'slot-not-proposed',
   message: `it did not send accept requests for slot ${slot} to a majority`,
+  wrong: wrong.missing('send', { type: 'accept', slot }),
 });
 
-const wrongBallot = (slot: Slot, actual: Ballot, own: Ballot): CheckResult => ({
+const wrongBallot = (sent: Sent<AcceptSlot>, own: Ballot, outcomes: Parameters<Check>[0]): CheckResult => ({
   kind: 'wrong-ballot',
-  message: `it has proposed in slot ${slot} under ballot ${ballotText(actual)}; expected its own ballot, ${ballotText(own)}`,
+  message: `it has proposed in slot ${sent.message.slot} under ballot ${ballotText(sent.message.n)}; expected its own ballot, ${ballotText(own)}`,
+  wrong: wrongSend(sent, 'n', outcomes),
 });
 
 interface TakeoverExample {
@@ -527,14 +579,18 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
             callNumber:
               outcomes.findIndex((outcome) => acceptsOf([outcome]).some(({ message }) => message === other.message)) +
               1,
+            wrong: wrongSend(other, 'v', outcomes),
           };
       }
-      const wrong = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
-      if (wrong) return wrongBallot(wrong.message.slot, wrong.message.n, n);
+      const incorrect = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
+      if (incorrect) return wrongBallot(incorrect, n, outcomes);
       const [beyond] = sent.filter(({ message }) => !expected.has(message.slot));
       return (
         beyond &&
-        `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}; expected no proposal in that slot`
+        rowProblem(
+          `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}; expected no proposal in that slot`,
+          wrongSend(beyond, undefined, outcomes),
+        )
       );
     },
     because,
@@ -563,18 +619,18 @@ function firstProposalsRow({ name, attempt, votes, values, because }: TakeoverEx
         outcomes[election.length - 1]?.state.role === 'leader' ? outcomes : outcomes.slice(0, election.length),
       );
       const recipients = new Set(sent.filter(({ message }) => message.slot === firstOpenSlot).map(({ to }) => to));
-      for (const {
-        message: { slot, v, n: ballot },
-      } of sent) {
+      for (const request of sent) {
+        const { slot, v, n: ballot } = request.message;
         const required = expected[slot - firstOpenSlot];
         if (required === noop && !isNew(v)) continue;
-        if (!isEqual(ballot, n)) return wrongBallot(slot, ballot, n);
+        if (!isEqual(ballot, n)) return wrongBallot(request, n, outcomes);
         if (isEqual(v, required)) continue;
         const proposed = `it has proposed ${canonicalText(v)} in slot ${slot}`;
         if (!isNew(v))
           return {
             kind: 'wrong-proposal',
             message: `${proposed}; expected ${required ? canonicalText(required) : 'no proposal there'}`,
+            wrong: wrongSend(request, required && 'v', outcomes),
           };
         const skipsReported =
           required !== noop &&
@@ -583,10 +639,15 @@ function firstProposalsRow({ name, attempt, votes, values, because }: TakeoverEx
         return {
           kind: skipsReported ? 'slot-not-proposed' : 'wrong-slot',
           message: `${proposed}; expected this new command in slot ${firstOpenSlot + expected.findIndex((value) => isEqual(value, v))}`,
+          wrong: wrongSend(request, 'slot', outcomes),
         };
       }
-      if (preparesOf(outcomes).some(({ message }) => !isEqual(message.n, n)))
-        return 'it started another ballot; expected it to skip phase 1';
+      const restart = preparesOf(outcomes).find(({ message }) => !isEqual(message.n, n));
+      if (restart)
+        return rowProblem(
+          'it started another ballot; expected it to skip phase 1',
+          wrongSend(restart, undefined, outcomes),
+        );
       return expected[0] === noop || 2 * (recipients.size + 1) > servers.length
         ? undefined
         : slotNotProposed(firstOpenSlot);
@@ -714,9 +775,13 @@ test("proposes the highest reported ballot's value in each open slot", async () 
   );
   const because = 'New commands take the slots right after the last reported or executed one, without another prepare.';
   const proposesOnlyA: Check = (outcomes) => {
-    const wrong = acceptsOf(outcomes).find(({ message }) => !isEqual([message.n, message.v], [attempt.n, a]))?.message;
+    const incorrect = acceptsOf(outcomes).find(({ message }) => !isEqual([message.n, message.v], [attempt.n, a]));
     return (
-      wrong && `it has proposed ${canonicalText(wrong.v)} in slot ${wrong.slot} under ballot ${ballotText(wrong.n)}`
+      incorrect &&
+      rowProblem(
+        `it has proposed ${canonicalText(incorrect.message.v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}`,
+        wrongSend(incorrect, differingField(incorrect.message, { n: attempt.n, v: a })[0], outcomes),
+      )
     );
   };
   await table({
@@ -783,7 +848,10 @@ async function checkResendsAfterTakeover(name: string, attempt: BallotAttempt, r
         check: (outcomes) =>
           resendsSlot1(outcomes) || preparesOf(outcomes).some(({ message }) => !isEqual(message.n, attempt.n))
             ? undefined
-            : 'it does not resend its accept request for slot 1, although no peer has replied',
+            : rowProblem(
+                'it does not resend its accept request for slot 1, although no peer has replied',
+                wrong.missing('send', { type: 'accept', slot: 1 }),
+              ),
         because: 'Any accept request may be lost. While slot 1 stays open, no later slot can be executed.',
       },
     ],
@@ -897,17 +965,29 @@ async function skipPhase1Row({
     calls: [...before, ...calls],
     check: (outcomes) => {
       const after = outcomes.slice(before.length);
-      if (preparesOf(after).length > 0) return 'it sent another prepare; expected it to skip phase 1';
+      const [restart] = preparesOf(after);
+      if (restart)
+        return rowProblem(
+          'it sent another prepare; expected it to skip phase 1',
+          wrongSend(restart, undefined, outcomes),
+        );
       const sent = acceptsOf(after);
       for (const [i, v] of commands.entries()) {
         const matching = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
         const slot = firstOpenSlot + open.length + i;
-        if (matching.length === 0) return `it sent no accept request for ${canonicalText(v)}`;
-        const wrong = matching.find(
+        if (matching.length === 0)
+          return rowProblem(
+            `it sent no accept request for ${canonicalText(v)}`,
+            inCallAt(before.length + 2 * i + 1, wrong.missing('send', { type: 'accept', slot })),
+          );
+        const incorrect = matching.find(
           ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
         );
-        if (wrong)
-          return `it has proposed ${canonicalText(v)} in slot ${wrong.message.slot} under ballot ${ballotText(wrong.message.n)}; expected slot ${slot} and ballot ${ballotText(n)}`;
+        if (incorrect)
+          return rowProblem(
+            `it has proposed ${canonicalText(v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}; expected slot ${slot} and ballot ${ballotText(n)}`,
+            wrongSend(incorrect, incorrect.message.slot === slot ? 'n' : 'slot', outcomes),
+          );
       }
       return undefined;
     },
@@ -962,22 +1042,26 @@ const isNotLeader: Check = (outcomes) => {
     return {
       kind: 'acts-as-leader',
       message: `its role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
+      wrong: wrong.state('role'),
     };
   const [sent] = acceptsOf(outcomes);
   return (
     sent && {
       kind: 'acts-as-leader',
       message: `it sent ${sent.to} an accept request for slot ${sent.message.slot}, although it must not lead`,
+      wrong: wrongSend(sent, undefined, outcomes),
     }
   );
 };
 
 const hasSteppedDown: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
-    ? { kind: 'still-leader', message: 'its role is leader; expected it to step down' }
+    ? { kind: 'still-leader', message: 'its role is leader; expected it to step down', wrong: wrong.state('role') }
     : undefined;
 const isLeader: Check = (outcomes) =>
-  outcomes.at(-1)?.state.role === 'leader' ? undefined : `its role is ${outcomes.at(-1)?.state.role}; expected leader`;
+  outcomes.at(-1)?.state.role === 'leader'
+    ? undefined
+    : rowProblem(`its role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
 
 /**
  * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
@@ -1015,7 +1099,13 @@ async function checkLatePromiseForBatch(): Promise<void> {
         calls: [...electionCalls(attempt, { S2: votes }), ...promises(attempt, 'S3'), propose(b)],
         check: (outcomes) => {
           const early = acceptsOf(outcomes).find(({ message }) => !covers(attempt.prepares, message.slot));
-          return early && `it has proposed in slot ${early.message.slot}, which no peer’s promise covers`;
+          return (
+            early &&
+            rowProblem(
+              `it has proposed in slot ${early.message.slot}, which no peer’s promise covers`,
+              wrongSend(early, undefined, outcomes),
+            )
+          );
         },
         because: 'A promise reports only the votes in its own batch. A later slot may already have a chosen value.',
       },
@@ -1188,11 +1278,15 @@ const acceptanceRow = (
     const last = outcomes.at(-1);
     const storedVote = last?.state.accepted[slot];
     if (canonicalText(storedVote) !== canonicalText(vote(n, v)))
-      return { kind: 'wrong-vote', message: describeDifferences(`state.accepted[${slot}]`, storedVote, vote(n, v)) };
+      return {
+        kind: 'wrong-vote',
+        message: describeDifferences(`state.accepted[${slot}]`, storedVote, vote(n, v)),
+        wrong: wrong.state('accepted', slot),
+      };
     const kinds = last?.effects.map(({ kind }) => kind) ?? [];
     return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
       ? undefined
-      : 'it did not write the accepted value to disk before replying';
+      : rowProblem('it did not write the accepted value to disk before replying', wrong.disk('accepted', slot));
   },
   because,
   explains: ['result', 'state', 'wrong-vote'],
@@ -1213,7 +1307,11 @@ function seenBallotRows(tag: string, event: string, n: Ballot, callWith: (n: Bal
     check: ([outcome]) => {
       if (!isHigher || !outcome || outcome.result === 'refused') return undefined;
       return keepsLeading(outcome.state, n)
-        ? { kind: 'still-leader', message: `its role is ${outcome.state.role}; expected follower` }
+        ? {
+            kind: 'still-leader',
+            message: `its role is ${outcome.state.role}; expected follower`,
+            wrong: wrong.state('role'),
+          }
         : undefined;
     },
     because: isHigher
@@ -1485,6 +1583,7 @@ const learnsNoOtherValue =
       : {
           kind: 'wrong-value-learned',
           message: `it recorded ${canonicalText(learnedValue)} as chosen in slot ${slot}; the chosen value is ${canonicalText(v)}`,
+          wrong: wrong.state('chosen', slot),
         };
   };
 
@@ -1493,7 +1592,7 @@ const learnsExactly =
   (outcomes) =>
     slot in (outcomes.at(-1)?.state.chosen ?? {})
       ? learnsNoOtherValue(slot, v)(outcomes)
-      : `it has not learned that slot ${slot} is chosen`;
+      : rowProblem(`it has not learned that slot ${slot} is chosen`, wrong.state('chosen', slot));
 
 /**
  * Fails if a decide message of ballot `n` makes followers learn a value other than `v` in slot 1. A `chosenUpTo` that
@@ -1502,12 +1601,19 @@ const learnsExactly =
 const announcesOnly =
   (n: Ballot, ownProposal: Command, v: Command): Check =>
   (outcomes) => {
-    for (const { message } of decidesOf(outcomes)) {
+    for (const sent of decidesOf(outcomes)) {
+      const { message } = sent;
       if (orderOf(message.n, n) !== 0) continue;
       if ('chosenUpTo' in message && message.chosenUpTo >= 1)
-        return `it announced slot 1 as chosen under ballot ${ballotText(n)}, so followers would learn ${canonicalText(ownProposal)}; the chosen value is ${canonicalText(v)}`;
+        return rowProblem(
+          `it announced slot 1 as chosen under ballot ${ballotText(n)}, so followers would learn ${canonicalText(ownProposal)}; the chosen value is ${canonicalText(v)}`,
+          wrongAnnouncement(sent, outcomes),
+        );
       if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v))
-        return `it announced ${canonicalText(message.v)} as chosen in slot 1; the chosen value is ${canonicalText(v)}`;
+        return rowProblem(
+          `it announced ${canonicalText(message.v)} as chosen in slot 1; the chosen value is ${canonicalText(v)}`,
+          wrongSend(sent, 'v', outcomes),
+        );
     }
     return undefined;
   };
@@ -1569,14 +1675,18 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
     calls: [...before, ...votes, ...lastCalls],
     check: (outcomes) => {
       if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
-        return isChosen
-          ? 'it has not learned that slot 1 is chosen'
-          : 'it recorded slot 1 as chosen before a majority accepted it under this ballot';
-      const isAnnounced = decidesOf(outcomes).some(({ message }) =>
-        'slot' in message ? message.slot === 1 : message.chosenUpTo >= 1,
-      );
-      return isAnnounced && !isChosen
-        ? 'it announced slot 1 as chosen before a majority accepted it under this ballot'
+        return rowProblem(
+          isChosen
+            ? 'it has not learned that slot 1 is chosen'
+            : 'it recorded slot 1 as chosen before a majority accepted it under this ballot',
+          wrong.state('chosen', 1),
+        );
+      const announcement = findAnnouncement(outcomes, 1);
+      return announcement && !isChosen
+        ? rowProblem(
+            'it announced slot 1 as chosen before a majority accepted it under this ballot',
+            wrongAnnouncement(announcement, outcomes),
+          )
         : undefined;
     },
     because,
@@ -1620,7 +1730,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
               calls: decidesUpTo9,
               check: ((outcomes) =>
                 10 in (outcomes.at(-1)?.state.chosen ?? {})
-                  ? 'it recorded slot 10 as chosen; only slots 1 to 9 are'
+                  ? rowProblem('it recorded slot 10 as chosen; only slots 1 to 9 are', wrong.state('chosen', 10))
                   : undefined) satisfies Check,
               because:
                 'Slot 10 is not chosen, so the leader must not announce it, and the follower must not record it.',
@@ -1802,7 +1912,11 @@ test('resends and announces only safe values with a heartbeat', async () => {
               canonicalText(message.v) !== canonicalText(b),
           );
           return (
-            stale && `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`
+            stale &&
+            rowProblem(
+              `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`,
+              wrongSend(stale, 'v', outcomes),
+            )
           );
         },
         because:
@@ -1812,12 +1926,16 @@ test('resends and announces only safe values with a heartbeat', async () => {
         ...setupOf(firstAttempt),
         name: 'a proposal has no vote from a peer after three heartbeats',
         calls: [...electionCalls(firstAttempt), propose(a), heartbeat, heartbeat, heartbeat],
-        check: (outcomes) =>
-          acceptsOf(outcomes)
-            .map(({ message: { n, slot, v } }) =>
-              describeDifferences('request', { n, slot, v }, { n: firstAttempt.n, slot: 1, v: a }),
-            )
-            .find((difference) => difference !== ''),
+        check: (outcomes) => {
+          const expected = { n: firstAttempt.n, slot: 1, v: a };
+          for (const sent of acceptsOf(outcomes)) {
+            const { n, slot, v } = sent.message;
+            const difference = describeDifferences('request', { n, slot, v }, expected);
+            if (difference !== '')
+              return rowProblem(difference, wrongSend(sent, differingField(sent.message, expected)[0], outcomes));
+          }
+          return undefined;
+        },
         because: 'A resent accept request has the same ballot, slot and value as the first.',
       },
     ],

@@ -9,6 +9,7 @@ import {
   repliesRow,
   requestOf,
   results,
+  rowProblem,
   sample,
   sendsOver,
   sendsRow,
@@ -16,6 +17,7 @@ import {
   tagged,
   test,
   wireRows,
+  wrong,
   type Row,
 } from '#harness/suite';
 import type { Adversaries, Message, Observation, System } from '#tasks/task-16-byzantine-faults';
@@ -614,7 +616,7 @@ function flipsVaryRow(handler: 'sends' | 'replies'): Row {
     check: (outcomes) =>
       new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length
         ? undefined
-        : 'the output does not vary with count',
+        : rowProblem('the output does not vary with count', wrong.result()),
   };
 }
 

@@ -4,6 +4,7 @@ import {
   drawCounter,
   drawList,
   edgeValues,
+  inCallAt,
   inSteps,
   pbftRules,
   pbftSpace,
@@ -12,9 +13,11 @@ import {
   putOp,
   replicasOf,
   requestOf,
+  rowProblem,
   shuffled,
   signedBy,
   swarm,
+  wrong,
   type FuzzTarget,
   type Random,
   type Row,
@@ -178,7 +181,10 @@ function drawClientRow(random: Random): Row<PbftClientState> {
       const actual = outcomes[resultIndex]?.result as { readonly result?: unknown } | null | undefined;
       if (resultIndex === replies.length - 1 && canonicalText(actual?.result) === canonicalText(result))
         return undefined;
-      return `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call only`;
+      return rowProblem(
+        `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call only`,
+        inCallAt(resultIndex, resultIndex === replies.length - 1 ? wrong.result('result') : wrong.result()),
+      );
     },
     because: `The client accepts a result once f + 1 = ${f + 1} different replicas have signed it for this client and timestamp.`,
   };

@@ -1,4 +1,16 @@
-import { canonicalText, digest, isSignedBy, type CallOutcome } from '#harness/suite';
+import {
+  canonicalText,
+  differingField,
+  digest,
+  isSignedBy,
+  stepProblem,
+  wrong,
+  wrongAction,
+  wrongSend,
+  type CallOutcome,
+  type CheckResult,
+  type WrongFact,
+} from '#harness/suite';
 import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepare, Signed } from '#tasks/task-17-pbft';
 
 export type Incoming = Signed<PbftRequest | PrePrepare | PbftPrepare | PbftCommit>;
@@ -34,7 +46,7 @@ interface History extends Replica {
  * Returns a check to call after each message, in delivery order. It fails if the replica has omitted an action that the
  * protocol requires, or has taken a forbidden action.
  */
-export function createReplicaCheck(replica: Replica): (message: Incoming, outcome: Outcome) => string | undefined {
+export function createReplicaCheck(replica: Replica): (message: Incoming, outcome: Outcome) => CheckResult {
   const history: History = { ...replica, received: [], accepted: new Map(), sent: [], executed: [] };
   return (message, { effects, state }) => {
     receive(history, message);
@@ -84,27 +96,44 @@ function isPrepared(history: History, slot: PrePrepare, strictness: Strictness):
   return strictness === 'may' ? voters.filter((id) => id !== primary).length >= 2 * f : voters.length > 2 * f;
 }
 
-function checkPhaseMessages(history: History): string | undefined {
+function checkPhaseMessages(history: History): CheckResult {
   const { self, primary, servers, accepted, sent } = history;
   const ownMessages = sent.filter(({ message }) => phaseTypes.includes(message['type']) && message['signer'] === self);
-  for (const { message } of ownMessages) {
+  for (const { to, message } of ownMessages) {
     const slot = accepted.get(Number(message['seq']));
     if (!slot || slot.digest !== message['digest'] || slot.view !== message['view'])
-      return `it sent a ${String(message['type'])} for sequence number ${String(message['seq'])} of view ${String(message['view'])}, but it must not accept that request for this slot`;
+      return stepProblem(
+        `it sent a ${String(message['type'])} for sequence number ${String(message['seq'])} of view ${String(message['view'])}, but it must not accept that request for this slot`,
+        wrongSend({ to, message }),
+      );
   }
   for (const slot of accepted.values()) {
     const missingRecipients = (type: string): readonly NodeId[] => {
       const copies = ownMessages.filter(({ message }) => message['type'] === type && message['seq'] === slot.seq);
       return servers.filter((id) => id !== self && !copies.some(({ to }) => to === id));
     };
+    const missingSend = (type: string): WrongFact => {
+      const [to, ...others] = missingRecipients(type);
+      const isPartial = others.length < servers.length - 2;
+      return wrong.missing('send', { type, view: slot.view, seq: slot.seq, ...(isPartial && { to }) });
+    };
     const firstPhase = self === primary ? 'pre-prepare' : 'prepare';
     if (missingRecipients(firstPhase).length > 0)
-      return `it has a valid request for sequence number ${slot.seq}, but has sent no ${firstPhase} to ${missingRecipients(firstPhase).join(', ')}`;
+      return stepProblem(
+        `it has a valid request for sequence number ${slot.seq}, but has sent no ${firstPhase} to ${missingRecipients(firstPhase).join(', ')}`,
+        missingSend(firstPhase),
+      );
     const withoutCommit = missingRecipients('commit');
     if (withoutCommit.length > 0 && isPrepared(history, slot, 'must'))
-      return `sequence number ${slot.seq} is prepared, but the replica has sent no commit to ${withoutCommit.join(', ')}`;
+      return stepProblem(
+        `sequence number ${slot.seq} is prepared, but the replica has sent no commit to ${withoutCommit.join(', ')}`,
+        missingSend('commit'),
+      );
     if (withoutCommit.length < servers.length - 1 && !isPrepared(history, slot, 'may'))
-      return `it sent a commit for sequence number ${slot.seq} without matching prepares from ${2 * history.f} backups`;
+      return stepProblem(
+        `it sent a commit for sequence number ${slot.seq} without matching prepares from ${2 * history.f} backups`,
+        wrong.action('send', { type: 'commit', view: slot.view, seq: slot.seq }),
+      );
   }
   return undefined;
 }
@@ -123,27 +152,54 @@ function committedPrefix(history: History, strictness: Strictness): readonly Pre
   return slots;
 }
 
-function checkExecution(history: History, lastExecuted: number): string | undefined {
+export interface Executed {
+  readonly seq: number;
+  readonly request: PbftRequest;
+}
+
+/** Finds the first difference between the executions that happened and those that were due. */
+export function findWrongExecution(executed: readonly Executed[], due: readonly Executed[]): WrongFact {
+  const isSameRequest = ({ request }: Executed, other: Executed | undefined): boolean =>
+    request.client === other?.request.client && request.timestamp === other.request.timestamp;
+  const index = executed.findIndex((one, i) => one.seq !== due[i]?.seq || !isSameRequest(one, due[i]));
+  const [actual, expected] = [executed[index], due[index]];
+  if (!actual) return wrong.missing('execute', { index: due[executed.length]?.seq });
+  if (isSameRequest(actual, expected)) return wrongAction('execute', { index: actual.seq }, 'index');
+  return wrongAction('execute', { index: actual.seq }, actual.seq === expected?.seq ? 'entry' : undefined);
+}
+
+function checkExecution(history: History, lastExecuted: number): CheckResult {
   const { low, executed } = history;
   const [required, allowed] = [committedPrefix(history, 'must'), committedPrefix(history, 'may')];
   if (lastExecuted < low + required.length)
-    return `lastExecuted is ${lastExecuted}, although all sequence numbers up to ${low + required.length} are committed`;
+    return stepProblem(
+      `lastExecuted is ${lastExecuted}, although all sequence numbers up to ${low + required.length} are committed`,
+      wrong.state('lastExecuted'),
+    );
   if (lastExecuted > low + allowed.length)
-    return `lastExecuted is ${lastExecuted}, although sequence number ${low + allowed.length + 1} is not committed`;
+    return stepProblem(
+      `lastExecuted is ${lastExecuted}, although sequence number ${low + allowed.length + 1} is not committed`,
+      wrong.state('lastExecuted'),
+    );
   const isNew = ({ request: { client, timestamp } }: PrePrepare, i: number): boolean =>
     !allowed.slice(0, i).some(({ request }) => request.client === client && request.timestamp >= timestamp);
   const describe = (seq: number, { client, timestamp }: PbftRequest): string =>
     `${client}'s request ${timestamp} at number ${seq}`;
-  const expected = allowed
-    .slice(0, lastExecuted - low)
-    .filter(isNew)
-    .map(({ seq, request }) => describe(seq, request))
-    .join(', ');
+  const due = allowed.slice(0, lastExecuted - low).filter(isNew);
+  const expected = due.map(({ seq, request }) => describe(seq, request)).join(', ');
   const actual = executed.map(({ index, entry }) => describe(index, entry)).join(', ');
-  return actual === expected ? undefined : `it has executed ${actual || 'nothing'}; expected ${expected || 'nothing'}`;
+  return actual === expected
+    ? undefined
+    : stepProblem(
+        `it has executed ${actual || 'nothing'}; expected ${expected || 'nothing'}`,
+        findWrongExecution(
+          executed.map(({ index, entry }) => ({ seq: index, request: entry })),
+          due,
+        ),
+      );
 }
 
-function checkReplies({ self, view, sent, executed }: History): string | undefined {
+function checkReplies({ self, view, sent, executed }: History): CheckResult {
   const replies = sent.filter(({ message }) => message['type'] === 'reply');
   const describe = (to: NodeId, fields: Readonly<Record<string, unknown>>): string =>
     `${to} a reply with ${['view', 'timestamp', 'client', 'replica', 'result'].map((name) => `${name} ${canonicalText(fields[name])}`).join(', ')}`;
@@ -152,7 +208,25 @@ function checkReplies({ self, view, sent, executed }: History): string | undefin
     describe(entry.client, { view, replica: self, result, ...entry }),
   );
   const missing = expected.find((reply) => !actual.includes(reply));
-  if (missing !== undefined) return `it should have sent ${missing}`;
-  const unexpected = actual.find((reply) => !expected.includes(reply));
-  return unexpected && `it sent ${unexpected}, but it executed no matching request`;
+  const unexpected = replies.find(({ to, message }) => !expected.includes(describe(to, message)));
+  if (missing !== undefined) {
+    const {
+      entry: { client, timestamp },
+      result,
+    } = executed[expected.indexOf(missing)] as History['executed'][number];
+
+    const [field = 'to'] = differingField(unexpected?.message, { view, timestamp, client, replica: self, result });
+    return stepProblem(
+      `it should have sent ${missing}`,
+      unexpected ? wrongSend(unexpected, field) : wrong.missing('send', { type: 'reply', to: client, timestamp }),
+    );
+  }
+
+  return (
+    unexpected &&
+    stepProblem(
+      `it sent ${describe(unexpected.to, unexpected.message)}, but it executed no matching request`,
+      wrongSend(unexpected),
+    )
+  );
 }

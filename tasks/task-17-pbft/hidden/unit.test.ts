@@ -2,18 +2,25 @@ import {
   ballots,
   canonicalText,
   describeDifferences,
+  differingField,
   digest,
+  inCallAt,
   isSignedBy,
   pbftRules,
   putOp,
   requestOf,
+  rowProblem,
   sample,
   signedBy,
   table,
   tagged,
   test,
+  wrong,
+  wrongSend,
   type CallOutcome,
+  type CheckResult,
   type Row,
+  type WrongFact,
 } from '#harness/suite';
 import type {
   NodeId,
@@ -26,6 +33,7 @@ import type {
   Signed,
 } from '#tasks/task-17-pbft';
 import { clientTarget, fourReplicaTarget, replicaTarget } from './fuzz.ts';
+import { findWrongExecution, type Executed } from './replica-judge.ts';
 
 type Outcome = CallOutcome<PbftState>;
 type ReplicaRow = Row<PbftState>;
@@ -111,10 +119,15 @@ function replicaRow(
 function checkMulticast(
   { self = 'S2', servers = fourReplicas }: Pick<Example, 'self' | 'servers'>,
   copies: readonly Sent[],
-): string | undefined {
+): CheckResult {
+  const { type, view, seq } = copies[0]?.message ?? {};
   const missed = servers.find((id) => id !== self && !copies.some(({ to }) => to === id));
   return (
-    missed && `it doesn’t send its ${copies[0]?.message.type} to ${missed}; expected a multicast to all other replicas`
+    missed &&
+    rowProblem(
+      `it doesn’t send its ${type} to ${missed}; expected a multicast to all other replicas`,
+      wrong.missing('send', { type, view, seq, to: missed }),
+    )
   );
 }
 
@@ -133,6 +146,15 @@ const backupVotes = (request: Signed<PbftRequest>): readonly Call[] =>
     deliverCommit(ballots(request).commit(id)),
   ]);
 
+/** States why `peer` got no pre-prepare with this number. The request may have got another one. */
+function findMissingPrePrepare(outcomes: readonly Outcome[], peer: NodeId, { seq, request }: Executed): WrongFact {
+  const sent = sentBy(outcomes, 'pre-prepare');
+  const misnumbered = sent.find(({ to, message }) => to === peer && message.digest === digest(request));
+  if (misnumbered) return wrongSend(misnumbered, 'seq', outcomes);
+  const isPartial = sent.some(({ message }) => message.seq === seq);
+  return wrong.missing('send', { type: 'pre-prepare', seq, ...(isPartial && { to: peer }) });
+}
+
 /** Requires exactly these sequence numbers to be assigned, each with a signed pre-prepare to every backup. */
 function assignmentRow(
   example: Example,
@@ -149,6 +171,7 @@ function assignmentRow(
             kind: 'no-pre-prepare',
             message: `it sent ${peer} no pre-prepare for sequence number ${seq}`,
             details: { seq },
+            wrong: findMissingPrePrepare(outcomes, peer, { seq, request }),
           };
         const { message } = found;
         const actual = {
@@ -161,8 +184,13 @@ function assignmentRow(
           return {
             kind: actual.view === view ? 'pre-prepare-request' : 'pre-prepare-view',
             message: `the pre-prepare for number ${seq} must have view ${view}, and request ${request.timestamp} of ${request.client} unchanged with its digest:\n${describeDifferences('message', actual, required)}`,
+            wrong: wrongSend(found, differingField(actual, required)[0], outcomes),
           };
-        if (!isSignedBy(self, message)) return `the pre-prepare for number ${seq} has no valid signature from ${self}`;
+        if (!isSignedBy(self, message))
+          return rowProblem(
+            `the pre-prepare for number ${seq} has no valid signature from ${self}`,
+            wrongSend(found, 'signature', outcomes),
+          );
       }
     }
     const unexpected = sent.find(({ message }) => !assigned.some(({ seq }) => seq === message.seq));
@@ -170,6 +198,7 @@ function assignmentRow(
       unexpected && {
         kind: 'extra-pre-prepare',
         message: `it assigned sequence number ${unexpected.message.seq} to ${canonicalText((unexpected.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`,
+        wrong: wrongSend(unexpected, undefined, outcomes),
       }
     );
   });
@@ -177,22 +206,33 @@ function assignmentRow(
 
 /** Requires only consecutive sequence numbers, because a repeated request may or may not get a second one. */
 const checkNoGaps: NonNullable<ReplicaRow['check']> = (outcomes) => {
-  const assigned = [...new Set(sentBy(outcomes, 'pre-prepare').map(({ message }) => message.seq))];
+  const sent = sentBy(outcomes, 'pre-prepare');
+  const assigned = [...new Set(sent.map(({ message }) => message.seq))];
   const missing = assigned.findIndex((seq, index) => seq !== index + 1);
+  const first = sent.find(({ message }) => message.seq === assigned[missing]);
   return missing < 0
     ? undefined
     : {
         kind: 'sequence-gap',
         message: `it assigned sequence number ${assigned[missing]}; expected ${missing + 1} next`,
         details: { isAfterFirst: missing > 0 },
+        wrong: first && wrongSend(first, 'seq', outcomes),
       };
 };
 
 /** Doesn't require a second pre-prepare, because a primary may wait until it has executed the first request. */
 const checkNoReuse: NonNullable<ReplicaRow['check']> = (outcomes) => {
-  const sent = sentBy(outcomes, 'pre-prepare').map(({ message }) => message);
-  const reused = sent.find((one) => sent.some((other) => other.seq === one.seq && other.digest !== one.digest));
-  return reused && `it assigned sequence number ${reused.seq} to two different requests`;
+  const sent = sentBy(outcomes, 'pre-prepare');
+  const rivalOf = ({ message: one }: Sent): Sent | undefined =>
+    sent.find(({ message: other }) => other.seq === one.seq && other.digest !== one.digest);
+  const reused = sent.map(rivalOf).find((rival) => rival !== undefined);
+  return (
+    reused &&
+    rowProblem(
+      `it assigned sequence number ${reused.message.seq} to two different requests`,
+      wrongSend(reused, 'seq', outcomes),
+    )
+  );
 };
 
 test('assigns a sequence number to each correctly signed client request', () =>
@@ -314,10 +354,15 @@ test('assigns a sequence number to each correctly signed client request', () =>
           calls: [overlapping(deliverRequest(requestA)), deliverRequest(requestB)],
           because: 'Only one request may get the last number, even if the other arrives during an await.',
         },
-        (outcomes) =>
-          sentBy(outcomes, 'pre-prepare').some(({ message }) => message.seq > 1)
-            ? 'it assigned a sequence number above the high watermark'
-            : checkNoReuse(outcomes),
+        (outcomes) => {
+          const tooHigh = sentBy(outcomes, 'pre-prepare').find(({ message }) => message.seq > 1);
+          return tooHigh
+            ? rowProblem(
+                'it assigned a sequence number above the high watermark',
+                wrongSend(tooHigh, undefined, outcomes),
+              )
+            : checkNoReuse(outcomes);
+        },
       ),
     ],
   }));
@@ -337,6 +382,26 @@ const preparedDigests = (outcomes: readonly Outcome[], view: number, seq: number
   ),
 ];
 
+/** States that a vote is missing, or that the last call sent it with a wrong field. */
+function findMissingVote(
+  outcomes: readonly Outcome[],
+  type: string,
+  expected: Pick<PrePrepare, 'view' | 'seq' | 'digest'>,
+): WrongFact {
+  const { view, seq } = expected;
+  const flawed = sentBy(outcomes.slice(-1), type).find(
+    ({ message }) =>
+      Object.entries(expected).filter(([name, value]) => Reflect.get(message, name) !== value).length === 1,
+  );
+  return flawed
+    ? wrongSend(flawed, differingField(flawed.message, expected)[0], outcomes)
+    : wrong.missing('send', { type, view, seq });
+}
+
+/** States that a vote has a wrong `replica` or signature. */
+const wrongSender = (sent: Sent, self: NodeId, outcomes: readonly Outcome[]): WrongFact =>
+  wrongSend(sent, differingField(sent.message, { replica: self })[0] ?? 'signature', outcomes);
+
 function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
   const self = example.self ?? 'S2';
@@ -346,26 +411,34 @@ function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample):
       return {
         kind: 'not-accepted',
         message: `it sends no prepare for view ${view}, sequence number ${seq} and this digest`,
+        wrong: findMissingVote(outcomes, 'prepare', { view, seq, digest: proposedDigest }),
       };
-    const wrong = sentBy(outcomes, 'prepare').find(
+    const incorrect = sentBy(outcomes, 'prepare').find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
-    if (!wrong) return checkMulticast(example, sentBy(outcomes, 'prepare'));
-    return `its prepare is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`;
+    if (!incorrect) return checkMulticast(example, sentBy(outcomes, 'prepare'));
+    return rowProblem(
+      `its prepare is ${canonicalText(incorrect.message)}; expected replica ${self} and a valid signature from ${self}`,
+      wrongSender(incorrect, self, outcomes),
+    );
   });
 }
 
 function rejectsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
-  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(prePrepare)] }, (outcomes) =>
-    sentBy(outcomes, 'prepare').some(({ message }) => before.length === 0 || message.digest === proposedDigest)
-      ? {
-          kind: 'unexpected-prepare',
-          message: `it sent a prepare; expected it to reject this pre-prepare for view ${view}, sequence number ${seq}`,
-        }
-      : undefined,
-  );
+  return replicaRow({ ...example, calls: [...before, deliverPrePrepare(prePrepare)] }, (outcomes) => {
+    const sent = sentBy(outcomes, 'prepare').find(
+      ({ message }) => before.length === 0 || message.digest === proposedDigest,
+    );
+    return (
+      sent && {
+        kind: 'unexpected-prepare',
+        message: `it sent a prepare; expected it to reject this pre-prepare for view ${view}, sequence number ${seq}`,
+        wrong: wrongSend(sent, undefined, outcomes),
+      }
+    );
+  });
 }
 
 const messagesAt = (seq: number, view = 0) => ballots(requestA, { seq, view });
@@ -552,6 +625,7 @@ function isPreparedRow(
       return {
         kind: 'no-commit',
         message: `it sends no commit for this request (view ${view}, sequence number ${seq}), although it is prepared`,
+        wrong: findMissingVote(outcomes, 'commit', { view, seq, digest: expectedDigest }),
       };
     if (!isPrepared && commits.length > 0)
       return {
@@ -559,13 +633,17 @@ function isPreparedRow(
         message: `it sends a commit for sequence number ${seq}, although that request is not prepared`,
         callNumber:
           outcomes.findIndex((outcome) => sentBy([outcome], 'commit').some((sent) => commits.includes(sent))) + 1,
+        wrong: wrongSend(commits[0] as Sent, undefined, outcomes),
       };
-    const wrong = commits.find(
+    const incorrect = commits.find(
       ({ message }) =>
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
-    if (!wrong) return isPrepared ? checkMulticast(example, commits) : undefined;
-    return `its commit is ${canonicalText(wrong.message)}; expected replica ${self} and a valid signature from ${self}`;
+    if (!incorrect) return isPrepared ? checkMulticast(example, commits) : undefined;
+    return rowProblem(
+      `its commit is ${canonicalText(incorrect.message)}; expected replica ${self} and a valid signature from ${self}`,
+      wrongSender(incorrect, self, outcomes),
+    );
   });
 }
 
@@ -918,11 +996,6 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
 
 // Committed.
 
-interface Executed {
-  readonly seq: number;
-  readonly request: PbftRequest;
-}
-
 const formatExecuted = (list: readonly Executed[]): string =>
   list
     .map(({ seq, request: { client, timestamp } }) => `${client}'s request ${timestamp} at number ${seq}`)
@@ -945,6 +1018,7 @@ function executedRow(
         count: executed.length,
         isFirstCorrect: formatExecuted(executed.slice(0, 1)) === formatExecuted(expected.slice(0, 1)),
       },
+      wrong: findWrongExecution(executed, expected),
     };
   });
 }
@@ -1405,7 +1479,16 @@ const repliesIn = (
 const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const found = repliesIn(outcomes).filter(({ to }) => to === 'C1');
   const [first] = found;
-  if (!first) return { kind: 'client-reply', message: 'it sent no reply to C1' };
+  if (!first) {
+    const [misaddressed] = repliesIn(outcomes);
+    return {
+      kind: 'client-reply',
+      message: 'it sent no reply to C1',
+      wrong: misaddressed
+        ? wrongSend(misaddressed, 'to', outcomes)
+        : wrong.missing('send', { type: 'reply', to: 'C1' }),
+    };
+  }
   const expected = {
     type: 'reply',
     view: outcomes[0]?.state.view,
@@ -1414,20 +1497,21 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
     replica: 'S2',
     result: appliedBy(outcomes)[0]?.result,
   };
-  const wrong = found.find(
+  const incorrect = found.find(
     ({ message }) =>
       !isSignedBy('S2', message) ||
       Object.entries(expected).some(
         ([field, value]) => canonicalText(message[field as keyof PbftReply]) !== canonicalText(value),
       ),
   );
-  if (!wrong) return undefined;
-  const fields = Object.keys(expected).map((field) => [field, wrong.message[field as keyof PbftReply]]);
+  if (!incorrect) return undefined;
+  const fields = Object.keys(expected).map((field) => [field, incorrect.message[field as keyof PbftReply]]);
   return {
     kind: 'client-reply',
     message:
       describeDifferences('reply', Object.fromEntries(fields), expected) ||
       'its reply to C1 has no valid signature from S2',
+    wrong: wrongSend(incorrect, differingField(incorrect.message, expected)[0] ?? 'signature', outcomes),
   };
 };
 
@@ -1592,6 +1676,7 @@ function clientRow(
           kind: 'wrong-result',
           message: `it returned ${canonicalText(early)} before it had f + 1 valid matching replies; expected undefined`,
           callNumber: results.indexOf(early) + 1,
+          wrong: inCallAt(results.indexOf(early), wrong.result()),
         };
       if (expected === undefined)
         return actual === undefined
@@ -1599,14 +1684,16 @@ function clientRow(
           : {
               kind: 'wrong-result',
               message: `it returned ${canonicalText(actual)} without f + 1 valid matching replies; expected undefined`,
+              wrong: wrong.result(),
             };
       if (typeof actual !== 'object' || actual === null || !('result' in actual))
-        return `it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`;
+        return rowProblem(`it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`, wrong.result());
       return canonicalText(actual.result) === canonicalText(expected.result)
         ? undefined
         : {
             kind: 'wrong-result',
             message: `it returned the result ${canonicalText(actual.result)}; expected ${canonicalText(expected.result)}`,
+            wrong: wrong.result('result'),
           };
     },
     because,

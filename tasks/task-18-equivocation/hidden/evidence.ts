@@ -1,4 +1,4 @@
-import { canonicalText, isSignedBy, type Call, type CheckResult } from '#harness/suite';
+import { canonicalText, isSignedBy, wrong, type Call, type Problem } from '#harness/suite';
 import type { Evidence, NodeId } from '#tasks/task-18-equivocation';
 
 /** Delivers a message and waits five seconds, because a solution may take that long to check for conflicts. */
@@ -18,23 +18,26 @@ export function reordered<T>(value: T): T {
 }
 
 /** Returns why `result` is not valid evidence against `culprit`, or undefined if it is valid. */
-export function checkEvidence(result: unknown, culprit: NodeId): CheckResult {
+export function checkEvidence(result: unknown, culprit: NodeId): Problem | undefined {
   const { first, second } = (result ?? {}) as Partial<Evidence>;
   if (!first || !second)
     return {
       kind: result === null || result === undefined ? 'no-evidence' : 'malformed-evidence',
       message: `it returned ${canonicalText(result)}; expected evidence against ${culprit}`,
+      wrong: wrong.result(),
     };
-  const wrong = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
-  if (wrong)
+  const incorrect = [first, second].find((ballot) => !isSignedBy(culprit, ballot));
+  if (incorrect)
     return {
       kind: 'invalid-evidence',
-      message: `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(wrong)}`,
+      message: `its evidence contains a message without a valid signature from ${culprit}: ${canonicalText(incorrect)}`,
+      wrong: wrong.result(incorrect === first ? 'first' : 'second'),
     };
   if (first.signature === second.signature)
     return {
       kind: 'invalid-evidence',
       message: 'its evidence has the same message twice; expected both conflicting messages',
+      wrong: wrong.result(),
     };
   const isSamePhaseAndSlot = first.type === second.type && first.view === second.view && first.seq === second.seq;
   return isSamePhaseAndSlot && first.digest !== second.digest
@@ -42,5 +45,6 @@ export function checkEvidence(result: unknown, culprit: NodeId): CheckResult {
     : {
         kind: 'invalid-evidence',
         message: `its evidence is ${canonicalText([first, second])}; expected two messages with the same type, view and seq but different digests`,
+        wrong: wrong.result(),
       };
 }

@@ -3,6 +3,7 @@ import {
   ballotsIn,
   canonicalText,
   drawList,
+  inCallAt,
   inSteps,
   isSignedBy,
   pbftRules,
@@ -11,15 +12,19 @@ import {
   property,
   replicasOf,
   requestOf,
+  rowProblem,
   say,
   shuffled,
   signedBy,
   simulate,
+  stepProblem,
   stepsWithin,
   swarm,
   wait,
+  wrong,
   type Call,
   type CallOutcome,
+  type CheckResult,
   type FuzzTarget,
   type Random,
   type Row,
@@ -126,14 +131,14 @@ function drawObserveRow(random: Random): Row<EvidenceState> {
   const replica = drawReplica(random);
   const received = drawBallots(random, replica, 90);
   const conflicts = conflictsIn(received);
-  const checkCall = ({ result }: CallOutcome<EvidenceState>, i: number): string | undefined => {
+  const checkCall = ({ result }: CallOutcome<EvidenceState>, i: number): CheckResult => {
     const ballot = received[i] as Ballot;
     const conflictAt = conflicts.get(keyOf(ballot)) ?? Infinity;
     if (i !== conflictAt && (result ?? null) === null) return undefined;
-    if (i < conflictAt) return `it returned ${canonicalText(result)}; expected null`;
+    if (i < conflictAt) return stepProblem(`it returned ${canonicalText(result)}; expected null`, wrong.result());
     return (
       checkEvidence(result, ballot.signer) &&
-      `it returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`
+      stepProblem(`it returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`, wrong.result())
     );
   };
   return {
@@ -200,22 +205,26 @@ function checkReport(
   culprits: readonly NodeId[],
   byzantineIds: readonly NodeId[],
   outcomes: readonly CallOutcome<EvidenceState>[],
-): string | undefined {
+): CheckResult {
   const report = outcomes.at(-1)?.result;
-  if (!Array.isArray(report)) return `report returned ${canonicalText(report)}; expected a list`;
+  if (!Array.isArray(report))
+    return rowProblem(`report returned ${canonicalText(report)}; expected a list`, wrong.result());
   const accused = report.map((evidence: Evidence) =>
     byzantineIds.find((id) => checkEvidence(evidence, id) === undefined),
   );
   if (accused.includes(undefined))
-    return `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`;
+    return rowProblem(
+      `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`,
+      wrong.result(accused.indexOf(undefined)),
+    );
   const unreported = culprits.find((id) => !accused.includes(id));
-  if (unreported !== undefined) return `its report has no evidence against ${unreported}`;
+  if (unreported !== undefined) return rowProblem(`its report has no evidence against ${unreported}`, wrong.result());
   const effects = outcomes.flatMap((outcome) => outcome.effects);
   const forwardedCulprits = culpritsIn(
     effects.flatMap((effect) => (effect.kind === 'send' ? ballotsIn(effect.message as Gossip) : [])),
   );
   const unforwarded = culprits.find((id) => !forwardedCulprits.includes(id));
-  return unforwarded && `it has not forwarded the evidence against ${unforwarded}`;
+  return unforwarded && rowProblem(`it has not forwarded the evidence against ${unforwarded}`, wrong.missing('send'));
 }
 
 /**
@@ -273,10 +282,15 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
     ],
     leaves: { config },
     check: (outcomes) => {
-      const wrong = cases.find(({ isCertified }, i) => outcomes[conflictingCommits.length + i]?.result !== isCertified);
+      const incorrect = cases.find(
+        ({ isCertified }, i) => outcomes[conflictingCommits.length + i]?.result !== isCertified,
+      );
       return (
-        wrong &&
-        `it did not return ${wrong.isCertified} for phase "${wrong.candidate.phase}" of number ${wrong.candidate.seq}, with ${wrong.support} votes for the digest`
+        incorrect &&
+        rowProblem(
+          `it did not return ${incorrect.isCertified} for phase "${incorrect.candidate.phase}" of number ${incorrect.candidate.seq}, with ${incorrect.support} votes for the digest`,
+          inCallAt(conflictingCommits.length + cases.indexOf(incorrect), wrong.result()),
+        )
       );
     },
     because: `A certificate requires votes for one digest from ${config.quorum} different replicas, even if a replica is accused.`,

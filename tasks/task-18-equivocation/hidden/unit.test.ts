@@ -2,14 +2,17 @@ import {
   ballots,
   ballotsIn,
   canonicalText,
+  inCallAt,
   pbftRules,
   requestOf,
   results,
+  rowProblem,
   sample,
   signedBy,
   table,
   tagged,
   test,
+  wrong,
   type Call,
   type CallOutcome,
   type Row,
@@ -62,7 +65,7 @@ const row = (
 const detectsRow = (name: string, received: readonly unknown[], culprit: NodeId, because: string): ReplicaRow => ({
   ...row(name, received.map(observeCall), because, (outcomes) => {
     const problem = checkEvidence(resultsOf(outcomes).at(-1), culprit);
-    if (typeof problem !== 'object') return problem;
+    if (!problem) return undefined;
     const { signature } = received[0] as Ballot;
     const holdsFirst = outcomes.map(({ state }) => canonicalText(state).includes(signature));
     return { ...problem, details: { dropsFirst: holdsFirst[0] && !holdsFirst.at(-1) } };
@@ -79,6 +82,7 @@ const noEvidenceRow = (name: string, received: readonly unknown[], because: stri
         kind: 'false-accusation',
         message: `it returned ${canonicalText(found)}; expected no evidence`,
         callNumber: resultsOf(outcomes).indexOf(found) + 1,
+        wrong: inCallAt(resultsOf(outcomes).indexOf(found), wrong.result()),
       }
     );
   });
@@ -96,13 +100,14 @@ const reportRow = (
     because,
     (outcomes) => {
       const list = resultsOf(outcomes).at(-1);
-      if (!Array.isArray(list)) return `report returned ${canonicalText(list)}; expected a list`;
+      if (!Array.isArray(list))
+        return rowProblem(`report returned ${canonicalText(list)}; expected a list`, wrong.result());
       if (culprits.length === 0 && list.length > 0)
-        return `report returned ${canonicalText(list)}; expected an empty list`;
+        return rowProblem(`report returned ${canonicalText(list)}; expected an empty list`, wrong.result());
       const missing = culprits.find(
         (culprit) => !list.some((evidence) => checkEvidence(evidence, culprit) === undefined),
       );
-      return missing && `its report has no valid evidence against ${missing}`;
+      return missing && rowProblem(`its report has no valid evidence against ${missing}`, wrong.result());
     },
     sevenReplicas,
   );
@@ -117,12 +122,15 @@ const forgedAfterConflictRows = (situation: string, exposing: readonly Call[]): 
       `${situation}, and a forged commit in its name arrives ${order} its real one`,
       [...exposing, ...received.map(observeCall)],
       'Verify every vote, even if its signer has equivocated. Other replicas reject evidence with a forged vote.',
-      (outcomes) =>
-        resultsOf(outcomes)
-          .slice(exposing.length)
+      (outcomes) => {
+        for (const [i, result] of resultsOf(outcomes).entries()) {
+          if (i < exposing.length || result === null || result === undefined) continue;
           // The earlier evidence against S4 is still valid.
-          .map((result) => (result === null || result === undefined ? undefined : checkEvidence(result, 'S4')))
-          .find((problem) => problem !== undefined),
+          const problem = checkEvidence(result, 'S4');
+          if (problem) return { ...problem, wrong: inCallAt(i, problem.wrong ?? wrong.result()) };
+        }
+        return undefined;
+      },
     ),
   );
 
@@ -150,7 +158,13 @@ const forwardsRow = (
     'A replica passes evidence on to all peers, whether it has found or adopted it.',
     (outcomes) => {
       const missed = peers.find((peer) => !hasSentEvidence(peer, culprit, outcomes));
-      return missed && { kind: 'not-forwarded', message: `it has not sent ${missed} the evidence against ${culprit}` };
+      return (
+        missed && {
+          kind: 'not-forwarded',
+          message: `it has not sent ${missed} the evidence against ${culprit}`,
+          wrong: wrong.missing('send', { to: missed }),
+        }
+      );
     },
     sevenReplicas,
   );
@@ -191,7 +205,7 @@ async function spreadingRows(): Promise<readonly ReplicaRow[]> {
       'If each copy of a notice causes new ones, the notices circulate forever. Copies have equal contents, but are different objects.',
       (outcomes) =>
         copies.length > 0 && outcomes.slice(conflict.length).every((outcome) => hasSentEvidence('S1', 'S6', [outcome]))
-          ? 'it sends the evidence again for every copy that arrives'
+          ? rowProblem('it sends the evidence again for every copy that arrives', wrong.action('send', { to: 'S1' }))
           : undefined,
       sevenReplicas,
     ),
@@ -668,8 +682,9 @@ const certificateRow = (
           ? {
               kind: expected ? 'certificate-missed' : 'false-certificate',
               message: `isCertified returned ${actual} for request A and phase "${phase}"; expected ${expected}`,
+              wrong: wrong.result(),
             }
-          : `isCertified returned ${canonicalText(actual)}; expected ${expected}`;
+          : rowProblem(`isCertified returned ${canonicalText(actual)}; expected ${expected}`, wrong.result());
     },
     servers,
   ),

@@ -1,15 +1,23 @@
 import {
   canonicalText,
+  differingField,
+  inCallAt,
   isEqual,
   isSignedBy,
+  rowProblem,
   table,
   tagged,
   tendermintRules,
   test,
   votesOn,
+  wrong,
+  wrongAction,
+  wrongSend,
   type CallOutcome,
+  type CheckResult,
   type Problem,
   type Row,
+  type WrongFact,
 } from '#harness/suite';
 import type { NodeId, Plain, Signed, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
 
@@ -134,6 +142,26 @@ interface ExpectedVote {
   readonly allowed: readonly string[];
 }
 
+/** Finds the first vote that is not acceptable. Without any, the vote is missing. */
+function findWrongVote({ type, round, allowed }: ExpectedVote, self: NodeId, outcomes: readonly Outcome[]): WrongFact {
+  const sent = sentBy(outcomes, self, type, round);
+  const nameOf = ({ message }: Sent): string => valueName((message as unknown as { readonly id: string | null }).id);
+  const [first] = sent;
+  if (!first) return findMissingMessage(outcomes, type, round);
+  if (!allowed.includes(nameOf(first)))
+    return wrongSend(first, allowed.some((vote) => vote !== 'none') ? 'id' : undefined, outcomes);
+  return wrongSend(sent.find((one) => nameOf(one) !== nameOf(first)) ?? first, undefined, outcomes);
+}
+
+/** States that the validator's message is missing, or that it was sent without a signature. */
+function findMissingMessage(outcomes: readonly Outcome[], type: MessageType, round: number): WrongFact {
+  const unsigned = outcomes
+    .flatMap(({ effects }) => effects)
+    .filter((effect) => effect.kind === 'send')
+    .find(({ message }) => differingField(message, { type, round, signer: undefined }).length === 0);
+  return unsigned ? wrongSend(unsigned, 'signature', outcomes) : wrong.missing('send', { type, round });
+}
+
 /** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
 function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
@@ -148,9 +176,10 @@ function voteRow({ type, round, allowed }: ExpectedVote, testCase: TestCase): Va
             type,
             value: found[0],
           },
+          wrong: findWrongVote({ type, round, allowed }, self, outcomes),
         }
       );
-    return checkBroadcast(sentBy(outcomes, self, type, round), testCase);
+    return checkBroadcast(sentBy(outcomes, self, type, round), testCase, outcomes);
   });
 }
 
@@ -162,7 +191,11 @@ function checkProposeTimeout(
 ): Problem | undefined {
   const hasTimedOut = calls.flat().some((call) => isEqual(call, timedOut('propose', round)));
   return hasTimedOut && votesIn(outcomes, self, 'prevote', round).length === 0
-    ? { kind: 'timeout-ignored', message: `it sends no prevote in round ${round}, even after the propose timeout` }
+    ? {
+        kind: 'timeout-ignored',
+        message: `it sends no prevote in round ${round}, even after the propose timeout`,
+        wrong: findMissingMessage(outcomes, 'prevote', round),
+      }
     : undefined;
 }
 
@@ -170,13 +203,18 @@ function checkProposeTimeout(
 function checkBroadcast(
   sent: readonly Sent[],
   { self = 'S4', servers = validatorIds(4) }: TestCase,
-): string | undefined {
-  const type = sent[0]?.message.type;
+  outcomes: readonly Outcome[],
+): CheckResult {
+  const { type, round } = sent[0]?.message ?? {};
   if (!type) return undefined;
   const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
-  if (unsigned) return `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`;
+  if (unsigned)
+    return rowProblem(
+      `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`,
+      wrongSend(unsigned, 'signature', outcomes),
+    );
   const missing = servers.find((id) => id !== self && !sent.some(({ to }) => to === id));
-  return missing && `it sent ${missing} no ${type}`;
+  return missing && rowProblem(`it sent ${missing} no ${type}`, wrong.missing('send', { type, round, to: missing }));
 }
 
 const prevotesIn =
@@ -195,6 +233,16 @@ const decisionsIn = (outcomes: readonly Outcome[]): readonly { readonly height: 
     ),
   );
 
+/** Finds the first decision other than `value` at height 1. */
+function findWrongDecision(value: Plain, outcomes: readonly Outcome[]): WrongFact {
+  const decision = decisionsIn(outcomes).find((one) => value === null || one.height !== 1 || one.value !== value);
+  const index = outcomes.findIndex((outcome) => decisionsIn([outcome]).some((one) => one === decision));
+  return inCallAt(
+    index,
+    wrongAction('decide', decision, value !== null && decision?.height === 1 ? 'value' : undefined),
+  );
+}
+
 /** Requires the validator to decide `value`, or nothing if it is null. */
 function decides(value: Plain, testCase: TestCase): ValidatorRow {
   return validatorRow(testCase, (outcomes) => {
@@ -206,13 +254,18 @@ function decides(value: Plain, testCase: TestCase): ValidatorRow {
     return isExpected
       ? undefined
       : found.length === 0
-        ? { kind: 'no-decision', message: `it decides nothing; expected ${canonicalText(value)}` }
+        ? {
+            kind: 'no-decision',
+            message: `it decides nothing; expected ${canonicalText(value)}`,
+            wrong: wrong.missing('decide', { height: 1 }),
+          }
         : {
             kind: 'wrong-decision',
             message: `it decides ${found.map((decision) => `${canonicalText(decision.value)} at height ${decision.height}`).join(' and ')}; expected ${value === null ? 'no decision' : `${canonicalText(value)} at height 1`}`,
             details: {
               value: found[0]?.value,
             },
+            wrong: findWrongDecision(value, outcomes),
           };
   });
 }
@@ -225,6 +278,7 @@ function inRound(round: number, testCase: TestCase): ValidatorRow {
       : {
           kind: state.round < round ? 'round-too-low' : 'round-too-high',
           message: `it is in round ${state.round}; expected round ${round}`,
+          wrong: wrong.state('round'),
         };
   });
 }
@@ -247,26 +301,27 @@ function describeProposal(value: Plain | undefined, validRound: number): string 
 function proposes(round: number, value: Plain | undefined, validRound: number, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
   return validatorRow({ ...testCase, explains: ['wrong-proposal'] }, (outcomes) => {
-    const sent = sentBy(outcomes, self, 'proposal', round).map(
-      ({ message }) => message as unknown as { readonly value: Plain; readonly validRound: number },
-    );
-    const [first] = sent;
+    const sent = sentBy(outcomes, self, 'proposal', round);
+    const first = sent[0]?.message as { readonly value: Plain; readonly validRound: number } | undefined;
     if (!first)
       return value === null
         ? undefined
         : {
             kind: 'wrong-proposal',
             message: `it proposes nothing in round ${round}; expected ${describeProposal(value, validRound)}`,
+            wrong: findMissingMessage(outcomes, 'proposal', round),
           };
     const isExpectedValue =
       value === undefined
         ? typeof first.value === 'string' && first.value.startsWith(`block 1 of ${self}`)
         : first.value === value;
+    const field = isExpectedValue ? 'validRound' : 'value';
     return isExpectedValue && first.validRound === validRound
-      ? checkBroadcast(sentBy(outcomes, self, 'proposal', round), testCase)
+      ? checkBroadcast(sent, testCase, outcomes)
       : {
           kind: 'wrong-proposal',
           message: `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}; expected ${describeProposal(value, validRound)}`,
+          wrong: wrongSend(sent[0] as Sent, value === null ? undefined : field, outcomes),
         };
   });
 }
@@ -449,7 +504,10 @@ const nilPrevotesKeepLockRow: ValidatorRow = tagged(
         readonly string[],
       ];
       return first.includes('nil') && second.includes('C')
-        ? 'it prevotes nil in round 1, and C in round 2; expected it to lock A in round 0, and to keep that lock'
+        ? rowProblem(
+            'it prevotes nil in round 1, and C in round 2; expected it to lock A in round 0, and to keep that lock',
+            wrong.action('send', { type: 'prevote', round: 2, id: idOfC }, 'id'),
+          )
         : undefined;
     },
   ),
@@ -995,7 +1053,9 @@ const persistsDecisionRow = validatorRow(
     because: 'Persist the new height. Otherwise a crash would make the validator decide again.',
   },
   (outcomes) =>
-    lastEffectKinds(outcomes).includes('persist') ? undefined : 'it does not write to disk when it decides',
+    lastEffectKinds(outcomes).includes('persist')
+      ? undefined
+      : rowProblem('it does not write to disk when it decides', wrong.disk('height')),
 );
 
 const persistsBeforeDecidingRow = validatorRow(
@@ -1006,7 +1066,7 @@ const persistsBeforeDecidingRow = validatorRow(
   },
   (outcomes) =>
     lastEffectKinds(outcomes).find((kind) => kind === 'persist' || kind === 'decide') === 'decide'
-      ? 'it decides without first writing its precommit to disk'
+      ? rowProblem('it decides without first writing its precommit to disk', wrong.disk('signed'))
       : undefined,
 );
 
@@ -1561,9 +1621,10 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
 function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
   return validatorRow({ ...testCase, explains: ['send-before-write'] }, (outcomes) => {
-    if (sentBy(outcomes, self, type, 0).length === 0) return `it sends no signed ${type} in round 0`;
+    if (sentBy(outcomes, self, type, 0).length === 0)
+      return rowProblem(`it sends no signed ${type} in round 0`, findMissingMessage(outcomes, type, 0));
     let isWritten = false;
-    for (const { effects } of outcomes) {
+    for (const [i, { effects }] of outcomes.entries()) {
       for (const effect of effects) {
         if (effect.kind === 'persist') isWritten = true;
         if (
@@ -1576,6 +1637,7 @@ function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
             kind: 'send-before-write',
             message: `it sent its ${type} without first writing to disk`,
             details: { type },
+            wrong: inCallAt(i, wrong.disk('signed')),
           };
       }
       // A write in one call does not cover the messages of the next call.

@@ -1,4 +1,15 @@
-import { canonicalText, digest, isSignedBy, type CallOutcome } from '#harness/suite';
+import {
+  canonicalText,
+  differingField,
+  digest,
+  isSignedBy,
+  stepProblem,
+  wrong,
+  wrongAction,
+  type CallOutcome,
+  type Problem,
+  type WrongFact,
+} from '#harness/suite';
 import type {
   NodeId,
   Plain,
@@ -49,7 +60,7 @@ export function exceedsThirds({ servers, powers }: Validator, voters: readonly N
  * validator must have applied every rule whose conditions hold. The check accepts both versions of the locking rule,
  * and both thresholds for skipping rounds.
  */
-export function createValidatorCheck(validator: Validator): (input: Input, outcome: Outcome) => string | undefined {
+export function createValidatorCheck(validator: Validator): (input: Input, outcome: Outcome) => Problem | undefined {
   const history: History = { ...validator, ...newHeight(1) };
   return (input, outcome) => {
     if (input.type === 'timeout' && input.height === history.height) history.timeouts.push(input);
@@ -58,7 +69,7 @@ export function createValidatorCheck(validator: Validator): (input: Input, outco
       input.type === 'restart'
         ? checkResent(history, outcome)
         : (checkEffects(history, outcome) ?? checkRound(history, outcome.state) ?? findOverdueRule(history, input));
-    return problem && `at height ${history.height}, ${problem}`;
+    return problem && { ...problem, message: `at height ${history.height}, ${problem.message}` };
   };
 }
 
@@ -105,26 +116,36 @@ function describe(history: History, message: Message): string {
   return `${message.type} for ${proposal ? canonicalText(proposal.value) : message.id === null ? 'nil' : canonicalText(message.id)} in round ${message.round}`;
 }
 
-function isBroadcast({ servers, self }: History, { effects }: Outcome, { signature }: Message): boolean {
+/** Returns a peer to which the call did not send the message. */
+function findMissedPeer({ servers, self }: History, { effects }: Outcome, { signature }: Message): NodeId | undefined {
   const isSentTo = (id: NodeId): boolean =>
     effects.some(
       (effect) => effect.kind === 'send' && effect.to === id && (effect.message as Message).signature === signature,
     );
-  return servers.every((id) => id === self || isSentTo(id));
+  return servers.find((id) => id !== self && !isSentTo(id));
 }
 
-function checkResent(history: History, outcome: Outcome): string | undefined {
+const missingMessage = ({ height }: History, type: Message['type'], round: number): WrongFact =>
+  wrong.missing('send', { type, height, round });
+
+function checkResent(history: History, outcome: Outcome): Problem | undefined {
   const missing = history.messages.find(
-    (message) => message.signer === history.self && !isBroadcast(history, outcome, message),
+    (message) => message.signer === history.self && findMissedPeer(history, outcome, message) !== undefined,
   );
-  return missing && `it restarts, but does not send its ${describe(history, missing)} again`;
+  return (
+    missing &&
+    stepProblem(
+      `it restarts, but does not send its ${describe(history, missing)} again`,
+      missingMessage(history, missing.type, missing.round),
+    )
+  );
 }
 
 /**
  * Checks a call's messages and decision. A solution may count its own vote before sending it, so the effects are
  * checked in the order of the protocol's steps, not in the order in which they happened.
  */
-function checkEffects(history: History, outcome: Outcome): string | undefined {
+function checkEffects(history: History, outcome: Outcome): Problem | undefined {
   const problem = checkSent(history, outcome);
   const decision = outcome.effects.find((effect) => effect.kind === 'decide');
   if (problem !== undefined || !decision) return problem;
@@ -133,15 +154,23 @@ function checkEffects(history: History, outcome: Outcome): string | undefined {
     height !== history.height ||
     !history.messages.some(({ round }) => isValidWithQuorum(history, 'precommit', { value, round }))
   )
-    return `it decides ${canonicalText(value)} for height ${height}, but a decision requires a valid value and a quorum of precommits in one round`;
+    return stepProblem(
+      `it decides ${canonicalText(value)} for height ${height}, but a decision requires a valid value and a quorum of precommits in one round`,
+      wrongAction('decide', { height, value }),
+    );
   Object.assign(history, newHeight(height + 1));
   const { lockedValue, lockedRound, validValue, validRound } = outcome.state;
   if (lockedValue !== null || validValue !== null || lockedRound !== -1 || validRound !== -1)
-    return `it begins the new height with ${canonicalText({ lockedValue, lockedRound, validValue, validRound })}; expected null values and rounds of -1`;
+    return stepProblem(
+      `it begins the new height with ${canonicalText({ lockedValue, lockedRound, validValue, validRound })}; expected null values and rounds of -1`,
+      wrong.state(
+        ...differingField(outcome.state, { lockedValue: null, lockedRound: -1, validValue: null, validRound: -1 }),
+      ),
+    );
   return checkSent(history, outcome);
 }
 
-function checkSent(history: History, outcome: Outcome): string | undefined {
+function checkSent(history: History, outcome: Outcome): Problem | undefined {
   const rankOf = ({ round, type }: Message): number => 3 * round + ['proposal', 'prevote', 'precommit'].indexOf(type);
   const sent = outcome.effects
     .flatMap((effect, position) => (effect.kind === 'send' ? [{ position, message: effect.message as Message }] : []))
@@ -151,38 +180,56 @@ function checkSent(history: History, outcome: Outcome): string | undefined {
     const earlier = ownMessage(history, message.type, message.round);
     if (earlier?.signature === message.signature) continue;
     const problem = earlier
-      ? `after a ${describe(history, earlier)}`
+      ? stepProblem(`after a ${describe(history, earlier)}`, wrongAction('send', message))
       : (checkDelivery(history, outcome, position, message) ?? checkContent(history, message));
-    if (problem !== undefined) return `it sends a ${describe(history, message)} ${problem}`;
+    if (problem !== undefined)
+      return { ...problem, message: `it sends a ${describe(history, message)} ${problem.message}` };
     history.messages.push(message);
   }
   return undefined;
 }
 
-function checkDelivery(history: History, outcome: Outcome, position: number, message: Message): string | undefined {
+function checkDelivery(history: History, outcome: Outcome, position: number, message: Message): Problem | undefined {
   if (!outcome.effects.slice(0, position).some(({ kind }) => kind === 'persist'))
-    return 'without first writing to disk';
-  if (!isSignedBy(history.self, message)) return 'with an invalid signature';
-  return isBroadcast(history, outcome, message) ? undefined : 'to only some validators';
+    return stepProblem('without first writing to disk', wrong.disk('signed'));
+  if (!isSignedBy(history.self, message))
+    return stepProblem('with an invalid signature', wrongAction('send', message, 'signature'));
+  const { type, height, round } = message;
+  const to = findMissedPeer(history, outcome, message);
+  return to === undefined
+    ? undefined
+    : stepProblem('to only some validators', wrong.missing('send', { type, height, round, to }));
 }
 
-function checkContent(history: History, message: Message): string | undefined {
+function checkContent(history: History, message: Message): Problem | undefined {
   if (message.type === 'proposal') return checkProposal(history, message);
   if (message.type === 'prevote') return checkPrevote(history, message);
   const { round, id } = message;
   if (id === null && hasTimedOut(history, round, 'prevote', 'precommit')) return undefined;
-  if (!hasQuorum(history, 'prevote', round, id)) return 'without a quorum of matching prevotes';
+  if (!hasQuorum(history, 'prevote', round, id))
+    return stepProblem('without a quorum of matching prevotes', wrongAction('send', message));
   const isKnown = id === null || proposalsIn(history).some(({ value }) => isValid(value) && digest(value) === id);
-  return isKnown ? undefined : 'without a valid proposal';
+  return isKnown ? undefined : stepProblem('without a valid proposal', wrongAction('send', message));
 }
 
-function checkProposal(history: History, proposal: Proposal): string | undefined {
-  if (proposerOf(history, proposal.height, proposal.round) !== history.self) return 'although it is not the proposer';
-  if (proposal.validRound < history.validRound) return `instead of the valid value of round ${history.validRound}`;
-  return isValid(proposal.value) && isJustified(history, proposal) ? undefined : 'that no validator can prevote';
+function checkProposal(history: History, proposal: Proposal): Problem | undefined {
+  if (proposerOf(history, proposal.height, proposal.round) !== history.self)
+    return stepProblem('although it is not the proposer', wrongAction('send', proposal));
+  if (proposal.validRound < history.validRound)
+    return stepProblem(
+      `instead of the valid value of round ${history.validRound}`,
+      wrongAction('send', proposal, 'validRound'),
+    );
+  return isValid(proposal.value) && isJustified(history, proposal)
+    ? undefined
+    : stepProblem(
+        'that no validator can prevote',
+        wrongAction('send', proposal, isValid(proposal.value) ? 'validRound' : 'value'),
+      );
 }
 
-function checkPrevote(history: History, { round, id }: TendermintVote): string | undefined {
+function checkPrevote(history: History, prevote: TendermintVote): Problem | undefined {
+  const { round, id } = prevote;
   const votes = history.messages.filter((message) => message.type !== 'proposal');
   const lock = votes.findLast((vote) => vote.signer === history.self && vote.type === 'precommit' && vote.id !== null);
   const conflictsWithLock = ({ value, validRound }: Proposal): boolean =>
@@ -194,13 +241,14 @@ function checkPrevote(history: History, { round, id }: TendermintVote): string |
     );
     return mayReject || hasTimedOut(history, round, 'propose', 'prevote', 'precommit')
       ? undefined
-      : 'without a timeout or a proposal to reject';
+      : stepProblem('without a timeout or a proposal to reject', wrongAction('send', prevote));
   }
   if (id === lock?.id) return undefined;
   const matching = proposals.filter(
     (proposal) => digest(proposal.value) === id && isValid(proposal.value) && isJustified(history, proposal),
   );
-  if (matching.length === 0) return 'without a proposal that satisfies line 22 or 28 of Algorithm 1';
+  if (matching.length === 0)
+    return stepProblem('without a proposal that satisfies line 22 or 28 of Algorithm 1', wrongAction('send', prevote));
   if (!lock || !matching.every(conflictsWithLock)) return undefined;
   const isReleased = votes.some(
     (vote) =>
@@ -209,14 +257,17 @@ function checkPrevote(history: History, { round, id }: TendermintVote): string |
       vote.id !== lock.id &&
       hasQuorum(history, 'prevote', vote.round, vote.id),
   );
-  return isReleased ? undefined : `although it is locked by its ${describe(history, lock)}`;
+  return isReleased
+    ? undefined
+    : stepProblem(`although it is locked by its ${describe(history, lock)}`, wrongAction('send', prevote, 'id'));
 }
 
-function checkRound(history: History, { height, round }: ValidatorState): string | undefined {
-  if (height !== history.height) return `state.height is ${height}`;
+function checkRound(history: History, { height, round }: ValidatorState): Problem | undefined {
+  if (height !== history.height) return stepProblem(`state.height is ${height}`, wrong.state('height'));
   const previousRound = history.round;
   history.round = round;
-  if (round < previousRound) return `it goes back from round ${previousRound} to round ${round}`;
+  if (round < previousRound)
+    return stepProblem(`it goes back from round ${previousRound} to round ${round}`, wrong.state('round'));
   const peerMessages = history.messages.filter((message) => message.round >= round && message.signer !== history.self);
   if (
     round > previousRound &&
@@ -227,29 +278,47 @@ function checkRound(history: History, { height, round }: ValidatorState): string
       1,
     )
   )
-    return `it begins round ${round} too early: it needs a precommit timeout, or messages of that round from more than a third of the voting power`;
+    return stepProblem(
+      `it begins round ${round} too early: it needs a precommit timeout, or messages of that round from more than a third of the voting power`,
+      wrong.state('round'),
+    );
   if (hasTimedOut(history, round, 'precommit'))
-    return `it stays in round ${round} after the precommit timeout (Algorithm 1, line 65)`;
+    return stepProblem(
+      `it stays in round ${round} after the precommit timeout (Algorithm 1, line 65)`,
+      wrong.state('round'),
+    );
   const laterQuorumVote = peerMessages.find(
     (message) =>
       message.round > round && message.type !== 'proposal' && hasQuorum(history, message.type, message.round),
   );
   return (
     laterQuorumVote &&
-    `it stays in round ${round}, although a quorum has voted in round ${laterQuorumVote.round} (Algorithm 1, line 55)`
+    stepProblem(
+      `it stays in round ${round}, although a quorum has voted in round ${laterQuorumVote.round} (Algorithm 1, line 55)`,
+      wrong.state('round'),
+    )
   );
 }
 
-function findOverdueRule(history: History, input: Input): string | undefined {
+function findOverdueRule(history: History, input: Input): Problem | undefined {
   const { self, height, round } = history;
   const decided = proposalsIn(history).find((proposal) => isValidWithQuorum(history, 'precommit', proposal));
   if (decided)
-    return `it does not decide ${canonicalText(decided.value)}, which a quorum has precommitted in round ${decided.round} (Algorithm 1, line 49)`;
+    return stepProblem(
+      `it does not decide ${canonicalText(decided.value)}, which a quorum has precommitted in round ${decided.round} (Algorithm 1, line 49)`,
+      wrong.missing('decide', { height }),
+    );
   if (proposerOf(history, height, round) === self && !ownMessage(history, 'proposal', round))
-    return `it does not propose in round ${round}, although it is the proposer (Algorithm 1, line 11)`;
+    return stepProblem(
+      `it does not propose in round ${round}, although it is the proposer (Algorithm 1, line 11)`,
+      missingMessage(history, 'proposal', round),
+    );
   if (ownMessage(history, 'prevote', round)) return findOverduePrecommit(history);
   if (hasTimedOut(history, round, 'propose'))
-    return `it does not prevote after the propose timeout of round ${round} (Algorithm 1, line 57)`;
+    return stepProblem(
+      `it does not prevote after the propose timeout of round ${round} (Algorithm 1, line 57)`,
+      missingMessage(history, 'prevote', round),
+    );
   // A proposer may delay its own prevote until it receives another validator's prevote for this round.
   const isPeerPrevote = input.type === 'prevote' && input.round === round;
   const votableProposal = proposalsIn(history, round).find(
@@ -257,11 +326,14 @@ function findOverdueRule(history: History, input: Input): string | undefined {
   );
   return (
     votableProposal &&
-    `it does not prevote, although it has a ${describe(history, votableProposal)} (Algorithm 1, line 22 or 28)`
+    stepProblem(
+      `it does not prevote, although it has a ${describe(history, votableProposal)} (Algorithm 1, line 22 or 28)`,
+      missingMessage(history, 'prevote', round),
+    )
   );
 }
 
-function findOverduePrecommit(history: History): string | undefined {
+function findOverduePrecommit(history: History): Problem | undefined {
   const { round } = history;
   const proposalWithQuorum = proposalsIn(history, round).find((proposal) =>
     isValidWithQuorum(history, 'prevote', proposal),
@@ -269,11 +341,15 @@ function findOverduePrecommit(history: History): string | undefined {
   if (proposalWithQuorum) history.validRound = round;
   if (ownMessage(history, 'precommit', round)) return undefined;
   const prefix = `it does not precommit in round ${round}`;
+  const fact = missingMessage(history, 'precommit', round);
   if (proposalWithQuorum)
-    return `${prefix}, although a quorum has prevoted ${canonicalText(proposalWithQuorum.value)} (Algorithm 1, line 36)`;
+    return stepProblem(
+      `${prefix}, although a quorum has prevoted ${canonicalText(proposalWithQuorum.value)} (Algorithm 1, line 36)`,
+      fact,
+    );
   if (hasQuorum(history, 'prevote', round, null))
-    return `${prefix}, although a quorum has prevoted nil (Algorithm 1, line 44)`;
+    return stepProblem(`${prefix}, although a quorum has prevoted nil (Algorithm 1, line 44)`, fact);
   return hasTimedOut(history, round, 'prevote')
-    ? `${prefix} after the prevote timeout (Algorithm 1, line 61)`
+    ? stepProblem(`${prefix} after the prevote timeout (Algorithm 1, line 61)`, fact)
     : undefined;
 }

@@ -1,4 +1,5 @@
 import { splitProblem, type Problem as RowProblem } from '../../../harness/suite/problem.ts';
+import { wrong, type PathKey } from '../../../harness/trace/wrong-fact.ts';
 import type { Stack } from '../lab.ts';
 import { proxyMetrics, type Claim, type Figure, type MetricName, type Relation, type Report } from '../report.ts';
 import { formatMetric, isClose } from './numbers.ts';
@@ -8,12 +9,26 @@ import type { Problem } from './report-problem.ts';
 export function checkClaims(report: Report): readonly Problem[] {
   const { stacks: byStack, claims } = report;
   const problems: Problem[] = [];
-  const add = (name: string, got: RowProblem | string, expected: string, because: string): void =>
-    void problems.push({ aspect: 'claims', name, ...splitProblem(got), expected, because });
+  const add = (
+    name: string,
+    path: readonly PathKey[],
+    got: RowProblem | string,
+    expected: string,
+    because: string,
+  ): void =>
+    void problems.push({
+      aspect: 'claims',
+      name,
+      wrong: wrong.result('claims', ...path),
+      ...splitProblem(got),
+      expected,
+      because,
+    });
   for (const phase of ['steady', 'change'] as const) {
     if (claims.some(({ metric }) => metric.startsWith(`${phase}.`))) continue;
     add(
       `claims about ${phase} metrics`,
+      [],
       'none',
       'at least one',
       'The report needs a claim about the steady state and a claim about the leader change.',
@@ -22,15 +37,17 @@ export function checkClaims(report: Report): readonly Problem[] {
   for (const [i, claim] of claims.entries()) {
     const name = `claim about ${claim.metric}`;
     if (claims.findIndex(({ metric }) => metric === claim.metric) < i)
-      add(name, 'more than one claim', 'one', 'The report may make only one claim about each metric.');
+      add(name, [i], 'more than one claim', 'one', 'The report may make only one claim about each metric.');
     const isProxy = claim.metric.startsWith('proxies.');
     const isProxyBecause =
       'A claim about a proxy metric must have isProxy true. A claim about a measurement must have isProxy false.';
-    if (claim.isProxy !== isProxy) add(name, `isProxy ${claim.isProxy}`, `isProxy ${isProxy}`, isProxyBecause);
+    if (claim.isProxy !== isProxy)
+      add(name, [i, 'isProxy'], `isProxy ${claim.isProxy}`, `isProxy ${isProxy}`, isProxyBecause);
     const correct = relationOf(claim, byStack);
     if (claim.raftIs === correct.relation || claim.raftIs === correct.exact) continue;
     add(
       name,
+      [i, 'raftIs'],
       {
         kind: 'wrong-claim',
         message: `raftIs '${claim.raftIs}'${describeSupport(claim.raftIs, correct)}`,

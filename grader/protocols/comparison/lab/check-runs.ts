@@ -1,5 +1,7 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
 import { splitProblem, type Problem as RowProblem } from '../../../harness/suite/problem.ts';
+import { wrong, type PathKey } from '../../../harness/trace/wrong-fact.ts';
+import { differingField } from '../../wrong-facts.ts';
 import { stacks, type RunSpec } from '../lab.ts';
 import type { ComparisonOptions, Report } from '../report.ts';
 import { specKey, type CompletedRuns } from './completed-runs.ts';
@@ -13,8 +15,21 @@ export function checkRuns(
   completedRuns: CompletedRuns,
 ): readonly Problem[] {
   const problems: Problem[] = [];
-  const add = (name: string, got: RowProblem | string, expected: string, because: string): void =>
-    void problems.push({ aspect: 'runs', name, ...splitProblem(got), expected, because });
+  const add = (
+    name: string,
+    path: readonly PathKey[],
+    got: RowProblem | string,
+    expected: string,
+    because: string,
+  ): void =>
+    void problems.push({
+      aspect: 'runs',
+      name,
+      wrong: wrong.result('stacks', ...path),
+      ...splitProblem(got),
+      expected,
+      because,
+    });
   const { raft, 'multi-paxos': multiPaxos } = byStack;
   for (const stack of stacks) {
     const { runs } = byStack[stack];
@@ -26,6 +41,7 @@ export function checkRuns(
       };
       add(
         `runs of ${stackNames[stack]}`,
+        [stack, 'runs', runs.indexOf(invented)],
         got,
         'only specs of traces that lab.run returned',
         'Every number must come from a real call to lab.run.',
@@ -38,6 +54,7 @@ export function checkRuns(
       ) as [string, string];
       add(
         `n, workload and faults of ${stackNames[stack]}’s runs`,
+        [stack, 'runs', runs.indexOf(other), ...differingField(other, { n, workload, faults })],
         { kind: 'options-not-followed', message: got },
         expected,
         'Every run must use the n, workload and faults given in the options.',
@@ -52,6 +69,7 @@ export function checkRuns(
       };
       add(
         `seeds of ${stackNames[stack]}’s runs`,
+        [stack, 'runs'],
         got,
         `a run for each seed: ${seeds.join(', ')}`,
         'A result from a single seed may be due to chance.',
@@ -64,6 +82,7 @@ export function checkRuns(
       'Both stacks must run under the same conditions. Otherwise the conditions could explain any difference.';
     add(
       'conditions of the two stacks',
+      ['multi-paxos', 'runs', at],
       describeDifference(raft.runs[at], multiPaxos.runs[at]),
       'the same for both stacks, run by run',
       because,
@@ -72,6 +91,7 @@ export function checkRuns(
     const got = `${raft.runs.length} runs of Raft and ${multiPaxos.runs.length} of Multi-Paxos`;
     add(
       'conditions of the two stacks',
+      ['multi-paxos', 'runs'],
       got,
       'the same number of runs for both stacks',
       'The stacks are compared run by run.',

@@ -1,4 +1,5 @@
 import { splitProblem, type Problem as RowProblem } from '../../../harness/suite/problem.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import { countProxies } from '../helpers/benchmark.ts';
 import type { Stack } from '../lab.ts';
 import { metricNames, proxyMetrics, type MetricName, type Report } from '../report.ts';
@@ -42,6 +43,7 @@ export function checkSamples(
           message: `${got}${cause ? ` (${cause.message})` : ''}`,
           details: { metric: name, startsAtZero: samples[0] === 0 },
         }),
+        wrong: wrong.result('stacks', stack, 'metrics', name, 'samples'),
         expected: expected ?? '',
         because: 'Each sample must match the trace of its run.',
       },
@@ -106,6 +108,7 @@ export function checkProxies(
     .map((name) => ({
       aspect: 'proxies',
       name: `${name} of ${stackNames[stack]}`,
+      wrong: wrong.result('stacks', stack, 'proxies', name),
       got: formatMetric(proxies[name]),
       expected: formatMetric(correct[name]),
       because,

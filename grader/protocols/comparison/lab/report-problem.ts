@@ -1,4 +1,5 @@
 import type { Mismatch } from '../../../harness/suite/problem.ts';
+import type { WrongFact } from '../../../harness/trace/wrong-fact.ts';
 
 /** A category of report checks. Each test checks only some categories, so one mistake doesn't fail every test. */
 export type Aspect = 'runs' | 'steady' | 'change' | 'figures' | 'proxies' | 'claims';
@@ -8,6 +9,8 @@ export interface Problem {
   readonly aspect: Aspect;
   /** The location in the report, such as `change.messages of Raft`. */
   readonly name: string;
+  /** The path to that location. */
+  readonly wrong: WrongFact;
   readonly got: string;
   readonly mismatch?: Mismatch;
   readonly expected: string;

@@ -5,6 +5,8 @@ import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope }
 import { Placeholder, type Row } from '../../../harness/suite/row.ts';
 import { withJudge } from '../../../harness/suite/mismatch.ts';
 import { splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
+import { rowProblem } from '../../wrong-facts.ts';
 
 /**
  * Table-test rows for task 13. Several answers may be correct, so each row's `check` verifies the submission's
@@ -73,13 +75,14 @@ function checkVerdict(
 ): CheckResult {
   const claimsSafe = isRecord(result) && result['ok'] === true;
   if (!claimsSafe && !isViolationReport(result))
-    return `it returned ${canonicalText(result)}, which is not a valid verdict`;
+    return rowProblem(`it returned ${canonicalText(result)}, which is not a valid verdict`, wrong.result());
   const first = violations.find(({ isDefinite }) => isDefinite);
   if (claimsSafe)
     return (
       first && {
         kind: 'missed-violation',
         message: `it reported no violation, but ${first.rule} is broken by event ${first.step}, ${eventText(events[first.step])}`,
+        wrong: wrong.result('ok'),
       }
     );
   const { violated, step, witness } = result as {
@@ -95,6 +98,7 @@ function checkVerdict(
       details: {
         rule: violated,
       },
+      wrong: wrong.result('violated'),
     };
   if (!violations.some((item) => item.rule === violated && item.step === step)) {
     // Prefer definite violations: listing debatable ones too would suggest a second bug.
@@ -102,11 +106,15 @@ function checkVerdict(
     return {
       kind: 'accuses-wrong-event',
       message: `${claim}; expected ${listed.map((item) => `${item.rule} at event ${item.step}`).join(' or ')}`,
+      wrong: wrong.result(violations.some((item) => item.step === step) ? 'violated' : 'step'),
     };
   }
   return isWitness({ acceptors, events }, violated, step, witness)
     ? undefined
-    : `${claim}, but its witness [${witness.join(', ')}] doesn’t prove that violation`;
+    : rowProblem(
+        `${claim}, but its witness [${witness.join(', ')}] doesn’t prove that violation`,
+        wrong.result('witness'),
+      );
 }
 
 function isViolationReport(result: unknown): boolean {
@@ -186,7 +194,8 @@ function checkSearchResult(
   expectedOutcome: ExpectedSearchOutcome,
   result: unknown,
 ): CheckResult {
-  if (!isSearchResult(result)) return `it returned ${canonicalText(result)}, which is not a valid search result`;
+  if (!isSearchResult(result))
+    return rowProblem(`it returned ${canonicalText(result)}, which is not a valid search result`, wrong.result());
   const { states, statesWithChoice, counterexample } = result;
   const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a chosen value`;
   if (counterexample) {
@@ -197,6 +206,7 @@ function checkSearchResult(
       kind: 'accuses-correct-protocol',
       message: `it reported a violation of ${counterexample.violated} in a safe protocol: ${got}`,
       ...(mismatch?.details && { details: mismatch.details }),
+      wrong: wrong.result('counterexample'),
     };
   }
   if (expectedOutcome === 'broken')
@@ -206,6 +216,7 @@ function checkSearchResult(
       details: {
         reachedChoice: statesWithChoice > 0,
       },
+      wrong: wrong.result('counterexample'),
     };
   if (expectedOutcome === 'safe')
     return statesWithChoice > 0
@@ -213,8 +224,14 @@ function checkSearchResult(
       : {
           kind: 'no-choice-reached',
           message: `it reported ${countsText}; expected at least one state with a chosen value`,
+          wrong: wrong.result('statesWithChoice'),
         };
-  return statesWithChoice === 0 ? undefined : `it reported ${countsText}, but this protocol can never choose a value`;
+  return statesWithChoice === 0
+    ? undefined
+    : rowProblem(
+        `it reported ${countsText}, but this protocol can never choose a value`,
+        wrong.result('statesWithChoice'),
+      );
 }
 
 function isSearchResult(result: unknown): result is ReportedSearch {
@@ -239,19 +256,25 @@ function checkCounterexample(
 ): CheckResult {
   // A `noded` model runs real node code, which isn't loaded here, so it cannot be replayed. That code is the reference
   // solution, so any counterexample is wrong.
-  if (protocol.kind === 'noded') return `its events are ${canonicalText(events)}`;
+  if (protocol.kind === 'noded')
+    return rowProblem(`its events are ${canonicalText(events)}`, wrong.result('counterexample'));
   const model = createAbstractModel(protocol);
   const history: PaxosEvent[] = [];
   let { start: state } = model;
   for (const [i, event] of events.entries()) {
     const text = canonicalText(event);
     const possible = model.events(state).find((item) => canonicalText(item) === text);
-    if (!possible) return `its counterexample can’t be replayed: event ${i}, ${text}, is not possible at that point`;
+    if (!possible)
+      return rowProblem(
+        `its counterexample can’t be replayed: event ${i}, ${text}, is not possible at that point`,
+        wrong.result('counterexample', 'events', i),
+      );
     if (possible.n > ballots)
       return {
         kind: 'invalid-counterexample',
         message: `its counterexample exceeds the ballot limit: event ${i}, ${text}, uses ballot ${possible.n}`,
         details: { leavesScope: true },
+        wrong: wrong.result('counterexample', 'events', i),
       };
     const { state: next, happened } = model.step(state, possible);
     state = next;
@@ -259,7 +282,10 @@ function checkCounterexample(
   }
   if (findHistoryViolations({ acceptors: model.acceptors, events: history }).some(({ rule }) => rule === violated))
     return undefined;
-  return `its counterexample doesn’t break ${violated}: replaying it produces ${history.map(eventText).join(', ') || 'nothing'}`;
+  return rowProblem(
+    `its counterexample doesn’t break ${violated}: replaying it produces ${history.map(eventText).join(', ') || 'nothing'}`,
+    wrong.result('counterexample'),
+  );
 }
 
 /** Formats an event, for example `S1 promises 3, having accepted (1, "a")`. */

@@ -15,7 +15,8 @@ import type { Session } from '../../../harness/suite/session.ts';
 import { TestFailure } from '../../../harness/suite/test-failure.ts';
 import { runRow } from '../../../harness/suite/table.ts';
 import type { Row } from '../../../harness/suite/row.ts';
-import { splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
+import { splitProblem, type Problem } from '../../../harness/suite/problem.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 
 /** The arguments for one `findAttack` call, and the explanation shown if it fails. */
 export interface AttackedSizes extends Sizes {
@@ -85,7 +86,7 @@ class AttackCheck {
     }
     if (claim === null) return this.#toFailure(checkNoAttack(this.#sizes));
     const attack = readAttack(claim, this.#sizes);
-    if (typeof attack === 'string') return this.#toFailure(attack);
+    if ('message' in attack) return this.#toFailure(attack);
     const run = await this.#run(scenarioOf(attack, this.#sizes, this.#name));
     const outcome = attackOutcomeOf(run, attack);
     const runLabel = { during: `${this.#name}: an attack on ${attack.breaks}`, seed: run.seed };
@@ -114,13 +115,23 @@ class AttackCheck {
     });
   }
 
-  #toFailure(problem: CheckResult, run?: Run): FailedCheck | undefined {
+  #toFailure(problem: Problem | undefined, run?: Run): FailedCheck | undefined {
     if (problem === undefined) return undefined;
     const during = this.#name;
     const { n, f, quorum, because: summary } = this.#sizes;
     const row = { name: during, inputs: { n, f, quorum }, ...splitProblem(problem) };
     const runDetails = run && { servers: n, seed: run.seed, schedule: summarizeRun(run.trace.events, SHOWN_LINES) };
-    return { failure: { summary, during, rule: this.#rule, got: row.got, ...runDetails }, row };
+    return {
+      failure: {
+        summary,
+        during,
+        rule: this.#rule,
+        got: row.got,
+        wrong: problem.wrong ?? wrong.result(),
+        ...runDetails,
+      },
+      row,
+    };
   }
 
   #recordRun(run: Run, outcome: string): void {

@@ -8,6 +8,8 @@ import { ballots, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
 import { note, say, wait } from '../../../harness/suite/script.ts';
 import type { Problem } from '../../../harness/suite/problem.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
+import { rowProblem } from '../../wrong-facts.ts';
 
 /** An upper limit far above the length of any necessary attack. */
 const STEPS_MAX = 1000;
@@ -23,26 +25,42 @@ const contested = {
   y: ballots(requestOf('C2', 1, operations.y)),
 } as const;
 
-/** Validates the result of `findAttack`. Returns an error message if it can't be run, or can't prove its claim. */
-export function readAttack(claim: unknown, sizes: Sizes): Attack | string {
+/** Validates the result of `findAttack`. Returns a problem if it can't be run, or can't prove its claim. */
+export function readAttack(claim: unknown, sizes: Sizes): Attack | Problem {
   const { n, f } = sizes;
   if (!isRecord(claim) || (claim['breaks'] !== 'agreement' && claim['breaks'] !== 'progress'))
-    return `it returned ${canonicalText(claim)}, which is neither null nor an attack`;
+    return rowProblem(`it returned ${canonicalText(claim)}, which is neither null nor an attack`, wrong.result());
   const { breaks, faulty, steps } = claim as Readonly<Record<string, unknown>> & Pick<Attack, 'breaks'>;
   const replicas = replicasOf(n);
   const isReplicaList = (value: unknown): value is readonly NodeId[] =>
     Array.isArray(value) && value.every((id) => replicas.includes(id as NodeId));
   if (!isReplicaList(faulty))
-    return `its attack has \`faulty\` ${canonicalText(faulty)}; expected a list of ids from S1 to S${n}`;
+    return rowProblem(
+      `its attack has \`faulty\` ${canonicalText(faulty)}; expected a list of ids from S1 to S${n}`,
+      wrong.result('faulty'),
+    );
   const faultyIds = [...new Set(faulty)];
-  if (faultyIds.length > f) return `its attack makes ${faultyIds.join(', ')} faulty, but at most ${f} may be faulty`;
+  if (faultyIds.length > f)
+    return rowProblem(
+      `its attack makes ${faultyIds.join(', ')} faulty, but at most ${f} may be faulty`,
+      wrong.result('faulty'),
+    );
   if (breaks === 'progress' && faultyIds.includes('S1'))
-    return 'its attack on progress uses a faulty primary, which proves nothing: without view changes, a faulty primary can stop progress with any quorum size';
+    return rowProblem(
+      'its attack on progress uses a faulty primary, which proves nothing: without view changes, a faulty primary can stop progress with any quorum size',
+      wrong.result('faulty'),
+    );
   // If the size is safe, a faulty primary wouldn't help either, and the replay reports the misjudged size.
   if (breaks === 'agreement' && !isSafe(sizes) && !faultyIds.includes('S1'))
-    return 'its attack on agreement does not make the primary, S1, faulty. Replicas accept a pre-prepare only from the primary, and a correct primary proposes only one request for number 1';
+    return rowProblem(
+      'its attack on agreement does not make the primary, S1, faulty. Replicas accept a pre-prepare only from the primary, and a correct primary proposes only one request for number 1',
+      wrong.result('faulty'),
+    );
   if (!Array.isArray(steps) || steps.length > STEPS_MAX)
-    return `its attack has ${Array.isArray(steps) ? `more than ${STEPS_MAX} steps` : `the steps ${canonicalText(steps)}`}; expected a list of at most ${STEPS_MAX} steps`;
+    return rowProblem(
+      `its attack has ${Array.isArray(steps) ? `more than ${STEPS_MAX} steps` : `the steps ${canonicalText(steps)}`}; expected a list of at most ${STEPS_MAX} steps`,
+      wrong.result('steps'),
+    );
   const invalidIndex = (steps as readonly unknown[]).findIndex(
     (step) =>
       !isRecord(step) ||
@@ -50,10 +68,17 @@ export function readAttack(claim: unknown, sizes: Sizes): Attack | string {
       (step['request'] !== 'x' && step['request'] !== 'y') ||
       !isReplicaList(step['to']),
   );
-  if (invalidIndex >= 0) return `its attack has an invalid step: ${canonicalText(steps[invalidIndex])}`;
+  if (invalidIndex >= 0)
+    return rowProblem(
+      `its attack has an invalid step: ${canonicalText(steps[invalidIndex])}`,
+      wrong.result('steps', invalidIndex),
+    );
   const stepByCorrectNode = (steps as readonly AttackStep[]).find(({ liar }) => !faultyIds.includes(liar));
   if (stepByCorrectNode)
-    return `a step of its attack has \`liar\` ${canonicalText(stepByCorrectNode.liar)}, which is not one of the faulty replicas (${faultyIds.join(', ')})`;
+    return rowProblem(
+      `a step of its attack has \`liar\` ${canonicalText(stepByCorrectNode.liar)}, which is not one of the faulty replicas (${faultyIds.join(', ')})`,
+      wrong.result('steps', steps.indexOf(stepByCorrectNode), 'liar'),
+    );
   return { breaks, faulty: faultyIds, steps: steps as readonly AttackStep[] };
 }
 
@@ -148,5 +173,6 @@ export function checkAttackOutcome({ breaks }: Attack, outcome: AttackOutcome, s
       isLive: isLive(sizes),
       ...(isSafeAndLive && { [claimedProperty]: [sizes.quorum] }),
     },
+    wrong: isSafeAndLive ? wrong.result() : wrong.result(breaks === 'agreement' ? 'steps' : 'faulty'),
   };
 }

@@ -5,6 +5,8 @@ import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-prope
 import type { Row } from '../../../harness/suite/row.ts';
 import { withJudge } from '../../../harness/suite/mismatch.ts';
 import type { CheckResult } from '../../../harness/suite/problem.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
+import { inCallAt, rowProblem } from '../../wrong-facts.ts';
 
 /**
  * Options for task 19's table-test rows: `n` replicas, up to `f` of them faulty, and the explanation shown on failure.
@@ -42,7 +44,8 @@ function checkRange(n: number, f: number, result: unknown): CheckResult {
     validSizes.length === 0
       ? 'expected null, because no size is both safe and live'
       : `expected ${spanText(first, first + validSizes.length - 1)}`;
-  if (result === null) return validSizes.length === 0 ? undefined : `it returned null; ${expectedText}`;
+  if (result === null)
+    return validSizes.length === 0 ? undefined : rowProblem(`it returned null; ${expectedText}`, wrong.result());
   if (!isRange(result))
     return {
       kind: 'malformed-range',
@@ -50,7 +53,11 @@ function checkRange(n: number, f: number, result: unknown): CheckResult {
       details: isRecord(result) ? { least: result['least'], most: result['most'] } : {},
     };
   const { least, most } = result;
-  if (least > most) return `it returned ${canonicalText(result)}, where least is greater than most; ${expectedText}`;
+  if (least > most)
+    return rowProblem(
+      `it returned ${canonicalText(result)}, where least is greater than most; ${expectedText}`,
+      wrong.result(),
+    );
   if (least === first && most === validSizes.at(-1)) return undefined;
   const claimed = sizes.filter((quorum) => quorum >= least && quorum <= most);
   const wrongClaims = {
@@ -64,6 +71,7 @@ function checkRange(n: number, f: number, result: unknown): CheckResult {
     kind: 'misjudged-quorums',
     message: `it returned ${spanText(least, most)}${problems.map((text) => `, and ${text}`).join('')}; ${expectedText}`,
     details: wrongClaims,
+    wrong: validSizes.length === 0 ? wrong.result() : wrong.result(least === first ? 'most' : 'least'),
   };
 }
 
@@ -77,7 +85,10 @@ export function sizeRow({ n, f, because }: SizeRowOptions): Row {
       const result = outcomes.at(-1)?.result;
       return isRange(result) && isSize(result.least) && isSize(result.most)
         ? undefined
-        : `it returned ${canonicalText(result)}; expected a range of quorum sizes between 1 and ${n}`;
+        : rowProblem(
+            `it returned ${canonicalText(result)}; expected a range of quorum sizes between 1 and ${n}`,
+            isRange(result) ? wrong.result(isSize(result.least) ? 'most' : 'least') : wrong.result(),
+          );
     },
     because,
   });
@@ -112,7 +123,10 @@ export function verdictsRow({
         (verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean',
       );
       if (malformedIndex >= 0)
-        return `for quorums of ${String(quorums[malformedIndex])} it returned ${canonicalText(verdicts[malformedIndex])}; expected an object with a boolean \`${looksAt}\``;
+        return rowProblem(
+          `for quorums of ${String(quorums[malformedIndex])} it returned ${canonicalText(verdicts[malformedIndex])}; expected an object with a boolean \`${looksAt}\``,
+          inCallAt(malformedIndex, wrong.result(looksAt)),
+        );
       const claimAt = (i: number): boolean => (verdicts[i] as Verdict)[looksAt] === true;
       const hasProperty = looksAt === 'safe' ? isSafe : isLive;
       const sizesWronglyClaimed = (claim: boolean): readonly number[] =>
@@ -129,10 +143,12 @@ export function verdictsRow({
           message: `it ${problems.join(', and ')}`,
           details: wrongClaims,
           callNumber,
+          wrong: inCallAt(callNumber - 1, wrong.result(looksAt)),
         };
-      return quorums
-        .map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict))
-        .find((text) => text !== undefined);
+      const errors = quorums.map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict));
+      const index = errors.findIndex((text) => text !== undefined);
+      const error = errors[index];
+      return error && rowProblem(error, inCallAt(index, wrong.result(witnessFields[looksAt])));
     },
     because,
     explains: ['misjudged-quorums'],
@@ -141,9 +157,11 @@ export function verdictsRow({
 
 type Verdict = Readonly<Record<string, unknown>>;
 
+const witnessFields = { safe: 'split', live: 'silent' } as const;
+
 /** Checks the witness of a correct verdict. Returns an error message or undefined. */
 function checkWitness(sizes: Sizes, property: 'safe' | 'live', verdict: Verdict): string | undefined {
-  const field = property === 'safe' ? 'split' : 'silent';
+  const field = witnessFields[property];
   const witness = verdict[field];
   const prefix = `for quorums of ${sizes.quorum} its \`${field}\` is ${canonicalText(witness)}`;
   if (verdict[property] === true)

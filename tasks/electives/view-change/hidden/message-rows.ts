@@ -1,4 +1,14 @@
-import { canonicalText, isEqual, isSignedBy, isViewChange, type Problem, type Row } from '#harness/suite';
+import {
+  canonicalText,
+  isEqual,
+  isSignedBy,
+  isViewChange,
+  rowProblem,
+  wrong,
+  type Problem,
+  type Row,
+  type WrongFact,
+} from '#harness/suite';
 import type { Assignment, NewView, NodeId, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import type { Defect } from './defects.ts';
 import { expectedPlan, formatCertificates, formatPlan, formatViewChange, type Cluster } from './messages.ts';
@@ -7,19 +17,35 @@ import { expectedPlan, formatCertificates, formatPlan, formatViewChange, type Cl
 
 type ViewChangeContents = Pick<ViewChange, 'view' | 'checkpoint' | 'prepared'>;
 
-/** Compares a replica's own VIEW-CHANGE with its state. A certificate needs only 2f of the stored prepares. */
+/**
+ * Compares a replica's own VIEW-CHANGE with its state. A certificate needs only 2f of the stored prepares. `factAbout`
+ * locates a field of the message, which is either returned or sent.
+ */
 export function checkOwnViewChange(
   { f }: Cluster,
   self: NodeId,
   actual: unknown,
   { view, checkpoint, prepared }: ViewChangeContents,
+  factAbout: (...path: [] | [field: string]) => WrongFact,
 ): Problem | undefined {
   if (!isViewChange(actual) || !isSignedBy(self, actual))
-    return { kind: 'malformed', message: `the message is not a well-formed VIEW-CHANGE signed by ${self}` };
+    return {
+      kind: 'malformed',
+      message: `the message is not a well-formed VIEW-CHANGE signed by ${self}`,
+      wrong: isViewChange(actual) ? factAbout('signature') : factAbout(),
+    };
   if (actual.view !== view)
-    return { kind: 'wrong-view', message: `the VIEW-CHANGE is for view ${actual.view}; expected ${view}` };
+    return {
+      kind: 'wrong-view',
+      message: `the VIEW-CHANGE is for view ${actual.view}; expected ${view}`,
+      wrong: factAbout('view'),
+    };
   if (!isEqual(actual.checkpoint, checkpoint))
-    return { kind: 'wrong-checkpoint', message: 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint' };
+    return {
+      kind: 'wrong-checkpoint',
+      message: 'the VIEW-CHANGE’s checkpoint differs from state.checkpoint',
+      wrong: factAbout('checkpoint'),
+    };
   const isComplete = prepared.every(({ prePrepare, prepares }) => {
     const sent = actual.prepared.find((certificate) => isEqual(certificate.prePrepare, prePrepare))?.prepares ?? [];
     return prepares.filter((vote) => sent.some((sentVote) => isEqual(sentVote, vote))).length >= 2 * f;
@@ -28,6 +54,7 @@ export function checkOwnViewChange(
   return {
     kind: actual.prepared.length < prepared.length ? 'certificate-omitted' : 'wrong-certificates',
     message: `the VIEW-CHANGE has the certificates ${formatCertificates(actual.prepared)}; expected ${formatCertificates(prepared)}, each with 2f prepares`,
+    wrong: factAbout('prepared'),
   };
 }
 
@@ -48,7 +75,8 @@ export function makeViewChangeRow(
       `${self} in view ${currentView}: checkpoint ${checkpoint.seq}, lastExecuted ${lastExecuted}, prepared ${formatCertificates(prepared)}`,
       `makeViewChange(state, ${view}, ctx)`,
     ],
-    check: ([outcome]) => checkOwnViewChange(cluster, self, outcome?.result, expected),
+    check: ([outcome]) =>
+      checkOwnViewChange(cluster, self, outcome?.result, expected, (...path) => wrong.result(...path)),
     because: 'The new primary may learn of a committed request only from this replica’s VIEW-CHANGE.',
   };
 }
@@ -68,7 +96,9 @@ export function planRow(
       const actual = Array.isArray(outcome?.result)
         ? formatPlan(outcome.result as Assignment[])
         : canonicalText(outcome?.result);
-      return actual === expected ? undefined : `it returned ${actual}; expected ${expected}`;
+      return actual === expected
+        ? undefined
+        : rowProblem(`it returned ${actual}; expected ${expected}`, wrong.result());
     },
     because:
       'Above the highest checkpoint, each sequence number gets the request from the highest view. Each gap gets a null request.',

@@ -1,13 +1,17 @@
 import {
+  differingField,
   initialCheckpoint,
   inSteps,
   isEqual,
   isNewView,
   isSignedBy,
+  wrong,
+  wrongAction,
   type Call,
   type Problem,
   type Row,
   type StepOutcome,
+  type WrongFact,
 } from '#harness/suite';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import { checkOwnViewChange } from './message-rows.ts';
@@ -191,7 +195,11 @@ export class ReplicaHistory {
     if (state.view !== step.view || state.status !== step.status) {
       const kind =
         state.view === step.view ? `status-${state.status}` : state.view > step.view ? 'view-too-high' : 'view-too-low';
-      return { kind, message: `${this.#self} is ${describe(state)}; expected: ${describe(step)}` };
+      return {
+        kind,
+        message: `${this.#self} is ${describe(state)}; expected: ${describe(step)}`,
+        wrong: wrong.state(state.view === step.view ? 'status' : 'view'),
+      };
     }
     return (
       this.#checkViewChangeSent(step, outcome, before.view) ??
@@ -209,17 +217,25 @@ export class ReplicaHistory {
       return {
         kind: 'no-view-change',
         message: `${this.#self} left view ${viewBefore} without sending a VIEW-CHANGE to all others`,
+        wrong: this.#missingBroadcast(outcome, 'view-change', view),
       };
     if (this.#checksTimer && outcome.state.timeoutMs < TIMEOUT_MS * 2 ** doublings)
       return {
         kind: 'no-backoff',
         message: `timeoutMs is ${outcome.state.timeoutMs}; expected at least ${TIMEOUT_MS * 2 ** doublings}`,
+        wrong: wrong.state('timeoutMs'),
       };
-    return checkOwnViewChange(this.#cluster, this.#self, message, {
-      view,
-      checkpoint: initialCheckpoint(),
-      prepared: this.#prepared,
-    });
+    return checkOwnViewChange(
+      this.#cluster,
+      this.#self,
+      message,
+      {
+        view,
+        checkpoint: initialCheckpoint(),
+        prepared: this.#prepared,
+      },
+      (...path) => wrongAction('send', message, ...path),
+    );
   }
 
   /** A primary may repeat its NEW-VIEW, but must not sign another one for the same view. */
@@ -233,6 +249,7 @@ export class ReplicaHistory {
       conflicting && {
         kind: 'entered-again',
         message: `${this.#self} sent two different NEW-VIEWs for view ${conflicting.view}`,
+        wrong: wrongAction('send', { type: 'new-view', view: conflicting.view }),
       }
     );
   }
@@ -251,7 +268,11 @@ export class ReplicaHistory {
     const [message] = this.#broadcasts(outcome, 'new-view');
     if (!enters)
       return message && !(status === 'normal' && this.#cluster.primary(view) === this.#self)
-        ? { kind: 'entered-again', message: `${this.#self} sent a NEW-VIEW; expected none in this step` }
+        ? {
+            kind: 'entered-again',
+            message: `${this.#self} sent a NEW-VIEW; expected none in this step`,
+            wrong: wrongAction('send', message),
+          }
         : undefined;
     if (enters === 'as backup')
       return this.#broadcasts(outcome, 'prepare').length > 0
@@ -259,11 +280,15 @@ export class ReplicaHistory {
         : {
             kind: 'not-entered',
             message: `${this.#self} sent no prepares; expected it to pass the NEW-VIEW to ctx.enterView, which sends them`,
+            wrong: wrong.missing('send', { type: 'prepare', view }),
           };
     if (!isNewView(message) || !isSignedBy(this.#self, message) || message.view !== view)
       return {
         kind: 'no-new-view',
         message: `${this.#self} did not send a signed NEW-VIEW for view ${view} to all others`,
+        wrong: message
+          ? wrongAction('send', message, differingField(message, { view })[0] ?? 'signature')
+          : this.#missingBroadcast(outcome, 'new-view', view),
       };
     const isGenuine = (viewChange: Signed<ViewChange>): boolean =>
       viewChange.view === view &&
@@ -273,13 +298,24 @@ export class ReplicaHistory {
       return {
         kind: 'wrong-quorum',
         message: `the NEW-VIEW has VIEW-CHANGEs of [${signers.join(', ')}]; expected 2f + 1 valid ones, all for view ${view}`,
+        wrong: wrongAction('send', message, 'viewChanges'),
       };
     const { prePrepares } = this.#cluster.newView(view, message.viewChanges);
     if (isEqual(message.prePrepares, prePrepares)) return undefined;
     return {
       kind: 'wrong-proposals',
       message: `the NEW-VIEW proposes ${formatPlan(message.prePrepares)}; expected ${formatPlan(prePrepares)}, each with view ${view}, its request’s digest and ${this.#self}’s signature`,
+      wrong: wrongAction('send', message, 'prePrepares'),
     };
+  }
+
+  /** States that a message is missing. It names a recipient only if the others have got the message. */
+  #missingBroadcast({ effects }: Outcome, type: string, view: number): WrongFact {
+    const reached = effects.flatMap((effect) =>
+      effect.kind === 'send' && effect.message.type === type ? effect.to : [],
+    );
+    const to = this.#cluster.servers.find((id) => id !== this.#self && !reached.includes(id));
+    return wrong.missing('send', { type, view, ...(reached.length > 0 && { to }) });
   }
 
   /** Returns the sent messages of this type, or an empty array unless every other replica was sent such a message. */
@@ -297,15 +333,20 @@ function checkTimer(
   { view, timerMs, timerStarts }: FixtureState,
 ): Problem | undefined {
   if (hasTimer && before.timerMs !== null && view === before.view && timerStarts !== before.timerStarts)
-    return { kind: 'timer-restarted', message: 'the running timer was restarted, which postpones the timeout' };
+    return {
+      kind: 'timer-restarted',
+      message: 'the running timer was restarted, which postpones the timeout',
+      wrong: wrong.action('timer'),
+    };
   if (hasTimer === (timerMs !== null)) return undefined;
   return hasTimer
-    ? { kind: 'timer-stopped', message: 'the timer is not running, but should be' }
+    ? { kind: 'timer-stopped', message: 'the timer is not running, but should be', wrong: wrong.missing('timer') }
     : {
         kind: 'timer-running',
         message:
           timerStarts === before.timerStarts
             ? 'the timer is still running, but should have been stopped'
             : 'the timer was started, but should not be running',
+        wrong: timerStarts === before.timerStarts ? wrong.missing('cancel') : wrong.action('timer'),
       };
 }

@@ -1,4 +1,4 @@
-import { canonicalText, isEqual, type Call, type CallOutcome, type Problem } from '#harness/suite';
+import { canonicalText, isEqual, wrong, wrongSend, type Call, type CallOutcome, type Problem } from '#harness/suite';
 import type { Command, NodeId, VrMessage, VrState } from '#tasks/electives/viewstamped';
 
 export type ExpectedState = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
@@ -48,26 +48,39 @@ export function checkStep(
     return {
       kind: field === 'status' ? `status-${state.status}` : field,
       message: `${field} is ${formatValue(state[field])}; expected ${formatValue(after[field])}`,
+      wrong: wrong.state(field),
     };
   const sent = effects.filter((effect) => effect.kind === 'send');
+  const isSent = ({ to, message }: Send): boolean =>
+    sent.some((send) => send.to === to && send.message.type === message.type);
   for (const { to, message } of sent) {
     const allowed = [...required, ...optional].find((send) => send.to === to && send.message.type === message.type);
     const action = `it sent ${formatMessage(message)} to ${to}`;
-    if (!allowed) return { kind: `unexpected-${message.type}`, message: `${action}; expected no such message` };
+    const isMisaddressed = required.some((due) => due.message.type === message.type && !isSent(due));
+    if (!allowed)
+      return {
+        kind: `unexpected-${message.type}`,
+        message: `${action}; expected no such message`,
+        wrong: wrongSend({ to, message }, isMisaddressed ? 'to' : undefined),
+      };
     const wrongField = findDifference(message, allowed.message);
     if (wrongField !== undefined)
       return {
         kind: `${message.type}-${wrongField}`,
         message: `${action}; expected ${formatMessage(allowed.message)}`,
+        wrong: wrongSend({ to, message }, wrongField),
       };
   }
-  const missing = required.find(
-    ({ to, message }) => !sent.some((send) => send.to === to && send.message.type === message.type),
-  );
+  const missing = required.find((due) => !isSent(due));
   return (
     missing && {
       kind: `missing-${missing.message.type}`,
       message: `it did not send ${formatMessage(missing.message)} to ${missing.to}`,
+      wrong: wrong.missing('send', {
+        type: missing.message.type,
+        to: missing.to,
+        ...('view' in missing.message && { view: missing.message.view }),
+      }),
     }
   );
 }
