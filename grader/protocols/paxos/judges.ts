@@ -92,7 +92,7 @@ function findWrongField(subject: 'state' | 'reply', actual: unknown, expected: o
   const fields = isRecord(actual) ? actual : {};
   const incorrect = Object.entries(expected).find(([field, value]) => !isEqual(fields[field], value));
   if (!incorrect) return undefined;
-  const [field, value]: readonly [string, unknown] = incorrect;
+  const [field, value] = incorrect as [string, unknown];
   return stepProblem(
     describeDifferences(`${subject}.${field}`, fields[field], value),
     subject === 'state' ? wrong.state(field) : wrong.result(field),
