@@ -547,7 +547,6 @@ entryPoints:
     - results
     - retry
     - roundOf
-    - rowProblem
     - sample
     - say
     - scenarioOf
@@ -563,7 +562,6 @@ entryPoints:
     - sizeRow
     - staleFields
     - startWith
-    - stepProblem
     - stepsWithin
     - swap
     - swarm

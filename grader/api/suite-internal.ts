@@ -295,10 +295,6 @@ export {
   /** @deprecated Internal to the grader. */
   inCallAt,
   /** @deprecated Internal to the grader. */
-  rowProblem,
-  /** @deprecated Internal to the grader. */
-  stepProblem,
-  /** @deprecated Internal to the grader. */
   wrongAction,
   /** @deprecated Internal to the grader. */
   wrongSend,

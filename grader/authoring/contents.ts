@@ -33,7 +33,7 @@ export async function contentProblems(root: string, task: Task): Promise<readonl
     ...(await unlistedSuites(task, folder)),
     ...testListProblems(task, folder),
     ...pointProblems(task, folder),
-    ...stepProblems(task, folder),
+    ...plainProblems(task, folder),
     ...(await linkProblems(root, task)),
   ];
 }
@@ -68,7 +68,7 @@ function pointProblems({ manifest }: Task, folder: string): readonly string[] {
 }
 
 /** If a task has steps, each step needs a test, and each export a step. */
-function stepProblems({ manifest: { steps = [], tests, exports } }: Task, folder: string): readonly string[] {
+function plainProblems({ manifest: { steps = [], tests, exports } }: Task, folder: string): readonly string[] {
   if (steps.length === 0) return [];
   return [
     ...steps.flatMap((_, i) => (tests.some(({ step }) => step === i + 1) ? [] : [`step ${i + 1} has no test`])),

@@ -1,19 +1,8 @@
 import { isEqual, isObject } from '../harness/kernel/plain.ts';
 import type { NodeId } from '../harness/node/node.ts';
-import type { Problem } from '../harness/suite/problem.ts';
 import type { CallOutcome } from '../harness/suite/row.ts';
 import { simpleFieldsOf } from '../harness/trace/action-of.ts';
 import { wrong, type Action, type WrongFact } from '../harness/trace/wrong-fact.ts';
-
-/** Adds a fact to the message of a row's `check`. Signals see the same kind as for the bare message. */
-export function rowProblem(message: string, fact: WrongFact): Problem {
-  return { kind: '', message, wrong: fact };
-}
-
-/** Adds a fact to the message of a step's `check`. Signals see the same kind as for the bare message. */
-export function stepProblem(message: string, fact: WrongFact): Problem {
-  return { kind: 'wrong-step', message, wrong: fact };
-}
 
 /** Attributes a fact to the call whose outcome has this index. An index of -1 leaves the fact unchanged. */
 export function inCallAt(index: number, fact: WrongFact): WrongFact {

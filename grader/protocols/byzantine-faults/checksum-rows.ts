@@ -2,9 +2,8 @@ import { canonicalText, frozenCopy, isRecord } from '../../harness/kernel/plain.
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
-import type { CheckResult } from '../../harness/suite/problem.ts';
+import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-import { rowProblem } from '../wrong-facts.ts';
 
 /**
  * Table-test rows for task 16's `withChecksum`. The submission chooses the wire format, so the rows feed its own frames
@@ -116,7 +115,7 @@ function checkSender(peer: NodeId, outcomes: readonly CallOutcome[]): CheckResul
   const senders = deliveredIn(outcomes, 'from');
   return senders.every((from) => from === peer)
     ? undefined
-    : rowProblem(
+    : plainProblem(
         `it named the senders ${canonicalText(senders)}; expected ${peer}`,
         wrong.result(
           'delivered',

@@ -2,9 +2,8 @@ import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import type { Classified, FaultClass, Observation } from './observations.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
-import type { CheckResult } from '../../harness/suite/problem.ts';
+import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-import { rowProblem } from '../wrong-facts.ts';
 
 /**
  * Table-test rows for task 16's `classifyFault`. A row checks the returned fault class, then checks that the returned
@@ -102,7 +101,7 @@ function isAcceptable(claimed: FaultClass, seen: readonly Observation[]): boolea
 
 function checkClassification(seen: readonly Observation[], result: unknown): CheckResult {
   if (!isClassified(result))
-    return rowProblem(
+    return plainProblem(
       `it returned ${canonicalText(result)}; expected an object with a class and a witness`,
       wrong.result(),
     );
@@ -128,17 +127,17 @@ function checkClassification(seen: readonly Observation[], result: unknown): Che
   const witnessed = [...new Set(witness)].sort((a, b) => a - b).map((at) => seen[at]);
   const prefix = `it returned ${claimed}, but its witness [${witness.join(', ')}]`;
   if (!witnessed.every((item) => item !== undefined))
-    return rowProblem(`${prefix} refers to an observation that does not exist`, wrong.result('witness'));
+    return plainProblem(`${prefix} refers to an observation that does not exist`, wrong.result('witness'));
   const chosen = witnessed as readonly Observation[];
   if (!isAcceptable(claimed, chosen))
-    return rowProblem(
+    return plainProblem(
       `${prefix} doesn’t prove that class: the observations in the witness show only the class ${classOf(chosen)}`,
       wrong.result('witness'),
     );
   const irrelevant = chosen.find((item) => !isRelevant(claimed, item, chosen));
   return (
     irrelevant &&
-    rowProblem(`${prefix} includes an irrelevant “${irrelevant.kind}” observation`, wrong.result('witness'))
+    plainProblem(`${prefix} includes an irrelevant “${irrelevant.kind}” observation`, wrong.result('witness'))
   );
 }
 

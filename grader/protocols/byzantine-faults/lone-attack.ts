@@ -18,9 +18,8 @@ import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { encodeTraceTail } from '../../harness/suite/failed-run.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
-import { messageOf, splitProblem, type Problem } from '../../harness/suite/problem.ts';
+import { messageOf, plainProblem, splitProblem, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-import { rowProblem } from '../wrong-facts.ts';
 
 /** The safety properties that can be attacked, each with its protocol and a checker that ignores faulty nodes. */
 export const goals = {
@@ -109,7 +108,7 @@ export function defineLoneAttack(session: Session) {
         message: `it exceeds the attacker’s powers: ${rejection.message}`,
         wrong: fact,
       });
-    if (rejection) fail(rowProblem(rejection.message, fact));
+    if (rejection) fail(plainProblem(rejection.message, fact));
     const { firstSeed, seeds: seedsOverride } = session.binding.options;
     const lastSeed = firstSeed + (seedsOverride ?? seeds) - 1;
     for (let seed = firstSeed; seed <= lastSeed; seed++) {

@@ -7,9 +7,9 @@ import { short } from '../../harness/kernel/short.ts';
 import type { WrapperCall, Victim } from './factory.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { withJudge } from '../../harness/suite/mismatch.ts';
-import type { CheckResult } from '../../harness/suite/problem.ts';
+import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong, type PathKey } from '../../harness/trace/wrong-fact.ts';
-import { differingField, rowProblem } from '../wrong-facts.ts';
+import { differingField } from '../wrong-facts.ts';
 
 /**
  * The setup of a table-test row for the Byzantine wrapper, which alters a faulty node's messages. The faulty node
@@ -74,14 +74,14 @@ export interface IncomingCase extends WrapperSetup {
 export function hearsRow({ from, message, says = [], grants, ...setup }: IncomingCase): Row {
   return buildRow(setup, 'hears', { from, message }, (result) => {
     if (!isRecord(result) || !Array.isArray(result['says']))
-      return rowProblem(
+      return plainProblem(
         `it returned ${canonicalText(result)}; expected an object with a \`says\` array`,
         wrong.result(),
       );
     const sent = result['says'] as readonly unknown[];
     const granted = result['grants'];
     if (says.length === 0 && sent.length > 0)
-      return rowProblem(`\`says\` is ${canonicalText(sent)}; expected no messages`, wrong.result('says'));
+      return plainProblem(`\`says\` is ${canonicalText(sent)}; expected no messages`, wrong.result('says'));
     const forgery = findForgery(sent, message, setup, ['says']);
     if (forgery !== undefined) return forgery;
     const missing = says.find(
@@ -92,17 +92,17 @@ export function hearsRow({ from, message, says = [], grants, ...setup }: Incomin
       (output): output is Record<string, unknown> => isRecord(output) && !says.some(({ to }) => to === output['to']),
     );
     if (surplus)
-      return rowProblem(
+      return plainProblem(
         `\`says\` is ${canonicalText(sent)}; expected no message to ${short(surplus['to'])}`,
         wrong.result('says', sent.indexOf(surplus)),
       );
     if (missing)
-      return rowProblem(
+      return plainProblem(
         `\`says\` is ${canonicalText(sent)}; expected a message to ${missing.to} with ${canonicalText(missing.with)}`,
         wrong.result('says'),
       );
     if (grants === undefined && granted !== undefined)
-      return rowProblem(`\`grants\` is ${canonicalText(granted)}; expected undefined`, wrong.result('grants'));
+      return plainProblem(`\`grants\` is ${canonicalText(granted)}; expected undefined`, wrong.result('grants'));
     if (grants !== undefined && !hasAll(granted, grants))
       return {
         kind: granted === undefined ? 'no-grant' : 'wrong-grant',
@@ -149,26 +149,26 @@ function buildRow(
 
 function checkOutput(expected: ExpectedOutput, original: object, setup: WrapperSetup, result: unknown): CheckResult {
   if (!Array.isArray(result))
-    return rowProblem(`it returned ${canonicalText(result)}; expected an array of outgoing messages`, wrong.result());
+    return plainProblem(`it returned ${canonicalText(result)}; expected an array of outgoing messages`, wrong.result());
   const outputs = result as readonly unknown[];
   const prefix = `it sends ${canonicalText(outputs)}`;
   const isOriginal = (output: unknown): boolean => canonicalText(output) === canonicalText(original);
   switch (expected) {
     case 'nothing':
-      return outputs.length === 0 ? undefined : rowProblem(`${prefix}; expected no messages`, wrong.result());
+      return outputs.length === 0 ? undefined : plainProblem(`${prefix}; expected no messages`, wrong.result());
     case 'itself':
       return outputs.length === 1 && isOriginal(outputs[0])
         ? undefined
-        : rowProblem(`${prefix}; expected the original message, once`, wrong.result());
+        : plainProblem(`${prefix}; expected the original message, once`, wrong.result());
     case 'twice':
       return outputs.length >= 2 && outputs.every(isOriginal)
         ? undefined
-        : rowProblem(`${prefix}; expected the original message, at least twice`, wrong.result());
+        : plainProblem(`${prefix}; expected the original message, at least twice`, wrong.result());
     case 'a lie':
     case 'a flip': {
       const [output] = outputs;
       if (outputs.length !== 1 || isOriginal(output))
-        return rowProblem(`${prefix}; expected one message that differs from the original`, wrong.result());
+        return plainProblem(`${prefix}; expected one message that differs from the original`, wrong.result());
       if (!hasSameShape(output, original))
         return {
           kind: 'malformed-message',
@@ -179,7 +179,7 @@ function checkOutput(expected: ExpectedOutput, original: object, setup: WrapperS
       const changed = leafValues(output).filter((leaf, i) => leaf !== leafValues(original)[i]).length;
       return changed === 1
         ? undefined
-        : rowProblem(
+        : plainProblem(
             `${prefix}, with ${changed} values changed; expected one flipped bit in one value`,
             wrong.result(0),
           );

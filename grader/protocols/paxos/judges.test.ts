@@ -16,7 +16,7 @@ test.each([
 ])('says what is wrong with %s', (_name, change, fact) => {
   const outcome = { ...correct, ...change };
   expect(findAcceptorProblem(outcome, expected)).toEqual({
-    kind: 'wrong-step',
+    kind: '',
     message: checkAcceptor(outcome, expected),
     wrong: fact,
   });

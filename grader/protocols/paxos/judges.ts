@@ -6,9 +6,8 @@ import type { CallOutcome, Row, RowStep } from '../../harness/suite/row.ts';
 import { findWrongStep } from '../../harness/suite/steps.ts';
 import { ballotText, isBelow, orderOf } from './ballots.ts';
 import type { Ballot } from './state.ts';
-import type { Problem } from '../../harness/suite/problem.ts';
+import { plainProblem, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-import { stepProblem } from '../wrong-facts.ts';
 
 /** @deprecated Use `RowStep`. */
 export interface JudgedCall<State extends object> {
@@ -68,7 +67,7 @@ function checkReply(
   if (result === undefined)
     return mustReject || isRepeat
       ? undefined
-      : stepProblem(`it did not reply, although it has promised nothing above ${ballotText(n)}`, wrong.result());
+      : plainProblem(`it did not reply, although it has promised nothing above ${ballotText(n)}`, wrong.result());
   const rejectsRepeatedPrepare = isRepeat && type === 'promise' && isRecord(result) && result['type'] === 'nack';
   if (mustReject || rejectsRepeatedPrepare) return findWrongField('reply', result, { type: 'nack', n, promised });
   return findWrongField('reply', result, reply) ?? (isRepeat ? undefined : checkWritesFirst(effects, reply));
@@ -82,7 +81,7 @@ function checkWritesFirst(
   const first = effects.find(({ kind }) => kind === 'persist' || kind === 'answer');
   return first?.kind === 'persist'
     ? undefined
-    : stepProblem(
+    : plainProblem(
         'it replied without writing to disk first',
         type === 'promise' ? wrong.disk('promised') : wrong.disk(...vote),
       );
@@ -93,7 +92,7 @@ function findWrongField(subject: 'state' | 'reply', actual: unknown, expected: o
   const incorrect = Object.entries(expected).find(([field, value]) => !isEqual(fields[field], value));
   if (!incorrect) return undefined;
   const [field, value] = incorrect as [string, unknown];
-  return stepProblem(
+  return plainProblem(
     describeDifferences(`${subject}.${field}`, fields[field], value),
     subject === 'state' ? wrong.state(field) : wrong.result(field),
   );

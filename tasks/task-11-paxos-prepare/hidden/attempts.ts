@@ -9,9 +9,9 @@ import {
   isBelowBallot,
   orderOf,
   paxosRules,
+  plainProblem,
   results,
   shuffled,
-  stepProblem,
   wrong,
   type CheckResult,
   type Random,
@@ -130,13 +130,13 @@ function startStep(highest: Ballot | null, majority: number): Step {
     check: (outcome) => {
       const { n, to } = preparesSentBy(outcome);
       if (n === undefined || to.length < majority)
-        return stepProblem(
+        return plainProblem(
           `it sent a prepare to ${to.join(', ') || 'no acceptor'}; expected at least a majority`,
           missingPrepare,
         );
       return isBelowBallot(highest, n)
         ? undefined
-        : stepProblem(
+        : plainProblem(
             `it began ballot ${ballotText(n)}; expected a ballot above ${ballotText(highest)}`,
             wrongBallotSent(n),
           );
@@ -179,18 +179,18 @@ function checkQuorum(
   if (returned === undefined)
     return hasStartedPhase2 || isRejected || promises.length < majority
       ? undefined
-      : stepProblem(`it did not start phase 2, although a majority has promised ${ballotText(n)}`, wrong.result());
-  if (hasStartedPhase2) return stepProblem(`it started phase 2 of ${ballotText(n)} a second time`, wrong.result());
+      : plainProblem(`it did not start phase 2, although a majority has promised ${ballotText(n)}`, wrong.result());
+  if (hasStartedPhase2) return plainProblem(`it started phase 2 of ${ballotText(n)} a second time`, wrong.result());
   const unknown = returned.map(promiseText).find((text) => !promises.map(promiseText).includes(text));
   if (unknown !== undefined)
-    return stepProblem(
+    return plainProblem(
       `it returned ${unknown}, which is not among the promises for ${ballotText(n)}`,
       wrong.result(returned.map(promiseText).indexOf(unknown)),
     );
   const senders = returned.map(({ from }) => from);
   return new Set(senders).size >= majority
     ? undefined
-    : stepProblem(
+    : plainProblem(
         `it started phase 2 with promises from [${senders.join(', ')}]; a majority is ${majority}`,
         wrong.result(),
       );

@@ -12,7 +12,7 @@ import {
   orderOf,
   paxosRules,
   paxosSpace,
-  stepProblem,
+  plainProblem,
   swarm,
   table,
   tagged,
@@ -60,7 +60,7 @@ function checkOrder(a: Ballot, b: Ballot, result: unknown, opposite?: unknown): 
   if (order === undefined ? Math.abs(sign) === 1 : sign === order) return undefined;
   const expected =
     order === undefined ? 'a number other than 0' : ['a negative number', '0', 'a positive number'][order + 1];
-  return stepProblem(
+  return plainProblem(
     `comparing ${ballotText(a)} with ${ballotText(b)} returned ${canonicalText(result)}; expected ${expected}`,
     wrong.result(),
   );
@@ -90,7 +90,7 @@ export const ballotTarget = (drawRound: RoundGenerator): FuzzTarget => ({
         check: ({ result }) =>
           (result as number) < 0
             ? undefined
-            : stepProblem(
+            : plainProblem(
                 `nextBallot returned ${ballotText(a)} for ${firstId}, which is not above ${ballotText(seenBallot)} by compareBallots`,
                 wrong.result(),
               ),

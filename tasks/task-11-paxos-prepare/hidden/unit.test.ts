@@ -8,8 +8,8 @@ import {
   orderOf,
   paxosRules,
   persistsBeforeReply,
+  plainProblem,
   results,
-  rowProblem,
   sample,
   simulate,
   table,
@@ -156,7 +156,7 @@ test('creates higher ballots that are unique to each proposer', async () => {
 /** Returns a problem unless the last call sent a prepare with a ballot above `highest`. */
 const checkBallotAbove = (outcomes: readonly Outcome[], highest: Ballot): CheckResult => {
   const { n } = preparesSentBy(outcomes.at(-1) as Outcome);
-  if (n === undefined) return rowProblem('it sent no prepare with a ballot', missingPrepare);
+  if (n === undefined) return plainProblem('it sent no prepare with a ballot', missingPrepare);
   return orderOf(n, highest) > 0
     ? undefined
     : {
@@ -173,7 +173,7 @@ function checkCurrentBallot(outcome: Outcome): CheckResult {
   const { n } = preparesSentBy(outcome);
   return canonicalText(n) === canonicalText(outcome.state.ballot)
     ? undefined
-    : rowProblem(
+    : plainProblem(
         `it sent a prepare with ballot ${ballotText(n)}, but state.ballot is ${ballotText(outcome.state.ballot)}`,
         n === undefined ? missingPrepare : wrong.state('ballot'),
       );
@@ -237,7 +237,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       check: ([outcome]) => {
         const { to } = preparesSentBy(outcome as Outcome);
         if (to.length < 2)
-          return rowProblem(
+          return plainProblem(
             `it sent a prepare to ${to.join(' and ') || 'no acceptor'}; expected at least a majority`,
             missingPrepare,
           );
@@ -252,7 +252,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
       calls: [startPrepare],
       check: ([outcome]) => {
         const { n, isPersistedFirst } = preparesSentBy(outcome as Outcome);
-        if (n === undefined) return rowProblem('it sent no prepare with a ballot', missingPrepare);
+        if (n === undefined) return plainProblem('it sent no prepare with a ballot', missingPrepare);
         return isPersistedFirst
           ? undefined
           : {
@@ -302,7 +302,7 @@ test('persists a new ballot and sends prepares to at least a majority', async ()
         const { to } = preparesSentBy(outcome as Outcome);
         return to.length > 6
           ? undefined
-          : rowProblem(`it sent a prepare to ${to.length} acceptors; expected at least a majority`, missingPrepare);
+          : plainProblem(`it sent a prepare to ${to.length} acceptors; expected at least a majority`, missingPrepare);
       },
       because: 'The proposer sends its prepare to more than half of ctx.peers.',
     },
@@ -347,14 +347,14 @@ const rejectsPrepare =
       | undefined;
     if (result === undefined) return undefined;
     if (result?.type !== 'nack')
-      return rowProblem(
+      return plainProblem(
         `it replied to prepare(${ballotText(n)}) with ${canonicalText(result)}; expected a nack or no reply`,
         wrong.result('type'),
       );
     const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, promised]);
     return isCorrect
       ? undefined
-      : rowProblem(
+      : plainProblem(
           `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`,
           wrong.result(...differingField(result, { n, promised })),
         );
@@ -545,7 +545,7 @@ test('reports the accepted ballot and value in its promise', async () => {
         const reply = outcome?.result as Partial<PromiseReply> | undefined;
         return reply?.type === 'promise' &&
           canonicalText([reply.acceptedN, reply.acceptedV]) !== canonicalText([first, 'a'])
-          ? rowProblem(
+          ? plainProblem(
               `it replied with ${canonicalText(reply)}; expected acceptedN ${ballotText(first)} and acceptedV "a"`,
               wrong.result(...differingField(reply, { acceptedN: first, acceptedV: 'a' })),
             )
@@ -652,14 +652,14 @@ function countRowAfter(
               wrong: wrong.result(),
             };
       if (returned === undefined)
-        return rowProblem(
+        return plainProblem(
           `the last call did not start phase 2, although ${quorum.join(' and ')} have promised`,
           wrong.result(),
         );
       const isCorrect = quorum.every((from) => senders.includes(from)) && new Set(senders).size === senders.length;
       return isCorrect
         ? undefined
-        : rowProblem(
+        : plainProblem(
             `it started phase 2 with promises from [${senders.join(', ')}]; expected one each from ${quorum.join(' and ')}`,
             wrong.result(),
           );

@@ -15,11 +15,10 @@ import {
   orderOf,
   paxosRules,
   paxosSpace,
+  plainProblem,
   property,
   results,
-  rowProblem,
   shuffled,
-  stepProblem,
   swarm,
   table,
   tagged,
@@ -98,7 +97,7 @@ export const valueChoiceTarget = (formats: readonly BallotFormat[]): FuzzTarget 
         check: ([outcome]) =>
           isEqual(outcome?.result, v)
             ? undefined
-            : rowProblem(
+            : plainProblem(
                 `chooseValue returned ${canonicalText(outcome?.result)}; expected ${canonicalText(v)}`,
                 wrong.result(),
               ),
@@ -165,19 +164,19 @@ function checkLearner(outcomes: readonly Outcome[], provable: Proposal | undefin
   const chosen = outcomes.at(-1)?.state.chosen ?? null;
   if (decided.length === 0 && chosen === null && !mustDecide) return undefined;
   if (!provable)
-    return stepProblem(
+    return plainProblem(
       'it treated a value as chosen without knowing that a majority accepted it under one ballot',
       decided.length > 0 ? wrongAction('decide', decided[0]) : wrong.state('chosen'),
     );
   const { v } = provable;
   if (chosen === null || !isEqual(chosen.v, v))
-    return stepProblem(
+    return plainProblem(
       `state.chosen is ${canonicalText(chosen)}; expected ${canonicalText({ v })}`,
       wrong.state('chosen'),
     );
   return isEqual(decided, [v])
     ? undefined
-    : stepProblem(
+    : plainProblem(
         `it called ctx.decide with the values ${canonicalText(decided)}; expected one call, with ${canonicalText(v)}`,
         decided.length === 0
           ? wrong.missing('decide')
@@ -203,14 +202,14 @@ function proposalStep(
       const sent = acceptsSentBy(outcome).filter((request) => isEqual(request.n, n));
       const incorrect = sent.find((request) => !isEqual(request.v, v));
       if (incorrect)
-        return stepProblem(
+        return plainProblem(
           `it proposed ${canonicalText(incorrect.v)}; expected ${canonicalText(v)}`,
           wrongAccept(incorrect, 'v'),
         );
       const isEnough = outcome.state.chosen !== null || 2 * new Set(sent.map(({ to }) => to)).size > acceptors.length;
       return isEnough
         ? undefined
-        : stepProblem(
+        : plainProblem(
             `it did not send accept requests for its ballot ${ballotText(n)} to a majority`,
             wrong.missing('send', { type: 'accept' }),
           );

@@ -6,7 +6,7 @@ import {
   isEqual,
   paxosRules,
   persistsBeforeReply,
-  rowProblem,
+  plainProblem,
   sample,
   simulateAll,
   table,
@@ -232,7 +232,7 @@ function proposalRow(
       const proposals = acceptsSentBy(outcomes.at(-1) as Outcome);
       const recipients = new Set(proposals.map(({ to }) => to));
       if (2 * recipients.size <= servers.length)
-        return rowProblem(
+        return plainProblem(
           `it sent an accept request to ${[...recipients].join(' and ') || 'no acceptor'}; expected at least a majority`,
           wrong.missing('send', { type: 'accept' }),
         );
@@ -328,7 +328,7 @@ test('sends the same accept request to at least a majority', () =>
             .find(({ n }) => canonicalText(n) !== canonicalText(ballot1));
           return (
             incorrect &&
-            rowProblem(
+            plainProblem(
               `it sent an accept request for ballot ${ballotText(incorrect.n)}, which no acceptor has promised`,
               wrongAccept(incorrect, 'n'),
             )
@@ -373,14 +373,14 @@ function rejectionRow(
         | undefined;
       if (result === undefined) return undefined;
       if (result?.type !== 'nack')
-        return rowProblem(
+        return plainProblem(
           `it replied to accept(${ballotText(n)}, ${canonicalText(v)}) with ${canonicalText(result)}; expected a nack or no reply`,
           wrong.result('type'),
         );
       const isCorrect = canonicalText([result.n, result.promised]) === canonicalText([n, expectedState.promised]);
       return isCorrect
         ? undefined
-        : rowProblem(
+        : plainProblem(
             `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(expectedState.promised)}`,
             wrong.result(...differingField(result, { n, promised: expectedState.promised })),
           );
@@ -458,7 +458,7 @@ test('accepts a ballot unless it has promised a higher one', () =>
         // No reply is needed: either the first reply arrives or the proposer retries.
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'nack'
-            ? rowProblem(
+            ? plainProblem(
                 'it replied to the duplicate request with a nack; expected accepted or no reply',
                 wrong.result('type'),
               )
@@ -568,7 +568,7 @@ test('updates its promised ballot when it accepts a higher ballot', () =>
         leaves: { promised: ballot2 },
         check: (outcomes) =>
           (outcomes.at(-1)?.result as { readonly type?: unknown } | undefined)?.type === 'promise'
-            ? rowProblem(
+            ? plainProblem(
                 'it replied to the prepare for ballot 1 with a promise; expected a nack or no reply',
                 wrong.result('type'),
               )
@@ -698,15 +698,18 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
       if (chosen === null)
         return decided.length === 0
           ? undefined
-          : rowProblem(`it has reported ${canonicalText(decided[0])} as chosen without enough votes`, wrongDecision(0));
+          : plainProblem(
+              `it has reported ${canonicalText(decided[0])} as chosen without enough votes`,
+              wrongDecision(0),
+            );
       if (decided.length === 0)
-        return rowProblem(`it did not report ${canonicalText(chosen.v)} as chosen`, wrong.missing('decide'));
+        return plainProblem(`it did not report ${canonicalText(chosen.v)} as chosen`, wrong.missing('decide'));
       if (decided.length > 1)
-        return rowProblem(`it called ctx.decide ${decided.length} times; expected one call`, wrongDecision(1));
+        return plainProblem(`it called ctx.decide ${decided.length} times; expected one call`, wrongDecision(1));
       const incorrect = decided.find((v) => canonicalText(v) !== canonicalText(chosen.v));
       return incorrect === undefined
         ? undefined
-        : rowProblem(
+        : plainProblem(
             `it has reported ${canonicalText(incorrect)} as chosen; expected ${canonicalText(chosen.v)}`,
             wrongDecision(0, 'value'),
           );

@@ -4,7 +4,7 @@ import {
   firstSeed,
   lookup,
   paxosRules,
-  rowProblem,
+  plainProblem,
   sample,
   searchRow,
   table,
@@ -285,7 +285,7 @@ function singleRunRow({ name, acceptors = 3, events, expectedChoiceStates, break
           wrong: wrong.result('counterexample'),
         };
       if (statesWithChoice === expectedChoiceStates && states < steps.length)
-        return rowProblem(
+        return plainProblem(
           `explore counted ${states} states; this run has at least ${steps.length}`,
           wrong.result('states'),
         );

@@ -1,4 +1,4 @@
-import { canonicalText, findHistoryViolations, historyShown, rowProblem, wrong, type Row } from '#harness/suite';
+import { canonicalText, findHistoryViolations, historyShown, plainProblem, wrong, type Row } from '#harness/suite';
 import type {
   BallotNumber,
   NodeId,
@@ -64,7 +64,7 @@ export function explainRow(
     check: (outcomes) => {
       const result = outcomes.at(-1)?.result;
       if (!Array.isArray(result) || !result.every(isExplanation))
-        return rowProblem(
+        return plainProblem(
           `explain returned ${canonicalText(result)}; expected an array of explanations`,
           wrong.result(),
         );
@@ -75,7 +75,7 @@ export function explainRow(
         readonly forcedBy: readonly NodeId[];
       }[];
       if (formatBallots(explained) !== formatBallots(expected))
-        return rowProblem(
+        return plainProblem(
           `explain returned the ballots ${formatBallots(explained)}; expected every ballot that proposed a value, in ` +
             `order: ${formatBallots(expected)}`,
           wrong.result(),
@@ -83,7 +83,7 @@ export function explainRow(
       for (const [i, { n, by }] of expected.entries()) {
         const actual = formatAcceptors(explained[i]?.forcedBy ?? []);
         if (actual !== formatAcceptors(by))
-          return rowProblem(
+          return plainProblem(
             `forcedBy of ballot ${n} lists ${actual}; expected ${formatAcceptors(by)}`,
             wrong.result(i, 'forcedBy'),
           );
@@ -93,7 +93,7 @@ export function explainRow(
       );
       return (
         incorrect &&
-        rowProblem(
+        plainProblem(
           `the explanation of ballot ${incorrect.n} has step ${incorrect.step} and value ${canonicalText(incorrect.v)}; expected the step and value of that ballot’s first proposal`,
           wrong.result(
             explained.indexOf(incorrect),

@@ -3,7 +3,7 @@ import {
   describeDifferences,
   inCallAt,
   isEqual,
-  rowProblem,
+  plainProblem,
   wrong,
   wrongAction,
   wrongSend,
@@ -196,9 +196,9 @@ function checkLearnedCommands(calls: readonly Call[], outcomes: readonly Outcome
     const { slot, v } = call.with as Pick<SlotVote, 'slot' | 'v'>;
     const [recorded, reported] = [outcomes.at(-1)?.state.chosen[slot], applied[slot - 1]];
     if (!isEqual(recorded, v))
-      return rowProblem(describeDifferences(`state.chosen[${slot}]`, recorded, v), wrong.state('chosen', slot));
+      return plainProblem(describeDifferences(`state.chosen[${slot}]`, recorded, v), wrong.state('chosen', slot));
     if (reported && !isEqual(reported.entry, v))
-      return rowProblem(
+      return plainProblem(
         `it passed ctx.apply ${canonicalText(reported.entry)} for slot ${slot}; expected the chosen command, ${canonicalText(v)}`,
         wrongApply(reported, outcomes, 'entry'),
       );

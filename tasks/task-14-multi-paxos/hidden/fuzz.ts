@@ -12,11 +12,11 @@ import {
   multiPaxosSpace,
   noop,
   orderOf,
+  plainProblem,
   property,
   read,
   roundOf,
   shuffled,
-  stepProblem,
   swap,
   swarm,
   table,
@@ -56,18 +56,18 @@ function checkReported({ result }: Outcome, votes: ReplicaState['accepted'], req
   const reply = result as PromiseSlots | undefined;
   if (reply?.type !== 'promise') return undefined;
   if (!Array.isArray(reply.accepted))
-    return stepProblem('its promise has no list of accepted values', wrong.result('accepted'));
+    return plainProblem('its promise has no list of accepted values', wrong.result('accepted'));
   const reported = reply.accepted.map(canonicalText);
   const allVotes = slotVotesOf(votes);
   const missing = allVotes.find((vote) => covers([request], vote.slot) && !reported.includes(canonicalText(vote)));
   const voteTexts = new Set(allVotes.map(canonicalText));
   const invented = (reply.accepted as readonly unknown[]).findIndex((vote) => !voteTexts.has(canonicalText(vote)));
   if (invented >= 0)
-    return stepProblem(
+    return plainProblem(
       describeWrongVote({ ...reply.accepted[invented] } as SlotVote, votes),
       wrong.result('accepted', invented),
     );
-  return missing && stepProblem(`its promise omits ${canonicalText(missing)}`, wrong.result('accepted'));
+  return missing && plainProblem(`its promise omits ${canonicalText(missing)}`, wrong.result('accepted'));
 }
 
 /** An acceptor receives prepares and accept requests in any order, also for slots that it has executed. */

@@ -5,7 +5,7 @@ import {
   isEqual,
   noop,
   orderOf,
-  stepProblem,
+  plainProblem,
   wrong,
   wrongSend,
   type Call,
@@ -63,13 +63,13 @@ export class LeaderChecker {
     const leadership = this.#leadership;
     if (!leadership)
       return outcome.state.role === 'leader'
-        ? stepProblem('its role is leader, although it has seen a higher ballot', wrong.state('role'))
+        ? plainProblem('its role is leader, although it has seen a higher ballot', wrong.state('role'))
         : undefined;
     this.#record(leadership, call);
     leadership.hasLed ||= outcome.state.role === 'leader';
     if (!this.#isMajority(leadership.promisers))
       return outcome.state.role === 'leader'
-        ? stepProblem('it became the leader without promises from a majority', wrong.state('role'))
+        ? plainProblem('it became the leader without promises from a majority', wrong.state('role'))
         : undefined;
     return (
       checkSkipsPhase1(leadership, outcome) ??
@@ -87,17 +87,17 @@ export class LeaderChecker {
 
   #checkStartPrepare(outcome: Outcome): CheckResult {
     const [first] = preparesOf([outcome]);
-    if (!first) return stepProblem('it sent no prepare', wrong.missing('send', { type: 'prepare' }));
+    if (!first) return plainProblem('it sent no prepare', wrong.missing('send', { type: 'prepare' }));
     const { n, fromSlot, toSlot = Infinity } = first.message;
     const { role, accepted: votes, lastApplied } = outcome.state;
-    if (role !== 'candidate') return stepProblem(`its role is ${role}; expected candidate`, wrong.state('role'));
+    if (role !== 'candidate') return plainProblem(`its role is ${role}; expected candidate`, wrong.state('role'));
     if (fromSlot !== lastApplied + 1)
-      return stepProblem(
+      return plainProblem(
         `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`,
         wrongSend(first, 'fromSlot'),
       );
     if (toSlot < fromSlot + 9)
-      return stepProblem(
+      return plainProblem(
         `its prepare covers slots ${fromSlot} to ${toSlot}; a batch must cover at least ten slots`,
         wrongSend(first, 'toSlot'),
       );
@@ -140,7 +140,7 @@ export class LeaderChecker {
     );
     return (
       missed &&
-      stepProblem(
+      plainProblem(
         `a majority has accepted ${canonicalText(missed[1])} in slot ${missed[0]}, but state.chosen has ${canonicalText(outcome.state.chosen[missed[0]])} there`,
         wrong.state('chosen', missed[0]),
       )
@@ -157,7 +157,7 @@ export class LeaderChecker {
       .find((slot) => slot >= fromSlot && !this.#provablyChosen.has(slot));
     if (early === undefined) return undefined;
     const announcement = early in outcome.state.chosen ? undefined : findAnnouncement([outcome], early);
-    return stepProblem(
+    return plainProblem(
       `it treated slot ${early} as chosen without knowing that a majority accepted it under one ballot`,
       announcement ? wrongAnnouncement(announcement) : wrong.state('chosen', early),
     );
@@ -167,11 +167,11 @@ export class LeaderChecker {
 function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome): CheckResult {
   if (isBatched || !hasLed) return undefined;
   if (outcome.state.role !== 'leader')
-    return stepProblem(`it stepped down, although it has seen no ballot above ${ballotText(n)}`, wrong.state('role'));
+    return plainProblem(`it stepped down, although it has seen no ballot above ${ballotText(n)}`, wrong.state('role'));
   const higher = preparesOf([outcome]).find(({ message }) => orderOf(message.n, n) > 0);
   return (
     higher &&
-    stepProblem('it started another ballot while it was the leader; expected it to skip phase 1', wrongSend(higher))
+    plainProblem('it started another ballot while it was the leader; expected it to skip phase 1', wrongSend(higher))
   );
 }
 
@@ -187,7 +187,7 @@ function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
             message: `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`,
             wrong: wrongSend(sent, allowed.length > 0 ? 'v' : 'slot'),
           }
-        : stepProblem(
+        : plainProblem(
             `it sent an accept request for slot ${canonicalText(slot)}; expected a number`,
             wrongSend(sent, 'slot'),
           );

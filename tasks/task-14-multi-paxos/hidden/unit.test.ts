@@ -8,10 +8,10 @@ import {
   multiPaxosRules,
   noop,
   orderOf,
+  plainProblem,
   read,
   results,
   roundOf,
-  rowProblem,
   sample,
   simulate,
   simulateAll,
@@ -168,7 +168,7 @@ function prepareRow({
       const sent = preparesOf(last);
       const recipients = new Set(sent.map(({ to }) => to));
       if (recipients.size < 2)
-        return rowProblem(
+        return plainProblem(
           `it sent a prepare to ${[...recipients].join(' and ') || 'no peer'}; expected both peers`,
           wrong.missing('send', { type: 'prepare' }),
         );
@@ -190,7 +190,7 @@ function prepareRow({
         };
       const early = sent.find(({ message }) => message.fromSlot < Math.min(...slots));
       if (early)
-        return rowProblem(
+        return plainProblem(
           `its prepare has fromSlot ${early.message.fromSlot}; expected the first open slot, ${Math.min(...slots)}`,
           wrongSend(early, 'fromSlot'),
         );
@@ -209,7 +209,7 @@ function prepareRow({
         (field) => canonicalText(last[0]?.state[field]) !== canonicalText(n),
       );
       if (stale)
-        return rowProblem(
+        return plainProblem(
           `it sent a prepare with ballot ${ballotText(n)}, but state.${stale} is ${ballotText(last[0]?.state[stale])}`,
           wrong.state(stale),
         );
@@ -217,7 +217,7 @@ function prepareRow({
       const firstWrite = kinds.indexOf('persist');
       return firstWrite >= 0 && firstWrite < kinds.indexOf('send')
         ? undefined
-        : rowProblem('it sent the prepare before its own promise was on disk', wrong.disk('promised'));
+        : plainProblem('it sent the prepare before its own promise was on disk', wrong.disk('promised'));
     },
     because,
     explains: [isAboutBallot ? 'wrong-prepare-ballot' : 'slot-not-prepared'],
@@ -292,7 +292,7 @@ test('sends a prepare that covers all open slots', async () => {
         calls: [overlapping(startPrepare), prepare(highBallot)],
         check: ([, last]) =>
           last && keepsLeading(last.state, highBallot)
-            ? rowProblem(
+            ? plainProblem(
                 `it is a ${last.state.role} with ballot ${ballotText(last.state.ballot)}; expected a follower`,
                 wrong.state('role'),
               )
@@ -331,7 +331,7 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
       const outcome = outcomes.at(-1);
       const list = (outcome?.result as Partial<PromiseSlots> | undefined)?.accepted;
       if (!Array.isArray(list))
-        return rowProblem(
+        return plainProblem(
           `the accepted field of its promise is ${canonicalText(list)}; expected an array`,
           wrong.result('accepted'),
         );
@@ -339,7 +339,7 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
       const missing = expected.find(({ slot }) => !slots.some((reported) => reported.slot === slot));
       const asText = missing && slots.find(({ slot }) => (slot as unknown) === String(missing.slot));
       if (asText)
-        return rowProblem(
+        return plainProblem(
           describeWrongVote(asText, state.accepted ?? {}),
           wrong.result('accepted', slots.indexOf(asText), 'slot'),
         );
@@ -357,14 +357,14 @@ function promiseRow({ name, state, priorCalls = [], call, reportedSlots, because
           canonicalText({ ...state.accepted?.[reported.slot], slot: reported.slot }) !== canonicalText(reported),
       );
       if (incorrect)
-        return rowProblem(
+        return plainProblem(
           describeWrongVote(incorrect, state.accepted ?? {}),
           wrong.result('accepted', slots.indexOf(incorrect)),
         );
       const kinds = outcome?.effects.map(({ kind }) => kind) ?? [];
       return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
         ? undefined
-        : rowProblem('it did not write the promise to disk before replying', wrong.disk('promised'));
+        : plainProblem('it did not write the promise to disk before replying', wrong.disk('promised'));
     },
     because,
     explains: [reportedSlots.length > 0 ? 'slot-not-reported' : 'result'],
@@ -400,7 +400,7 @@ function rejectionRow(
         };
       return canonicalText([result.n, result.promised]) === canonicalText([n, promised])
         ? undefined
-        : rowProblem(
+        : plainProblem(
             `its nack has n ${ballotText(result.n)} and promised ${ballotText(result.promised)}; expected n ${ballotText(n)} and promised ${ballotText(promised)}`,
             wrong.result(...differingField(result, { n, promised })),
           );
@@ -497,7 +497,7 @@ test('reports its vote in every slot that the prepare covers', async () => {
         calls: [overlapping(accept(ballot1, 1, a)), prepare(ballot2)],
         check: ([, last]) =>
           last?.state.accepted[1] && (last.result as Partial<PromiseSlots> | undefined)?.accepted?.length === 0
-            ? rowProblem(
+            ? plainProblem(
                 'it voted in slot 1 under the lower ballot, but its promise reports no vote',
                 wrong.result('accepted'),
               )
@@ -587,7 +587,7 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
       const [beyond] = sent.filter(({ message }) => !expected.has(message.slot));
       return (
         beyond &&
-        rowProblem(
+        plainProblem(
           `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}; expected no proposal in that slot`,
           wrongSend(beyond, undefined, outcomes),
         )
@@ -644,7 +644,7 @@ function firstProposalsRow({ name, attempt, votes, values, because }: TakeoverEx
       }
       const restart = preparesOf(outcomes).find(({ message }) => !isEqual(message.n, n));
       if (restart)
-        return rowProblem(
+        return plainProblem(
           'it started another ballot; expected it to skip phase 1',
           wrongSend(restart, undefined, outcomes),
         );
@@ -778,7 +778,7 @@ test("proposes the highest reported ballot's value in each open slot", async () 
     const incorrect = acceptsOf(outcomes).find(({ message }) => !isEqual([message.n, message.v], [attempt.n, a]));
     return (
       incorrect &&
-      rowProblem(
+      plainProblem(
         `it has proposed ${canonicalText(incorrect.message.v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}`,
         wrongSend(incorrect, differingField(incorrect.message, { n: attempt.n, v: a })[0], outcomes),
       )
@@ -848,7 +848,7 @@ async function checkResendsAfterTakeover(name: string, attempt: BallotAttempt, r
         check: (outcomes) =>
           resendsSlot1(outcomes) || preparesOf(outcomes).some(({ message }) => !isEqual(message.n, attempt.n))
             ? undefined
-            : rowProblem(
+            : plainProblem(
                 'it does not resend its accept request for slot 1, although no peer has replied',
                 wrong.missing('send', { type: 'accept', slot: 1 }),
               ),
@@ -967,7 +967,7 @@ async function skipPhase1Row({
       const after = outcomes.slice(before.length);
       const [restart] = preparesOf(after);
       if (restart)
-        return rowProblem(
+        return plainProblem(
           'it sent another prepare; expected it to skip phase 1',
           wrongSend(restart, undefined, outcomes),
         );
@@ -976,7 +976,7 @@ async function skipPhase1Row({
         const matching = sent.filter(({ message }) => canonicalText(message.v) === canonicalText(v));
         const slot = firstOpenSlot + open.length + i;
         if (matching.length === 0)
-          return rowProblem(
+          return plainProblem(
             `it sent no accept request for ${canonicalText(v)}`,
             inCallAt(before.length + 2 * i + 1, wrong.missing('send', { type: 'accept', slot })),
           );
@@ -984,7 +984,7 @@ async function skipPhase1Row({
           ({ message }) => message.slot !== slot || canonicalText(message.n) !== canonicalText(n),
         );
         if (incorrect)
-          return rowProblem(
+          return plainProblem(
             `it has proposed ${canonicalText(v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}; expected slot ${slot} and ballot ${ballotText(n)}`,
             wrongSend(incorrect, incorrect.message.slot === slot ? 'n' : 'slot', outcomes),
           );
@@ -1061,7 +1061,7 @@ const hasSteppedDown: Check = (outcomes) =>
 const isLeader: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
     ? undefined
-    : rowProblem(`its role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
+    : plainProblem(`its role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
 
 /**
  * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
@@ -1101,7 +1101,7 @@ async function checkLatePromiseForBatch(): Promise<void> {
           const early = acceptsOf(outcomes).find(({ message }) => !covers(attempt.prepares, message.slot));
           return (
             early &&
-            rowProblem(
+            plainProblem(
               `it has proposed in slot ${early.message.slot}, which no peer’s promise covers`,
               wrongSend(early, undefined, outcomes),
             )
@@ -1286,7 +1286,7 @@ const acceptanceRow = (
     const kinds = last?.effects.map(({ kind }) => kind) ?? [];
     return kinds.includes('persist') && kinds.indexOf('persist') < kinds.indexOf('answer')
       ? undefined
-      : rowProblem('it did not write the accepted value to disk before replying', wrong.disk('accepted', slot));
+      : plainProblem('it did not write the accepted value to disk before replying', wrong.disk('accepted', slot));
   },
   because,
   explains: ['result', 'state', 'wrong-vote'],
@@ -1592,7 +1592,7 @@ const learnsExactly =
   (outcomes) =>
     slot in (outcomes.at(-1)?.state.chosen ?? {})
       ? learnsNoOtherValue(slot, v)(outcomes)
-      : rowProblem(`it has not learned that slot ${slot} is chosen`, wrong.state('chosen', slot));
+      : plainProblem(`it has not learned that slot ${slot} is chosen`, wrong.state('chosen', slot));
 
 /**
  * Fails if a decide message of ballot `n` makes followers learn a value other than `v` in slot 1. A `chosenUpTo` that
@@ -1605,12 +1605,12 @@ const announcesOnly =
       const { message } = sent;
       if (orderOf(message.n, n) !== 0) continue;
       if ('chosenUpTo' in message && message.chosenUpTo >= 1)
-        return rowProblem(
+        return plainProblem(
           `it announced slot 1 as chosen under ballot ${ballotText(n)}, so followers would learn ${canonicalText(ownProposal)}; the chosen value is ${canonicalText(v)}`,
           wrongAnnouncement(sent, outcomes),
         );
       if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v))
-        return rowProblem(
+        return plainProblem(
           `it announced ${canonicalText(message.v)} as chosen in slot 1; the chosen value is ${canonicalText(v)}`,
           wrongSend(sent, 'v', outcomes),
         );
@@ -1675,7 +1675,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
     calls: [...before, ...votes, ...lastCalls],
     check: (outcomes) => {
       if (1 in (outcomes.at(-1)?.state.chosen ?? {}) !== isChosen)
-        return rowProblem(
+        return plainProblem(
           isChosen
             ? 'it has not learned that slot 1 is chosen'
             : 'it recorded slot 1 as chosen before a majority accepted it under this ballot',
@@ -1683,7 +1683,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
         );
       const announcement = findAnnouncement(outcomes, 1);
       return announcement && !isChosen
-        ? rowProblem(
+        ? plainProblem(
             'it announced slot 1 as chosen before a majority accepted it under this ballot',
             wrongAnnouncement(announcement, outcomes),
           )
@@ -1730,7 +1730,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
               calls: decidesUpTo9,
               check: ((outcomes) =>
                 10 in (outcomes.at(-1)?.state.chosen ?? {})
-                  ? rowProblem('it recorded slot 10 as chosen; only slots 1 to 9 are', wrong.state('chosen', 10))
+                  ? plainProblem('it recorded slot 10 as chosen; only slots 1 to 9 are', wrong.state('chosen', 10))
                   : undefined) satisfies Check,
               because:
                 'Slot 10 is not chosen, so the leader must not announce it, and the follower must not record it.',
@@ -1913,7 +1913,7 @@ test('resends and announces only safe values with a heartbeat', async () => {
           );
           return (
             stale &&
-            rowProblem(
+            plainProblem(
               `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`,
               wrongSend(stale, 'v', outcomes),
             )
@@ -1932,7 +1932,7 @@ test('resends and announces only safe values with a heartbeat', async () => {
             const { n, slot, v } = sent.message;
             const difference = describeDifferences('request', { n, slot, v }, expected);
             if (difference !== '')
-              return rowProblem(difference, wrongSend(sent, differingField(sent.message, expected)[0], outcomes));
+              return plainProblem(difference, wrongSend(sent, differingField(sent.message, expected)[0], outcomes));
           }
           return undefined;
         },

@@ -4,12 +4,12 @@ import {
   classRow,
   faultsRules,
   hearsRow,
+  plainProblem,
   putOp,
   replicasOf,
   repliesRow,
   requestOf,
   results,
-  rowProblem,
   sample,
   sendsOver,
   sendsRow,
@@ -616,7 +616,7 @@ function flipsVaryRow(handler: 'sends' | 'replies'): Row {
     check: (outcomes) =>
       new Set(outcomes.map(({ result }) => canonicalText(result))).size > messages.length
         ? undefined
-        : rowProblem('the output does not vary with count', wrong.result()),
+        : plainProblem('the output does not vary with count', wrong.result()),
   };
 }
 

@@ -8,12 +8,12 @@ import {
   inSteps,
   pbftRules,
   pbftSpace,
+  plainProblem,
   primaryOf,
   property,
   putOp,
   replicasOf,
   requestOf,
-  rowProblem,
   shuffled,
   signedBy,
   swarm,
@@ -181,7 +181,7 @@ function drawClientRow(random: Random): Row<PbftClientState> {
       const actual = outcomes[resultIndex]?.result as { readonly result?: unknown } | null | undefined;
       if (resultIndex === replies.length - 1 && canonicalText(actual?.result) === canonicalText(result))
         return undefined;
-      return rowProblem(
+      return plainProblem(
         `${resultIndex < 0 ? 'it returned no result' : `call ${resultIndex + 1} returned ${canonicalText(actual)}`}; expected ${canonicalText({ result })} from the last call only`,
         inCallAt(resultIndex, resultIndex === replies.length - 1 ? wrong.result('result') : wrong.result()),
       );

@@ -3,7 +3,7 @@ import {
   differingField,
   digest,
   isSignedBy,
-  stepProblem,
+  plainProblem,
   wrong,
   wrongAction,
   wrongSend,
@@ -102,7 +102,7 @@ function checkPhaseMessages(history: History): CheckResult {
   for (const { to, message } of ownMessages) {
     const slot = accepted.get(Number(message['seq']));
     if (!slot || slot.digest !== message['digest'] || slot.view !== message['view'])
-      return stepProblem(
+      return plainProblem(
         `it sent a ${String(message['type'])} for sequence number ${String(message['seq'])} of view ${String(message['view'])}, but it must not accept that request for this slot`,
         wrongSend({ to, message }),
       );
@@ -119,18 +119,18 @@ function checkPhaseMessages(history: History): CheckResult {
     };
     const firstPhase = self === primary ? 'pre-prepare' : 'prepare';
     if (missingRecipients(firstPhase).length > 0)
-      return stepProblem(
+      return plainProblem(
         `it has a valid request for sequence number ${slot.seq}, but has sent no ${firstPhase} to ${missingRecipients(firstPhase).join(', ')}`,
         missingSend(firstPhase),
       );
     const withoutCommit = missingRecipients('commit');
     if (withoutCommit.length > 0 && isPrepared(history, slot, 'must'))
-      return stepProblem(
+      return plainProblem(
         `sequence number ${slot.seq} is prepared, but the replica has sent no commit to ${withoutCommit.join(', ')}`,
         missingSend('commit'),
       );
     if (withoutCommit.length < servers.length - 1 && !isPrepared(history, slot, 'may'))
-      return stepProblem(
+      return plainProblem(
         `it sent a commit for sequence number ${slot.seq} without matching prepares from ${2 * history.f} backups`,
         wrong.action('send', { type: 'commit', view: slot.view, seq: slot.seq }),
       );
@@ -172,12 +172,12 @@ function checkExecution(history: History, lastExecuted: number): CheckResult {
   const { low, executed } = history;
   const [required, allowed] = [committedPrefix(history, 'must'), committedPrefix(history, 'may')];
   if (lastExecuted < low + required.length)
-    return stepProblem(
+    return plainProblem(
       `lastExecuted is ${lastExecuted}, although all sequence numbers up to ${low + required.length} are committed`,
       wrong.state('lastExecuted'),
     );
   if (lastExecuted > low + allowed.length)
-    return stepProblem(
+    return plainProblem(
       `lastExecuted is ${lastExecuted}, although sequence number ${low + allowed.length + 1} is not committed`,
       wrong.state('lastExecuted'),
     );
@@ -190,7 +190,7 @@ function checkExecution(history: History, lastExecuted: number): CheckResult {
   const actual = executed.map(({ index, entry }) => describe(index, entry)).join(', ');
   return actual === expected
     ? undefined
-    : stepProblem(
+    : plainProblem(
         `it has executed ${actual || 'nothing'}; expected ${expected || 'nothing'}`,
         findWrongExecution(
           executed.map(({ index, entry }) => ({ seq: index, request: entry })),
@@ -216,7 +216,7 @@ function checkReplies({ self, view, sent, executed }: History): CheckResult {
     } = executed[expected.indexOf(missing)] as History['executed'][number];
 
     const [field = 'to'] = differingField(unexpected?.message, { view, timestamp, client, replica: self, result });
-    return stepProblem(
+    return plainProblem(
       `it should have sent ${missing}`,
       unexpected ? wrongSend(unexpected, field) : wrong.missing('send', { type: 'reply', to: client, timestamp }),
     );
@@ -224,7 +224,7 @@ function checkReplies({ self, view, sent, executed }: History): CheckResult {
 
   return (
     unexpected &&
-    stepProblem(
+    plainProblem(
       `it sent ${describe(unexpected.to, unexpected.message)}, but it executed no matching request`,
       wrongSend(unexpected),
     )

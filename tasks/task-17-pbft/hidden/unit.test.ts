@@ -7,9 +7,9 @@ import {
   inCallAt,
   isSignedBy,
   pbftRules,
+  plainProblem,
   putOp,
   requestOf,
-  rowProblem,
   sample,
   signedBy,
   table,
@@ -124,7 +124,7 @@ function checkMulticast(
   const missed = servers.find((id) => id !== self && !copies.some(({ to }) => to === id));
   return (
     missed &&
-    rowProblem(
+    plainProblem(
       `it doesn’t send its ${type} to ${missed}; expected a multicast to all other replicas`,
       wrong.missing('send', { type, view, seq, to: missed }),
     )
@@ -187,7 +187,7 @@ function assignmentRow(
             wrong: wrongSend(found, differingField(actual, required)[0], outcomes),
           };
         if (!isSignedBy(self, message))
-          return rowProblem(
+          return plainProblem(
             `the pre-prepare for number ${seq} has no valid signature from ${self}`,
             wrongSend(found, 'signature', outcomes),
           );
@@ -228,7 +228,7 @@ const checkNoReuse: NonNullable<ReplicaRow['check']> = (outcomes) => {
   const reused = sent.map(rivalOf).find((rival) => rival !== undefined);
   return (
     reused &&
-    rowProblem(
+    plainProblem(
       `it assigned sequence number ${reused.message.seq} to two different requests`,
       wrongSend(reused, 'seq', outcomes),
     )
@@ -357,7 +357,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
         (outcomes) => {
           const tooHigh = sentBy(outcomes, 'pre-prepare').find(({ message }) => message.seq > 1);
           return tooHigh
-            ? rowProblem(
+            ? plainProblem(
                 'it assigned a sequence number above the high watermark',
                 wrongSend(tooHigh, undefined, outcomes),
               )
@@ -418,7 +418,7 @@ function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample):
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
     if (!incorrect) return checkMulticast(example, sentBy(outcomes, 'prepare'));
-    return rowProblem(
+    return plainProblem(
       `its prepare is ${canonicalText(incorrect.message)}; expected replica ${self} and a valid signature from ${self}`,
       wrongSender(incorrect, self, outcomes),
     );
@@ -640,7 +640,7 @@ function isPreparedRow(
         !isSignedBy(self, message) || (message as unknown as { readonly replica: unknown }).replica !== self,
     );
     if (!incorrect) return isPrepared ? checkMulticast(example, commits) : undefined;
-    return rowProblem(
+    return plainProblem(
       `its commit is ${canonicalText(incorrect.message)}; expected replica ${self} and a valid signature from ${self}`,
       wrongSender(incorrect, self, outcomes),
     );
@@ -1687,7 +1687,10 @@ function clientRow(
               wrong: wrong.result(),
             };
       if (typeof actual !== 'object' || actual === null || !('result' in actual))
-        return rowProblem(`it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`, wrong.result());
+        return plainProblem(
+          `it returned ${canonicalText(actual)}; expected ${canonicalText(expected)}`,
+          wrong.result(),
+        );
       return canonicalText(actual.result) === canonicalText(expected.result)
         ? undefined
         : {

@@ -8,16 +8,15 @@ import {
   isSignedBy,
   pbftRules,
   pbftSpace,
+  plainProblem,
   primaryOf,
   property,
   replicasOf,
   requestOf,
-  rowProblem,
   say,
   shuffled,
   signedBy,
   simulate,
-  stepProblem,
   stepsWithin,
   swarm,
   wait,
@@ -135,10 +134,10 @@ function drawObserveRow(random: Random): Row<EvidenceState> {
     const ballot = received[i] as Ballot;
     const conflictAt = conflicts.get(keyOf(ballot)) ?? Infinity;
     if (i !== conflictAt && (result ?? null) === null) return undefined;
-    if (i < conflictAt) return stepProblem(`it returned ${canonicalText(result)}; expected null`, wrong.result());
+    if (i < conflictAt) return plainProblem(`it returned ${canonicalText(result)}; expected null`, wrong.result());
     return (
       checkEvidence(result, ballot.signer) &&
-      stepProblem(`it returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`, wrong.result())
+      plainProblem(`it returned ${canonicalText(result)}; expected the conflicting ${keyOf(ballot)}`, wrong.result())
     );
   };
   return {
@@ -208,23 +207,23 @@ function checkReport(
 ): CheckResult {
   const report = outcomes.at(-1)?.result;
   if (!Array.isArray(report))
-    return rowProblem(`report returned ${canonicalText(report)}; expected a list`, wrong.result());
+    return plainProblem(`report returned ${canonicalText(report)}; expected a list`, wrong.result());
   const accused = report.map((evidence: Evidence) =>
     byzantineIds.find((id) => checkEvidence(evidence, id) === undefined),
   );
   if (accused.includes(undefined))
-    return rowProblem(
+    return plainProblem(
       `its report has invalid evidence: ${canonicalText(report[accused.indexOf(undefined)])}`,
       wrong.result(accused.indexOf(undefined)),
     );
   const unreported = culprits.find((id) => !accused.includes(id));
-  if (unreported !== undefined) return rowProblem(`its report has no evidence against ${unreported}`, wrong.result());
+  if (unreported !== undefined) return plainProblem(`its report has no evidence against ${unreported}`, wrong.result());
   const effects = outcomes.flatMap((outcome) => outcome.effects);
   const forwardedCulprits = culpritsIn(
     effects.flatMap((effect) => (effect.kind === 'send' ? ballotsIn(effect.message as Gossip) : [])),
   );
   const unforwarded = culprits.find((id) => !forwardedCulprits.includes(id));
-  return unforwarded && rowProblem(`it has not forwarded the evidence against ${unforwarded}`, wrong.missing('send'));
+  return unforwarded && plainProblem(`it has not forwarded the evidence against ${unforwarded}`, wrong.missing('send'));
 }
 
 /**
@@ -287,7 +286,7 @@ function drawCertificateRow(random: Random): Row<EvidenceState> {
       );
       return (
         incorrect &&
-        rowProblem(
+        plainProblem(
           `it did not return ${incorrect.isCertified} for phase "${incorrect.candidate.phase}" of number ${incorrect.candidate.seq}, with ${incorrect.support} votes for the digest`,
           inCallAt(conflictingCommits.length + cases.indexOf(incorrect), wrong.result()),
         )

@@ -4,9 +4,9 @@ import {
   canonicalText,
   inCallAt,
   pbftRules,
+  plainProblem,
   requestOf,
   results,
-  rowProblem,
   sample,
   signedBy,
   table,
@@ -101,13 +101,13 @@ const reportRow = (
     (outcomes) => {
       const list = resultsOf(outcomes).at(-1);
       if (!Array.isArray(list))
-        return rowProblem(`report returned ${canonicalText(list)}; expected a list`, wrong.result());
+        return plainProblem(`report returned ${canonicalText(list)}; expected a list`, wrong.result());
       if (culprits.length === 0 && list.length > 0)
-        return rowProblem(`report returned ${canonicalText(list)}; expected an empty list`, wrong.result());
+        return plainProblem(`report returned ${canonicalText(list)}; expected an empty list`, wrong.result());
       const missing = culprits.find(
         (culprit) => !list.some((evidence) => checkEvidence(evidence, culprit) === undefined),
       );
-      return missing && rowProblem(`its report has no valid evidence against ${missing}`, wrong.result());
+      return missing && plainProblem(`its report has no valid evidence against ${missing}`, wrong.result());
     },
     sevenReplicas,
   );
@@ -205,7 +205,7 @@ async function spreadingRows(): Promise<readonly ReplicaRow[]> {
       'If each copy of a notice causes new ones, the notices circulate forever. Copies have equal contents, but are different objects.',
       (outcomes) =>
         copies.length > 0 && outcomes.slice(conflict.length).every((outcome) => hasSentEvidence('S1', 'S6', [outcome]))
-          ? rowProblem('it sends the evidence again for every copy that arrives', wrong.action('send', { to: 'S1' }))
+          ? plainProblem('it sends the evidence again for every copy that arrives', wrong.action('send', { to: 'S1' }))
           : undefined,
       sevenReplicas,
     ),
@@ -684,7 +684,7 @@ const certificateRow = (
               message: `isCertified returned ${actual} for request A and phase "${phase}"; expected ${expected}`,
               wrong: wrong.result(),
             }
-          : rowProblem(`isCertified returned ${canonicalText(actual)}; expected ${expected}`, wrong.result());
+          : plainProblem(`isCertified returned ${canonicalText(actual)}; expected ${expected}`, wrong.result());
     },
     servers,
   ),

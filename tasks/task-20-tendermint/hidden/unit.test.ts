@@ -4,7 +4,7 @@ import {
   inCallAt,
   isEqual,
   isSignedBy,
-  rowProblem,
+  plainProblem,
   table,
   tagged,
   tendermintRules,
@@ -209,12 +209,12 @@ function checkBroadcast(
   if (!type) return undefined;
   const unsigned = sent.find(({ message }) => !isSignedBy(self, message));
   if (unsigned)
-    return rowProblem(
+    return plainProblem(
       `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`,
       wrongSend(unsigned, 'signature', outcomes),
     );
   const missing = servers.find((id) => id !== self && !sent.some(({ to }) => to === id));
-  return missing && rowProblem(`it sent ${missing} no ${type}`, wrong.missing('send', { type, round, to: missing }));
+  return missing && plainProblem(`it sent ${missing} no ${type}`, wrong.missing('send', { type, round, to: missing }));
 }
 
 const prevotesIn =
@@ -504,7 +504,7 @@ const nilPrevotesKeepLockRow: ValidatorRow = tagged(
         readonly string[],
       ];
       return first.includes('nil') && second.includes('C')
-        ? rowProblem(
+        ? plainProblem(
             'it prevotes nil in round 1, and C in round 2; expected it to lock A in round 0, and to keep that lock',
             wrong.action('send', { type: 'prevote', round: 2, id: idOfC }, 'id'),
           )
@@ -1055,7 +1055,7 @@ const persistsDecisionRow = validatorRow(
   (outcomes) =>
     lastEffectKinds(outcomes).includes('persist')
       ? undefined
-      : rowProblem('it does not write to disk when it decides', wrong.disk('height')),
+      : plainProblem('it does not write to disk when it decides', wrong.disk('height')),
 );
 
 const persistsBeforeDecidingRow = validatorRow(
@@ -1066,7 +1066,7 @@ const persistsBeforeDecidingRow = validatorRow(
   },
   (outcomes) =>
     lastEffectKinds(outcomes).find((kind) => kind === 'persist' || kind === 'decide') === 'decide'
-      ? rowProblem('it decides without first writing its precommit to disk', wrong.disk('signed'))
+      ? plainProblem('it decides without first writing its precommit to disk', wrong.disk('signed'))
       : undefined,
 );
 
@@ -1622,7 +1622,7 @@ function persistsFirstRow(type: MessageType, testCase: TestCase): ValidatorRow {
   const { self = 'S4' } = testCase;
   return validatorRow({ ...testCase, explains: ['send-before-write'] }, (outcomes) => {
     if (sentBy(outcomes, self, type, 0).length === 0)
-      return rowProblem(`it sends no signed ${type} in round 0`, findMissingMessage(outcomes, type, 0));
+      return plainProblem(`it sends no signed ${type} in round 0`, findMissingMessage(outcomes, type, 0));
     let isWritten = false;
     for (const [i, { effects }] of outcomes.entries()) {
       for (const effect of effects) {

@@ -3,7 +3,7 @@ import {
   differingField,
   digest,
   isSignedBy,
-  stepProblem,
+  plainProblem,
   wrong,
   wrongAction,
   type CallOutcome,
@@ -134,7 +134,7 @@ function checkResent(history: History, outcome: Outcome): Problem | undefined {
   );
   return (
     missing &&
-    stepProblem(
+    plainProblem(
       `it restarts, but does not send its ${describe(history, missing)} again`,
       missingMessage(history, missing.type, missing.round),
     )
@@ -154,14 +154,14 @@ function checkEffects(history: History, outcome: Outcome): Problem | undefined {
     height !== history.height ||
     !history.messages.some(({ round }) => isValidWithQuorum(history, 'precommit', { value, round }))
   )
-    return stepProblem(
+    return plainProblem(
       `it decides ${canonicalText(value)} for height ${height}, but a decision requires a valid value and a quorum of precommits in one round`,
       wrongAction('decide', { height, value }),
     );
   Object.assign(history, newHeight(height + 1));
   const { lockedValue, lockedRound, validValue, validRound } = outcome.state;
   if (lockedValue !== null || validValue !== null || lockedRound !== -1 || validRound !== -1)
-    return stepProblem(
+    return plainProblem(
       `it begins the new height with ${canonicalText({ lockedValue, lockedRound, validValue, validRound })}; expected null values and rounds of -1`,
       wrong.state(
         ...differingField(outcome.state, { lockedValue: null, lockedRound: -1, validValue: null, validRound: -1 }),
@@ -180,7 +180,7 @@ function checkSent(history: History, outcome: Outcome): Problem | undefined {
     const earlier = ownMessage(history, message.type, message.round);
     if (earlier?.signature === message.signature) continue;
     const problem = earlier
-      ? stepProblem(`after a ${describe(history, earlier)}`, wrongAction('send', message))
+      ? plainProblem(`after a ${describe(history, earlier)}`, wrongAction('send', message))
       : (checkDelivery(history, outcome, position, message) ?? checkContent(history, message));
     if (problem !== undefined)
       return { ...problem, message: `it sends a ${describe(history, message)} ${problem.message}` };
@@ -191,14 +191,14 @@ function checkSent(history: History, outcome: Outcome): Problem | undefined {
 
 function checkDelivery(history: History, outcome: Outcome, position: number, message: Message): Problem | undefined {
   if (!outcome.effects.slice(0, position).some(({ kind }) => kind === 'persist'))
-    return stepProblem('without first writing to disk', wrong.disk('signed'));
+    return plainProblem('without first writing to disk', wrong.disk('signed'));
   if (!isSignedBy(history.self, message))
-    return stepProblem('with an invalid signature', wrongAction('send', message, 'signature'));
+    return plainProblem('with an invalid signature', wrongAction('send', message, 'signature'));
   const { type, height, round } = message;
   const to = findMissedPeer(history, outcome, message);
   return to === undefined
     ? undefined
-    : stepProblem('to only some validators', wrong.missing('send', { type, height, round, to }));
+    : plainProblem('to only some validators', wrong.missing('send', { type, height, round, to }));
 }
 
 function checkContent(history: History, message: Message): Problem | undefined {
@@ -207,22 +207,22 @@ function checkContent(history: History, message: Message): Problem | undefined {
   const { round, id } = message;
   if (id === null && hasTimedOut(history, round, 'prevote', 'precommit')) return undefined;
   if (!hasQuorum(history, 'prevote', round, id))
-    return stepProblem('without a quorum of matching prevotes', wrongAction('send', message));
+    return plainProblem('without a quorum of matching prevotes', wrongAction('send', message));
   const isKnown = id === null || proposalsIn(history).some(({ value }) => isValid(value) && digest(value) === id);
-  return isKnown ? undefined : stepProblem('without a valid proposal', wrongAction('send', message));
+  return isKnown ? undefined : plainProblem('without a valid proposal', wrongAction('send', message));
 }
 
 function checkProposal(history: History, proposal: Proposal): Problem | undefined {
   if (proposerOf(history, proposal.height, proposal.round) !== history.self)
-    return stepProblem('although it is not the proposer', wrongAction('send', proposal));
+    return plainProblem('although it is not the proposer', wrongAction('send', proposal));
   if (proposal.validRound < history.validRound)
-    return stepProblem(
+    return plainProblem(
       `instead of the valid value of round ${history.validRound}`,
       wrongAction('send', proposal, 'validRound'),
     );
   return isValid(proposal.value) && isJustified(history, proposal)
     ? undefined
-    : stepProblem(
+    : plainProblem(
         'that no validator can prevote',
         wrongAction('send', proposal, isValid(proposal.value) ? 'validRound' : 'value'),
       );
@@ -241,14 +241,14 @@ function checkPrevote(history: History, prevote: TendermintVote): Problem | unde
     );
     return mayReject || hasTimedOut(history, round, 'propose', 'prevote', 'precommit')
       ? undefined
-      : stepProblem('without a timeout or a proposal to reject', wrongAction('send', prevote));
+      : plainProblem('without a timeout or a proposal to reject', wrongAction('send', prevote));
   }
   if (id === lock?.id) return undefined;
   const matching = proposals.filter(
     (proposal) => digest(proposal.value) === id && isValid(proposal.value) && isJustified(history, proposal),
   );
   if (matching.length === 0)
-    return stepProblem('without a proposal that satisfies line 22 or 28 of Algorithm 1', wrongAction('send', prevote));
+    return plainProblem('without a proposal that satisfies line 22 or 28 of Algorithm 1', wrongAction('send', prevote));
   if (!lock || !matching.every(conflictsWithLock)) return undefined;
   const isReleased = votes.some(
     (vote) =>
@@ -259,15 +259,15 @@ function checkPrevote(history: History, prevote: TendermintVote): Problem | unde
   );
   return isReleased
     ? undefined
-    : stepProblem(`although it is locked by its ${describe(history, lock)}`, wrongAction('send', prevote, 'id'));
+    : plainProblem(`although it is locked by its ${describe(history, lock)}`, wrongAction('send', prevote, 'id'));
 }
 
 function checkRound(history: History, { height, round }: ValidatorState): Problem | undefined {
-  if (height !== history.height) return stepProblem(`state.height is ${height}`, wrong.state('height'));
+  if (height !== history.height) return plainProblem(`state.height is ${height}`, wrong.state('height'));
   const previousRound = history.round;
   history.round = round;
   if (round < previousRound)
-    return stepProblem(`it goes back from round ${previousRound} to round ${round}`, wrong.state('round'));
+    return plainProblem(`it goes back from round ${previousRound} to round ${round}`, wrong.state('round'));
   const peerMessages = history.messages.filter((message) => message.round >= round && message.signer !== history.self);
   if (
     round > previousRound &&
@@ -278,12 +278,12 @@ function checkRound(history: History, { height, round }: ValidatorState): Proble
       1,
     )
   )
-    return stepProblem(
+    return plainProblem(
       `it begins round ${round} too early: it needs a precommit timeout, or messages of that round from more than a third of the voting power`,
       wrong.state('round'),
     );
   if (hasTimedOut(history, round, 'precommit'))
-    return stepProblem(
+    return plainProblem(
       `it stays in round ${round} after the precommit timeout (Algorithm 1, line 65)`,
       wrong.state('round'),
     );
@@ -293,7 +293,7 @@ function checkRound(history: History, { height, round }: ValidatorState): Proble
   );
   return (
     laterQuorumVote &&
-    stepProblem(
+    plainProblem(
       `it stays in round ${round}, although a quorum has voted in round ${laterQuorumVote.round} (Algorithm 1, line 55)`,
       wrong.state('round'),
     )
@@ -304,18 +304,18 @@ function findOverdueRule(history: History, input: Input): Problem | undefined {
   const { self, height, round } = history;
   const decided = proposalsIn(history).find((proposal) => isValidWithQuorum(history, 'precommit', proposal));
   if (decided)
-    return stepProblem(
+    return plainProblem(
       `it does not decide ${canonicalText(decided.value)}, which a quorum has precommitted in round ${decided.round} (Algorithm 1, line 49)`,
       wrong.missing('decide', { height }),
     );
   if (proposerOf(history, height, round) === self && !ownMessage(history, 'proposal', round))
-    return stepProblem(
+    return plainProblem(
       `it does not propose in round ${round}, although it is the proposer (Algorithm 1, line 11)`,
       missingMessage(history, 'proposal', round),
     );
   if (ownMessage(history, 'prevote', round)) return findOverduePrecommit(history);
   if (hasTimedOut(history, round, 'propose'))
-    return stepProblem(
+    return plainProblem(
       `it does not prevote after the propose timeout of round ${round} (Algorithm 1, line 57)`,
       missingMessage(history, 'prevote', round),
     );
@@ -326,7 +326,7 @@ function findOverdueRule(history: History, input: Input): Problem | undefined {
   );
   return (
     votableProposal &&
-    stepProblem(
+    plainProblem(
       `it does not prevote, although it has a ${describe(history, votableProposal)} (Algorithm 1, line 22 or 28)`,
       missingMessage(history, 'prevote', round),
     )
@@ -343,13 +343,13 @@ function findOverduePrecommit(history: History): Problem | undefined {
   const prefix = `it does not precommit in round ${round}`;
   const fact = missingMessage(history, 'precommit', round);
   if (proposalWithQuorum)
-    return stepProblem(
+    return plainProblem(
       `${prefix}, although a quorum has prevoted ${canonicalText(proposalWithQuorum.value)} (Algorithm 1, line 36)`,
       fact,
     );
   if (hasQuorum(history, 'prevote', round, null))
-    return stepProblem(`${prefix}, although a quorum has prevoted nil (Algorithm 1, line 44)`, fact);
+    return plainProblem(`${prefix}, although a quorum has prevoted nil (Algorithm 1, line 44)`, fact);
   return hasTimedOut(history, round, 'prevote')
-    ? stepProblem(`${prefix} after the prevote timeout (Algorithm 1, line 61)`, fact)
+    ? plainProblem(`${prefix} after the prevote timeout (Algorithm 1, line 61)`, fact)
     : undefined;
 }

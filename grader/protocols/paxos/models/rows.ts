@@ -4,9 +4,8 @@ import { createAbstractModel, type PaxosModelSpec } from './create-model.ts';
 import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope } from '../safety.ts';
 import { Placeholder, type Row } from '../../../harness/suite/row.ts';
 import { withJudge } from '../../../harness/suite/mismatch.ts';
-import { splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
+import { plainProblem, splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { rowProblem } from '../../wrong-facts.ts';
 
 /**
  * Table-test rows for task 13. Several answers may be correct, so each row's `check` verifies the submission's
@@ -75,7 +74,7 @@ function checkVerdict(
 ): CheckResult {
   const claimsSafe = isRecord(result) && result['ok'] === true;
   if (!claimsSafe && !isViolationReport(result))
-    return rowProblem(`it returned ${canonicalText(result)}, which is not a valid verdict`, wrong.result());
+    return plainProblem(`it returned ${canonicalText(result)}, which is not a valid verdict`, wrong.result());
   const first = violations.find(({ isDefinite }) => isDefinite);
   if (claimsSafe)
     return (
@@ -111,7 +110,7 @@ function checkVerdict(
   }
   return isWitness({ acceptors, events }, violated, step, witness)
     ? undefined
-    : rowProblem(
+    : plainProblem(
         `${claim}, but its witness [${witness.join(', ')}] doesn’t prove that violation`,
         wrong.result('witness'),
       );
@@ -195,7 +194,7 @@ function checkSearchResult(
   result: unknown,
 ): CheckResult {
   if (!isSearchResult(result))
-    return rowProblem(`it returned ${canonicalText(result)}, which is not a valid search result`, wrong.result());
+    return plainProblem(`it returned ${canonicalText(result)}, which is not a valid search result`, wrong.result());
   const { states, statesWithChoice, counterexample } = result;
   const countsText = `${states} ${states === 1 ? 'state' : 'states'}, ${statesWithChoice} of them with a chosen value`;
   if (counterexample) {
@@ -228,7 +227,7 @@ function checkSearchResult(
         };
   return statesWithChoice === 0
     ? undefined
-    : rowProblem(
+    : plainProblem(
         `it reported ${countsText}, but this protocol can never choose a value`,
         wrong.result('statesWithChoice'),
       );
@@ -257,7 +256,7 @@ function checkCounterexample(
   // A `noded` model runs real node code, which isn't loaded here, so it cannot be replayed. That code is the reference
   // solution, so any counterexample is wrong.
   if (protocol.kind === 'noded')
-    return rowProblem(`its events are ${canonicalText(events)}`, wrong.result('counterexample'));
+    return plainProblem(`its events are ${canonicalText(events)}`, wrong.result('counterexample'));
   const model = createAbstractModel(protocol);
   const history: PaxosEvent[] = [];
   let { start: state } = model;
@@ -265,7 +264,7 @@ function checkCounterexample(
     const text = canonicalText(event);
     const possible = model.events(state).find((item) => canonicalText(item) === text);
     if (!possible)
-      return rowProblem(
+      return plainProblem(
         `its counterexample can’t be replayed: event ${i}, ${text}, is not possible at that point`,
         wrong.result('counterexample', 'events', i),
       );
@@ -282,7 +281,7 @@ function checkCounterexample(
   }
   if (findHistoryViolations({ acceptors: model.acceptors, events: history }).some(({ rule }) => rule === violated))
     return undefined;
-  return rowProblem(
+  return plainProblem(
     `its counterexample doesn’t break ${violated}: replaying it produces ${history.map(eventText).join(', ') || 'nothing'}`,
     wrong.result('counterexample'),
   );

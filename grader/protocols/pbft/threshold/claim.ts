@@ -7,9 +7,8 @@ import { replicasOf, type Attack, type AttackStep } from './attack.ts';
 import { ballots, invokes, put, requestOf } from '../script.ts';
 import { isLive, isSafe, describeMisjudgment, type Sizes } from './quorum-properties.ts';
 import { note, say, wait } from '../../../harness/suite/script.ts';
-import type { Problem } from '../../../harness/suite/problem.ts';
+import { plainProblem, type Problem } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { rowProblem } from '../../wrong-facts.ts';
 
 /** An upper limit far above the length of any necessary attack. */
 const STEPS_MAX = 1000;
@@ -29,35 +28,35 @@ const contested = {
 export function readAttack(claim: unknown, sizes: Sizes): Attack | Problem {
   const { n, f } = sizes;
   if (!isRecord(claim) || (claim['breaks'] !== 'agreement' && claim['breaks'] !== 'progress'))
-    return rowProblem(`it returned ${canonicalText(claim)}, which is neither null nor an attack`, wrong.result());
+    return plainProblem(`it returned ${canonicalText(claim)}, which is neither null nor an attack`, wrong.result());
   const { breaks, faulty, steps } = claim as Readonly<Record<string, unknown>> & Pick<Attack, 'breaks'>;
   const replicas = replicasOf(n);
   const isReplicaList = (value: unknown): value is readonly NodeId[] =>
     Array.isArray(value) && value.every((id) => replicas.includes(id as NodeId));
   if (!isReplicaList(faulty))
-    return rowProblem(
+    return plainProblem(
       `its attack has \`faulty\` ${canonicalText(faulty)}; expected a list of ids from S1 to S${n}`,
       wrong.result('faulty'),
     );
   const faultyIds = [...new Set(faulty)];
   if (faultyIds.length > f)
-    return rowProblem(
+    return plainProblem(
       `its attack makes ${faultyIds.join(', ')} faulty, but at most ${f} may be faulty`,
       wrong.result('faulty'),
     );
   if (breaks === 'progress' && faultyIds.includes('S1'))
-    return rowProblem(
+    return plainProblem(
       'its attack on progress uses a faulty primary, which proves nothing: without view changes, a faulty primary can stop progress with any quorum size',
       wrong.result('faulty'),
     );
   // If the size is safe, a faulty primary wouldn't help either, and the replay reports the misjudged size.
   if (breaks === 'agreement' && !isSafe(sizes) && !faultyIds.includes('S1'))
-    return rowProblem(
+    return plainProblem(
       'its attack on agreement does not make the primary, S1, faulty. Replicas accept a pre-prepare only from the primary, and a correct primary proposes only one request for number 1',
       wrong.result('faulty'),
     );
   if (!Array.isArray(steps) || steps.length > STEPS_MAX)
-    return rowProblem(
+    return plainProblem(
       `its attack has ${Array.isArray(steps) ? `more than ${STEPS_MAX} steps` : `the steps ${canonicalText(steps)}`}; expected a list of at most ${STEPS_MAX} steps`,
       wrong.result('steps'),
     );
@@ -69,13 +68,13 @@ export function readAttack(claim: unknown, sizes: Sizes): Attack | Problem {
       !isReplicaList(step['to']),
   );
   if (invalidIndex >= 0)
-    return rowProblem(
+    return plainProblem(
       `its attack has an invalid step: ${canonicalText(steps[invalidIndex])}`,
       wrong.result('steps', invalidIndex),
     );
   const stepByCorrectNode = (steps as readonly AttackStep[]).find(({ liar }) => !faultyIds.includes(liar));
   if (stepByCorrectNode)
-    return rowProblem(
+    return plainProblem(
       `a step of its attack has \`liar\` ${canonicalText(stepByCorrectNode.liar)}, which is not one of the faulty replicas (${faultyIds.join(', ')})`,
       wrong.result('steps', steps.indexOf(stepByCorrectNode), 'liar'),
     );

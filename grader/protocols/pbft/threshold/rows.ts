@@ -4,9 +4,9 @@ import { replicasOf, type QuorumRange } from './attack.ts';
 import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-properties.ts';
 import type { Row } from '../../../harness/suite/row.ts';
 import { withJudge } from '../../../harness/suite/mismatch.ts';
-import type { CheckResult } from '../../../harness/suite/problem.ts';
+import { plainProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { inCallAt, rowProblem } from '../../wrong-facts.ts';
+import { inCallAt } from '../../wrong-facts.ts';
 
 /**
  * Options for task 19's table-test rows: `n` replicas, up to `f` of them faulty, and the explanation shown on failure.
@@ -45,7 +45,7 @@ function checkRange(n: number, f: number, result: unknown): CheckResult {
       ? 'expected null, because no size is both safe and live'
       : `expected ${spanText(first, first + validSizes.length - 1)}`;
   if (result === null)
-    return validSizes.length === 0 ? undefined : rowProblem(`it returned null; ${expectedText}`, wrong.result());
+    return validSizes.length === 0 ? undefined : plainProblem(`it returned null; ${expectedText}`, wrong.result());
   if (!isRange(result))
     return {
       kind: 'malformed-range',
@@ -54,7 +54,7 @@ function checkRange(n: number, f: number, result: unknown): CheckResult {
     };
   const { least, most } = result;
   if (least > most)
-    return rowProblem(
+    return plainProblem(
       `it returned ${canonicalText(result)}, where least is greater than most; ${expectedText}`,
       wrong.result(),
     );
@@ -85,7 +85,7 @@ export function sizeRow({ n, f, because }: SizeRowOptions): Row {
       const result = outcomes.at(-1)?.result;
       return isRange(result) && isSize(result.least) && isSize(result.most)
         ? undefined
-        : rowProblem(
+        : plainProblem(
             `it returned ${canonicalText(result)}; expected a range of quorum sizes between 1 and ${n}`,
             isRange(result) ? wrong.result(isSize(result.least) ? 'most' : 'least') : wrong.result(),
           );
@@ -123,7 +123,7 @@ export function verdictsRow({
         (verdict) => !isRecord(verdict) || typeof verdict[looksAt] !== 'boolean',
       );
       if (malformedIndex >= 0)
-        return rowProblem(
+        return plainProblem(
           `for quorums of ${String(quorums[malformedIndex])} it returned ${canonicalText(verdicts[malformedIndex])}; expected an object with a boolean \`${looksAt}\``,
           inCallAt(malformedIndex, wrong.result(looksAt)),
         );
@@ -148,7 +148,7 @@ export function verdictsRow({
       const errors = quorums.map((quorum, i) => checkWitness({ n, f, quorum }, looksAt, verdicts[i] as Verdict));
       const index = errors.findIndex((text) => text !== undefined);
       const error = errors[index];
-      return error && rowProblem(error, inCallAt(index, wrong.result(witnessFields[looksAt])));
+      return error && plainProblem(error, inCallAt(index, wrong.result(witnessFields[looksAt])));
     },
     because,
     explains: ['misjudged-quorums'],

@@ -3,7 +3,7 @@ import {
   isEqual,
   isSignedBy,
   isViewChange,
-  rowProblem,
+  plainProblem,
   wrong,
   type Problem,
   type Row,
@@ -98,7 +98,7 @@ export function planRow(
         : canonicalText(outcome?.result);
       return actual === expected
         ? undefined
-        : rowProblem(`it returned ${actual}; expected ${expected}`, wrong.result());
+        : plainProblem(`it returned ${actual}; expected ${expected}`, wrong.result());
     },
     because:
       'Above the highest checkpoint, each sequence number gets the request from the highest view. Each gap gets a null request.',
