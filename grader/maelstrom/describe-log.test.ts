@@ -10,5 +10,5 @@ test('numbers the last entries after a snapshot, and marks those beyond commitIn
 
 test("shows the durable fields of a learner's own design", () => {
   const state = { $durable: ['epoch', 'journal'], epoch: 3, journal: [null, [3, 'x']], log: 'other' };
-  expect(describeLog(state)).toEqual(['epoch: 3', 'journal[0]: null', 'journal[1]: [3,x]']);
+  expect(describeLog(state)).toEqual(['epoch: 3', 'journal[0]: null', 'journal[1]: [3, "x"]']);
 });

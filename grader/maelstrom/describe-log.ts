@@ -1,4 +1,4 @@
-import { short } from '../harness/kernel/short.ts';
+import { inlineValue } from '../harness/protocol/value-text.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import { commandText } from '../protocols/raft/command-text.ts';
 import type { RaftState } from '../protocols/raft/state.ts';
@@ -12,7 +12,7 @@ export function describeLog(state: StateCopy): readonly string[] {
   const { log = [], lastDiscardedIndex = 0, commitIndex = 0 } = state as Partial<RaftState>;
   const entries = lastItems(log, ({ term, command }, position) => {
     const index = lastDiscardedIndex + position + 1;
-    return `${index}: term ${term}, ${commandText(command)}${index > commitIndex ? ', not known to be committed' : ''}`;
+    return `${index}: term ${term}, ${commandText(command, inlineValue)}${index > commitIndex ? ', not known to be committed' : ''}`;
   });
   if (lastDiscardedIndex > 0) return [`up to ${lastDiscardedIndex}: replaced by a snapshot`, ...entries];
   return entries.length > 0 ? entries : ['no entries'];
@@ -20,8 +20,8 @@ export function describeLog(state: StateCopy): readonly string[] {
 
 function fieldLines(name: string, value: unknown): readonly string[] {
   return Array.isArray(value) && value.length > 0
-    ? lastItems(value, (item: unknown, position) => `${name}[${position}]: ${short(item)}`)
-    : [`${name}: ${short(value)}`];
+    ? lastItems(value, (item: unknown, position) => `${name}[${position}]: ${inlineValue(item)}`)
+    : [`${name}: ${inlineValue(value)}`];
 }
 
 function lastItems<T>(items: readonly T[], describe: (item: T, position: number) => string): readonly string[] {

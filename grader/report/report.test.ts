@@ -110,7 +110,7 @@ test('abbreviates logs to their terms unless that hides the difference', () => {
     );
   };
   expect(render(log('k', 1, 1), log('k', 1, 1, 12))).toMatch(/Got: +log \[1 1\]\n +Expected: log \[1 1 12\]\n/);
-  expect(render(log('k', 1), log('x', 1))).toContain('key: "x"');
+  expect(render(log('k', 1), log('x', 1))).toContain('command: get x');
 });
 
 test('shows stubs as unwritten rather than failed', () => {

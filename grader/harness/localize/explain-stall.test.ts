@@ -22,7 +22,7 @@ test('explains no violation of an invariant', () => {
 test('falls back to the last message if the state is malformed', () => {
   vi.stubEnv('GRADE_STRICT', undefined);
   const stall = stallOf(cluster().step('S1', { log: null as never }, ping));
-  expect(stall).toMatchObject({ node: 'S1', lines: ['S1 last received Ping({}) from S2.'], evidence: [1] });
+  expect(stall).toMatchObject({ node: 'S1', lines: ['S1 last received Ping() from S2.'], evidence: [1] });
 });
 
 test('lists only the private fields that changed last', () => {

@@ -2,6 +2,7 @@ import { isEqual, isRecord } from '../kernel/plain.ts';
 import type { NodeId } from '../node/node.ts';
 import type { StepEvent } from '../protocol/trace-formatter.ts';
 import { valueText } from '../protocol/value-text.ts';
+import { safeCopy } from './path/safe-copy.ts';
 
 const FIELDS_MAX = 3;
 /** With its introduction, the list takes at most two lines of the report at 80 columns. */
@@ -11,7 +12,7 @@ const DEPTH_MAX = 3;
 /** A longer value is summarized by its size or omitted. */
 const VALUE_LENGTH_MAX = 48;
 /** More elements than this don't fit, so they aren't even formatted. */
-const ELEMENTS_MAX = 12;
+const ELEMENTS_MAX = 16;
 
 interface PrivateField {
   readonly path: readonly string[];
@@ -53,19 +54,9 @@ function valueAt(state: unknown, path: readonly string[]): unknown {
 
 /** Returns undefined if the value has no short form. */
 function describeValue(value: unknown): string | undefined {
-  const text = isSmall(value, 3) ? valueText(value) : undefined;
+  const copy = safeCopy(value, ELEMENTS_MAX);
+  const text = copy.isComplete ? valueText(copy.value) : undefined;
   if (text !== undefined && text.length <= VALUE_LENGTH_MAX) return text;
   const size = Array.isArray(value) ? value.length : value instanceof Map || value instanceof Set ? value.size : null;
   return size === null ? undefined : `(${size} ${size === 1 ? 'item' : 'items'})`;
-}
-
-/** Whether the value is plain data with at most `depth` levels of small collections. */
-function isSmall(value: unknown, depth: number): boolean {
-  if (typeof value === 'function' || typeof value === 'symbol') return false;
-  if (typeof value !== 'object' || value === null) return true;
-  if (depth === 0 || (isRecord(value) && Symbol.toStringTag in value)) return false;
-  const items: readonly unknown[] = isRecord(value) ? Object.values(value) : [...(value as Iterable<unknown>)];
-  // A Map's entries are pairs, which are no level of their own.
-  const innerDepth = value instanceof Map ? depth : depth - 1;
-  return items.length <= ELEMENTS_MAX && items.every((item) => isSmall(item, innerDepth));
 }

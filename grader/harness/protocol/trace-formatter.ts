@@ -4,6 +4,15 @@ import type { ProtocolTypes, StepEvent } from '../trace/typed-events.ts';
 
 export type { StepEvent };
 
+export interface DigestedValue {
+  /** The message itself, or one of its fields. */
+  readonly value: unknown;
+  /** Such as `C1's request 1`. */
+  readonly name: string;
+  /** What the name leaves out, such as the request's operation. */
+  readonly content?: string;
+}
+
 /**
  * Formats a protocol's states and messages as text. For another protocol's data, its functions return undefined or an
  * empty list.
@@ -19,8 +28,10 @@ export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes> {
   readonly effectsMax?: number;
   /** Formats a field whose representation varies between solutions, or is too long to show. */
   readonly value?: (field: string, value: unknown) => string | undefined;
-  /** Formats an object for which the protocol has a notation, such as a ballot. It must show all of the object. */
+  /** Formats an object for which the protocol has a notation, such as a ballot. It must show all but a signature. */
   readonly notation?: (value: Readonly<Record<string, unknown>>) => string | undefined;
+  /** Returns the value in a message that others refer to by digest, so that a table's failure can name the digest. */
+  readonly digested?: (message: Message) => DigestedValue | undefined;
   /** Summarizes a node's persistent state. */
   readonly disk: (state: Types['disk']) => string;
   /** Lists the changes of persistent fields that a crash loses. The default shows memory and disk in full. */

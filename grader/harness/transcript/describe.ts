@@ -1,7 +1,6 @@
 import { isRecord } from '../kernel/plain.ts';
-import { short } from '../kernel/short.ts';
 import type { Message } from '../node/node.ts';
-import { fittedText } from '../protocol/value-text.ts';
+import { fittedText, comparableValue } from '../protocol/value-text.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import { collectFromPresentations, presentationOf, findInPresentations } from '../protocol/registry.ts';
 import type { TraceFormatter } from '../protocol/trace-formatter.ts';
@@ -22,20 +21,25 @@ export function describeDisk(state: StateCopy): string {
 /** Formats a message with the first registered protocol that recognizes it, or generically if none does. */
 export function describeMessage(message: Message): string {
   const { type, ...rest } = message as Message & Record<string, unknown>;
-  return findInPresentations(({ formatter }) => formatter.message(message)) ?? `${type}(${short(rest)})`;
+  return (
+    findInPresentations(({ formatter }) => formatter.message(message)) ??
+    `${type}(${comparableValue(rest).replace(/^\{(.*)\}$/, '$1')})`
+  );
 }
 
 export function describeReply(request: Message, reply: unknown): string {
-  return findInPresentations(({ formatter }) => formatter.reply?.(request, reply)) ?? `reply ${short(reply)}`;
+  return findInPresentations(({ formatter }) => formatter.reply?.(request, reply)) ?? `reply ${comparableValue(reply)}`;
 }
 
 export function describeRequest(message: unknown): string {
-  return findInPresentations(({ formatter }) => formatter.request?.(message)) ?? short(message);
+  return findInPresentations(({ formatter }) => formatter.request?.(message)) ?? comparableValue(message);
 }
 
 /** Formats a reply to a client, or a command's result. */
 export function describeClientReply(reply: unknown): string {
-  return findInPresentations(({ formatter }) => (formatter.answer ?? formatter.outcome)?.(reply)) ?? short(reply);
+  return (
+    findInPresentations(({ formatter }) => (formatter.answer ?? formatter.outcome)?.(reply)) ?? comparableValue(reply)
+  );
 }
 
 /** Formats the outcome of a client node's operation. Returns undefined for any other value. */

@@ -30,7 +30,7 @@ const ends = (reply: KvOutcome): TraceEvent =>
 
 describe('key-value operations', () => {
   test('are formatted concisely', () => {
-    expect(describeOperation(request)).toBe('cas x from null to {a:1} (C1, request 2)');
+    expect(describeOperation(request)).toBe('cas x from null to {a: 1} (C1, request 2)');
     expect(describeOperation({ type: 'read', key: 'y' })).toBe('read y');
     expect(describeOperation({ type: 'write', key: 'y', value: 'v'.repeat(80) })).toMatch(/^write y = v+…$/);
     expect(describeKvReply({ type: 'read_ok', value: [1] })).toBe('read_ok [1]');
@@ -53,7 +53,7 @@ describe('key-value operations', () => {
     expect(narrate(ends({ type: 'info' }))).toEqual(['C1: read y: outcome unknown']);
     const reply = { kind: 'reply', from: 'S2', request, reply: { type: 'error', code: 13 } } as const;
     expect(narrate({ ...begins, event: reply } as TraceEvent)).toEqual([
-      'S2 ──error 13 for cas x from null to {a:1} (C1, request 2)──▶ C1',
+      'S2 ──error 13 for cas x from null to {a: 1} (C1, request 2)──▶ C1',
     ]);
     const later = Array.from({ length: 4 }, (_, i): TraceEvent => ({ kind: 'note', at: 20 + i, text: 'later' }));
     expect(summarizeRun([begins, ends({ type: 'info' }), ...later], 3).join('\n')).toContain(

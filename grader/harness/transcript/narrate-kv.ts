@@ -1,4 +1,5 @@
 import { canonicalText } from '../kernel/plain.ts';
+import { inlineValue } from '../protocol/value-text.ts';
 import { isKvRequest, type KvOperation, type KvOutcome, type KvReply, type KvRequest } from '../node/kv.ts';
 
 /** Reply types without a payload. */
@@ -47,6 +48,7 @@ export function describeOutcome(answer: unknown): string | undefined {
 }
 
 function formatValue(value: unknown): string {
+  if (typeof value === 'object') return inlineValue(value);
   const full = canonicalText(value).replaceAll('"', '');
   // A value that is padded to fill a log differs from others only at its start.
   const unpadded = full.replace(/(\.{7})\.+$/, '$1…');

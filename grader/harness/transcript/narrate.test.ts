@@ -131,7 +131,7 @@ describe('describes a step by its trigger and its changes', () => {
       ['client ──get x (c, request 3)──▶ S2'],
     ],
     [{ kind: 'client', message: { read: true } }, ['client ──read──▶ S2']],
-    [{ kind: 'client', message: { command: { op: 'noop' } } }, ['client ──{command:{op:noop}}──▶ S2']],
+    [{ kind: 'client', message: { command: { op: 'noop' } } }, ['client ──{command: noop}──▶ S2']],
     [
       { kind: 'reply', from: 'S1', request: { type: 'RequestVote' }, reply: { term: 3, voteGranted: false } },
       ['S1 ──vote rejection(term 3)──▶ S2'],
@@ -175,7 +175,7 @@ describe('messages', () => {
     [install, 'InstallSnapshot(term 2, up to entry 5 of term 1)'],
     [{ ...install, offset: 4, done: false }, 'InstallSnapshot(term 2, up to entry 5 of term 1, from offset 4)'],
     [{ ...install, offset: 8 }, 'InstallSnapshot(term 2, up to entry 5 of term 1, from offset 8, the last chunk)'],
-    [{ type: 'Prepare', n: 3 }, 'Prepare({n:3})'],
+    [{ type: 'Prepare', n: 3 }, 'Prepare(n: 3)'],
   ])('%j', (message, text) => {
     expect(describeMessage(message)).toEqual(typeof text === 'string' ? text : expect.stringMatching(text));
   });

@@ -1,9 +1,8 @@
-import { canonicalText } from '../kernel/plain.ts';
 import { isClient, type NodeEvent } from '../node/node.ts';
 import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import { describeNote } from '../trace/notes.ts';
 import { describeBehaviour } from './narrate-behaviour.ts';
-import { short } from '../kernel/short.ts';
+import { inlineValue, valueText } from '../protocol/value-text.ts';
 import { type StepEvent } from '../protocol/trace-formatter.ts';
 import {
   describeClientReply,
@@ -63,12 +62,14 @@ export function narrate(event: TraceEvent): string[] {
  */
 function narrateEffect(node: string, effect: EmittedEffect): string[] {
   if (effect.kind === 'answer' && isClient(node))
-    return [`${node}: ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? short(effect.reply)}`];
+    return [
+      `${node}: ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? inlineValue(effect.reply)}`,
+    ];
   if (effect.kind === 'answer')
     return [`${node} ──${describeClientReply(effect.reply)}──▶ client, for ${describeRequest(effect.request)}`];
   if (effect.kind === 'decide')
     return [
-      `${node} ${describeDecisionByProtocol(effect.value) ?? `learns the chosen value: ${canonicalText(effect.value)}`}`,
+      `${node} ${describeDecisionByProtocol(effect.value) ?? `learns the chosen value: ${valueText(effect.value)}`}`,
     ];
   if (effect.kind === 'apply') return [`${node} ${describeApplied(effect)}`];
   return [];
@@ -134,7 +135,7 @@ export function narrateChanges(event: StepEvent): string[] {
     return formatterOf(event.before).changes(event);
   } catch {
     return [
-      `  ${event.node} has a malformed state: ${event.changed.map((field) => `${field} ${short(event.after[field])}`).join(', ')}`,
+      `  ${event.node} has a malformed state: ${event.changed.map((field) => `${field} ${inlineValue(event.after[field])}`).join(', ')}`,
     ];
   }
 }

@@ -1,5 +1,5 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
 import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
@@ -26,7 +26,7 @@ function describeMessage(message: Message): string | undefined {
   if (known.type === 'LockRequest') return formatLockCommand(known.command);
   if (known.type === 'StorageRead') return `read ${known.lock} with token ${known.token}`;
   return message.type === 'StorageWrite'
-    ? `write ${known.lock} = ${short(known.value)} with token ${known.token}`
+    ? `write ${known.lock} = ${inlineValue(known.value)} with token ${known.token}`
     : undefined;
 }
 
@@ -40,10 +40,10 @@ const isReplica = (state: StateCopy): boolean => state['currentTerm'] !== undefi
 
 /** Formats a record by lock, such as `a = 2, b = 5`. */
 function formatByLock(value: unknown): string {
-  if (!isRecord(value)) return short(value);
+  if (!isRecord(value)) return inlineValue(value);
   return (
     Object.entries(value)
-      .map(([lock, item]) => `${lock} = ${short(item)}`)
+      .map(([lock, item]) => `${lock} = ${inlineValue(item)}`)
       .join(', ') || 'none'
   );
 }
@@ -74,7 +74,7 @@ export const lockFormatter: TraceFormatter = {
   message: describeMessage,
   reply: describeReply,
   request: (message) =>
-    isRecord(message) && 'increment' in message ? `increment ${short(message['increment'])}` : undefined,
+    isRecord(message) && 'increment' in message ? `increment ${inlineValue(message['increment'])}` : undefined,
   outcome: (answer) => (isRecord(answer) && 'incremented' in answer ? raftFormatter.answer?.(answer) : undefined),
   applied: ({ index, entry, result }) => {
     const command = (entry as Partial<LockEntry> | null | undefined)?.command;

@@ -1,5 +1,5 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { Context, NodeEvent, NodeProgram } from '../../harness/node/node.ts';
 import { copyOf } from '../../harness/node/plain.ts';
 import { withOverrides } from '../../harness/node/with-overrides.ts';
@@ -84,7 +84,7 @@ function applyCommitted(state: RaftState, ctx: RaftContext, lockService: LockSer
 function appendExpiries(state: RaftState, ctx: RaftContext, lockService: LockServicePart): void {
   const expiries: unknown = lockService.findExpired(state, withLocalClock(ctx));
   if (!Array.isArray(expiries) || !expiries.every((one) => isRecord(one) && one['op'] === 'expire'))
-    throw new TypeError(`findExpired must return an array of expire commands, but returned ${short(expiries)}`);
+    throw new TypeError(`findExpired must return an array of expire commands, but returned ${inlineValue(expiries)}`);
   for (const command of copyOf(expiries as Command[])) {
     if (ctx.log.entriesFrom(state, state.lastApplied + 1).some((entry) => isEqual(entry.command, command))) continue;
     ctx.log.append(state, { term: state.currentTerm, command });

@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { MembershipPart } from './parts.ts';
 import type { Configuration, MembershipEntry } from './state.ts';
 import type { LogAccess } from '../raft/log.ts';
@@ -14,7 +14,7 @@ export function withCheckedResults(part: MembershipPart): MembershipPart {
     replicationTargets: (state, ctx) => {
       const targets = part.replicationTargets(state, ctx);
       if (!Array.isArray(targets))
-        throw new TypeError(`replicationTargets must return an array, but returned ${short(targets)}`);
+        throw new TypeError(`replicationTargets must return an array, but returned ${inlineValue(targets)}`);
       return ctx.peers.filter((peer) => targets.includes(peer));
     },
   };
@@ -22,7 +22,7 @@ export function withCheckedResults(part: MembershipPart): MembershipPart {
 
 function copyConfiguration(result: Configuration | undefined, name: string): Configuration {
   if (typeof result?.index !== 'number' || !Array.isArray(result.servers))
-    throw new TypeError(`${name} must return { index, servers }, but returned ${short(result)}`);
+    throw new TypeError(`${name} must return { index, servers }, but returned ${inlineValue(result)}`);
   return { index: result.index, servers: result.servers.toSorted() };
 }
 
@@ -34,7 +34,7 @@ export function withCheckedAppend(log: LogAccess): LogAccess {
       for (const { command } of entries as readonly Partial<MembershipEntry>[])
         if (command?.op === 'configure' && !Array.isArray(command.servers))
           throw new TypeError(
-            `A configure command needs an array in \`servers\`, but the command is ${short(command)}`,
+            `A configure command needs an array in \`servers\`, but the command is ${inlineValue(command)}`,
           );
       log.append(state, ...entries);
     },

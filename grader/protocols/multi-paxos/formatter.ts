@@ -5,7 +5,7 @@ import type { ReplicaState, Vote } from './state.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { ballotText } from '../paxos/ballots.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { comparableValue, inlineValue } from '../../harness/protocol/value-text.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { defineFormatter } from '../../harness/protocol/define.ts';
 import type { MultiPaxosTypes } from './trace-types.ts';
@@ -96,11 +96,11 @@ function describeMessage(message: Message): string | undefined {
     case 'accept': {
       if (!('slot' in message)) return undefined;
       const { n, slot, v } = message as AcceptSlot;
-      return `accept(${ballotText(n)}, slot ${short(slot)}, ${commandText(v)})`;
+      return `accept(${ballotText(n)}, slot ${inlineValue(slot)}, ${commandText(v)})`;
     }
     case 'decide': {
       const decide = message as Decide;
-      return `decide(${ballotText(decide.n)}, ${'chosenUpTo' in decide ? `chosen up to ${decide.chosenUpTo}` : `slot ${short(decide.slot)}, ${commandText(decide.v)}`})`;
+      return `decide(${ballotText(decide.n)}, ${'chosenUpTo' in decide ? `chosen up to ${decide.chosenUpTo}` : `slot ${inlineValue(decide.slot)}, ${commandText(decide.v)}`})`;
     }
     case 'heartbeat': {
       const { n, knownUpTo } = message as Heartbeat;
@@ -127,7 +127,7 @@ function describeReply(request: Message, reply: unknown): string | undefined {
     case 'known':
       return `known(${ballotText(answer.n)}, slot ${formatSlots(Object.fromEntries(answer.values.map(({ slot, v }) => [slot, v])), commandText)})`;
     default:
-      return `reply ${short(reply)} for ${requestText}`;
+      return `reply ${comparableValue(reply)} for ${requestText}`;
   }
 }
 

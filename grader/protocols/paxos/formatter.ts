@@ -1,10 +1,10 @@
-import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import type { Accept, PaxosReply, Prepare } from './messages.ts';
 import { ballotText } from './ballots.ts';
 import type { ProposerState } from './state.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { clip, comparableValue, valueText } from '../../harness/protocol/value-text.ts';
 import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { ProtocolTypes, StepEvent } from '../../harness/trace/typed-events.ts';
 
@@ -24,11 +24,8 @@ const isProposerStep = (step: StepEvent): step is StepEvent<ProposerTypes> => is
 const ballotFields = ['promised', 'acceptedN', 'lastBallot', 'ballot'];
 const MAX_VALUE_LENGTH = 60;
 
-/** Formats a value as truncated JSON, so that the empty string and null stay visible. */
-function valueText(value: unknown): string {
-  const text = canonicalText(value);
-  return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH - 1)}…` : text;
-}
+/** Strings keep their quotes, so that an empty one stays visible. */
+const proposalText = (value: unknown): string => clip(valueText(value), MAX_VALUE_LENGTH);
 
 /** Formats a vote, for example `1.C2 "a"` or `nothing`. */
 function acceptedText({
@@ -38,7 +35,9 @@ function acceptedText({
   readonly acceptedN?: unknown;
   readonly acceptedV?: unknown;
 }): string {
-  return acceptedN === null || acceptedN === undefined ? 'nothing' : `${ballotText(acceptedN)} ${valueText(acceptedV)}`;
+  return acceptedN === null || acceptedN === undefined
+    ? 'nothing'
+    : `${ballotText(acceptedN)} ${proposalText(acceptedV)}`;
 }
 
 /** Recognizes only a well-formed ballot, so that a malformed one is shown field by field. */
@@ -82,7 +81,7 @@ function describeProposerChanges({ node, before, after, changed }: StepEvent<Pro
     lines.push(`  ${node} has promises from ${promisers.join(' and ')}`);
   if (changed.includes('chosen'))
     lines.push(
-      `  ${node} ${chosen === null ? 'forgets the chosen value' : `learns that ${valueText(chosen.v)} is chosen`}`,
+      `  ${node} ${chosen === null ? 'forgets the chosen value' : `learns that ${proposalText(chosen.v)} is chosen`}`,
     );
   return lines;
 }
@@ -108,7 +107,7 @@ function describeMessage(message: Message): string | undefined {
   if (message.type === 'prepare') return `prepare(${ballotText((message as Prepare).n)})`;
   if (message.type !== 'accept') return undefined;
   const { n, v } = message as Accept;
-  return `accept(${ballotText(n)}, ${valueText(v)})`;
+  return `accept(${ballotText(n)}, ${proposalText(v)})`;
 }
 
 function describeReply(request: Message, reply: unknown): string | undefined {
@@ -121,18 +120,18 @@ function describeReply(request: Message, reply: unknown): string | undefined {
     case 'nack':
       return `nack(${ballotText(answer.n)}, promised ${ballotText(answer.promised)}) for ${requestText}`;
     case 'accepted':
-      return `accepted(${ballotText(answer.n)}, ${valueText(answer.v)})`;
+      return `accepted(${ballotText(answer.n)}, ${proposalText(answer.v)})`;
     default:
-      return `reply ${short(reply)} for ${requestText}`;
+      return `reply ${comparableValue(reply)} for ${requestText}`;
   }
 }
 
 function describeRequest(message: unknown): string | undefined {
-  return isRecord(message) && 'propose' in message ? `propose ${valueText(message['propose'])}` : undefined;
+  return isRecord(message) && 'propose' in message ? `propose ${proposalText(message['propose'])}` : undefined;
 }
 
 function describeOutcome(reply: unknown): string | undefined {
-  return isRecord(reply) && 'chosen' in reply ? `${valueText(reply['chosen'])} is chosen` : undefined;
+  return isRecord(reply) && 'chosen' in reply ? `${proposalText(reply['chosen'])} is chosen` : undefined;
 }
 
 /** Trace formatter for single-decree Paxos. */

@@ -1,12 +1,12 @@
-import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { isEvidence, isPbftOrEvidenceMessage } from './evidence.ts';
 import { isBallot, isPbftMessage, type PbftMessage, type PbftRequest } from './messages.ts';
 import { digestText, type Ballot } from './accessors.ts';
 import type { Signed } from '../../harness/node/signing.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import { short } from '../../harness/kernel/short.ts';
-import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import { inlineValue, isSignedWithOnly, valueText } from '../../harness/protocol/value-text.ts';
+import type { DigestedValue, TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
 import type { ProtocolTypes, StepEvent, ApplyEffect } from '../../harness/trace/typed-events.ts';
 
 /** Whether the state belongs to a PBFT replica or client. */
@@ -16,9 +16,9 @@ export function isPbftState(state: StateCopy): boolean {
 
 /** Formats an operation, such as `put x 1`. */
 function opText(op: unknown): string {
-  if (!isRecord(op) || typeof op['type'] !== 'string') return short(op);
+  if (!isRecord(op) || typeof op['type'] !== 'string') return inlineValue(op);
   const { type, key, value } = op;
-  return `${type} ${String(key)}${value === undefined ? '' : ` ${canonicalText(value)}`}`;
+  return `${type} ${String(key)}${value === undefined ? '' : ` ${valueText(value)}`}`;
 }
 
 /** Formats a request, such as `C1's request 2, put x 1`. */
@@ -36,7 +36,7 @@ function messageText(message: Signed<PbftMessage>): string {
     case 'commit':
       return `${message.type}(view ${message.view}, seq ${message.seq}, ${digestText(message.digest)}) by ${message.replica}`;
     case 'reply':
-      return `reply(request ${message.timestamp}: ${canonicalText(message.result)}) by ${message.replica}`;
+      return `reply(request ${message.timestamp}: ${valueText(message.result)}) by ${message.replica}`;
   }
 }
 
@@ -48,6 +48,20 @@ function describeMessage(message: Message): string | undefined {
   const embeds = isBallot(message) && message.type !== 'pre-prepare' ? (message.embeds ?? []) : [];
   const carries = embeds.length === 0 ? '' : `, with ${embeds.map(voteText).join(' and ')}`;
   return `${messageText(message)}${claimed === message.signer ? '' : `, signed by ${message.signer}`}${carries}`;
+}
+
+const MESSAGE_FIELDS = ['view', 'seq', 'digest', 'request', 'replica', 'embeds', 'client', 'timestamp', 'op', 'result'];
+
+function messageNotation(value: unknown): string | undefined {
+  return isPbftMessage(value) && isSignedWithOnly(value, MESSAGE_FIELDS) ? describeMessage(value) : undefined;
+}
+
+function digestedRequest(message: Message): DigestedValue | undefined {
+  if (!isPbftMessage(message) || (message.type !== 'request' && message.type !== 'pre-prepare')) return undefined;
+  const request = message.type === 'request' ? message : message.request;
+  const { client, timestamp, op, signer } = request;
+  const content = `${opText(op)}${signer === client ? '' : `, signed by ${signer}`}`;
+  return { value: request, name: `${client}'s request ${timestamp}`, content };
 }
 
 /** Formats a pre-prepare, prepare or commit, such as `S1's prepare(view 0, seq 1, 1f2e3d)`. */
@@ -99,7 +113,7 @@ function describeRequest(message: unknown): string | undefined {
 
 function describeOutcome(reply: unknown): string | undefined {
   return isRecord(reply) && 'result' in reply && Object.keys(reply).length === 1
-    ? `result ${canonicalText(reply['result'])}`
+    ? `result ${valueText(reply['result'])}`
     : undefined;
 }
 
@@ -108,7 +122,7 @@ function describeApplied({ index, entry, result }: ApplyEffect<ProtocolTypes>): 
   if (request?.type !== 'request') return undefined;
   const { client, timestamp, op } = request;
   const resultName = isRecord(op) && op['type'] === 'put' ? 'old value' : 'result';
-  return `executes ${opText(op)} as seq ${index} (${client}'s request ${timestamp}; ${resultName} ${canonicalText(result)})`;
+  return `executes ${opText(op)} as seq ${index} (${client}'s request ${timestamp}; ${resultName} ${valueText(result)})`;
 }
 
 /** Describes PBFT replicas and clients in transcripts. */
@@ -117,6 +131,8 @@ export const pbftFormatter: TraceFormatter = {
   toldFields: ['seq', 'lastExecuted', 'view', 'reported'],
   // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'sessions', 'replies', 'machine', 'waiting', 'evidence'],
+  notation: messageNotation,
+  digested: digestedRequest,
   disk: () => 'nothing',
   changes: describeChanges,
   isTurningPoint: ({ changed }) => ['lastExecuted', 'seq', 'reported'].some((field) => changed.includes(field)),

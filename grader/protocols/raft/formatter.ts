@@ -10,8 +10,9 @@ import type {
   RequestVoteReply,
 } from './messages.ts';
 import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
+import { commandNotation } from './command-text.ts';
 import type { LogEntry } from './state.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { comparableValue, inlineValue } from '../../harness/protocol/value-text.ts';
 import { describeKvReply, describeOperation } from '../../harness/transcript/narrate-kv.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { defineFormatter } from '../../harness/protocol/define.ts';
@@ -31,14 +32,16 @@ function describeDisk(disk: RaftDisk): string {
 function describeChanges({ node, before, after, changed }: StepEvent<RaftTypes>): string[] {
   const lines: string[] = [];
   for (const field of scalarFields) {
-    if (changed.includes(field)) lines.push(`  ${node} ${field} ${short(before[field])} → ${short(after[field])}`);
+    if (changed.includes(field))
+      lines.push(`  ${node} ${field} ${inlineValue(before[field])} → ${inlineValue(after[field])}`);
   }
   for (const field of perPeerFields) {
     if (!changed.includes(field) || changed.includes('role')) continue;
     const peers = Object.keys(after[field]).filter((peer) => before[field][peer] !== after[field][peer]);
     lines.push(
       ...peers.map(
-        (peer) => `  ${node} ${field}[${peer}] ${short(before[field][peer])} → ${short(after[field][peer])}`,
+        (peer) =>
+          `  ${node} ${field}[${peer}] ${inlineValue(before[field][peer])} → ${inlineValue(after[field][peer])}`,
       ),
     );
   }
@@ -46,7 +49,7 @@ function describeChanges({ node, before, after, changed }: StepEvent<RaftTypes>)
     changed.includes('lastApplied') &&
     !(changed.includes('commitIndex') && after.lastApplied === after.commitIndex)
   ) {
-    lines.push(`  ${node} lastApplied ${short(before.lastApplied)} → ${short(after.lastApplied)}`);
+    lines.push(`  ${node} lastApplied ${inlineValue(before.lastApplied)} → ${inlineValue(after.lastApplied)}`);
   }
   if (changed.includes('snapshot')) lines.push(`  ${node} has a snapshot up to entry ${snapshotIndexOf(after)}`);
   if (changed.includes('log')) lines.push(`  ${node} ${describeLogChange(before, after)}`);
@@ -105,7 +108,7 @@ const MAX_GROUPS_LISTED = 6;
 
 /** Formats entries grouped by term, for example `entries 3 to 7 of term 1, 8 of term 2`. */
 function describeEntries(prevLogIndex: number, entries: readonly LogEntry[] | undefined): string {
-  if (!Array.isArray(entries)) return `entries ${short(entries)}`;
+  if (!Array.isArray(entries)) return `entries ${inlineValue(entries)}`;
   if (entries.length === 0) return 'no entries';
   const list = entries as readonly (LogEntry | undefined)[];
   const starts = list.flatMap((entry, i) => (i === 0 || entry?.term !== list[i - 1]?.term ? [i] : []));
@@ -119,7 +122,8 @@ function describeEntries(prevLogIndex: number, entries: readonly LogEntry[] | un
 function describeReply(request: Message, reply: unknown): string | undefined {
   if (request.type === 'AppendEntries') {
     const { term, success } = (reply ?? {}) as Partial<AppendEntriesReply>;
-    if (typeof success !== 'boolean') return `reply ${short(reply)} for ${describeMessage(request) ?? request.type}`;
+    if (typeof success !== 'boolean')
+      return `reply ${comparableValue(reply)} for ${describeMessage(request) ?? request.type}`;
     return `${success ? 'success' : 'rejection'}(term ${term ?? '?'}) for ${describeMessage(request) ?? request.type}`;
   }
   if (request.type === 'RequestVote') {
@@ -143,7 +147,7 @@ function describeRequest(message: unknown): string | undefined {
   if (read === true) return 'read';
   if (!isRecord(command) || !('key' in command)) return describeOperation(message);
   const { op, key, clientId, seq } = command;
-  return `${short(op)} ${short(key)}${clientId === undefined ? '' : ` (${short(clientId)}, request ${short(seq ?? '?')})`}`;
+  return `${inlineValue(op)} ${inlineValue(key)}${clientId === undefined ? '' : ` (${inlineValue(clientId)}, request ${inlineValue(seq ?? '?')})`}`;
 }
 
 /** Formats a reply to a client, or a command's result. */
@@ -154,8 +158,8 @@ function describeClientReply(reply: unknown): string | undefined {
     readonly error?: unknown;
     readonly readIndex?: unknown;
   };
-  if (ok === true && readIndex !== undefined) return `read index ${short(readIndex)}`;
-  if (ok === true) return value === null || value === undefined ? 'ok' : `ok, ${short(value)}`;
+  if (ok === true && readIndex !== undefined) return `read index ${inlineValue(readIndex)}`;
+  if (ok === true) return value === null || value === undefined ? 'ok' : `ok, ${inlineValue(value)}`;
   return ok === false && typeof error === 'string' ? `not ok, ${error}` : undefined;
 }
 
@@ -199,6 +203,7 @@ export const raftFormatter = defineFormatter<RaftTypes>({
     field === 'log' && Array.isArray(value)
       ? `[${(value as readonly (LogEntry | undefined)[]).map((entry) => entry?.term ?? '?').join(' ')}]`
       : undefined,
+  notation: commandNotation,
   disk: describeDisk,
   changes: describeChanges,
   headlineField,

@@ -1,9 +1,10 @@
-import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { isRecord } from '../../harness/kernel/plain.ts';
+import { isSignedWithOnly, valueText } from '../../harness/protocol/value-text.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { isTendermintMessage } from './messages.ts';
 import { idText } from './accessors.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
-import type { TraceFormatter, StepEvent } from '../../harness/protocol/trace-formatter.ts';
+import type { DigestedValue, TraceFormatter, StepEvent } from '../../harness/protocol/trace-formatter.ts';
 
 export function isTendermintState(state: StateCopy): boolean {
   return 'lockedRound' in state && 'validRound' in state;
@@ -17,17 +18,29 @@ function describeMessage(message: Message): string | undefined {
   // `want` is the gossip request for missed messages.
   if (message.type === 'want') return 'want(missed messages)';
   if (!isTendermintMessage(message)) return undefined;
-  const valueText =
+  const subject =
     message.type === 'proposal'
-      ? `${canonicalText(message.value)}${message.validRound < 0 ? '' : `, valid in round ${message.validRound}`}`
+      ? `${valueText(message.value)}${message.validRound < 0 ? '' : `, valid in round ${message.validRound}`}`
       : idText(message.id);
-  return `${message.type}(${formatPosition(message)}: ${valueText}) by ${message.signer}`;
+  return `${message.type}(${formatPosition(message)}: ${subject}) by ${message.signer}`;
+}
+
+const MESSAGE_FIELDS = ['height', 'round', 'id', 'value', 'validRound'];
+
+function messageNotation(value: unknown): string | undefined {
+  return isTendermintMessage(value) && isSignedWithOnly(value, MESSAGE_FIELDS) ? describeMessage(value) : undefined;
+}
+
+function digestedValue(message: Message): DigestedValue | undefined {
+  if (!isTendermintMessage(message) || message.type !== 'proposal') return undefined;
+  const { value } = message;
+  return { value, name: typeof value === 'string' && /^[A-Z]$/.test(value) ? value : valueText(value) };
 }
 
 function lockText(state: StateCopy): string {
   return state['lockedRound'] === -1
     ? 'not locked'
-    : `locked on ${canonicalText(state['lockedValue'])} in round ${String(state['lockedRound'])}`;
+    : `locked on ${valueText(state['lockedValue'])} in round ${String(state['lockedRound'])}`;
 }
 
 function describeChanges({ node, before, after, changed }: StepEvent): string[] {
@@ -62,6 +75,8 @@ export const tendermintFormatter: TraceFormatter = {
   // Fields with implementation-defined contents, ignored when two solutions are compared.
   freeFields: ['own', 'log', 'signed', 'later'],
   hiddenFields: ['archive'],
+  notation: messageNotation,
+  digested: digestedValue,
   disk: (state) =>
     `height ${String(state['height'])}, round ${String(state['round'])}, step ${String(state['step'])}, ${lockText(state)}`,
   changes: describeChanges,

@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { andThen } from '../../harness/node/eventually.ts';
 import { isClient, type Context, type Message, type NodeEvent, type NodeProgram } from '../../harness/node/node.ts';
 import type { SigningContext } from '../../harness/node/signing.ts';
@@ -40,13 +40,15 @@ export function viewChangeContext(state: Replica, context: Context): ViewChangeC
     broadcast: (message) => {
       if (!isViewChangeOrNewView(message))
         throw new TypeError(
-          `ctx.broadcast needs a signed VIEW-CHANGE or NEW-VIEW with signed contents, but got ${short(message)}`,
+          `ctx.broadcast needs a signed VIEW-CHANGE or NEW-VIEW with signed contents, but got ${inlineValue(message)}`,
         );
       sendToPeers(message, ctx);
     },
     enterView: (newView) => {
       if (!isNewView(newView))
-        throw new TypeError(`ctx.enterView needs a signed NEW-VIEW with signed contents, but got ${short(newView)}`);
+        throw new TypeError(
+          `ctx.enterView needs a signed NEW-VIEW with signed contents, but got ${inlineValue(newView)}`,
+        );
       // This replica sent no VIEW-CHANGE, so the others may lack the quorum that starts their timers. If a faulty primary
       // withheld its NEW-VIEW from them, they would wait for ever.
       if (viewBefore < newView.view && newView.signer !== ctx.id) sendToPeers(newView, ctx);

@@ -1,4 +1,4 @@
-import { short } from '../../harness/kernel/short.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { andThen } from '../../harness/node/eventually.ts';
 import {
   isMessage,
@@ -42,7 +42,8 @@ export function assembleViewstamped({ machine, viewstamped }: VrParts): NodeProg
     },
     // The part may also change the state after a sleep or an RPC.
     afterStep: (state, before, context) => {
-      if (!Array.isArray(state.log)) throw new TypeError(`state.log must be an array, but is ${short(state.log)}`);
+      if (!Array.isArray(state.log))
+        throw new TypeError(`state.log must be an array, but is ${inlineValue(state.log)}`);
       const ctx = vrContext(state, context);
       if (state.view !== before.view || state.status !== before.status) resetRole(state, ctx);
       executeCommitted(state, machine, ctx);

@@ -1,5 +1,5 @@
 import { frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import {
   isMessage,
   NotWrittenYet,
@@ -25,7 +25,7 @@ export function assembleServer(part: WholeRaftPart): NodeProgram<NodeFields> {
   return {
     fresh: (id, peers, incarnation = 0) => {
       const state = part.fresh(id, peers);
-      if (!isRecord(state)) throw new TypeError(`fresh must return an object, but returned ${short(state)}`);
+      if (!isRecord(state)) throw new TypeError(`fresh must return an object, but returned ${inlineValue(state)}`);
       const $durable = durableFieldsOf(part, state, incarnation);
       durable = [...$durable, '$durable'];
       return Object.assign(state, { $status: null, $durable });
@@ -51,7 +51,7 @@ function durableFieldsOf(part: WholeRaftPart, state: object, incarnation: number
     throw thrown;
   }
   if (!Array.isArray(fields) || !fields.every((field) => typeof field === 'string'))
-    throw new TypeError(`durableFields must return an array of field names, but returned ${short(fields)}`);
+    throw new TypeError(`durableFields must return an array of field names, but returned ${inlineValue(fields)}`);
   const unknown = fields.find((field) => !Object.hasOwn(state, field));
   if (unknown !== undefined)
     throw new TypeError(
@@ -67,7 +67,7 @@ function statusOf(part: WholeRaftPart, state: object): Status {
   const { term, isLeader, lastApplied } = (isRecord(status) ? status : {}) as unknown as Status;
   if (isCount(term) && typeof isLeader === 'boolean' && isCount(lastApplied)) return { term, isLeader, lastApplied };
   throw new TypeError(
-    `status must return { term, isLeader, lastApplied } with two whole numbers from 0 and a boolean, but returned ${short(status)}`,
+    `status must return { term, isLeader, lastApplied } with two whole numbers from 0 and a boolean, but returned ${inlineValue(status)}`,
   );
 }
 
@@ -102,14 +102,14 @@ function withWrapping(context: Context): Context {
   const requirePeer = (to: NodeId, call: string): NodeId => {
     if (peers.includes(to)) return to;
     throw new RangeError(
-      `${id} has no peer named ${short(to)}; its peers are ${peers.join(', ')} (in ${call}). Answer clients with ctx.reply`,
+      `${id} has no peer named ${inlineValue(to)}; its peers are ${peers.join(', ')} (in ${call}). Answer clients with ctx.reply`,
     );
   };
   context.send = (to, message) => send(requirePeer(to, 'ctx.send'), wrap(message));
   context.rpc = (to, message, timeoutMs) => rpc(requirePeer(to, 'ctx.rpc'), wrap(message), timeoutMs);
   context.apply = (index, entry, result) => {
     if (!isCount(index) || index === 0)
-      throw new RangeError(`ctx.apply needs a log index, which starts at 1, but got ${short(index)}`);
+      throw new RangeError(`ctx.apply needs a log index, which starts at 1, but got ${inlineValue(index)}`);
     apply(index, { $entry: frozenCopy(entry, undefined, 'the applied entry') } satisfies WrappedEntry, result);
   };
   context.decide = () => {

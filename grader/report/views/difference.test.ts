@@ -16,6 +16,10 @@ test.each<[unknown, string]>([
   expect([rewritten, readableText(rewritten)]).toEqual(Array(2).fill(`it sent ${text} [twice]`));
 });
 
+test('rewrites a value of which a check leaves a field open', () => {
+  expect(readableText('expected {"error":…,"ok":false} in […]')).toBe('expected {error: …, ok: false} in […]');
+});
+
 test('leaves a message alone if two of its values would look alike', () => {
   const text = 'from "00000000000000a1" to "00000000000000a2"';
   expect(readableText(text)).toBe(text);

@@ -9,9 +9,11 @@ export interface Literal {
 
 /** The first alternative skips a string that `valueText` has already put in single quotes. */
 const LITERAL_START = /(?<!\w)'[^'"\n]*"[^'\n]*'|\b(?:Map|Set)\{|[[{"]/g;
-const TOKEN = /"(?:[^"\\\n]|\\.)*"|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|null|undefined|Map\{|Set\{|=>|[[\]{}:,]/y;
+const TOKEN = /"(?:[^"\\\n]|\\.)*"|-?\d+(?:\.\d+)?(?:e[+-]?\d+)?|true|false|null|undefined|…|Map\{|Set\{|=>|[[\]{}:,]/y;
 const CLOSING: Readonly<Record<string, string>> = { '[': ']', '{': '}', 'Map{': '}', 'Set{': '}' };
 const DEPTH_MAX = 32;
+/** Stands for a value that a check doesn't care about, as in `{"error":…,"ok":false}`. */
+const ANY_VALUE = Symbol('any value');
 
 /**
  * Rewrites the values that a message quotes in the notation of `valueText`. Suites and checkers, including a course's
@@ -21,7 +23,10 @@ export function readableText(text: string): string {
   const sources = new Map<string, string>();
   let [result, position] = ['', 0];
   for (const { value, start, end } of findLiterals(text)) {
-    const [source, shown] = [text.slice(start, end), valueText(value)];
+    const [source, shown] = [
+      text.slice(start, end),
+      valueText(value, Infinity, (part) => (part === ANY_VALUE ? '…' : undefined)),
+    ];
     if ((sources.get(shown) ?? source) !== source) return text;
     sources.set(shown, source);
     result += text.slice(position, start) + shown;
@@ -60,7 +65,8 @@ function readValue(text: string, first: string, depth: number): unknown {
     if (entries.length > 0 && token !== ',') throw new SyntaxError('Expected a comma');
     const key = readValue(text, entries.length > 0 ? readToken(text) : token, depth + 1);
     if (separator) readToken(text, separator);
-    entries.push([key, separator && readValue(text, readToken(text), depth + 1)]);
+    const next = separator && readToken(text);
+    entries.push([key, next === '…' ? ANY_VALUE : next && readValue(text, next, depth + 1)]);
   }
   if (separator) return first === '{' ? Object.fromEntries(entries as [string, unknown][]) : new Map(entries);
   const items = entries.map(([item]) => item);

@@ -1,5 +1,5 @@
 import type { CallAction } from '../../cluster/trial-data.ts';
-import { short } from '../../kernel/short.ts';
+import { inlineValue } from '../../protocol/value-text.ts';
 import { type TraceFormatter } from '../../protocol/trace-formatter.ts';
 import type { ReportedAction } from '../findings.ts';
 
@@ -39,6 +39,6 @@ function describeAction(action: CallAction, formatField: TraceFormatter['value']
   return {
     kind,
     field,
-    did: `${kind === 'meanwhile' ? 'meanwhile, ' : ''}${field} becomes ${formatField?.(field, value) ?? short(value ?? null)}`,
+    did: `${kind === 'meanwhile' ? 'meanwhile, ' : ''}${field} becomes ${formatField?.(field, value) ?? inlineValue(value ?? null)}`,
   };
 }

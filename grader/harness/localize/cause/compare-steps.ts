@@ -1,6 +1,6 @@
 import { isEqual, isRecord, isObject } from '../../kernel/plain.ts';
 import type { EmittedEffect, TraceEvent } from '../../trace/events.ts';
-import { short } from '../../kernel/short.ts';
+import { comparableValue } from '../../protocol/value-text.ts';
 import {
   describeClientReply,
   describeApplied,
@@ -234,8 +234,8 @@ function diffResults(step: StepRecord, other: StepRecord): readonly Mismatch[] {
   if (path === '') return [{ did: describeResult(step), should: describeResult(other), fields, deviations }];
   return [
     {
-      did: `returns ${path} ${short(is ?? null)}`,
-      should: `returns ${path} ${short(should ?? null)}`,
+      did: `returns ${path} ${comparableValue(is ?? null)}`,
+      should: `returns ${path} ${comparableValue(should ?? null)}`,
       fields,
       deviations,
     },
@@ -254,7 +254,7 @@ function findDifferingPath(
   const isList = Array.isArray(got);
   if (isList === Array.isArray(should) && isObject(got) && isObject(should)) {
     const [key, ...more] = differingKeys(got, should);
-    if (key !== undefined && (more.length === 0 || short(got) === short(should)))
+    if (key !== undefined && (more.length === 0 || comparableValue(got) === comparableValue(should)))
       return findDifferingPath(
         got[key],
         should[key],
@@ -272,7 +272,7 @@ function differingKeys(
 }
 
 function describeResult({ result }: StepRecord): string {
-  return result === undefined ? 'returns nothing' : `returns ${short(result)}`;
+  return result === undefined ? 'returns nothing' : `returns ${comparableValue(result)}`;
 }
 
 function diffStates({ before, after }: StepRecord, { after: expected }: StepRecord): readonly Mismatch[] {
@@ -297,17 +297,17 @@ function diffStates({ before, after }: StepRecord, { after: expected }: StepReco
             old[peer],
             got[peer],
             should[peer],
-            `set ${field}[${peer}] to ${short(should[peer] ?? null)}`,
+            `set ${field}[${peer}] to ${comparableValue(should[peer] ?? null)}`,
           ),
         ],
       }));
     }
-    const valueText = (value: unknown): string => formatField?.(field, value) ?? short(value ?? null);
+    const fieldText = (value: unknown): string => formatField?.(field, value) ?? comparableValue(value ?? null);
     return [
       {
-        ...describeBothValues(field, previous, got, should, valueText),
+        ...describeBothValues(field, previous, got, should, fieldText),
         fields: [field],
-        deviations: [stateDeviation(field, previous, got, should, `set ${field} to ${valueText(should)}`)],
+        deviations: [stateDeviation(field, previous, got, should, `set ${field} to ${fieldText(should)}`)],
       },
     ];
   });
@@ -329,14 +329,14 @@ function describeBothValues(
   previous: unknown,
   got: unknown,
   should: unknown,
-  textOf: (value: unknown) => string = short,
+  textOf: (value: unknown) => string = comparableValue,
 ): Omit<Mismatch, 'fields'> {
   if (textOf(got ?? null) !== textOf(should ?? null))
     return { did: describeChange(path, previous, got, textOf), should: describeChange(path, previous, should, textOf) };
   const inner = findDifferingPath(got, should, path);
   return {
-    did: describeChange(inner.path, undefined, inner.is, short),
-    should: describeChange(inner.path, undefined, inner.should, short),
+    did: describeChange(inner.path, undefined, inner.is, comparableValue),
+    should: describeChange(inner.path, undefined, inner.should, comparableValue),
   };
 }
 
@@ -436,7 +436,7 @@ function describeEffect(effect: EmittedEffect): Phrase {
     case 'apply':
       return [describeApplied(effect), '', ''];
     case 'decide':
-      return ['decides', short(effect.value), ''];
+      return ['decides', comparableValue(effect.value), ''];
   }
 }
 
@@ -454,7 +454,7 @@ function describeAction(effect: EmittedEffect): string {
     case 'apply':
       return `apply entry ${effect.index}`;
     case 'decide':
-      return `decide ${short(effect.value)}`;
+      return `decide ${comparableValue(effect.value)}`;
   }
 }
 
