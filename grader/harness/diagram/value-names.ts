@@ -72,15 +72,20 @@ export class ValueNames {
     // Longest first, because one value may begin with another.
     const texts = [...this.#names.keys()].filter((text) => text.length >= DIGEST_PREFIX);
     const alternatives = texts.sort((a, b) => b.length - a.length).map((text) => text.replaceAll(/[^\w\s]/g, '\\$&'));
-    this.#pattern = texts.length === 0 ? undefined : new RegExp(`(?<!\\w)(?:${alternatives.join('|')})(?!\\w)`, 'g');
+    this.#pattern = texts.length === 0 ? undefined : new RegExp(`(?<!\\w)(${alternatives.join('|')})(?!\\w)(: )?`, 'g');
   }
 
   readonly nameOf: DigestNamer = (digest) =>
     digest === null ? 'nil' : (this.#names.get(prefixOf(digest)) ?? prefixOf(digest));
 
-  /** Replaces abbreviated digests and long values with their names. */
+  /** Replaces abbreviated digests and long values with their names. A digest that only labels its own name is dropped. */
   readonly rename = (text: string): string =>
-    this.#pattern ? text.replaceAll(this.#pattern, (found) => this.#names.get(found) ?? found) : text;
+    this.#pattern
+      ? text.replaceAll(this.#pattern, (whole: string, found: string, colon: string | undefined, at: number) => {
+          const name = this.#names.get(found) ?? found;
+          return colon && text.startsWith(`${name}, `, at + whole.length) ? '' : name + (colon ?? '');
+        })
+      : text;
 
   /** Returns the alias of the value that this message reveals, as a proposal does. */
   aliasIn(message: Message): ValueAlias | undefined {

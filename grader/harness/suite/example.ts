@@ -1,37 +1,62 @@
+import type { StoredNames } from '../diagram/value-names.ts';
 import { isEqual, isRecord } from '../kernel/plain.ts';
+import { valueText } from '../protocol/value-text.ts';
+import { partsOf } from './call-parts.ts';
+import { countingPrefix, foldCounting } from './counting.ts';
+import { renamerOf } from './digest-names.ts';
 import type { Call } from './fixture.ts';
+import { foldCalls } from './fold-calls.ts';
 import type { ExampleLine } from './outcome.ts';
 import type { Problem } from './problem.ts';
-import { rowLines, type CallOutcome, type Row } from './row.ts';
+import { describeStateField, distinctionsOf, interruptionAt, type CallOutcome, type Row } from './row.ts';
 import type { WrongStep } from './steps.ts';
 
-/** A longer call is spelled out only once if it is repeated. */
-const REPEATED_LENGTH_MAX = 140;
+/** A longer field of the state is folded, if its entries allow that. */
+const FIELD_LENGTH_MAX = 100;
+/** More commands would not be read. */
+const COMMANDS_MAX = 8;
 
 /** The part of a row that its failure is about. */
 export interface Focus extends Pick<Problem, 'callNumber' | 'shown'> {
   readonly wrongStep?: WrongStep;
 }
 
+/** What the rest of the report says about the failure. */
+interface Context {
+  readonly got?: string | undefined;
+  readonly valueNames?: StoredNames;
+}
+
 /**
- * Describes a failing row for the short report. It leaves out the calls after the failure, and fields that add nothing.
+ * Describes a failing row for the short report. It leaves out the calls after the failure, and folds similar calls.
  * `outcomes` are those of the calls that finished.
  */
 export function exampleOf(
   row: Row,
   outcomes: readonly CallOutcome[],
   { callNumber, shown = row.shown, wrongStep }: Focus = {},
+  { got = '', valueNames }: Context = {},
 ): readonly ExampleLine[] {
-  if (shown) return linesThrough(shown, wrongStep).map((text) => ({ text }));
-  const lastCall = callNumber ?? outcomes.length + 1;
-  const calls = row.calls.map((call, i) =>
-    withoutImpliedType(withoutUnchangedFields(call, outcomes[i - 1]?.state ?? row.state)),
-  );
-  return rowLines({ ...row, calls }, lastCall).map((line, i, lines) =>
-    line.call !== undefined && line.text.length > REPEATED_LENGTH_MAX && line.text === lines[i - 1]?.text
-      ? { call: line.call, text: 'the same call again' }
-      : line,
-  );
+  const rename = renamerOf(valueNames);
+  if (shown) return linesThrough(shown, wrongStep).map((text) => ({ text: rename(text) }));
+  const describeFields = (state: object): readonly string[] =>
+    Object.entries(state).map(([field, value]) => rename(`${field} ${foldedField(state, field, value)}`));
+  const calls = row.calls.slice(0, callNumber ?? outcomes.length + 1);
+  const changes = calls.map((call, i) => describeFields(changedFields(call, outcomes[i - 1]?.state ?? row.state)));
+  const distinctions = distinctionsOf(calls);
+  const parts = calls.map((call, i) => {
+    const { remark, ...rest } = partsOf(call, distinctions[i] ?? '', rename);
+    return { ...rest, remark: remark + interruptionAt(row, i) };
+  });
+  const fields = describeFields(row.state ?? {});
+  return [
+    ...(fields.length === 0 ? [] : [{ text: `${row.self ?? 'S1'} with ${fields.join(', ')}`, fields }]),
+    ...commandLines(row.state ?? {}, outcomes, got),
+    ...foldCalls(parts, (i) => changes[i]?.length !== 0).flatMap(({ start, length, text }) => [
+      ...(changes[start]?.length ? [{ text: `meanwhile ${changes[start].join(', ')}` }] : []),
+      { ...(row.calls.length > 1 && { call: start + 1 }), ...(length > 1 && { lastCall: start + length }), text },
+    ]),
+  ];
 }
 
 /** In `shown`, the line that starts with `3. ` describes step 3. */
@@ -40,18 +65,34 @@ function linesThrough(shown: readonly string[], step: WrongStep | undefined): re
   return end < 0 ? shown : shown.slice(0, end);
 }
 
-function withoutUnchangedFields({ sets = {}, ...call }: Call, before: object = {}): Call {
-  const changed = Object.entries(sets).filter(
-    ([field, value]) => !isEqual(value, (before as Record<string, unknown>)[field]),
+function changedFields({ sets = {} }: Call, before: object = {}): object {
+  return Object.fromEntries(
+    Object.entries(sets).filter(([field, value]) => !isEqual(value, (before as Record<string, unknown>)[field])),
   );
-  return { ...call, ...(changed.length > 0 && { sets: Object.fromEntries(changed) }) };
 }
 
-/** The name `onRequestVote` already gives the type of its message. */
-function withoutImpliedType(call: Call): Call {
-  if (!isRecord(call.with) || 'signature' in call.with) return call;
-  const { type, ...fields } = call.with;
-  return typeof type === 'string' && call.call.toLowerCase() === `on${type.toLowerCase()}`
-    ? { ...call, with: fields }
-    : call;
+/** Folds a long record of numbered entries, as in `{1 to 8: {n: 1.S2, …}}`. */
+function foldedField(state: object, field: string, value: unknown): string {
+  const whole = describeStateField(state, field);
+  if (whole.length <= FIELD_LENGTH_MAX || !isRecord(value) || !Object.values(value).every(isRecord)) return whole;
+  const entries = Object.entries(value).map(([key, entry]) => [
+    key,
+    ...Object.entries(entry as object).map(([name, item]) => `${name}: ${valueText(item)}`),
+  ]);
+  if (countingPrefix(entries).length < entries.length) return whole;
+  const [keys, ...common] = foldCounting(entries);
+  return `{${keys}: {${common.join(', ')}}}`;
+}
+
+/** A log is shown by its terms. Its commands matter if the failure names one, or a result of applying one. */
+function commandLines(state: object, outcomes: readonly CallOutcome[], got: string): readonly ExampleLine[] {
+  const { log, lastDiscardedIndex = 0 } = state as { readonly log?: unknown; readonly lastDiscardedIndex?: number };
+  if (!Array.isArray(log) || log.length === 0 || log.length > COMMANDS_MAX) return [];
+  const commands = log.map((entry: unknown) => (isRecord(entry) ? entry['command'] : undefined));
+  if (!commands.every(isRecord)) return [];
+  const words = new Set<unknown>(got.split(/\W+/));
+  const hasApplied = outcomes.some(({ effects }) => effects.some(({ kind }) => kind === 'apply'));
+  if (!commands.some(({ op }) => words.has(op)) && !(hasApplied && words.has('ok'))) return [];
+  const texts = commands.map((command, i) => `${lastDiscardedIndex + i + 1}: ${valueText(command)}`);
+  return [{ text: `${texts.length === 1 ? 'entry' : 'entries'} ${texts.join('; ')}` }];
 }

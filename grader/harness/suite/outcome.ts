@@ -113,6 +113,8 @@ export interface DeclaredCase {
 export interface ExampleLine {
   /** The call's number, counted from 1, if the row has several calls. */
   readonly call?: number;
+  /** If the line describes several consecutive calls, the number of the last. `call` is the first. */
+  readonly lastCall?: number;
   readonly text: string;
   /** For the state: each field's part of `text`, which starts with the field's name. */
   readonly fields?: readonly string[];

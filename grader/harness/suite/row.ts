@@ -1,13 +1,12 @@
 import { isRecord } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
 import { describeSide, differencesOf } from '../protocol/value-differences.ts';
-import { notationOf, valueText } from '../protocol/value-text.ts';
+import { isSigned, notationOf, valueText } from '../protocol/value-text.ts';
 import { simulatedSigner } from '../signing/simulated.ts';
 import { describeMessage, formatterOf } from '../transcript/describe.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from '../cluster/code-host.ts';
-import type { ExampleLine } from './outcome.ts';
 import type { CheckResult, Facts } from './problem.ts';
 
 /**
@@ -124,57 +123,56 @@ export function tagged<State extends object>(tags: string | readonly string[], r
 /** Describes a row in full. */
 export function describeRow(row: Row): string[] {
   if (row.shown) return [...row.shown];
-  return rowLines(row).map(({ call, text }) => (call === undefined ? text : `${call}. ${text}`));
-}
-
-/** Lists a row's state and calls. Messages and notes refer to a call by its number. */
-export function rowLines(row: Row, lastCall = row.calls.length): readonly ExampleLine[] {
   const fields = describeFields(row.state ?? {});
-  const calls = row.calls.slice(0, lastCall);
-  const texts = describeDistinctly(calls);
-  const callLines = calls.flatMap((call, i) => {
-    const interruptsPrevious = row.calls[i - 1]?.timers !== undefined;
-    const text = `${texts[i]}${interruptsPrevious ? ', before the previous call finishes' : ''}`;
-    return [
-      ...(call.sets ? [{ text: `meanwhile ${describeFields(call.sets).join(', ')}` }] : []),
-      row.calls.length > 1 ? { call: i + 1, text } : { text },
-    ];
-  });
+  const distinctions = distinctionsOf(row.calls);
   return [
-    ...(fields.length === 0 ? [] : [{ text: `${row.self ?? 'S1'} with ${fields.join(', ')}`, fields }]),
-    ...callLines,
+    ...(fields === '' ? [] : [`${row.self ?? 'S1'} with ${fields}`]),
+    ...row.calls.flatMap((call, i) => [
+      ...(call.sets ? [`meanwhile ${describeFields(call.sets)}`] : []),
+      `${row.calls.length > 1 ? `${i + 1}. ` : ''}${describeCall(call)}${distinctions[i]}${interruptionAt(row, i)}`,
+    ]),
   ];
 }
 
-/** Describes calls. If different inputs have the same short form, each gets the parts that tell it from the others. */
-function describeDistinctly(calls: readonly Call[]): readonly string[] {
+/** Returns the words that follow a call that interrupts the previous one. */
+export function interruptionAt({ calls }: Row, index: number): string {
+  return calls[index - 1]?.timers === undefined ? '' : ', before the previous call finishes';
+}
+
+/** If different inputs have the same short form, returns for each call the parts that tell it from the others. */
+export function distinctionsOf(calls: readonly Call[]): readonly string[] {
   const texts = calls.map(describeCall);
   return texts.map((text, i) => {
     const parts = calls
       .filter((_, other) => texts[other] === text)
       .flatMap((other) => differencesOf(calls[i]?.with, other.with))
       .map(({ path, got }) => describeSide(path, got));
-    return parts.length === 0 ? text : `${text} with ${[...new Set(parts)].join(', ')}`;
+    return parts.length === 0 ? '' : ` with ${[...new Set(parts)].join(', ')}`;
   });
 }
 
-export function describeCall({ call, with: input, args, resultOf }: Call): string {
+export function describeCall(call: Call): string {
+  return `${call.call}(${describeArguments(call).join(', ')})`;
+}
+
+export function describeArguments({ with: input, args, resultOf }: Call): readonly string[] {
+  if (args) return args.map((arg) => (arg instanceof Placeholder ? arg.text : valueText(arg)));
   const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
   const earlier = resultIndexes.map(([name, index]) => `${name} the result of call ${index + 1}`.trim());
-  const argTexts = args
-    ? args.map((arg) => (arg instanceof Placeholder ? arg.text : valueText(arg)))
-    : [...earlier, describeInput(input)].filter((text) => text !== '');
-  return `${call}(${argTexts.join(', ')})`;
+  return [...earlier, describeInput(input)].filter((text) => text !== '');
 }
 
 /** Longer field values, such as a whole state machine, are shown without their innermost levels. */
 const FIELD_TEXT_MAX = 140;
 
-function describeFields(fields: object): readonly string[] {
-  return Object.keys(fields).map((field) => `${field} ${describeStateField(fields as StateCopy, field)}`);
+function describeFields(state: object): string {
+  return Object.keys(state)
+    .map((field) => `${field} ${describeStateField(state, field)}`)
+    .join(', ');
 }
 
-function describeStateField(fields: StateCopy, field: string): string {
+export function describeStateField(state: object, field: string): string {
+  const fields = state as StateCopy;
   const value = fields[field];
   if (isSigned(value)) return describeMessage(value);
   if (field === 'log' && Array.isArray(value)) {
@@ -208,22 +206,19 @@ function describeTerms(entries: readonly { readonly term?: unknown }[]): string 
   );
 }
 
-function isSigned(value: unknown): value is Message {
-  return isRecord(value) && 'signature' in value && 'type' in value;
-}
-
 function describeInput(input: unknown): string {
   if (input === undefined) return '';
-  if (!isRecord(input) || notationOf(input) !== undefined) return valueText(input);
   // Use the protocol's format for a signed message, which omits the signature.
   if (isSigned(input))
     return `${describeMessage(input)}${simulatedSigner('').verify(input) ? '' : ', with an invalid signature'}`;
+  if (!isRecord(input) || notationOf(input) !== undefined) return valueText(input);
   return Object.entries(input)
     .map(([name, value]) => `${name} ${describeField(name, value)}`)
     .join(', ');
 }
 
-function describeField(name: string, value: unknown): string {
+/** Formats the value of an input's field. */
+export function describeField(name: string, value: unknown): string {
   if (value instanceof Placeholder) return value.text;
   // Format the request that a reply refers to as transcripts do.
   if (name === 'request' && isRecord(value) && typeof value['type'] === 'string')

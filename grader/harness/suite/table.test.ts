@@ -904,5 +904,5 @@ test('spells out a long call once if it is repeated', async () => {
     withAdd(() => 0),
     [{ ...sum, calls: [call, call] }],
   );
-  expect(failure?.example?.map(({ text }) => text)).toEqual([expect.stringContaining('field0'), 'the same call again']);
+  expect(failure?.example?.map(({ text }) => text)).toEqual([expect.stringMatching(/field0.*, twice$/)]);
 });

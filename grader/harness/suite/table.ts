@@ -7,6 +7,7 @@ import type { Rule } from '../trace/checker.ts';
 import type { StateCopy } from '../trace/events.ts';
 import { wrong } from '../trace/wrong-fact.ts';
 import { NodeFixture, type Call } from './fixture.ts';
+import { digestNamesOf, renamerOf } from './digest-names.ts';
 import { exampleOf, type Focus } from './example.ts';
 import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
@@ -58,9 +59,15 @@ export function defineTable(session: Session) {
         failed instanceof RowFailure
           ? summarizeUnexplained({ row, mismatch: failed.mismatch, callNumber: focus?.callNumber, rows, outcomes })
           : undefined;
+      const { got, schedule } = failed.failure;
+      const valueNames = digestNamesOf(row, outcomes.get(row) ?? [], rows);
       return {
         ...failed.failure,
-        example: exampleOf(row, outcomes.get(row) ?? [], focus),
+        example: exampleOf(row, outcomes.get(row) ?? [], focus, { got, valueNames }),
+        ...(valueNames.length > 0 && {
+          valueNames,
+          ...(schedule && { schedule: schedule.map(renamerOf(valueNames)) }),
+        }),
         ...(summary !== undefined && { summary }),
         ...((isUnchecked || summary !== undefined) && { purpose: row.because }),
       };

@@ -5,7 +5,10 @@ import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
 import { findCause } from '../../localize/cause/find-cause.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
 import type { LoggedRow, LoggedRun } from '../../localize/case-log.ts';
+import type { Cause } from '../../localize/findings.ts';
 import { nodeFactoryOf } from '../../protocol/registry.ts';
+import { renamerOf } from '../digest-names.ts';
+import type { Failure } from '../outcome.ts';
 import { HostTerminated } from '../test-failure.ts';
 import { withCaveat, withPendingCall, type FailedOutcome } from './failed-outcome.ts';
 import type { FailureTriage } from './failure-triage.ts';
@@ -74,7 +77,8 @@ export class FailureLocalizer {
       const { isAlone, ...cause } = found.cause;
       // The reference may also pass such a test merely because it ignores results in another format.
       if (record.usesSubmissionResults && !isAlone && cause.did === undefined && !failure.error) return undefined;
-      return { ...found, cause: { ...cause, ...(!record.usesSubmissionResults && isAlone && { isAlone }) } };
+      const named = withDigestNames(cause, failure);
+      return { ...found, cause: { ...named, ...(!record.usesSubmissionResults && isAlone && { isAlone }) } };
     } catch (error) {
       if (isStrict() && error instanceof InvariantError) throw error;
       // Disable trials after a hang or crash, which could recur in every test.
@@ -82,6 +86,19 @@ export class FailureLocalizer {
       return undefined;
     }
   }
+}
+
+/** Gives a table's cause the names of its example. A run's names are chosen later, with its story. */
+function withDigestNames(cause: Cause, { rows, valueNames }: Failure): Cause {
+  if (!rows || !valueNames) return cause;
+  const rename = renamerOf(valueNames);
+  const { event, did, should } = cause;
+  return {
+    ...cause,
+    ...(event !== undefined && { event: rename(event) }),
+    ...(did !== undefined && { did: rename(did) }),
+    ...(should !== undefined && { should: rename(should) }),
+  };
 }
 
 /** Whether rerunning the failure can show what the code did. */

@@ -1,0 +1,77 @@
+import { isEqual } from '../kernel/plain.ts';
+import type { Argument, CallParts } from './call-parts.ts';
+import { countingPrefix, foldCounting } from './counting.ts';
+
+/** What fits beside a call's number in 80 columns. */
+const LINE_LENGTH_MAX = 68;
+
+/** Consecutive calls that one line describes. */
+export interface CallRun {
+  /** The index of its first call. */
+  readonly start: number;
+  readonly length: number;
+  readonly text: string;
+}
+
+/**
+ * Describes calls in few lines. A line covers calls that differ only in their sender, or in numbers that count up. The
+ * calls for which `startsLine` holds are not joined to earlier ones.
+ */
+export function foldCalls(calls: readonly CallParts[], startsLine: (index: number) => boolean): readonly CallRun[] {
+  const runs: CallRun[] = [];
+  for (let start = 0; start < calls.length; start += runs.at(-1)?.length ?? 1) {
+    const first = calls[start] as CallParts;
+    const alike = takeWhile(
+      calls.slice(start),
+      ({ name, remark }, i) => name === first.name && remark === first.remark && (i === 0 || !startsLine(start + i)),
+    );
+    const repeated = takeWhile(
+      alike,
+      ({ args, from }) => isEqual(args, first.args) && (from === undefined) === (first.from === undefined),
+    );
+    // Counting hides values, and the failure is about the last call.
+    const counted = countingPrefix(
+      takeWhile(alike, ({ from }, i) => from === first.from && start + i < calls.length - 1).map(textsOf),
+    );
+    const text =
+      counted.length > 0
+        ? `${first.name}(${foldCounting(counted).join(', ')})${sendersOf([first])}`
+        : withArguments(first, calls, start) + sendersOf(repeated);
+    runs.push({ start, length: counted.length || repeated.length, text: text + first.remark });
+  }
+  return runs;
+}
+
+/** Leaves out the fields that have one value in all the calls, once an earlier line has shown them. */
+function withArguments(call: CallParts, calls: readonly CallParts[], index: number): string {
+  const isKnown = ({ field, text }: Argument): boolean => {
+    const textIn = ({ args }: CallParts): string | undefined => args.find((arg) => arg.field === field)?.text;
+    return (
+      field !== undefined &&
+      calls.slice(0, index).some((other) => textIn(other) === text) &&
+      calls.every((other) => textIn(other) === text || (textIn(other) === undefined && other.name !== call.name))
+    );
+  };
+  const whole = `${call.name}(${textsOf(call).join(', ')})`;
+  const fresh = textsOf({ ...call, args: call.args.filter((arg) => !isKnown(arg)) });
+  if (call.isSigned) return fresh.length === 0 ? call.name : `${call.name}(${fresh.join(', ')})`;
+  return (whole + sendersOf([call])).length <= LINE_LENGTH_MAX || fresh.length === call.args.length
+    ? whole
+    : `${call.name}(${fresh.length === 0 ? 'as before' : `${fresh.join(', ')}, the rest as before`})`;
+}
+
+function textsOf({ args }: CallParts): readonly string[] {
+  return args.filter(({ isImplied }) => !isImplied).map(({ text }) => text);
+}
+
+function sendersOf(calls: readonly CallParts[]): string {
+  const senders = calls.flatMap(({ from }) => from ?? []);
+  if (new Set(senders).size > 1) return ` from ${senders.join(', ')}`;
+  const times = calls.length === 1 ? '' : calls.length === 2 ? ', twice' : `, ${calls.length} times`;
+  return (senders.length === 0 ? '' : ` from ${senders[0]}`) + times;
+}
+
+function takeWhile<Item>(items: readonly Item[], holds: (item: Item, index: number) => boolean): readonly Item[] {
+  const end = items.findIndex((item, i) => !holds(item, i));
+  return end < 0 ? items : items.slice(0, end);
+}
