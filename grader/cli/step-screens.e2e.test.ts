@@ -43,7 +43,7 @@ test('a finished step is good news until the next is begun, and a trap is a ques
     expect(text).toMatch(/This failure is planned[^]*What must a server remember/);
     expect(text).not.toContain(answer);
   }
-  expect(trap).toMatch(/What must a server remember.*What .* did on S\d/);
+  expect(trap).toMatch(/What must a server remember.*In event #\d+, \w+ on S\d/);
   expect(trap).not.toMatch(/✗|> \d+ \|/);
   expect(await gradeSource(step2.replace('ctx.apply(', 'console.log(1); $&'))).toContain('This failure is planned');
   expect(await output('hint', '7')).toContain(answer);

@@ -20,12 +20,7 @@ export function findHiddenStateCause({ changedGlobals }: Code): Cause | undefine
 
 /** Returns a failure's cause together with its marked lines. */
 export function causeWithLines({ cause, frame }: Failure): Cause | undefined {
-  // Functions that share data are compared with the reference together, so the one that differs may be innocent.
-  if (frame?.repairedExport !== undefined && cause?.missing === undefined)
-    return { function: frame.repairedExport, lines: frame.marks.map(({ line }) => line) };
-  // Without a blamed function, only a confirmed repair is enough evidence.
-  const name = cause?.function ?? (frame?.passesIf === undefined ? undefined : frame.entry);
-  return frame && name !== undefined ? { ...cause, function: name, lines: frame.marks.map(({ line }) => line) } : cause;
+  return frame && cause ? { ...cause, lines: frame.marks.map(({ line }) => line) } : cause;
 }
 
 /** Adds the line on which the function is declared, if the source contains it. */

@@ -44,7 +44,7 @@ test('explains the first open step before later steps run, which then only suppl
   expect(brief.partials).toHaveLength(1);
   const partial = brief.partials[0] as TaskResult;
   expect(laterTests(partial).filter(({ verdict }) => verdict !== 'not-run')).toEqual([]);
-  expect(counterexampleOf(partial)?.failure.frame).toBeDefined();
+  expect(counterexampleOf(partial)?.failure.path).toBeDefined();
   expect(counterexampleOf(partial)).toEqual(counterexampleOf(brief.result));
 
   expect(verdicts(brief.result)).toEqual(verdicts(full.result));

@@ -1,9 +1,8 @@
 import type { Reproducer } from './cause/trials.ts';
 import type { Candidate, Priority } from './counterexamples.ts';
 
-/** The test cases that ran on one submission, saved so that they can be rerun with instrumented code. */
+/** The tests that one submission has failed, saved so that they can be rerun with instrumented code. */
 export interface CaseLog {
-  readonly rows: LoggedRow[];
   readonly failedTests: FailedTest[];
   /** Set if the log lacks the task's tables. */
   readonly isPartial?: boolean;
@@ -28,6 +27,6 @@ export interface LoggedRun {
 export interface FailedTest extends Candidate {
   readonly name: string;
   readonly reproduce: Reproducer;
-  /** Set if the fault is known, so that a search for repairs could only mark correct lines. */
+  /** Set if the fault is known, so that a search could only blame correct code. */
   readonly isExplained?: boolean;
 }

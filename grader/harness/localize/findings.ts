@@ -68,7 +68,7 @@ export interface KeyEvent extends CondensedEvent {
 /** The fields of a failure that tell its run. */
 export type Story = Pick<LineFindings, 'keyEvents' | 'decidingEvent' | 'premises' | 'picture' | 'valueNames'>;
 
-/** The lines of the submission that most likely cause a failure. */
+/** The lines of the submission that threw or never ended. Results of earlier releases also mark other suspects. */
 export interface CodeFrame {
   /** One to three lines, most likely first. */
   readonly marks: readonly MarkedLine[];
@@ -76,12 +76,6 @@ export interface CodeFrame {
   readonly entry?: string;
   /** The marked lines, in file order. */
   readonly source: readonly { readonly line: number; readonly text: string }[];
-  /** A change with which the failing case passes, such as "`index` on line 7 is one higher". */
-  readonly passesIf?: string;
-  /** Set if that change breaks none of the sampled passing rows, up to the failing lesson step. */
-  readonly isHarmless?: true;
-  /** The export that contains or calls the changed code, unless the failure's `cause` names it. */
-  readonly repairedExport?: string;
 }
 
 export interface MarkedLine {

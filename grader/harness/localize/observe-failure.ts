@@ -1,18 +1,16 @@
 import { isEndlessLoop, type SourceLocation } from '../cluster/code-error.ts';
-import type { FailedTest, LoggedRow } from './case-log.ts';
+import type { FailedTest } from './case-log.ts';
 import { findMissingAction } from './cause/find-missing-action.ts';
 import type { RerunOutcome } from './cause/trials.ts';
 import { storyOf } from './events/key-events.ts';
 import { findFaultyEvent } from './faulty-event.ts';
 import type { CodeFrame, FailureFacts, LineFindings } from './findings.ts';
 import { buildFrame } from './path/build-frame.ts';
-import type { ExecutedLine } from './path/executed-lines.ts';
 import { findPath } from './path/find-path.ts';
 import { findHiddenStatePath } from './path/hidden-state-path.ts';
 import { pathAt, RecordedCase, type RecordableSubmission } from './path/recorded-case.ts';
 import type { Recording } from './path/recording.ts';
-import { localNameOf, spansLine, type Statement } from './path/statements.ts';
-import { findRepairs, type Repair } from './repair/find-repairs.ts';
+import { localNameOf, type Statement } from './path/statements.ts';
 
 const REPLY_CALL = /\breply\s*\(/;
 const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
@@ -25,10 +23,6 @@ export interface ObservedSubmission extends RecordableSubmission {
 export interface ObservationOptions {
   /** Whether to mark a faulty event and lines. */
   readonly marksFault: boolean;
-  /** The rows on which a repair is tried. */
-  readonly rows: readonly LoggedRow[];
-  /** The exports that the lesson's later steps write or change. */
-  readonly laterFunctions: readonly string[];
   /** The number of a further call or event whose path is wanted. */
   readonly requested: number | undefined;
 }
@@ -37,9 +31,9 @@ export interface ObservationOptions {
 export async function observeFailure(
   test: FailedTest,
   submission: ObservedSubmission,
-  { marksFault, rows, laterFunctions, requested }: ObservationOptions,
+  { marksFault, requested }: ObservationOptions,
 ): Promise<LineFindings | undefined> {
-  const { statements, exports, file } = submission;
+  const { exports, file } = submission;
   const { failure, reproduce } = test;
   if (failure.finding === 'G-HIDDEN-STATE') {
     const path = await findHiddenStatePath(submission, reproduce);
@@ -48,15 +42,14 @@ export async function observeFailure(
   const recorded = await RecordedCase.open(submission, reproduce, failure.rows !== undefined);
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
   const story = marksFault ? storyWithFaultyEvent(failure, recorded.rerun.outcome) : {};
-  const repairs = marksFault ? await findRepairs(test, rows, recorded.rerun, submission, laterFunctions) : [];
-  const marked = marksFault ? [...new Set([...repairs.map(({ line }) => line), ...stoppingLine(failure, file)])] : [];
-  const path = await findPath(recorded, { ...failure, ...story }, statements, exports, marked);
+  const marked = marksFault ? stoppingLine(failure, file) : [];
+  const path = await findPath(recorded, { ...failure, ...story }, submission, exports, stoppingLine(failure, file)[0]);
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
   const frame = path && marked.length > 0 ? buildFrame(marked, path, submission) : undefined;
   return {
     ...story,
     ...(marksFault && refineCause(failure, frame, exports)),
-    ...(frame && { frame: { ...frame, ...describeRepair(repairs[0], failure, recorded, exports) } }),
+    ...(frame && { frame }),
     ...(path && { path: { ...path, ...(extra && { requested: extra }) } }),
     ...describeLinesRun(failure, recorded.rerun, submission),
   };
@@ -81,20 +74,6 @@ function refineCause(failure: FailureFacts, frame: CodeFrame | undefined, export
   }
   const missing = frame ? undefined : findMissingAction(failure);
   return failure.cause && missing !== undefined ? { cause: { ...failure.cause, missing } } : {};
-}
-
-function describeRepair(
-  repair: Repair | undefined,
-  { cause }: FailureFacts,
-  { lines }: RecordedCase,
-  exports: readonly string[],
-): Pick<CodeFrame, 'passesIf' | 'isHarmless' | 'repairedExport'> {
-  if (!repair) return {};
-  const exportOf = (line: ExecutedLine | undefined): string | undefined =>
-    line && (exportNamed(line.function, exports) ?? exportOf(line.caller));
-  const callers = lines.filter((line) => spansLine(line, repair.line)).map(exportOf);
-  const repairedExport = callers.includes(cause?.function) ? undefined : callers.at(-1);
-  return { passesIf: repair.description, isHarmless: true, ...(repairedExport !== undefined && { repairedExport }) };
 }
 
 function exportNamed(localName: string | undefined, exports: readonly string[]): string | undefined {

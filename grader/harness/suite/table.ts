@@ -106,14 +106,7 @@ export function defineTable(session: Session) {
     const failures = first.filter((result) => result instanceof TestFailure);
     const shown = failures.find(({ failure }) => failure.finding !== 'NOT-WRITTEN') ?? failures[0];
     const passed = rows.filter((_, i) => !(first[i] instanceof TestFailure));
-    for (const [i, row] of rows.entries()) {
-      const reproduce = reproducerOf(row);
-      const result = first[i];
-      const hasPassed = !(result instanceof TestFailure);
-      if (hasPassed || result.failure.finding !== 'NOT-WRITTEN')
-        session.localizer.logRow({ calls: row.calls, hasPassed, reproduce });
-      if (result === shown) session.localizer.setReproducer(reproduce);
-    }
+    if (shown) session.localizer.setReproducer(reproducerOf(rows[first.indexOf(shown)] as Row));
     // Only the first failure is shown in detail. The list of failed rows helps diagnosis.
     if (shown)
       throw new TestFailure(shown.verdict, {

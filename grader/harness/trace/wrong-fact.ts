@@ -18,6 +18,8 @@ export type WrongFact = (
   readonly node?: NodeId;
   /** In a table's row, the call by which it was wrong, from 1. Defaults to the call that was checked. */
   readonly call?: number;
+  /** For a result in a run: the function that returned it, if the node calls it after each event. */
+  readonly function?: string;
 };
 
 export interface WrongFacts {

@@ -54,5 +54,5 @@ export const isLeaderReport = (value: unknown): value is LeaderReport => isRecor
 
 /** The fact that `status` returns a wrong field. Only the submission knows which of its own fields that is. */
 export function wrongStatus(field: keyof Status): WrongFact {
-  return wrong.state('$status', field);
+  return { ...wrong.result(field), function: 'status' };
 }

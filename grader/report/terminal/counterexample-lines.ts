@@ -57,7 +57,7 @@ export function counterexampleBlocks(
 
 export function codeBlocks({ file, excerpt, frame, bestMark }: CodeView, layout: Layout): readonly Block[] {
   const blocks = [
-    ...excerpt.flatMap((path) => pathBlocks(path, file, layout)),
+    ...excerpt.flatMap((path, i) => pathBlocks(path, i === 0 ? file : undefined, layout)),
     ...(frame ? frameBlocks(frame, bestMark, layout) : []),
   ];
   return blocks.length > 0 ? [blankLine(), ...blocks] : [];

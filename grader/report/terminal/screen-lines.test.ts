@@ -81,7 +81,7 @@ const keyEvents = [
   { number: 14, at: 70, nodes: ['S3'], text: 'S2 ──vote──▶ S3', more: ['S3 leads term 3'] },
 ];
 
-test('wraps long lines without losing a word, and counts the other failing tests', () => {
+test('wraps long lines without losing a word, and ends with the commands', () => {
   const others = Array.from({ length: 12 }, (_, i) => failing(`other ${i}`, { ...run, summary: `${i}` }));
   const lines = linesOf(taskOf(failing('keeps what is committed', { ...run, keyEvents, faultyEvent: 4 }), ...others));
   expect(lines.length).toBeLessThanOrEqual(25);
@@ -90,7 +90,7 @@ test('wraps long lines without losing a word, and counts the other failing tests
   expect(text).toContain(run.summary.trim());
   expect(text).toContain(`▶ #4 ${keyEvents[0]?.text} S1 commitIndex 0 → 2 #14 S2`);
   expect(text).toContain('(3 servers, seed 7, 2 of 14 events)');
-  expect(text).toMatch(/replay task-03 --seed 7 this run, event by event .* --details 13 failing tests in full$/);
+  expect(text).toMatch(/ --details npx grade replay task-03 --seed 7$/);
 });
 
 test('shows a table row with its inputs before any run, and never the behaviour of the reference', () => {
@@ -99,14 +99,12 @@ test('shows a table row with its inputs before any run, and never the behaviour 
     /returned 2, but should return 1\.\n\n +Example: of four\n +nextCommitIndex\(commitIndex 1\)\n +why +Two of four/,
   );
   expect(text).not.toMatch(/S3 leads|returns 2/);
-  expect(text).toContain('a cluster run that also fails');
+  expect(text).toContain('A cluster run also fails: npx grade replay');
 });
 
 test('offers the smallest run beside a table row', () => {
   const task = taskOf(failing('large', { ...run, servers: 7 }), failing('small', run), failing('row', row));
-  expect(linesOf(task).join('\n')).toMatch(
-    / replay task-03 --seed 7 --test "small"\n {20,}a cluster run that also fails\n/,
-  );
+  expect(linesOf(task).join('\n')).toMatch(/also fails: npx grade replay task-03 --seed 7 --test "small"$/);
 });
 
 test('shows the shortest run, unless diagnosis chose another', () => {
@@ -159,7 +157,7 @@ describe('with a path', () => {
   test('the order is the step, the outcome, the example, the code, the mistake and the rule', () => {
     const text = linesOf(task).join('\n');
     expect(text).toMatch(
-      /Count \(3 of 4 examples pass\)\n✗ .*returned 2[^]*Example[^]*What count did in call 2 \(.*:10\)[^]*it forgets\n +Rule:/,
+      /Count \(3 of 4 examples pass\)\n✗ .*returned 2[^]*Example[^]*In call 2, count \(.*:10\)[^]*it forgets\n +Rule:/,
     );
     expect(text).not.toContain('\u001B');
     expect(text).not.toContain('or its helpers');

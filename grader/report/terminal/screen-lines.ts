@@ -1,4 +1,3 @@
-import { plural } from '../../support/plural.ts';
 import type { NextView } from '../views/next-view.ts';
 import { STILL_TO_DO, type TaskView, type TestView } from '../views/view.ts';
 import { blankLine, linesOf, paragraphBlocks, type Block } from './blocks.ts';
@@ -6,8 +5,10 @@ import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { stepSummaryLines } from './step-lines.ts';
 import { nextLines, taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
-import { wrapAfter } from './wrap.ts';
+import { widthOf, wrapAfter } from './wrap.ts';
 import type { PlannedView } from '../views/planned-view.ts';
+
+const COMMAND_GAP = '     ';
 
 /**
  * Formats a task's short report: its counterexample, the likely mistake and the commands that show more. If nothing
@@ -32,7 +33,7 @@ export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = f
     { kind: 'step', section: 'the step', lines: steps ? stepSummaryLines(steps, options) : [] },
     ...setbackBlocks(task, options),
     ...explanationBlocks(task, options),
-    ...reportParagraphs(hasKeys ? [] : nextLines(followUpCommands(task, shown), options)),
+    ...reportParagraphs(hasKeys ? [] : commandLines(task, shown, options)),
   ];
 }
 
@@ -110,21 +111,24 @@ function hasNoFailure({ results }: TaskView): boolean {
   );
 }
 
-function followUpCommands(task: TaskView, shown: TestView): NextView {
-  const { id, rerunArguments, isReference, results } = task;
-  const hasMoreCode = task.counterexample?.excerpt.some(({ isDeciding, isShortened }) => isDeciding && isShortened);
-  const failing = results.filter(({ tone, status }) => tone === 'bad' || status === STILL_TO_DO.status).length;
-  return {
-    sentence: '',
-    commands: [
-      ...(isReference ? [] : [{ command: `npx grade hint ${id}`, does: 'a hint, one step at a time' }]),
-      ...replayCommands(task, shown),
-      {
-        command: `npx grade ${rerunArguments} --details`,
-        does: `${hasMoreCode ? 'the whole path, ' : ''}${plural(failing, 'failing test')} in full`,
-      },
-    ],
-  };
+/** Lists the commands side by side. Only the replay of another failure needs a description. */
+function commandLines(task: TaskView, shown: TestView, options: ReportOptions): readonly string[] {
+  const { id, rerunArguments, isReference } = task;
+  const replays = replayCommands(task, shown);
+  const isOwnRun = shown.replay !== '' && shown.tone === 'bad';
+  const commands = [
+    ...(isReference ? [] : [`npx grade hint ${id}`]),
+    `npx grade ${rerunArguments} --details`,
+    ...(isOwnRun ? replays.map(({ command }) => command) : []),
+  ];
+  const rows: string[] = [];
+  for (const command of commands) {
+    const joined = `${rows.at(-1)}${COMMAND_GAP}${command}`;
+    if (rows.length > 0 && widthOf(joined) <= options.width) rows[rows.length - 1] = joined;
+    else rows.push(`  ${command}`);
+  }
+  const others = isOwnRun ? [] : replays.map(({ command }) => `  A cluster run also fails: ${command}`);
+  return ['', ...[...rows, ...others].flatMap((row) => wrapAfter('  ', row.trimStart(), options.width, '    '))];
 }
 
 function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): NextView['commands'] {

@@ -10,7 +10,7 @@ import { pathView, type PathContext, type PathView } from './path-view.ts';
 /** The learner's code in a failure. */
 export interface CodeView {
   readonly file: string;
-  /** The few lines of the deciding call, and of those that led to it. */
+  /** The chain of lines that led to the failure, in one part for each call or event. */
   readonly excerpt: readonly PathView[];
   /** The whole paths of the example's calls or the story's events. */
   readonly paths: readonly PathView[];
@@ -27,11 +27,12 @@ export function codeView(result: Pick<TaskResult, 'file' | 'cause'>, failure: Fa
     ...pathContextOf(failure),
     markedLines: frame ? marks.map(({ line }) => line) : (result.cause?.lines ?? []),
   };
-  const deciding = path?.excerpt.findIndex(({ isDeciding }) => isDeciding) ?? 0;
-  const excerpt = (path?.excerpt ?? []).map((call, i) => {
-    const view = pathView(call, context);
-    if (view.number !== null || call.node !== undefined) return view;
-    return { ...view, title: view.title + titleSuffix(i - deciding, path?.calls ?? []) };
+  const chain = path?.excerpt ?? [];
+  const digits = Math.max(2, ...chain.flatMap(({ lines }) => lines.map(({ line }) => String(line).length)));
+  const excerpt = chain.map((call, i) => {
+    const view = pathView(call, { ...context, isChain: true, digits });
+    const isNamed = view.number !== null || call.node !== undefined || call.isFromAnotherRun;
+    return isNamed || i === 0 ? view : { ...view, title: `Later, ${view.title.replace('In', 'in')}` };
   });
   const isElsewhere = location !== undefined && basename(location.file) !== basename(result.file);
   const suffices =
@@ -49,7 +50,10 @@ export function codeView(result: Pick<TaskResult, 'file' | 'cause'>, failure: Fa
   };
 }
 
-export function pathContextOf({ valueNames, example = [] }: Failure): Required<Omit<PathContext, 'markedLines'>> {
+export function pathContextOf({
+  valueNames,
+  example = [],
+}: Failure): Required<Pick<PathContext, 'rename' | 'hasNumberedCalls'>> {
   return {
     rename: new ValueNames([], valueNames).rename,
     hasNumberedCalls: example.some(({ call }) => call !== undefined),
@@ -87,12 +91,4 @@ function locationOnly(
     line: cause.line ?? null,
     rows: [],
   };
-}
-
-/** Says which of several unnumbered calls a path belongs to. `offset` is its position relative to the deciding call. */
-function titleSuffix(offset: number, calls: readonly { readonly isDeciding?: boolean }[]): string {
-  if (offset !== 0) return offset < 0 ? ' earlier' : ' later';
-  if (calls.length <= 1) return '';
-  // An example may check all its calls together, so the title must not suggest that this one is wrong.
-  return calls.at(-1)?.isDeciding ? ' in the last call' : ' in one call';
 }

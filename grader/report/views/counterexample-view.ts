@@ -13,6 +13,7 @@ import { plain } from '../terminal/paint.ts';
 import { pictureLines } from '../terminal/picture-lines.ts';
 import { describeMissingAction } from './cause-view.ts';
 import { describeDifference } from './difference.ts';
+import { coversCall, numberOf, withoutUnquotedCalls } from './example-steps.ts';
 import { describeCulprits } from './failure-view.ts';
 import { codeView, type CodeView } from './code-view.ts';
 import type { PathView } from './path-view.ts';
@@ -84,7 +85,7 @@ export function counterexampleView(
   const history = failure.history ? historyView(failure.history) : null;
   const picture = !history && failure.picture ? escapeDeep(failure.picture) : null;
   const code = codeView(result, failure, root);
-  const steps = stepsOf(failure, omittedLines, code.paths);
+  const steps = stepsOf(failure, omittedLines, code);
   return {
     ...code,
     unlistedPath: code.paths.find((path) => path.isDeciding && !steps.some((step) => step.path === path)) ?? null,
@@ -94,7 +95,7 @@ export function counterexampleView(
     headline: escapeText(rename(readableText(headlineOf(test)))),
     setting: escapeText(readableText(settingOf(test))),
     steps,
-    rule: escapeText(citationOf(test) ?? ''),
+    rule: escapeText(ruleOf(test)),
     picture,
     history,
     pictureLines: pictureLines({ picture, history }, { width: PAGE_COLUMNS, paint: plain }),
@@ -102,8 +103,29 @@ export function counterexampleView(
       label,
       text: label === 'printed' ? text : rename(text),
     })),
-    missing: escapeText((result.cause && describeMissingAction(result.cause)) ?? ''),
+    missing: escapeText(
+      (result.cause && !isOmissionShown(failure) ? describeMissingAction(result.cause) : undefined) ?? '',
+    ),
   };
+}
+
+/** The headline of an example names what is missing, and a chain shows what became of a field. */
+function isOmissionShown(failure: Failure): boolean {
+  const isField = failure.cause?.deviations?.every(({ kind }) => kind === 'state') ?? false;
+  return hasChain(failure) && (failure.rows !== undefined || isField);
+}
+
+/** An example's `why` states the rule for its case, so the rule's name would repeat it. */
+function ruleOf(test: FailedTestResult): string {
+  const { rule } = test.failure;
+  const citation = citationOf(test) ?? '';
+  return rule && citation !== '' && isWrongRow(test) && hasChain(test.failure)
+    ? `${rule.id}, ${rule.source}`
+    : citation;
+}
+
+function hasChain({ path, wrong }: Failure): boolean {
+  return wrong !== undefined && (path?.excerpt.length ?? 0) > 0;
 }
 
 /** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
@@ -152,35 +174,45 @@ function settingOf(test: FailedTestResult): string {
   return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}${key}`;
 }
 
-function stepsOf(failure: Failure, omittedLines: string, paths: readonly PathView[]): readonly StepView[] {
+function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: CodeView): readonly StepView[] {
   const { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   // `got` describes the last call, which may only reveal what an earlier one did.
-  const lastCall = example?.findLast(({ call }) => call !== undefined)?.call ?? 0;
+  const lastLine = example?.findLast(({ call }) => call !== undefined);
+  const lastCall = lastLine?.lastCall ?? lastLine?.call ?? 0;
+  const quoted = excerpt.map(({ number }) => number);
   const isCause = (call = lastCall): boolean =>
     call < lastCall && call === cause?.callNumber && cause.did !== undefined;
   const prints = sharePrints(paths, omittedLines);
-  if (!keyEvents)
-    return withoutMiddle(example ?? schedule.map((text) => ({ text })), omittedLines).map((line) => {
-      const { call } = line;
-      const path = pathOf(call);
+  if (!keyEvents) {
+    const lines = withoutUnquotedCalls(example ?? schedule.map((text) => ({ text })), quoted, omittedLines);
+    return withoutMiddle(lines, omittedLines).map((line) => {
+      const covered = paths.filter(({ number }) => coversCall(line, number));
+      const path = covered.findLast(({ number }) => quoted.includes(number)) ?? covered.at(-1) ?? null;
+      const isFaulty = coversCall(line, cause?.callNumber) && isCause(cause?.callNumber);
       return {
-        number: call === undefined ? '' : `${call}.`,
+        number: numberOf(line),
         text: escapeText(readableText(withoutUnusedFields(line, failure))),
         details: path
-          ? (prints.get(path) ?? []).map((text) => `prints: ${text}`)
-          : isCause(call)
+          ? covered.flatMap((one) => prints.get(one) ?? []).map((text) => `prints: ${text}`)
+          : isFaulty
             ? [escapeText(readableText(`your code: ${cause?.did}`))]
             : [],
-        isFaulty: isCause(call),
-        isCited: path?.isDeciding === true || (call !== undefined && call === frame?.marks[0]?.at),
+        // The chain names the calls that matter.
+        isFaulty: isFaulty && quoted.length === 0,
+        isCited: path?.isDeciding === true || coversCall(line, frame?.marks[0]?.at),
         path,
       };
     });
+  }
   const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }) => ({
     number: number === undefined ? '' : `#${number}`,
     text: escapeText(readableText(sentence)),
-    details: [...(details ?? [...more, ...notes.map((note) => `(${note})`)]), ...describeCall(cause, number)]
+    // The chain has the values of an event that it quotes.
+    details: (number !== undefined && quoted.includes(number) && !pathOf(number)?.prints.length
+      ? notes.map((note) => `(${note})`)
+      : [...(details ?? [...more, ...notes.map((note) => `(${note})`)]), ...describeCall(cause, number)]
+    )
       .map(readableText)
       .map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
@@ -258,16 +290,20 @@ function factsOf(
     ? {}
     : describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
   const printed = firstPrints(unplacedPrints(failure), OUTPUT_LINES_MAX, omittedLines);
+  // Beside a chain, the headline and the rule say what a run should have done, and the chain has the code's own fields.
+  const isToldByChain =
+    hasChain(failure) && failure.keyEvents !== undefined && (failure.step !== undefined || stalledState.length > 0);
+  const situation = isToldByChain ? stalledState.slice(0, 1) : stalledState;
   // Only a run without progress makes a missing call worth noting. A lone server gets no replies to handle.
   const uncalled =
     stalledState.length > 0 && failure.servers !== 1
       ? (steps?.[step - 1]?.functions ?? []).filter((name) => path?.uncalled.includes(name))
       : [];
   return Object.entries({
-    expected,
-    got,
+    expected: !isToldByChain && expected,
+    got: !isToldByChain && got,
     why: isWrongRow(test) && purpose === undefined ? readableText(summary) : undefined,
-    'at the end': stalledState.join('\n'),
+    'at the end': situation.join('\n'),
     'never called': uncalled.length > 0 && formatList(uncalled),
     'your code': finding === 'G-HIDDEN-STATE' && cause?.did !== undefined && `${cause.function} ${cause.did}`,
     cause: culprits && describeCulprits(culprits),

@@ -1,5 +1,6 @@
 import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
 import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
+import { ValueNames } from '../../harness/diagram/value-names.ts';
 import { parseSchedule, timeColumn, type ScheduleEntry } from '../../harness/transcript/schedule-text.ts';
 import { isElective, shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -70,13 +71,15 @@ export function formatSourceLocation({ file, line, column }: NonNullable<Failure
 function factsOf(failure: Failure, root: string): readonly Fact[] {
   const { during, rows = [], rule, purpose, finding, location, culprits } = failure;
   const { got, expected } = describeDifference((failure.got === undefined ? undefined : rows[0]) ?? failure);
+  // A run's transcript below has the digests, and an example has their names.
+  const { rename } = new ValueNames([], rows.length > 0 ? failure.valueNames : []);
   const others = rows.length > 1 ? ` (and ${plural(rows.length - 1, 'other example')})` : '';
   return [
     ...fact('During', during === undefined ? undefined : during + others, false),
     ...fact('Rule', rule && purpose === undefined ? `${rule.name} (${rule.id}), ${rule.source}` : undefined, false),
     ...fact('Finding', finding, false),
-    ...fact('Got', got, true),
-    ...fact('Expected', expected, true),
+    ...fact('Got', got && rename(got), true),
+    ...fact('Expected', expected && rename(expected), true),
     ...fact('At', location && formatSourceLocation(location, root), true),
     ...fact('Culprit', culprits && describeCulprits(culprits), false),
   ];

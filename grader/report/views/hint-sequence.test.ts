@@ -55,7 +55,6 @@ const rule = { id: 'VOTE', name: 'One vote', source: 'Raft §5.2' };
 const rowNamed = (name: string) => ({ during: name, rows: [{ name }] });
 const typeErrorIn = (name: string) => ({ line: 4, message: 'No such field.', functions: [name] });
 const markAt = (line: number) => ({ marks: [{ line, function: 'tally', notes: [] }], source: [] });
-const repairAt7 = { ...markAt(7), passesIf: '`n` on line 7 is one higher' };
 
 test('another bug in the same function restarts the hints', () => {
   const ids = [
@@ -84,8 +83,6 @@ test.each([
   ],
   [{}, { typeSlips: [typeErrorIn('onVote')] }, 'what to change', /type error on line 4.*field\.$/],
   [{}, { typeSlips: [typeErrorIn('onTimeout')] }, 'where to look', /^The grader has no specific fix/],
-  [{ frame: { ...repairAt7, isHarmless: true as const } }, {}, 'a change to try', /if `n` on line 7/],
-  [{ frame: repairAt7 }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
   [{ frame: markAt(7) }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
   [{}, {}, 'where to look', /failure\. Print the state before and after onVote .* npx grade debug task-05$/],
 ])('the last hint promises only what it has: %j %j', (failure, result, title, text) => {

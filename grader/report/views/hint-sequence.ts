@@ -9,7 +9,6 @@ import { rankedLines, type PathLine } from '../../harness/localize/path/call-pat
 import { pathContextOf } from './code-view.ts';
 import { noteOf } from './path-view.ts';
 import { describeDifference } from './difference.ts';
-import { withoutUndoingRepair } from './setback.ts';
 import { withLine } from './with-line.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
 import { titleNamed, titleOf } from '../../results/test-title.ts';
@@ -63,18 +62,14 @@ const TYPE_ERROR_HINTS: Readonly<
 
 /** Chooses the hints for a failed result. Returns undefined if `loadMistakes` lacks the diagnosed mistake. */
 export async function hintsFor(
-  graded: TaskResult,
+  result: TaskResult,
   advice: MistakeAdvice | CounterexampleAdvice,
   loadMistakes: () => Promise<readonly Omit<Mistake, 'signals'>[]>,
   pointersFor?: PointersFor,
 ): Promise<HintSequence | undefined> {
-  const result = withoutUndoingRepair(graded);
   const forTypeError = hintsForTypeError(result);
   if (forTypeError) return forTypeError;
-  if (advice.kind === 'counterexample') {
-    const test = result === graded ? advice.test : (counterexampleOf(result) ?? advice.test);
-    return hintsForCounterexample({ ...advice, test }, result, pointersFor);
-  }
+  if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, pointersFor);
   const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
   return mistake && hintsForMistake(mistake, advice, result);
 }
@@ -266,7 +261,6 @@ function lastHintFor(
   { cause, typeSlips = [] }: TaskResult,
   { afterPrinting, wholePath }: Pointers,
 ): { readonly title: HintSequence['lastTitle']; readonly text: string } {
-  const { frame } = failure;
   const typeError = typeSlips.find(({ kind, functions, hasRun }) =>
     cause && functions ? hasRun !== false && functions.includes(cause.function) : hasRun && kind === 'slip',
   );
@@ -276,11 +270,6 @@ function lastHintFor(
     return {
       title: 'what to change',
       text: `Fix the ${typeError.kind === 'slip' ? 'slip' : 'type error'} on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`,
-    };
-  if (frame?.passesIf !== undefined && frame.isHarmless)
-    return {
-      title: 'a change to try',
-      text: `This failure disappears if ${frame.passesIf}. Work out why, then change the code to match the rule: that change alone may not be right for every input.`,
     };
   const lines = rankedLines(failure.path);
   const pitfall = lines.find(({ remark }) => remark !== undefined);

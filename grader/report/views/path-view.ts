@@ -5,7 +5,7 @@ import { formatList } from '../../support/format-list.ts';
 
 /** The lines that ran for one call or event. Also built in the browser. */
 export interface PathView {
-  /** Such as `What onPromise did in call 3`. */
+  /** Such as `What onPromise did in call 3`, or in a chain `In call 3, onPromise`. */
   readonly title: string;
   /** The number of the call or event, if the reader can look it up. */
   readonly number: number | null;
@@ -26,6 +26,8 @@ export interface PathRow {
   /** The line's values and actions, or empty. */
   readonly note: string;
   readonly isMarked: boolean;
+  /** Set for the last line of a failure's chain. */
+  readonly isStressed: boolean;
   /** A short window keeps the lowest ranks. */
   readonly rank: number;
 }
@@ -33,6 +35,10 @@ export interface PathRow {
 export interface PathContext {
   /** The lines that there is evidence against. */
   readonly markedLines?: readonly number[];
+  /** Set for a part of a failure's chain, as opposed to a whole path. */
+  readonly isChain?: boolean;
+  /** The least width of a line's number, so that the parts of a chain line up. */
+  readonly digits?: number;
   /** Whether the example numbers its calls. Events always have numbers. */
   readonly hasNumberedCalls?: boolean;
   /** Replaces digests and long values with the names that the story uses. */
@@ -42,14 +48,14 @@ export interface PathContext {
 const DEPTH_SHOWN_MAX = 3;
 
 export function pathView(path: CallPath, context: PathContext = {}): PathView {
-  const { markedLines = [], hasNumberedCalls = false, rename = (text) => text } = context;
+  const { markedLines = [], isChain = false, hasNumberedCalls = false, rename = (text) => text } = context;
   const { node, functions, lines, prints = [] } = path;
   const timeOf = (number: number | undefined): string =>
     number === undefined ? '' : node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
   const time = timeOf(path.number);
   const occasion = path.isFromAnotherRun ? `${path.isDeciding ? 'a' : 'an earlier'} call of a rerun` : time;
   const place = `${node === undefined ? '' : ` on ${node}`}${occasion === '' ? '' : ` in ${occasion}`}`;
-  const digits = Math.max(2, ...lines.map(({ line }) => String(line).length));
+  const digits = Math.max(context.digits ?? 2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
     const { line, lastLine, during, begunIn, repeat, rank = 0 } = one;
@@ -73,14 +79,16 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
       text: escapeText(one.text.replaceAll('\t', ' ')),
       note: escapeText(`${when.length > 0 ? `(${when.join(', ')}) ` : ''}${rename(noteOf(one))}`.trimEnd()),
       isMarked,
+      isStressed: isChain && path.isDeciding === true && i === lines.length - 1,
       rank,
     };
   });
   const subject = functions.length > 2 || functions.length === 0 ? 'your code' : formatList(functions);
+  const chainTitle = `In ${occasion && `${occasion}, `}${subject}${node === undefined ? '' : ` on ${node}`}`;
+  const wholeTitle =
+    functions.length + lines.length === 0 ? `None of your code ran${place}` : `What ${subject} did${place}`;
   return {
-    title: escapeText(
-      functions.length + lines.length === 0 ? `None of your code ran${place}` : `What ${subject} did${place}`,
-    ),
+    title: escapeText(isChain ? chainTitle : wholeTitle),
     number: time === '' ? null : (path.number ?? null),
     isDeciding: path.isDeciding === true,
     isShortened: path.isShortened === true,

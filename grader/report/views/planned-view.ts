@@ -29,7 +29,7 @@ export function withoutAnswer(result: TaskResult): TaskResult {
   return { ...rest, diagnoses: [], tests: result.tests.map(withoutSuspects) };
 }
 
-export function withoutSuspects(test: TestResult): TestResult {
+function withoutSuspects(test: TestResult): TestResult {
   if (!test.failure) return test;
   const { frame: _frame, cause: _cause, ...failure } = test.failure;
   return { ...test, failure };

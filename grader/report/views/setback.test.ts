@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { steppedResult } from '../../testing/stepped-result.ts';
-import { describeSetback, withoutUndoingRepair } from './setback.ts';
+import { describeSetback } from './setback.ts';
 
 /** Step 1 fails in an example with these calls. The function `second` belongs to step 3. */
 function setbackOf(reachedStep: number, calls: readonly string[], uncalled: readonly string[] = []): string {
@@ -28,13 +28,4 @@ test('says no more than the failure shows', () => {
   expect(setbackOf(3, ['first'], ['second'])).toBe('Step 1 passed before, and you had reached step 3.');
   expect(setbackOf(5, ['first'])).toBe('Step 1 passed before.');
   expect(describeSetback(steppedResult('- + + +'))).toBe('');
-});
-
-test('suggests no repair that may only undo the new code', () => {
-  const result = steppedResult('- + + +');
-  const frame = { marks: [], source: [], repairedExport: 'second' };
-  const tests = result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, frame } } : one));
-  const frameAt = (reachedStep: number) =>
-    withoutUndoingRepair({ ...result, tests, reachedStep }).tests[0]?.failure?.frame;
-  expect([frameAt(2), frameAt(3)]).toEqual([frame, undefined]);
 });

@@ -3,7 +3,6 @@ import { firstOpenStep } from '../../results/current-step.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
-import { withoutSuspects } from './planned-view.ts';
 
 /** Says how the failure of a step that used to pass relates to the step that the learner had reached, or is empty. */
 export function describeSetback(result: TaskResult): string {
@@ -23,16 +22,4 @@ export function describeSetback(result: TaskResult): string {
   return escapeText(
     `${opening} This failure runs that step’s ${formatList(called)}. Either your change is wrong, or it has exposed an older bug${isKnown ? ` in ${only} or its helpers` : ''}.`,
   );
-}
-
-/**
- * Removes a repair in the function of the step that the learner had reached. It was tried only on earlier steps' examples,
- * so it may just undo correct new code.
- */
-export function withoutUndoingRepair(result: TaskResult): TaskResult {
-  const { cause: _cause, ...rest } = result;
-  const shown = counterexampleOf(result);
-  const functions = result.steps?.[(result.reachedStep ?? 0) - 1]?.functions;
-  if (!functions?.includes(shown?.failure.frame?.repairedExport ?? '')) return result;
-  return { ...rest, tests: result.tests.map((test) => (test.name === shown?.name ? withoutSuspects(test) : test)) };
 }

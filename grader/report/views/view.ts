@@ -15,7 +15,7 @@ import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
-import { describeSetback, withoutUndoingRepair } from './setback.ts';
+import { describeSetback } from './setback.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { queryFor, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
@@ -170,7 +170,7 @@ function describeReferences(tests: readonly TestResult[]): string {
 }
 
 export function taskView(result: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
-  const task = withoutAnswer(withoutUndoingRepair(result));
+  const task = withoutAnswer(result);
   const planned = plannedView(task);
   const { tests, points, maxPoints, cause, diagnoses = [] } = task;
   const problem = problemOf(task);

@@ -6,6 +6,7 @@ import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
 import { isLoopCounter } from './insert-loop-counters.ts';
 import { enclosingFunction, exportSource, isPrint, readSourceMap, type SourcePositions } from './instrumentation.ts';
+import { branchesAround, branchesOfIf } from './outline-branches.ts';
 import { ExpressionOutliner, UNOBSERVED_NAME } from './outline-expression.ts';
 
 const IDLE_HOOKS =
@@ -43,6 +44,7 @@ class HookInserter {
   readonly #call: string;
   /** Where the visited node is. */
   #place: Pick<Statement, 'function' | 'isInForEach'> = { function: '' };
+  #functionEnd = 0;
   #slotCount = 0;
 
   constructor(code: string, positions: SourcePositions) {
@@ -60,22 +62,32 @@ class HookInserter {
       function: name,
       ...(!node.type.includes('Function') && isInForEach(ancestors) && { isInForEach: true }),
     };
+    this.#functionEnd = ancestors.findLast(({ type }) => type.includes('Function'))?.end ?? 0;
     switch (node.type) {
       case 'FunctionDeclaration':
       case 'FunctionExpression':
       case 'ArrowFunctionExpression':
         return this.#hookFunction(node);
       case 'IfStatement':
+        return this.#hookExpression(node, node.test, { kind: 'condition', branches: branchesOfIf(node, ancestors) });
       case 'WhileStatement':
       case 'ForStatement':
-        return this.#hookExpression(node, node.test, { kind: 'condition' });
+        return this.#hookExpression(node, node.test, {
+          kind: 'condition',
+          isLoop: true,
+          branches: branchesAround(node.body),
+        });
       case 'DoWhileStatement':
-        return this.#hookExpression(node.test, node.test, { kind: 'condition' });
+        return this.#hookExpression(node.test, node.test, {
+          kind: 'condition',
+          isLoop: true,
+          branches: branchesAround(node.body),
+        });
       case 'SwitchStatement':
-        return this.#hookExpression(node, node.discriminant, { kind: 'subject' });
+        return this.#hookExpression(node, node.discriminant, { kind: 'subject', branches: branchesAround(node) });
       case 'ForInStatement':
       case 'ForOfStatement': {
-        this.#hookExpression(node, node.right, { kind: 'subject' });
+        this.#hookExpression(node, node.right, { kind: 'subject', isLoop: true, branches: branchesAround(node.body) });
         const pattern = node.left.type === 'VariableDeclaration' ? node.left.declarations.map(({ id }) => id) : [];
         const { values, ...names } = this.#bindings(pattern);
         return this.#wrap(
@@ -123,7 +135,12 @@ class HookInserter {
   #hookFunction(node: AnyNode & FunctionNode): void {
     const { body, params } = node;
     const { values, ...names } = this.#bindings(params);
-    const entry = this.#add(node, body.type === 'BlockStatement' ? body : params.at(-1), { kind: 'entry', ...names });
+    const positions = params.flatMap((param, i) => this.#bindings([param]).variables.map(() => i));
+    const entry = this.#add(node, body.type === 'BlockStatement' ? body : params.at(-1), {
+      kind: 'entry',
+      ...names,
+      positions,
+    });
     const enter = ` const ${this.#call} = ${this.#hooks}.enter(${entry}, ${values}); `;
     if (body.type === 'BlockStatement') {
       const line = this.#positions.lastLineOf(body) ?? this.statements[entry]?.line ?? 1;
@@ -149,12 +166,16 @@ class HookInserter {
         this.#wrap(operand, `${hooks}.value(${call}, (`, `), ${this.#slotCount})`);
         return { slot: this.#slotCount++, line: this.#positions.positionOf(operand)?.line };
       },
+      lineOf: (one) => this.#positions.positionOf(one)?.line,
       observeWait: (argument) => this.#wrap(argument, `${hooks}.wait(${call}, (`, '))'),
       nameOf: (identifier) => this.#nameOf(identifier),
     });
+    const expression = outliner.outline(node);
+    const rest = outliner.canWait ? [[node.end, this.#functionEnd] as const] : undefined;
     const id = this.#add(start, node, {
+      ...(rest && { branches: { whenTrue: [], whenFalse: rest, controlled: [] } }),
       ...details,
-      expression: outliner.outline(node),
+      expression,
       reads: [...reads, ...outliner.reads],
       writes: [...writes, ...outliner.writes],
       changes: [...outliner.changes],
@@ -164,7 +185,11 @@ class HookInserter {
   }
 
   #hookJump(node: AnyNode, kind: 'return' | 'jump'): void {
-    this.#wrap(node, `{ ${this.#report(this.#add(node, undefined, { kind }))}; `, ' }');
+    this.#wrap(
+      node,
+      `{ ${this.#report(this.#add(node, undefined, { kind, ...(node.type === 'ThrowStatement' && { isThrow: true }) }))}; `,
+      ' }',
+    );
   }
 
   #report(statement: number, value = 'void 0'): string {
@@ -188,6 +213,7 @@ class HookInserter {
       this.statements.push({
         line,
         lastLine: Math.max(line, lastLine),
+        offset: first.start,
         ...this.#place,
         reads: [],
         writes: [],

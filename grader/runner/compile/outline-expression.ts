@@ -1,4 +1,4 @@
-import type { AnyNode, BinaryExpression, CallExpression, MemberExpression } from 'acorn';
+import type { AnyNode, BinaryExpression, CallExpression, MemberExpression, Property } from 'acorn';
 import { MUTATORS, type Expression } from '../../harness/localize/path/statements.ts';
 import { withoutCounter } from './insert-loop-counters.ts';
 
@@ -11,6 +11,7 @@ const LITERAL_LENGTH_MAX = 40;
 export interface ExpressionHooks {
   /** Records the node's value, and returns its slot. Inner nodes must be observed first. */
   readonly observe: (node: AnyNode) => Pick<Expression, 'slot' | 'line'>;
+  readonly lineOf: (node: AnyNode) => number | undefined;
   readonly observeWait: (argument: AnyNode) => void;
   /** Returns a variable's name in the source. The compiler renames some. */
   readonly nameOf: (identifier: AnyNode) => string;
@@ -22,6 +23,7 @@ export class ExpressionOutliner {
   readonly writes = new Set<string>();
   readonly changes = new Set<string>();
   canAct = false;
+  canWait = false;
   readonly #hooks: ExpressionHooks;
 
   constructor(hooks: ExpressionHooks) {
@@ -34,7 +36,7 @@ export class ExpressionOutliner {
     const isNamed = node.type === 'Identifier' && UNOBSERVED_NAME.test(this.#hooks.nameOf(node));
     const isObserved =
       expression.kind !== 'constant' && !isNamed && node.type !== 'SpreadElement' && !continuesChain(node);
-    return isObserved ? { ...expression, ...this.#hooks.observe(node) } : expression;
+    return isObserved ? { ...this.#hooks.observe(node), ...expression } : expression;
   }
 
   /** Outlines the operands, but leaves the node itself unobserved, as a callee or an assignment's target must be. */
@@ -99,7 +101,7 @@ export class ExpressionOutliner {
       case 'AwaitExpression': {
         const argument = this.outline(node.argument);
         this.#hooks.observeWait(node.argument);
-        this.canAct = true;
+        this.canAct = this.canWait = true;
         return { kind: 'await', parts: ['await ', argument] };
       }
       case 'SpreadElement':
@@ -112,13 +114,7 @@ export class ExpressionOutliner {
         return {
           kind: 'other',
           operator: '{…}',
-          parts: node.properties.map((one) =>
-            one.type !== 'Property'
-              ? this.outline(one)
-              : one.shorthand
-                ? this.#describe(one.value)
-                : this.outline(one.value),
-          ),
+          parts: node.properties.map((one) => (one.type === 'Property' ? this.#describeField(one) : this.outline(one))),
         };
       case 'NewExpression':
         return other('new …', node.arguments);
@@ -128,6 +124,12 @@ export class ExpressionOutliner {
       default:
         return constant('…');
     }
+  }
+
+  #describeField({ key, value, shorthand, computed }: Property): Expression {
+    const field = shorthand ? this.#describe(value) : this.outline(value);
+    const line = this.#hooks.lineOf(key);
+    return key.type === 'Identifier' && !computed ? { ...field, key: key.name, line } : field;
   }
 
   #describeMember({ object, property, computed, optional }: MemberExpression): Expression {
@@ -144,7 +146,8 @@ export class ExpressionOutliner {
     const { parts, operator = '' } = this.#describe(callee);
     if (callee.type === 'MemberExpression' && MUTATORS.includes(operator)) this.#noteWrite(callee.object);
     const list = args.flatMap((one, i) => (i === 0 ? [this.outline(one)] : [', ', this.outline(one)]));
-    return { kind: 'call', operator, parts: [...parts, '(', ...list, ')'] };
+    const line = this.#hooks.lineOf(callee.type === 'MemberExpression' ? callee.property : callee);
+    return { kind: 'call', operator, line, parts: [...parts, '(', ...list, ')'] };
   }
 
   #describeBinary({ left, operator, right }: BinaryExpression): Expression {
@@ -191,7 +194,10 @@ export class ExpressionOutliner {
     if (root.type === 'Identifier') this.changes.add(this.#hooks.nameOf(root));
     if (node.type === 'Identifier') this.writes.add(this.#hooks.nameOf(node));
     if (node.type !== 'MemberExpression') return;
-    if (node.computed || !('name' in node.property) || node.property.name === 'length') this.#noteWrite(node.object);
+    if (node.property.type === 'Literal' && typeof node.property.value === 'string')
+      this.writes.add(`.${node.property.value}`);
+    else if (node.computed || !('name' in node.property) || node.property.name === 'length')
+      this.#noteWrite(node.object);
     else this.writes.add(`.${node.property.name}`);
   }
 }

@@ -1,10 +1,9 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import { bindUnit, type RegisterTest } from './bind-unit.ts';
 import { importCompiled } from '../compile/import-compiled.ts';
 import { asFuzzWorker } from './fuzz-worker.ts';
-import { suiteFile, type Job } from '../job.ts';
+import type { Job } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { sandboxesFor } from './unit-sandboxes.ts';
 import { writeLine } from '../child/write-line.ts';
@@ -23,10 +22,6 @@ function processEnvironment(job: Job): SuiteEnvironment {
     importModule: importCompiled,
     readModule: (url) => readFileSync(new URL(url), 'utf8'),
     writeModule: (url, code) => writeFileSync(new URL(url), code),
-    importSuite: async (unit, suite) => {
-      const file = suiteFile(job.folder, unit, suite);
-      if (existsSync(file)) await importCompiled(pathToFileURL(file).href);
-    },
     sandboxes: job.isolation && sandboxesFor(job, job.isolation),
   };
 }

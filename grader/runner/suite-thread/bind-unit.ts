@@ -11,7 +11,6 @@ import { locateSuiteError } from './suite-error.ts';
 import { contracts, shapes } from '../../protocols/contracts.generated.ts';
 import '../../protocols/index.ts';
 import { nameOfTest } from '../../results/test-title.ts';
-import { TABLE_SUITE } from './test-order.ts';
 
 /** Registers a test with the test runner. */
 export type RegisterTest = SuiteBinding['register'];
@@ -107,7 +106,6 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     register: (test, body, warmUp) => {
       send({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
       if (suite.tests.includes(test)) register(test, () => runTest(body), warmUp);
-      else if (suiteName === TABLE_SUITE) cases?.noteSkippedTable(body);
     },
     nameOf: (key) =>
       nameOfTest(
@@ -147,10 +145,9 @@ async function reportFaultyLines(
   binding: SuiteBinding,
   cases: RunningCaseLog,
 ): Promise<void> {
-  const { send, sandboxes, importSuite } = environment;
+  const { send, sandboxes } = environment;
   // Imported lazily, so that passing runs don't load the parser.
   const { searchLines } = await import('./line-search.ts');
-  await cases.addSkippedTables(() => importSuite(unitIndex, TABLE_SUITE));
   await searchLines({
     binding,
     environment,

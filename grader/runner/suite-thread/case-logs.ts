@@ -1,5 +1,5 @@
 import { type Priority, simplestFailure } from '../../harness/localize/counterexamples.ts';
-import type { CaseLog, LoggedRow, FailedTest } from '../../harness/localize/case-log.ts';
+import type { CaseLog, FailedTest } from '../../harness/localize/case-log.ts';
 import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { hasCheckpoints, firstOpenStep, type EndedTest } from '../../results/current-step.ts';
@@ -8,21 +8,18 @@ import type { ManifestTest } from '../../results/model.ts';
 import { isSettled } from '../../results/settled-failure.ts';
 import type { JobUnit, Job } from '../job.ts';
 import { isOwnFailure } from '../own-failure.ts';
-import type { CollectedTest } from './test-order.ts';
 
 /** This suite has its own log, so that results don't depend on whether a second core gives it its own process. */
 const SEPARATE_SUITE = 'exhaustive';
 
 /** Follows a submission's tests in this process, and decides when to search for its faulty lines. */
 export class RunningCaseLog implements CaseLog {
-  readonly rows: LoggedRow[] = [];
   readonly failedTests: FailedTest[] = [];
   readonly isPartial: boolean;
   readonly #unit: JobUnit;
   readonly #explainsLaterSteps: boolean;
   readonly #searchesEarly: boolean;
   readonly #ended: EndedTest[] = [];
-  readonly #skippedTables: CollectedTest['body'][] = [];
   #pending: readonly ManifestTest[];
   #lastSearched: FailedTest | undefined;
 
@@ -46,11 +43,6 @@ export class RunningCaseLog implements CaseLog {
     return !this.#explainsLaterSteps && (this.priorityOf(name).step ?? Infinity) > current;
   }
 
-  /** Saves a table test that this process was not asked to run. */
-  noteSkippedTable(body: CollectedTest['body']): void {
-    this.#skippedTables.push(body);
-  }
-
   /** Returns true if the counterexample's faulty lines should be searched for now. */
   recordEnd(line: Extract<TestLine, { kind: 'end' }>): boolean {
     const { task, steps, own } = this.#unit;
@@ -66,18 +58,9 @@ export class RunningCaseLog implements CaseLog {
     return isDue;
   }
 
-  /** Adds the rows of unselected tables, so that a replay marks the same lines as a grading. */
-  async addSkippedTables(importTables: () => Promise<void>): Promise<void> {
-    if (this.isPartial || !simplestFailure(this.#unit.task, this.failedTests)?.failure.rows) return;
-    const selectedCount = this.failedTests.length;
-    await importTables();
-    for (const body of this.#skippedTables.splice(0)) await body().catch(() => undefined);
-    this.failedTests.length = selectedCount;
-  }
-
   /** Frees the cases, which the loaded suites would otherwise keep alive. */
   clear(): void {
-    for (const list of [this.rows, this.failedTests, this.#ended]) list.length = 0;
+    for (const list of [this.failedTests, this.#ended]) list.length = 0;
     this.#lastSearched = undefined;
   }
 }

@@ -31,7 +31,7 @@ export interface LineSearch {
   readonly onFindings: (test: string, findings: LineFindings) => void;
 }
 
-/** Reports the lines that repair the log's simplest failure, if any, and what the submission did in it. */
+/** Reports what the submission did in the log's simplest failure. */
 export async function searchLines(search: LineSearch): Promise<void> {
   const { binding, environment, cases, steps, url, openSandbox, onFindings } = search;
   const { task, part, exports, submissionFile: file, options, isReference } = binding;
@@ -44,11 +44,6 @@ export async function searchLines(search: LineSearch): Promise<void> {
   const functions = openSandbox ? undefined : steps?.[(simplest.step ?? 0) - 1]?.functions;
   const digest = functions && { stepDigest: digestOfExports(compiled.code, functions) };
   if (digest) onFindings(simplest.name, digest);
-  // Commands differ in which tests they have run by now, and in what order. Filtering and sorting gives each command the same repairs.
-  const rows = cases.rows
-    .filter(({ test }) => (cases.priorityOf(test).step ?? Infinity) <= (simplest.step ?? Infinity))
-    .sort((a, b) => Number(a.test > b.test) - Number(a.test < b.test));
-  const laterFunctions = steps?.slice(simplest.step ?? Infinity).flatMap((step) => step.functions) ?? [];
   const showsPaths = !isReference && !options.withoutPaths;
   const { code, ...outline } = insertPathHooks(compiled, form);
   await withInstrumented(search, code, async (host) => {
@@ -56,11 +51,7 @@ export async function searchLines(search: LineSearch): Promise<void> {
     for (const test of options.tell && showsPaths ? cases.failedTests : [simplest]) {
       const marksFault = test === simplest && isComparableWithReference(part) && !test.isExplained;
       const observed = await host.withOutput(() =>
-        observeFailure(
-          test,
-          { host, file, exports, ...outline },
-          { marksFault, rows, laterFunctions, requested: options.pathAt },
-        ),
+        observeFailure(test, { host, file, exports, ...outline }, { marksFault, requested: options.pathAt }),
       );
       const { path, ...findings } = { ...observed, ...(test === simplest && digest) };
       if (observed) onFindings(test.name, { ...findings, ...(showsPaths && path && { path }) });

@@ -16,7 +16,7 @@ test.for(tasks.filter(isSelected))('a mistake in $id gets a short path of its ow
   const { excerpt = [] } = failure?.path ?? {};
   const lines = excerpt.flatMap((call) => call.lines);
   expect(excerpt.filter(({ isDeciding }) => isDeciding)).toHaveLength(1);
-  expect(lines.length).toBeLessThanOrEqual(12);
+  expect(lines.length).toBeLessThanOrEqual(7);
   expect(lines.flatMap(({ notes }) => notes)).not.toEqual([]);
   for (const { line, text } of lines) expect(code.split('\n')[line - 1]).toContain(text.split(/[ (.[]/)[0]);
 });

@@ -10,8 +10,6 @@ export interface SuiteEnvironment {
   readonly importModule: (url: string) => Promise<LoadedModule>;
   readonly readModule: (url: string) => string;
   readonly writeModule: (url: string, code: string) => void;
-  /** Imports a unit's suite, which registers its tests. Does nothing if the task has no such suite. */
-  readonly importSuite: (unit: number, suite: string) => Promise<void>;
   /** Set in isolated grading. */
   readonly sandboxes?: Sandboxes | undefined;
 }

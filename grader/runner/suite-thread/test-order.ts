@@ -5,7 +5,7 @@ import type { JobUnit } from '../job.ts';
 // The order is the same in every edition and on any number of cores, because code with hidden state depends on it.
 
 /** The suite that has a task's table tests. */
-export const TABLE_SUITE = 'unit';
+const TABLE_SUITE = 'unit';
 
 /** A test that a suite has registered. */
 export interface CollectedTest {

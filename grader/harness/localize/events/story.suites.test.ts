@@ -102,14 +102,14 @@ test('shows the acknowledgement of an entry that the follower lacks', async () =
   expect(text).toMatch(/(S\d) receives AppendEntries.*success: true[^#]*\(\1 doesn’t have the entry/);
 });
 
-test('marks the earlier call of an example in which the state went wrong', async () => {
+test('shows the earlier call of an example in which the state went wrong', async () => {
   const code = `${referenceOf('task-09').replace(/export ((?:async )?function) compact/, '$1 compactLog')}
 export function compact(state, ctx) {
   if (state.role === 'leader' && !state.snapshot) state.nextIndex.S2 = state.lastApplied + 1;
   return compactLog(state, ctx);
 }`;
   const { text } = await explain('task-09', code, 5);
-  expect(text).toMatch(/▶ 1\. compact\(\)[^]*What compact did in call 1:\n.*nextIndex\.S2 1 → 25/);
+  expect(text).toMatch(/1\. compact\(\)[^]*In call 1, compact.*:\n.*nextIndex\.S2 1 → 25/);
 });
 
 test('a reply that was overtaken says when it was sent', async () => {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../node/node.ts';
 
 /** What the submission did in a failure. All values are text for display. */
 export interface FailurePath {
-  /** The few lines that a screen shows: those of the deciding call, and earlier ones that led to it. In order of time. */
+  /** The chain: the few lines that led to the wrong fact, cause first, grouped by the call or event in which they ran. */
   readonly excerpt: readonly CallPath[];
   /** The whole paths of an example's last calls, or of a story's events. */
   readonly calls: readonly CallPath[];
@@ -22,7 +22,7 @@ export interface CallPath {
   readonly node?: NodeId;
   /** The functions that the grader called. Empty if none of the submission ran. */
   readonly functions: readonly string[];
-  /** Set for the call that was checked, or the event at which the run goes wrong. */
+  /** Set for the call or event in which the chain ends. */
   readonly isDeciding?: true;
   /** Set if the code keeps data outside its state, so that the values may differ from those of the failure. */
   readonly isFromAnotherRun?: true;
@@ -50,14 +50,13 @@ export interface PathLine {
   readonly during?: number;
   /** For a line after an `await`: the number of the earlier call or event that began its function. */
   readonly begunIn?: number;
-  /** In an excerpt, 0 for the line that a short window keeps longest. */
+  /** In an excerpt, 0 for the line that bears most directly on the failure. A short window keeps it longest. */
   readonly rank?: number;
 }
 
-/** Returns the deciding call's lines in the excerpt that have values, the most relevant first. */
+/** Returns the chain's lines that have values, the most relevant first. */
 export function rankedLines(path: FailurePath | undefined): readonly PathLine[] {
   return (path?.excerpt ?? [])
-    .filter(({ isDeciding }) => isDeciding)
     .flatMap(({ lines }) =>
       lines.filter(({ notes, remark }) => notes.some((note) => note !== 'returns') || remark !== undefined),
     )

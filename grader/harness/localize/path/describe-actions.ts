@@ -1,54 +1,56 @@
 import { describeEffect } from '../../cluster/call-recorder.ts';
 import { describeTimer, isSleep, type Effect } from '../../cluster/hosted-node.ts';
 import { isEqual, isRecord } from '../../kernel/plain.ts';
-import { absent, diffValues } from '../../protocol/diff-values.ts';
+import { absent, diffValues, type Difference } from '../../protocol/diff-values.ts';
+import { actionOf, simpleFieldsOf } from '../../trace/action-of.ts';
 import type { StateCopy } from '../../trace/events.ts';
+import type { Action } from '../../trace/wrong-fact.ts';
 import { describeMessage, formatterOf } from '../../transcript/describe.ts';
-import { copyText, Opaque, safeCopy } from './safe-copy.ts';
+import type { RecordedAction, StateChange } from './recording.ts';
+import { copyText, Opaque, safeCopy, type MemberVisitor } from './safe-copy.ts';
+import { pathKeyOf } from './state-paths.ts';
 
 const FIELD_ITEMS_MAX = 1500;
 const FIELDS_MAX = 60;
 const VALUE_LENGTH = 48;
 
-/** A change of a node's state. */
-export interface StateChange {
-  /** The names of the field and its parents, each after a dot. */
-  readonly names: readonly string[];
-  readonly text: string;
-}
-
 /** Each field has its own limit, so that a growing log doesn't make the fields after it seem to change. */
-export function copyState(state: object): StateCopy {
+export function copyState(state: object, onMember?: MemberVisitor): StateCopy {
+  const copyField = (field: string): unknown => {
+    const value: unknown = Object.getOwnPropertyDescriptor(state, field)?.value;
+    onMember?.(state, field, value);
+    return safeCopy(value, FIELD_ITEMS_MAX, onMember).value;
+  };
   return Object.fromEntries(
     Object.keys(state)
       .slice(0, FIELDS_MAX)
-      .map((field) => [field, safeCopy(Object.getOwnPropertyDescriptor(state, field)?.value, FIELD_ITEMS_MAX).value]),
+      .map((field) => [field, copyField(field)]),
   );
 }
 
-/** Describes each field that differs between two results of `copyState`, such as `log [1] → [1 1]`. */
+/** Describes what differs between two results of `copyState`, such as `log [1] → [1 1]`. */
 export function describeStateChanges(before: StateCopy, after: StateCopy): readonly StateChange[] {
   const changed = Object.keys({ ...before, ...after }).filter((field) => !isEqual(before[field], after[field]));
   return changed.flatMap((field) => {
     const [from, to] = [before, after].map((state) =>
       inProtocolFormat(() => formatterOf(state).value?.(field, state[field])),
     );
-    if (from !== undefined && to !== undefined && from !== to && to.length + from.length <= 2 * VALUE_LENGTH)
-      return { names: [`.${field}`], text: `${field} ${from} → ${to}` };
-    return diffValues(before[field], after[field], shouldDescend).map((change) => {
-      const accessors = change.path.map(({ accessor }) => accessor);
-      const [old, current] = [change.before, change.after].map((value) =>
-        value === absent ? undefined : copyText(value, VALUE_LENGTH),
-      );
-      const outcome =
-        current === undefined
-          ? 'is removed'
-          : old === undefined || old === current
-            ? `becomes ${current}`
-            : `${old} → ${current}`;
-      return { names: [`.${field}`, ...accessors], text: `${field}${accessors.join('')} ${outcome}` };
-    });
+    const isShort = from !== undefined && to !== undefined && from !== to && to.length + from.length <= VALUE_LENGTH;
+    const differences = diffValues(before[field], after[field], shouldDescend);
+    // An array's new or removed items already show that its length has changed.
+    const shown = differences.filter(({ path }) => differences.length === 1 || path.at(-1)?.accessor !== '.length');
+    return shown.map((difference) => ({
+      path: [field, ...difference.path.map(({ key }) => pathKeyOf(key))],
+      text: isShort ? `${field} ${from} → ${to}` : describeDifference(field, difference),
+    }));
   });
+}
+
+function describeDifference(field: string, { path, before, after }: Difference): string {
+  const name = field + path.map(({ accessor }) => accessor).join('');
+  if (after === absent) return `${name} is removed`;
+  const [old, current] = [before === absent ? after : before, after].map((value) => copyText(value, VALUE_LENGTH));
+  return old === current ? `${name} becomes ${current}` : `${name} ${old} → ${current}`;
 }
 
 /** A short collection is shown whole. */
@@ -60,23 +62,30 @@ function shouldDescend(before: object, after: object): boolean {
   );
 }
 
-/** Describes effects in order. Equal messages to several nodes count as one. */
-export function describeEffects(effects: readonly Effect[]): readonly string[] {
-  const texts = effects.map((effect) => {
-    if (effect.kind === 'reply') return `replies ${boundedText(effect.reply)}`;
-    if (effect.kind === 'cancel') return `cancels the timer “${effect.name}”`;
-    if (effect.kind === 'timer')
-      return isSleep(effect.name)
-        ? describeTimer(effect.name)
-        : `sets the timer “${effect.name}” to ${effect.afterMs} ms`;
-    if (effect.kind !== 'send') return describeEffect(effect) ?? '';
-    const { message } = effect;
-    const recipients = effects.flatMap((other) =>
-      other.kind === 'send' && isEqual(other.message, message) ? [other.to] : [],
-    );
-    return `sends ${recipients.join(', ')} ${inProtocolFormat(() => describeMessage(message)) ?? boundedText(message)}`;
-  });
-  return [...new Set(texts)];
+/** Describes effects in order. Equal messages to several nodes get the same text. */
+export function describeEffects(effects: readonly Effect[]): readonly RecordedAction[] {
+  return effects.map((effect) => ({ ...identify(effect), text: textOf(effect, effects) }));
+}
+
+function identify(effect: Effect): Action {
+  if (effect.kind === 'timer' || effect.kind === 'cancel')
+    return { kind: effect.kind, with: simpleFieldsOf({ name: effect.name }) };
+  return actionOf(effect);
+}
+
+function textOf(effect: Effect, all: readonly Effect[]): string {
+  if (effect.kind === 'reply') return `replies ${boundedText(effect.reply)}`;
+  if (effect.kind === 'cancel') return `cancels the timer “${effect.name}”`;
+  if (effect.kind === 'timer')
+    return isSleep(effect.name)
+      ? describeTimer(effect.name)
+      : `sets the timer “${effect.name}” to ${effect.afterMs} ms`;
+  if (effect.kind !== 'send') return describeEffect(effect) ?? '';
+  const { message } = effect;
+  const recipients = all.flatMap((other) =>
+    other.kind === 'send' && isEqual(other.message, message) ? [other.to] : [],
+  );
+  return `sends ${recipients.join(', ')} ${inProtocolFormat(() => describeMessage(message)) ?? boundedText(message)}`;
 }
 
 function boundedText(value: unknown): string {

@@ -1,11 +1,21 @@
 import { isObject, isRecord } from '../../kernel/plain.ts';
+import { clip } from '../../protocol/value-text.ts';
 import { copyText, OBJECT, Opaque, PROMISE, type Copy } from './safe-copy.ts';
-import { MUTATORS, operandsOf, type Expression, type Statement } from './statements.ts';
+import {
+  decidingOperands,
+  inEvaluationOrder,
+  MUTATORS,
+  operandsOf,
+  splitCall,
+  type Expression,
+  type Statement,
+} from './statements.ts';
 
 /** A longer argument or receiver is shown by its name. */
 const OPERAND_LENGTH = 32;
 const VALUE_LENGTH = 56;
 const FACTS_MAX = 4;
+const TESTS_MAX = 2;
 
 /** The values of one execution of a statement. */
 export interface ObservedValues {
@@ -22,6 +32,18 @@ export interface ObservedValues {
 /** Describes operands and the result, such as `2 > 3 is false`. `hasActed` leaves out what a change or effect says. */
 export function describeStatement(statement: Statement, values: ObservedValues, hasActed: boolean): readonly string[] {
   return [...new Set(new StatementDescriber(values).describe(statement, hasActed))].slice(-FACTS_MAX);
+}
+
+/** The one thing to say about an execution, apart from its changes and effects. */
+export interface Summary {
+  readonly text?: string | undefined;
+  /** The line of the operand that it is about. */
+  readonly line?: number | undefined;
+  readonly oddity?: string | undefined;
+}
+
+export function summarizeStatement(statement: Statement, values: ObservedValues): Summary {
+  return new StatementDescriber(values).summarize(statement);
 }
 
 class StatementDescriber {
@@ -61,6 +83,59 @@ class StatementDescriber {
     return facts.length > 0 && facts.at(-1) === this.#ownFact(expression, false)
       ? facts
       : [...facts, `${variables[0]} = ${text}`];
+  }
+
+  summarize(statement: Statement): Summary {
+    const { kind, expression, variables: [variable] = [] } = statement;
+    const { result } = this.#values;
+    if (!expression || !result) {
+      const facts = kind === 'item' || expression ? this.describe(statement, false) : [];
+      const text =
+        kind === 'item' ? facts.join(', ') : (facts.findLast((fact) => fact.endsWith(' undefined')) ?? facts.at(-1));
+      return { text };
+    }
+    if (kind === 'condition' || (typeof result.value === 'boolean' && isTest(expression))) {
+      const tests = this.#decidingTests(expression).slice(-TESTS_MAX);
+      const facts = new Set(tests.flatMap((test) => this.#describeTest(test) ?? []));
+      const hasUndefined = tests.some((test) => this.#undefinedOperand(test));
+      const text = [...facts].join(' and ');
+      return { text, line: tests.at(-1)?.line, oddity: hasUndefined ? text : undefined };
+    }
+    const odd = this.#undefinedOperand(expression);
+    const oddity = odd && this.#ownFact(odd, true);
+    const value = clip(copyText(result.value, VALUE_LENGTH), VALUE_LENGTH);
+    if (kind === 'action') return { text: this.#describeAction(expression, false).at(-1), oddity };
+    if (kind === 'subject') return { text: this.#ownFact(expression, true), oddity };
+    if (result.value === PROMISE || result.value === OBJECT) return {};
+    // A formula's terms say more than its result.
+    const terms = isFormula(expression) && this.#expand(expression);
+    const text =
+      terms && terms !== sourceOf(expression) && terms.length <= VALUE_LENGTH ? `${terms} = ${value}` : value;
+    // A chain of methods gets its value on its last line.
+    const line = expression.kind === 'call' ? expression.line : undefined;
+    if (kind === 'return') return { text: result.value === undefined ? undefined : `returns ${text}`, line, oddity };
+    return { text: variable === undefined ? undefined : `${variable} = ${text}`, line, oddity };
+  }
+
+  #decidingTests(expression: Expression): readonly Expression[] {
+    if (expression.kind !== 'logic' || expression.operator === '??') return [expression];
+    const isTruthy = (operand: Expression): boolean => Boolean(this.#copyOf(operand)?.value);
+    return decidingOperands(expression, isTruthy, true).flatMap((operand) => this.#decidingTests(operand));
+  }
+
+  /** A comparison with a constant is told by its other side: `state.role is "leader"`. */
+  #describeTest(test: Expression): string | undefined {
+    const [left, right] = operandsOf(test);
+    const isEquality = test.kind === 'comparison' && /^[!=]=/.test(test.operator ?? '');
+    return (isEquality && left && right?.kind === 'constant' && this.#ownFact(left, true)) || this.#ownFact(test, true);
+  }
+
+  /** Finds a field or item that was undefined, and that is then ordered, computed with or replaced by a default. */
+  #undefinedOperand(expression: Expression): Expression | undefined {
+    return inEvaluationOrder(expression)
+      .filter(({ kind, operator = '' }) => kind === 'arithmetic' || /^([<>]=?|\?\?)$/.test(operator))
+      .flatMap(operandsOf)
+      .find((operand) => this.#copyOf(operand) && this.#copyOf(operand)?.value === undefined);
   }
 
   #describeAction(expression: Expression, hasActed: boolean): readonly string[] {
@@ -143,7 +218,7 @@ class StatementDescriber {
       if (typeof part === 'string') return part;
       if (i === 0 && (kind === 'name' || kind === 'lookup' || kind === 'size')) return this.#expand(part);
       const isTerm = kind === 'comparison' || isFormula(expression);
-      if (isTerm && isFormula(part)) return this.#expand(part);
+      if (isTerm && (isFormula(part) || isThreeWayComparison(part))) return this.#expand(part);
       const copy = this.#copyOf(part);
       if (copy && (isTerm || this.#fits(part, OPERAND_LENGTH)))
         return copyText(copy.value, isTerm ? VALUE_LENGTH : OPERAND_LENGTH);
@@ -165,6 +240,19 @@ class StatementDescriber {
   #copyOf({ slot = -1 }: Expression): Copy | undefined {
     return this.#values.slots.get(slot);
   }
+}
+
+function isTest({ kind }: Expression): boolean {
+  return kind === 'comparison' || kind === 'logic';
+}
+
+/** The arguments of a call such as `ctx.compare(a, b)` say more than its result. */
+function isThreeWayComparison(expression: Expression): boolean {
+  return (
+    expression.kind === 'call' &&
+    splitCall(expression).args.length === 2 &&
+    /^[\w.]*compare/i.test(sourceOf(expression))
+  );
 }
 
 /** A formula is shown with the values of its terms, as in `Math.floor(5 / 2) + 1`. */

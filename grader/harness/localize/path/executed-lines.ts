@@ -3,7 +3,7 @@ import type { PathLine } from './call-path.ts';
 import type { Execution, Recording } from './recording.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
-const TEXT_LENGTH_MAX = 260;
+export const TEXT_LENGTH_MAX = 260;
 /** A line shows this many results of the callbacks that are written on it. */
 const CALLBACK_NOTES_MAX = 3;
 
@@ -12,17 +12,9 @@ export interface ExecutedLine
   extends
     Pick<Execution, 'turn' | 'call' | 'root' | 'depth' | 'nth' | 'times'>,
     Pick<Statement, 'kind' | 'line' | 'function'> {
-  /** Its position among all executed lines. */
-  readonly index: number;
-  readonly caller: ExecutedLine | undefined;
   readonly statements: number[];
   readonly notes: string[];
   readonly callbackNotes: Set<string>;
-  readonly reads: Set<string>;
-  readonly writes: Set<string>;
-  /** The fields of the state that it changed. */
-  readonly changed: Set<string>;
-  readonly outcomes: Set<Execution['outcome']>;
   lastLine: number;
   remark: string | undefined;
 }
@@ -44,17 +36,13 @@ export function executedLines({ executions }: Recording, { statements }: SourceO
     const [caller, previous] = [lineOfExecution.get(execution.caller), lastOfCall.get(execution.call)];
     const isCallback = contains(caller);
     const shared = isCallback ? caller : contains(previous) && previous?.kind !== 'entry' ? previous : undefined;
-    const target = shared ?? newLine(lines.length, execution, statement, caller);
+    const target = shared ?? newLine(execution, statement, caller);
     if (!shared) lines.push(target);
     if (isCallback) addCallbackNotes(target, execution);
     else {
       target.statements.push(execution.statement);
       target.notes.push(...execution.notes);
     }
-    for (const name of statement.reads) target.reads.add(name);
-    for (const name of [...statement.writes, ...execution.changed]) target.writes.add(name);
-    for (const name of execution.changed) target.changed.add(name);
-    target.outcomes.add(execution.outcome);
     target.lastLine = Math.max(target.lastLine, lastLine);
     target.remark ??= execution.remark;
     lineOfExecution.set(i, target);
@@ -64,14 +52,12 @@ export function executedLines({ executions }: Recording, { statements }: SourceO
 }
 
 function newLine(
-  index: number,
   { turn, call, root, depth, nth, times }: Execution,
   statement: Statement,
   caller: ExecutedLine | undefined,
 ): ExecutedLine {
   const { kind, line, lastLine } = statement;
   return {
-    index,
     turn,
     call,
     root,
@@ -82,14 +68,9 @@ function newLine(
     line,
     lastLine,
     function: statement.function,
-    caller,
     statements: [],
     notes: [],
     callbackNotes: new Set(),
-    reads: new Set(),
-    writes: new Set(),
-    changed: new Set(),
-    outcomes: new Set(),
     remark: undefined,
   };
 }

@@ -39,7 +39,7 @@ export async function findHiddenStatePath(
       ...(node !== undefined && { node }),
       ...(turn === last.turn && { isDeciding: true }),
       isFromAnotherRun: true,
-      lines: firstExecutions.map((line, rank) => ({ ...toPathLine(line, source), rank })),
+      lines: firstExecutions.map((line, rank) => ({ ...toPathLine(line, source), depth: 0, rank })),
     };
   };
   const calls = (write ? [write, last] : [last]).map(pathOf);
@@ -49,7 +49,8 @@ export async function findHiddenStatePath(
 /** Returns the variables that some function changes without declaring them. */
 function changedOuterVariables(statements: readonly Statement[]): ReadonlySet<string> {
   const declared = new Set(statements.flatMap((one) => (one.declares ?? []).map((name) => `${one.function} ${name}`)));
-  return new Set(
-    statements.flatMap((one) => (one.changes ?? []).filter((name) => !declared.has(`${one.function} ${name}`))),
-  );
+  // The recorder doesn't list the parameter `state` among a function's variables.
+  const isOuter = (one: Statement, name: string): boolean =>
+    name !== 'state' && !declared.has(`${one.function} ${name}`);
+  return new Set(statements.flatMap((one) => (one.changes ?? []).filter((name) => isOuter(one, name))));
 }

@@ -4,11 +4,11 @@ import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
-import { APPLY_CHANGE, changingHooks, type Change } from '../repair/changes.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
 import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan } from './recording.ts';
-import { describeExecution, type RunningStatement } from './running-statement.ts';
+import { beginRunning, describeExecution, type RunningStatement } from './running-statement.ts';
 import { safeCopy, type Copy } from './safe-copy.ts';
+import { StatePaths } from './state-paths.ts';
 import { MUTATORS, SET_PATH_HOOKS, type PathHooks, type Statement } from './statements.ts';
 
 // The recorder runs beside the submission. Only validated text leaves the sandbox.
@@ -43,7 +43,7 @@ interface OpenTurn {
   readonly prints: string[];
 }
 
-/** Adds the `CONTROL_RECORDER` and `APPLY_CHANGE` exports to an instrumented module. */
+/** Adds the `CONTROL_RECORDER` export to an instrumented module. */
 export function connectRecorder(module: LoadedModule): LoadedModule {
   const setHooks = module[SET_PATH_HOOKS] as (hooks: unknown) => void;
   let recorder: PathRecorder | undefined;
@@ -54,14 +54,7 @@ export function connectRecorder(module: LoadedModule): LoadedModule {
     setStepObserver(recorder);
     return finished?.report();
   };
-  let counter = { statements: 0 };
-  const applyChange = (change?: Change): number => {
-    const { statements } = counter;
-    counter = { statements: 0 };
-    setHooks(change && changingHooks(change, counter));
-    return statements;
-  };
-  return { ...module, [CONTROL_RECORDER]: control, [APPLY_CHANGE]: applyChange };
+  return { ...module, [CONTROL_RECORDER]: control };
 }
 
 /** Records one rerun. It runs in the submission's process, and so inside the sandbox if there is one. */
@@ -71,7 +64,7 @@ class PathRecorder implements StepObserver {
   readonly #lastTurnOfNode = new Map<NodeId | undefined, OpenTurn>();
   readonly #executions: RunningStatement[] = [];
   readonly #reached = new Set<number>();
-  readonly #numberSlots = new Set<number>();
+  readonly #statePaths = new StatePaths();
   readonly #lostReplies = new Set<number>();
   #failedCall: number | undefined;
   /** Undefined between steps. */
@@ -155,6 +148,7 @@ class PathRecorder implements StepObserver {
     if (parent) this.#takeChanges(parent);
     else this.#snapshot = undefined;
     const id = this.#callCount++;
+    parent?.running?.openCalls.push(id);
     const root = parent?.root ?? { id, entry: statement };
     const call: Call = { id, root, caller: parent?.running?.index, depth: parent ? parent.depth + 1 : 0, statement };
     this.#push(call);
@@ -178,7 +172,7 @@ class PathRecorder implements StepObserver {
     this.#push(call);
     if (!waiting) return;
     call.waiting = undefined;
-    this.#snapshot = running && this.#copying(() => copyState(this.#state));
+    this.#snapshot = running && this.#copyState();
     if (!running) return;
     running.isWaiting = false;
     if (waiting.state && this.#snapshot && !running.callsHelper)
@@ -206,16 +200,16 @@ class PathRecorder implements StepObserver {
       depth: call.depth,
       nth,
     };
-    call.running = { index, position, slots: new Map(), changes: [], effects: [], changesMeanwhile: [] };
+    call.running = beginRunning(index, position);
     this.#executions.push(call.running);
-    if (this.#statementOf(call).canAct) this.#snapshot ??= this.#copying(() => copyState(this.#state));
+    if (this.#statementOf(call).canAct || !this.#statePaths.pathOf(this.#state)) this.#snapshot ??= this.#copyState();
   }
 
   #noteValue(call: Call, value: unknown, slot: number): void {
     this.#resume(call);
-    if (typeof value === 'number') this.#numberSlots.add(slot);
     if (!call.running) return;
-    call.running.slots.set(slot, this.#copy(value));
+    const calls = call.running.openCalls.splice(0);
+    call.running.slots.set(slot, { ...this.#copy(value), path: this.#statePaths.pathOf(value), calls });
     const { parts: [receiver] = [], operator = '' } = this.#statementOf(call).expression ?? {};
     if (typeof receiver === 'object' && receiver.slot === slot && MUTATORS.includes(operator))
       call.running.liveReceiver = value;
@@ -243,12 +237,17 @@ class PathRecorder implements StepObserver {
   #takeChanges(call: Call): void {
     if (!this.#statementOf(call).canAct) return;
     const before = this.#snapshot;
-    this.#snapshot = call.running && before && this.#copying(() => copyState(this.#state));
+    this.#snapshot = call.running && before && this.#copyState();
     if (before && this.#snapshot) call.running?.changes.push(...describeStateChanges(before, this.#snapshot));
   }
 
   #statementOf({ statement }: Pick<Call, 'statement'>): Statement {
     return this.#plan.statements[statement] as Statement;
+  }
+
+  #copyState(): StateCopy {
+    this.#statePaths.addRoot(this.#state);
+    return this.#copying(() => copyState(this.#state, this.#statePaths.addMember));
   }
 
   #copy(value: unknown): Copy {
@@ -276,7 +275,6 @@ class PathRecorder implements StepObserver {
         return describeExecution(running, this.#statementOf(position), times);
       }),
       reached: [...this.#reached],
-      numberSlots: [...this.#numberSlots],
       lostReplies: [...this.#lostReplies],
       failedCall: this.#failedCall,
     };

@@ -8,7 +8,6 @@ import type { Callable } from '../../cluster/exchange.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { executedLines, toPathLine } from './executed-lines.ts';
 import { connectRecorder } from './path-recorder.ts';
-import { rankLines } from './rank-lines.ts';
 import { CONTROL_RECORDER, isRecording, type Recording } from './recording.ts';
 
 afterEach(() => setStepObserver(undefined));
@@ -33,7 +32,7 @@ async function record(body: string, state: object = {}, helpers = '') {
   const lines = executed
     .filter(({ kind }) => kind !== 'entry' && kind !== 'end')
     .map((line) => toPathLine(line, outline.source));
-  return { result, recording, outline, executed, lines, notes: lines.map(noteOf) };
+  return { result, recording, outline, lines, notes: lines.map(noteOf) };
 }
 
 test.each([
@@ -121,20 +120,15 @@ test('is bounded for long loops, and for huge and circular values', async () => 
 
 test('rejects a forged recording', async () => {
   const { recording, outline } = await record('return 1;');
-  for (const forged of [{ statement: 99 }, { notes: [{}] }, { notes: ['x'.repeat(999)] }, { depth: -1 }])
+  for (const forged of [
+    { statement: 99 },
+    { notes: [{}] },
+    { notes: ['x'.repeat(999)] },
+    { depth: -1 },
+    { operands: [{ slot: 0 }] },
+    { changes: [{ path: 'log', text: '' }] },
+  ])
     expect(
       isRecording({ ...recording, executions: [{ ...recording.executions[0], ...forged }] }, outline.statements.length),
     ).toBe(false);
-});
-
-test('ranks the iteration that ends a call, and what it reads, before unrelated lines', async () => {
-  const { executed } = await record(
-    `const limit = state.term + 1;
-    const unrelated = state.term * 2;
-    for (const n of [1, 2, 7, 8])
-      if (n > limit) return n;`,
-    { term: 2 },
-  );
-  const ranked = rankLines(executed, 0, { markedLines: [], words: new Set(), function: undefined });
-  expect(ranked.map(({ notes }) => notes[0])).toEqual(['7 > 3 is true', 'n = 7', '2 + 1 is 3', '2 * 2 is 4']);
 });

@@ -2,7 +2,9 @@ import type { CodeHost } from '../../cluster/code-host.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import type { NodeId } from '../../node/node.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
+import { attempt } from '../attempt.ts';
 import type { Reproducer } from '../cause/trials.ts';
+import { Timeline } from '../events/timeline.ts';
 import type { CallPath, PathLine } from './call-path.ts';
 import { executedLines, toPathLine, type ExecutedLine } from './executed-lines.ts';
 import { record, type RecordedRerun, type RecordingPlan } from './recording.ts';
@@ -14,6 +16,8 @@ const FIRST_TURNS = 40;
 const REPEATS_MAX = { examined: 100, other: 12 } as const;
 /** A node's turns around an examined one have the rest of its async calls, and the writes of what it reads. */
 const TURNS_AROUND = { before: 25, after: 8 } as const;
+/** A field's last change may only be a reset, so the one before it is recorded too. */
+const WRITERS_MAX = 2;
 /** A whole path has the first and last executions of a repeated line, and at most `LINES_MAX` lines. */
 const REPEATS_AT_EACH_END = 3;
 const LINES_MAX = 120;
@@ -30,6 +34,7 @@ export class RecordedCase {
   readonly #submission: RecordableSubmission;
   readonly #reproduce: Reproducer;
   readonly #plan: RecordingPlan;
+  #timeline: Timeline | undefined;
   readonly #numbers: readonly (number | undefined)[];
 
   private constructor(
@@ -63,7 +68,11 @@ export class RecordedCase {
 
   /** Returns a recording that has the `examined` turns in depth, and the `others`. */
   async including(examined: readonly number[], others: readonly number[] = []): Promise<RecordedCase | undefined> {
-    const around = [...others, ...examined.flatMap((turn) => this.#turnsAround(turn))];
+    const senders = examined.flatMap((turn) => this.originOf(turn) ?? []);
+    const around = [
+      ...others,
+      ...[...examined, ...senders].flatMap((turn) => [...this.#turnsAround(turn), ...this.#lastWriters(turn)]),
+    ];
     const isCut = this.rerun.executions.some(({ turn, times }) => examined.includes(turn) && times > REPEATS_MAX.other);
     if (!isCut && around.every((turn) => this.#plan.turns.has(turn))) return this;
     const turns = new Map(around.map((turn) => [turn, REPEATS_MAX[examined.includes(turn) ? 'examined' : 'other']]));
@@ -79,6 +88,35 @@ export class RecordedCase {
     const ofNode = [...this.rerun.turns.keys()].filter((other) => this.nodeOf(other) === this.nodeOf(turn));
     const at = ofNode.indexOf(turn);
     return ofNode.slice(Math.max(0, at - TURNS_AROUND.before), at + TURNS_AROUND.after + 1);
+  }
+
+  /** Returns the last turns up to this one that changed each field of its node's state. */
+  #lastWriters(turn: number): readonly number[] {
+    const events = this.rerun.outcome.run?.trace.events ?? [];
+    const writers = new Map<string, number[]>();
+    let number = 0;
+    for (const event of events) {
+      if (isNumberedEvent(event) && ++number > (this.#numbers[turn] ?? 0)) break;
+      if (event.kind !== 'step' || event.node !== this.nodeOf(turn) || !isNumberedEvent(event)) continue;
+      for (const field of event.changed)
+        writers.set(field, [...(writers.get(field) ?? []), number].slice(-WRITERS_MAX));
+    }
+    return [...new Set([...writers.values()].flat())].flatMap((one) => this.turnNumbered(one) ?? []);
+  }
+
+  /** Returns the turn that sent the message which a turn of a run handles. */
+  originOf(turn: number | undefined): number | undefined {
+    const { run } = this.rerun.outcome;
+    if (!run) return undefined;
+    const timeline = (this.#timeline ??= new Timeline(run.trace.events));
+    const delivery = timeline.numbered(this.#numbers[turn ?? -1] ?? 0);
+    const origin = delivery && attempt(() => timeline.originOf(delivery));
+    const number = origin && timeline.countBefore(origin) + 1;
+    return timeline.numbered(number ?? 0) === origin ? this.turnNumbered(number) : undefined;
+  }
+
+  functionOfRoot(root: number): string | undefined {
+    return this.lines.find((line) => line.root === root)?.function;
   }
 
   /** Returns the turn of a call or event. A crash has none. */

@@ -1,7 +1,9 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { isRecord } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
+import type { Action } from '../../trace/wrong-fact.ts';
 import type { Reproducer, RerunOutcome } from '../cause/trials.ts';
+import type { StatePath } from './state-paths.ts';
 import type { Statement } from './statements.ts';
 
 /** The pure call that returns the current `Recording`, and starts the next one if it is given a `RecordingPlan`. */
@@ -23,8 +25,6 @@ export interface Recording {
   readonly executions: readonly Execution[];
   /** The statements that ran in any turn. */
   readonly reached: readonly number[];
-  /** The expressions whose value was a number at some time. */
-  readonly numberSlots: readonly number[];
   /** The statements in which `ctx.reply` had no request to answer. */
   readonly lostReplies: readonly number[];
   /** The statement that began the last `ctx.rpc` or `ctx.execute` that failed, if any. */
@@ -53,12 +53,46 @@ export interface Execution {
   /** Its position among the statement's executions in the turn, from 1, and their number. */
   readonly nth: number;
   readonly times: number;
+  /** All its values and actions. */
   readonly notes: readonly string[];
+  /** Only its result, or the operands that decided a test, and the line on which they stand. */
+  readonly summary?: string | undefined;
+  readonly summaryLine?: number | undefined;
+  /** An operand that was undefined, if the statement computed with it. */
+  readonly oddity?: string | undefined;
   readonly remark?: string | undefined;
-  /** The names of the state's fields that it changed. */
-  readonly changed: readonly string[];
+  /** A condition's outcome, and true for any other statement. Absent if it did not finish. */
+  readonly isTruthy?: boolean | undefined;
+  readonly operands: readonly Operand[];
+  readonly changes: readonly StateChange[];
+  /** What other code changed while it waited. */
+  readonly changesMeanwhile: readonly StateChange[];
+  readonly actions: readonly RecordedAction[];
   /** `waits` means that the state changed during its `await`, that the promise was rejected or never settled, or that it is in a `forEach` callback. */
   readonly outcome: 'none' | 'acts' | 'waits' | 'throws';
+}
+
+/** The value of one expression that was evaluated. */
+export interface Operand {
+  readonly slot: number;
+  readonly isTruthy: boolean;
+  /** For a primitive value: its form as a key in a `StatePath`. */
+  readonly key?: string | undefined;
+  /** For a field of an object literal: its value. */
+  readonly text?: string | undefined;
+  /** For an object that is part of the node's state. */
+  readonly path?: StatePath | undefined;
+  /** For a call: the ids of the calls of the submission's functions that it made, directly or as callbacks. */
+  readonly calls?: readonly number[] | undefined;
+}
+
+export interface StateChange {
+  readonly path: StatePath;
+  readonly text: string;
+}
+
+export interface RecordedAction extends Action {
+  readonly text: string;
 }
 
 export interface RecordedRerun extends Recording {
@@ -102,6 +136,16 @@ const shaped =
 export function isRecording(value: unknown, statementCount: number): value is Recording {
   const [statement, count] = [below(statementCount), below(Infinity)];
   const text: Check = (item) => typeof item === 'string' && item.length <= NOTE_LENGTH_MAX;
+  const flag: Check = (item) => typeof item === 'boolean';
+  const changes = listOf(shaped({ path: listOf(text), text }));
+  const operand = shaped({
+    slot: count,
+    isTruthy: flag,
+    key: optional(text),
+    text: optional(text),
+    path: optional(listOf(text)),
+    calls: optional(listOf(count)),
+  });
   return shaped({
     turns: listOf(
       shaped({ node: optional(text), entries: listOf(statement), roots: listOf(count), prints: listOf(text) }),
@@ -118,12 +162,18 @@ export function isRecording(value: unknown, statementCount: number): value is Re
         times: count,
         notes: listOf(text),
         remark: optional(text),
-        changed: listOf(text),
+        summary: optional(text),
+        summaryLine: optional(count),
+        oddity: optional(text),
+        isTruthy: optional(flag),
+        operands: listOf(operand),
+        changes,
+        changesMeanwhile: changes,
+        actions: listOf(shaped({ kind: text, with: isRecord, text })),
         outcome: text,
       }),
     ),
     reached: listOf(statement),
-    numberSlots: listOf(count),
     lostReplies: listOf(statement),
     failedCall: optional(statement),
   })(value);

@@ -1,19 +1,26 @@
 import type { Effect } from '../../cluster/hosted-node.ts';
+import { isObject } from '../../kernel/plain.ts';
 import { clip } from '../../protocol/value-text.ts';
-import { describeEffects, type StateChange } from './describe-actions.ts';
-import { describeStatement } from './describe-statement.ts';
+import { describeEffects } from './describe-actions.ts';
+import { describeStatement, summarizeStatement } from './describe-statement.ts';
 import { findPitfall } from './find-pitfall.ts';
-import { NOTE_LENGTH_MAX, type Execution } from './recording.ts';
-import type { Copy } from './safe-copy.ts';
-import type { Statement } from './statements.ts';
+import { NOTE_LENGTH_MAX, type Execution, type Operand, type StateChange } from './recording.ts';
+import { copyText, type Copy } from './safe-copy.ts';
+import { pathKeyOf } from './state-paths.ts';
+import { inEvaluationOrder, type Statement } from './statements.ts';
 
+/** How many changes and effects a note names, and how many of each are kept as data. */
 const ACTIONS_MAX = 4;
+const KEPT_MAX = 16;
+const FIELD_LENGTH = 48;
 
 /** What has been observed of one execution of a statement. */
 export interface RunningStatement {
   readonly index: number;
   readonly position: Pick<Execution, 'statement' | 'turn' | 'call' | 'root' | 'caller' | 'depth' | 'nth'>;
-  readonly slots: Map<number, Copy>;
+  readonly slots: Map<number, Copy & Pick<Operand, 'path' | 'calls'>>;
+  /** The calls that it has made since its last value. */
+  readonly openCalls: number[];
   readonly changes: StateChange[];
   readonly effects: Effect[];
   /** What other code changed while it waited. */
@@ -27,10 +34,15 @@ export interface RunningStatement {
   callsHelper?: true;
 }
 
+export function beginRunning(index: number, position: RunningStatement['position']): RunningStatement {
+  return { index, position, slots: new Map(), openCalls: [], changes: [], effects: [], changesMeanwhile: [] };
+}
+
 export function describeExecution(running: RunningStatement, statement: Statement, times: number): Execution {
   const { position, changes, effects, changesMeanwhile, result, isWaiting, hasWaited, callsHelper } = running;
-  const actions = [...firstFew(changes.map(({ text }) => text)), ...firstFew(describeEffects(effects))];
-  const meanwhile = firstFew(changesMeanwhile.map(({ text }) => text)).join(', ');
+  const emitted = describeEffects(effects);
+  const actions = [...firstFew(changes), ...firstFew(emitted)];
+  const meanwhile = firstFew(changesMeanwhile).join(', ');
   const error = hasWaited ? 'the wait ends with an error' : 'stops with an error';
   // If a helper waits or throws, the note goes on the helper's line.
   const ending = result || callsHelper ? undefined : isWaiting ? 'never gets past this wait' : error;
@@ -45,14 +57,21 @@ export function describeExecution(running: RunningStatement, statement: Statemen
     ...returns,
     ...(ending === undefined ? [] : [ending]),
   ];
-  const bounded = (text: string): string => clip(text, NOTE_LENGTH_MAX);
+  const { text: summary, line: summaryLine, oddity } = summarizeStatement(statement, running);
   const remark = findPitfall(statement, running);
   const hasThrown = ending !== undefined && !hasWaited;
   return {
     times,
     notes: notes.map(bounded),
     remark: remark && bounded(remark),
-    changed: [...new Set(changes.slice(0, 4 * ACTIONS_MAX).flatMap(({ names }) => names))].map(bounded),
+    summary: hasThrown ? summary && bounded(summary) : (ending ?? (summary && bounded(summary))),
+    summaryLine,
+    oddity: oddity && bounded(oddity),
+    isTruthy: result && (statement.kind !== 'condition' || Boolean(result.value)),
+    operands: operandsSeen(running, statement),
+    changes: kept(changes),
+    changesMeanwhile: kept(changesMeanwhile),
+    actions: kept(emitted),
     outcome: hasThrown
       ? 'throws'
       : ending !== undefined || isUnawaited || meanwhile !== ''
@@ -64,6 +83,31 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   };
 }
 
-function firstFew(texts: readonly string[]): readonly string[] {
+function operandsSeen({ slots }: RunningStatement, { expression }: Statement): readonly Operand[] {
+  return (expression ? inEvaluationOrder(expression) : []).flatMap(({ slot = -1, key }) => {
+    const seen = slots.get(slot);
+    if (!seen) return [];
+    const { value, path, calls = [] } = seen;
+    return {
+      slot,
+      isTruthy: Boolean(value),
+      ...(!isObject(value) && { key: pathKeyOf(value) }),
+      ...(key !== undefined && { text: bounded(copyText(value, FIELD_LENGTH)) }),
+      ...(path && { path }),
+      ...(calls.length > 0 && { calls: calls.slice(0, KEPT_MAX) }),
+    };
+  });
+}
+
+function firstFew(items: readonly { readonly text: string }[]): readonly string[] {
+  const texts = [...new Set(items.map(({ text }) => text))];
   return texts.length > ACTIONS_MAX ? [...texts.slice(0, ACTIONS_MAX - 1), 'and more'] : texts;
+}
+
+function kept<Item extends { readonly text: string }>(items: readonly Item[]): readonly Item[] {
+  return items.slice(0, KEPT_MAX).map((item) => ({ ...item, text: bounded(item.text) }));
+}
+
+function bounded(text: string): string {
+  return clip(text, NOTE_LENGTH_MAX);
 }

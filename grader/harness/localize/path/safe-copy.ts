@@ -19,14 +19,19 @@ export const PROMISE: Opaque = new Opaque('a promise');
 const GETTER = new Opaque('a getter');
 export const OBJECT: Opaque = new Opaque('an object');
 
+export type MemberVisitor = (owner: object, key: unknown, member: unknown) => void;
+
 export interface Copy {
   readonly value: unknown;
   /** Whether the original was plain data, and was copied in full. */
   readonly isComplete: boolean;
 }
 
-/** Copies about `itemsMax` items of any value. It never throws, and runs no getter, iterator or method of the value. */
-export function safeCopy(original: unknown, itemsMax: number): Copy {
+/**
+ * Copies about `itemsMax` items of any value. It never throws, and runs no getter, iterator or method of the value.
+ * `onMember` receives the original of each field, array item and Map value.
+ */
+export function safeCopy(original: unknown, itemsMax: number, onMember?: MemberVisitor): Copy {
   let itemsLeft = itemsMax;
   let isComplete = true;
   const replaceWith = (standIn: unknown): unknown => {
@@ -35,6 +40,7 @@ export function safeCopy(original: unknown, itemsMax: number): Copy {
   };
   const copyField = (owner: object, key: string | number, depth: number): unknown => {
     const field = Object.getOwnPropertyDescriptor(owner, key);
+    onMember?.(owner, key, field?.value);
     return field && !('value' in field) ? replaceWith(GETTER) : copy(field?.value, depth + 1);
   };
   const copy = (value: unknown, depth: number): unknown => {
@@ -52,8 +58,11 @@ export function safeCopy(original: unknown, itemsMax: number): Copy {
     const inner = (item: unknown): unknown => copy(item, depth + 1);
     if (Array.isArray(value)) return Array.from({ length: size }, (_, i) => copyField(value, i, depth));
     if (value instanceof Set) return new Set(Array.from(Set.prototype.values.call(value), inner));
-    if (value instanceof Map)
-      return new Map(Array.from(Map.prototype.entries.call(value), ([key, item]) => [inner(key), inner(item)]));
+    if (value instanceof Map) {
+      const entries = Array.from(Map.prototype.entries.call(value));
+      for (const [key, item] of entries) onMember?.(value, key, item);
+      return new Map(entries.map(([key, item]) => [inner(key), inner(item)]));
+    }
     const fields = {};
     for (const key of Object.keys(value))
       setOwnField(fields, key.slice(0, STRING_LENGTH_MAX), copyField(value, key, depth));

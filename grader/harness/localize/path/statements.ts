@@ -7,6 +7,8 @@ export interface Statement {
   readonly kind: 'entry' | 'end' | 'condition' | 'subject' | 'item' | 'definition' | 'action' | 'return' | 'jump';
   readonly line: number;
   readonly lastLine: number;
+  /** Its position in the compiled code. */
+  readonly offset: number;
   /** The enclosing top-level function or method. */
   readonly function: string;
   readonly expression?: Expression;
@@ -14,6 +16,8 @@ export interface Statement {
   readonly variables?: readonly string[];
   /** All variables that it declares, including those of a pattern. */
   readonly declares?: readonly string[];
+  /** For `entry`: the position of the parameter that declares each variable. */
+  readonly positions?: readonly number[];
   /** The variables that it assigns, or through which it changes an object. */
   readonly changes?: readonly string[];
   /** The names that it mentions, and those that it assigns. A field is written `.name`, and a key of an object literal `name:`. */
@@ -23,6 +27,22 @@ export interface Statement {
   readonly canAct?: true;
   /** Set in the block of a callback of `forEach`. */
   readonly isInForEach?: true;
+  readonly isLoop?: true;
+  readonly isThrow?: true;
+  /** Set for the header of a branch or loop, and for a statement that waits. */
+  readonly branches?: Branches;
+}
+
+/** Offsets in the compiled code. The end is excluded. */
+export type CodeRange = readonly [start: number, end: number];
+
+/** The code that a statement can keep from running. A wait that never ends counts as false. */
+export interface Branches {
+  /** What each outcome skips for certain. */
+  readonly whenTrue: readonly CodeRange[];
+  readonly whenFalse: readonly CodeRange[];
+  /** What either outcome may skip, also through the branches inside it. */
+  readonly controlled: readonly CodeRange[];
 }
 
 /** An expression as a template, in which each operand can be replaced by its value. */
@@ -43,12 +63,14 @@ export interface Expression {
   readonly parts: readonly (string | Expression)[];
   /** Identifies the recorded value. Absent if observing the value could change the program's meaning. */
   readonly slot?: number;
-  /** The line on which an observed expression starts. */
+  /** The line on which an observed expression starts. For a call, the line of the function's name. */
   readonly line?: number | undefined;
   /** The value of a constant that is a string or a finite number. */
   readonly literal?: string | number;
   /** The operator, or the name of the field or method. For `other`, the text that stands for the expression. */
   readonly operator?: string;
+  /** For a field's value in an object literal: the field's name. */
+  readonly key?: string;
 }
 
 /** The statements of an instrumented file, and its original lines. */
@@ -95,6 +117,33 @@ export function spansLine(
 
 export function operandsOf({ parts }: Expression): readonly Expression[] {
   return parts.filter((part) => typeof part !== 'string');
+}
+
+/** Splits a call into what stands before its parenthesis, such as the receiver, and its arguments. */
+export function splitCall({ parts }: Expression): Record<'receivers' | 'args', readonly Expression[]> {
+  const open = parts.lastIndexOf('(');
+  const within = (list: Expression['parts']): readonly Expression[] => list.filter((part) => typeof part !== 'string');
+  return { receivers: within(parts.slice(0, open)), args: within(parts.slice(open)) };
+}
+
+/** Returns the operands of a logical expression that gave it its outcome. With `isTest`, only its truth matters. */
+export function decidingOperands(
+  expression: Expression,
+  isTruthy: (operand: Expression) => boolean,
+  isTest: boolean,
+): readonly Expression[] {
+  const { operator } = expression;
+  const [first, second, third] = operandsOf(expression);
+  if (!first || !second) return operandsOf(expression);
+  if (third) return [first, isTruthy(first) ? second : third];
+  if (operator === '??') return isTruthy(first) ? [first] : [first, second];
+  const endsWith = operator === '||';
+  if (isTruthy(first) === endsWith) return [first];
+  return isTest && isTruthy(second) === endsWith ? [second] : [first, second];
+}
+
+export function isInRanges({ offset }: Statement, ranges: readonly CodeRange[] = []): boolean {
+  return ranges.some(([start, end]) => start <= offset && offset < end);
 }
 
 /** Lists an expression's operands at all depths in the order of their evaluation, and then the expression. */

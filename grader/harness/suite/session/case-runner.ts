@@ -21,12 +21,10 @@ export class CaseRunner {
 
   async #runAtFittingPace(body: () => Promise<unknown>): Promise<void> {
     const state = this.#state;
-    const loggedRows = state.binding.cases?.rows ?? [];
-    const before = { rowCount: loggedRows.length, record: state.record.copy(), printed: state.host.printed };
+    const before = { record: state.record.copy(), printed: state.host.printed };
     let isRepetition = false;
     const failed = await this.#paceChooser.run(async () => {
       if (isRepetition) {
-        loggedRows.length = before.rowCount;
         state.record = before.record.copy();
         state.host.printed = before.printed;
         state.reproduce = undefined;

@@ -117,7 +117,7 @@ test('emits progress and transcripts', async () => {
 });
 
 test('fails with a fault, and logs the cases for the search', async () => {
-  const cases: CaseLog = { rows: [], failedTests: [], priorityOf: vi.fn() };
+  const cases: CaseLog = { failedTests: [], priorityOf: vi.fn() };
   const reproduce = async () => ({ steps: [] });
   const lines = await linesOf(
     (session) => {
@@ -132,7 +132,7 @@ test('fails with a fault, and logs the cases for the search', async () => {
     verdict: 'learner-error',
     failure: { summary: 'It threw.', during: 'a row', output: ['printed'] },
   });
-  expect(cases).toMatchObject({ rows: [{ test: 'a test' }], failedTests: [{ reproduce }] });
+  expect(cases).toMatchObject({ failedTests: [{ reproduce }] });
 });
 
 test('runs a generated case with its own seed, and then restores the session', async () => {

@@ -51,10 +51,8 @@ export abstract class DeprecatedSession {
     this.localizer.setReproducer(reproduce, otherRuns);
   }
 
-  /** @deprecated Use `localizer.logRow`. */
-  logRow(row: Omit<LoggedRow, 'test'>): void {
-    this.localizer.logRow(row);
-  }
+  /** @deprecated Has no effect. */
+  logRow(_row: Omit<LoggedRow, 'test'>): void {}
 
   /** @deprecated Has no effect. */
   logPassedRun(_run: LoggedRun): void {}

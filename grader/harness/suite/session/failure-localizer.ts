@@ -16,7 +16,7 @@ import { breaksContract, runWithOutputChecks } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
 import type { TestReporter } from './test-reporter.ts';
 
-/** Finds the function that made a test fail, and logs the cases that are later rerun with instrumented code. */
+/** Finds the function that made a test fail, and logs the failures that are later rerun with instrumented code. */
 export class FailureLocalizer {
   readonly #state: SessionState;
   readonly #reporter: TestReporter;
@@ -37,10 +37,8 @@ export class FailureLocalizer {
     this.#state.otherRuns = otherRuns;
   }
 
-  logRow(row: Omit<LoggedRow, 'test'>): void {
-    const { binding, isRerun, testName } = this.#state;
-    if (!isRerun) binding.cases?.rows.push({ test: testName, ...row });
-  }
+  /** @deprecated Has no effect. */
+  logRow(_row: Omit<LoggedRow, 'test'>): void {}
 
   /** @deprecated Has no effect. */
   logPassedRun(_run: LoggedRun): void {}

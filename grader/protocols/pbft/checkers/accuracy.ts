@@ -71,7 +71,7 @@ function createViolation(
     got,
     expected: 'two messages signed by one replica, with the same type, view and sequence number but different digests',
     nodes: [...new Set([node, ...others])],
-    wrong: wrong.result(...path),
+    wrong: { ...wrong.result(...path), function: 'report' },
   });
 }
 

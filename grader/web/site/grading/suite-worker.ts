@@ -46,20 +46,20 @@ async function runJob(job: Job): Promise<void> {
     importModule: (url) => loader.import(url, HARNESS_URL, () => harnessUrl),
     readModule: (url) => loader.read(url),
     writeModule: (url, code) => loader.write(url, code),
-    importSuite: async (unitIndex, suite) => {
-      if (!loader.has(suiteUrl(suite))) return;
-      await loader.import(suiteUrl(suite), SUITE_API, () => {
-        const bind = (register: RegisterTest): ReturnType<typeof bindUnit> =>
-          bindUnit({ job, unitIndex, environment }, suite, register);
-        const binding = job.waitsForStart ? gate.guard(bind, registerTest) : bind(registerTest);
-        return loader.provide({ ...suiteApi, ...bindSuite(binding) });
-      });
-    },
+  };
+  const importSuite = async (unitIndex: number, suite: string): Promise<void> => {
+    if (!loader.has(suiteUrl(suite))) return;
+    await loader.import(suiteUrl(suite), SUITE_API, () => {
+      const bind = (register: RegisterTest): ReturnType<typeof bindUnit> =>
+        bindUnit({ job, unitIndex, environment }, suite, register);
+      const binding = job.waitsForStart ? gate.guard(bind, registerTest) : bind(registerTest);
+      return loader.provide({ ...suiteApi, ...bindSuite(binding) });
+    });
   };
   const suiteLoadErrors: { unit: number; suite: string; message: string }[] = [];
   for (const [index, unit] of job.units.entries()) {
     for (const { name } of unit.suites)
-      await environment.importSuite(index, name).catch((error: unknown) => {
+      await importSuite(index, name).catch((error: unknown) => {
         suiteLoadErrors.push({ unit: index, suite: name, message: messageOf(error) });
       });
     for (const { body } of inRunningOrder(tests.splice(0), unit, job.options)) await body();

@@ -3,7 +3,6 @@ import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
-import { withoutUndoingRepair } from '../../../report/views/setback.ts';
 import { describeLaterFailure, type StepsView } from '../../../report/views/steps-view.ts';
 import { relevantTypeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
 import { failuresFirst, taskView, type TaskView, type TestView } from '../../../report/views/view.ts';
@@ -71,7 +70,7 @@ export interface ResultContext {
 export function resultView(graded: TaskResult, context: ResultContext): ResultView {
   const { task, solved = null, graderError, hasWalkthrough = false } = context;
   // The page shows one file, so its name needs no folder.
-  const result = { ...withWithheldPoints(withoutUndoingRepair(graded), task), file: task.manifest.file };
+  const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
   const view = taskView(result, task.folder, sitePointers);
   const isPlayable = playableTasks().includes(task.id);
   const results = listTests(view, result, isPlayable);

@@ -95,7 +95,11 @@ export function explainLostLeadership(
       return silenceMs === undefined || isUsual ? [] : `; ${server} had not heard from it for ${silenceMs} ms`;
     });
     const summary = `${leader} stopped leading term ${term}, although no connected server had a newer term`;
-    return { nodes: [leader], summary: summary + (neglected[0] ?? ''), wrong: wrong.state('$status', 'isLeader') };
+    return {
+      nodes: [leader],
+      summary: summary + (neglected[0] ?? ''),
+      wrong: { ...wrong.result('isLeader'), function: 'status' },
+    };
   }
   const { silenceMs, isUsual } = silenceOf(driver, leader, node, term, end.at);
   const heard =
@@ -105,7 +109,7 @@ export function explainLostLeadership(
   return {
     nodes: isUsual ? [node, leader] : [leader, node],
     summary: `${node} began an election against the connected leader ${leader}, ${heard}`,
-    wrong: isUsual ? wrong.state('$status', 'term') : wrong.missing('send', { to: node }),
+    wrong: isUsual ? { ...wrong.result('term'), function: 'status' } : wrong.missing('send', { to: node }),
   };
 }
 

@@ -1,0 +1,122 @@
+import type { NodeId } from '../../node/node.ts';
+import type { Execution, Operand, Recording, StateChange } from '../path/recording.ts';
+import { overlaps, type StatePath } from '../path/state-paths.ts';
+import { isInRanges, type Expression, type Statement } from '../path/statements.ts';
+
+/** One execution of a statement, with its place in the recording. */
+export interface Step extends Omit<Execution, 'statement' | 'caller'> {
+  readonly index: number;
+  readonly statement: Statement;
+  readonly caller: Step | undefined;
+  readonly node: NodeId | undefined;
+}
+
+export interface StateWrite {
+  readonly step: Step;
+  readonly change: StateChange;
+}
+
+/** Answers where a value of a recording came from, and which conditions led to a statement. */
+export class ExecutionGraph {
+  readonly steps: Step[] = [];
+  readonly statements: readonly Statement[];
+  readonly #byCall = new Map<number, Step[]>();
+
+  constructor({ executions, turns }: Recording, statements: readonly Statement[]) {
+    this.statements = statements;
+    for (const [index, execution] of executions.entries()) {
+      const step: Step = {
+        ...execution,
+        index,
+        statement: statements[execution.statement] as Statement,
+        caller: this.steps[execution.caller ?? -1],
+        node: turns[execution.turn]?.node,
+      };
+      this.steps.push(step);
+      if (!this.#byCall.get(step.call)?.push(step)) this.#byCall.set(step.call, [step]);
+    }
+  }
+
+  stepsOfCall(call: number): readonly Step[] {
+    return this.#byCall.get(call) ?? [];
+  }
+
+  /** Returns the function that the grader called, and that led to a step. */
+  rootFunctionOf({ root }: Step): string | undefined {
+    return this.stepsOfCall(root)[0]?.statement.function;
+  }
+
+  /** Orders steps by when they have their values. A statement that uses its helpers' results comes after them. */
+  completionOf(step: Step): number {
+    if (step.statement.kind === 'action' && step.changes.length + step.actions.length === 0) return step.index;
+    const isInside = (other: Step | undefined): boolean =>
+      other?.turn === step.turn && (other.caller === step || isInside(other.caller));
+    let last = step.index;
+    while (isInside(this.steps[last + 1])) last++;
+    return last + 1 / (step.depth + 2);
+  }
+
+  /** Returns the `return` or the closing brace at which a call ended. */
+  endOf(call: number): Step | undefined {
+    return this.stepsOfCall(call).findLast(({ statement: { kind } }) => kind === 'return' || kind === 'end');
+  }
+
+  /** Lists the steps that gave a variable its value before `reader`, from the latest back to its declaration. */
+  assignmentsOf(reader: Step, name: string): readonly Step[] {
+    const found: Step[] = [];
+    for (const step of this.steps.slice(0, reader.index).reverse()) {
+      const { declares, changes, function: owner } = step.statement;
+      // A callback shares the variables of the function around it.
+      if (step.root !== reader.root || owner !== reader.statement.function) continue;
+      if (declares?.includes(name) && this.#isInScope(step, reader)) return [...found, step];
+      if (changes?.includes(name)) found.push(step);
+    }
+    return found;
+  }
+
+  /** The parameter of a callback that has ended may have the name of an outer variable. */
+  #isInScope(declaration: Step, reader: Step): boolean {
+    return declaration.call === reader.call || declaration.depth < reader.depth;
+  }
+
+  /** Lists the changes of a part of a node's state before an index, the latest first. */
+  writesOf(node: NodeId | undefined, path: StatePath, before: number): readonly StateWrite[] {
+    return this.steps
+      .slice(0, before)
+      .filter((step) => step.node === node && step.changes.length > 0)
+      .flatMap((step) => {
+        const change = step.changes.find((one) => overlaps(one.path, path));
+        return change ? { step, change } : [];
+      })
+      .reverse();
+  }
+
+  /** Lists the conditions in a step's own call that let it run, the nearest first. */
+  guardsOf(step: Step): readonly Step[] {
+    const latest = new Map<Statement, Step>();
+    for (const other of this.stepsOfCall(step.call)) {
+      const { branches, offset } = other.statement;
+      if (
+        other.index < step.index &&
+        offset < step.statement.offset &&
+        isInRanges(step.statement, branches?.controlled)
+      )
+        latest.set(other.statement, other);
+    }
+    return [...latest.values()].sort((a, b) => b.index - a.index);
+  }
+
+  /** Returns the last wait before a step, in the same handler, during which another event changed the state. */
+  interruptionBefore(step: Step): Step | undefined {
+    return this.steps.findLast((wait) => wait.root === step.root && wait.turn < step.turn && this.isInterrupted(wait));
+  }
+
+  /** Whether other code changed the state while a step waited. The state machine's own changes don't count. */
+  isInterrupted({ changesMeanwhile }: Step): boolean {
+    return changesMeanwhile.some(({ path }) => path[0] !== 'machine');
+  }
+}
+
+export function operandOf({ operands }: Step, { slot }: Expression): Operand | undefined {
+  return operands.find((operand) => operand.slot === slot);
+}

@@ -1,0 +1,118 @@
+import type { StatePath } from '../path/state-paths.ts';
+import { decidingOperands, operandsOf, splitCall, type Expression } from '../path/statements.ts';
+import { operandOf, type Step } from './execution-graph.ts';
+
+/** Something that a statement's value was computed from. */
+export type Input = (
+  | { readonly kind: 'variable'; readonly name: string; readonly isAlias: boolean }
+  | {
+      readonly kind: 'state';
+      readonly path: StatePath;
+      /** If it was read through a variable: how many of the path's keys lead to that variable's object. */
+      readonly aliasDepth?: number;
+    }
+  | { readonly kind: 'result'; readonly calls: readonly number[] }
+) & {
+  /** The part of it that matters, as a path of field names. */
+  readonly fields: readonly string[];
+  /** Set if it only chose which item or object was read. */
+  readonly isKey: boolean;
+};
+
+/** The name of the parameter whose value is not recorded, because it is the whole state. */
+const STATE = 'state';
+
+/** Lists the inputs of an expression, as far as they bear on its `fields`, or on its truth if it `isTest`. */
+export function inputsOf(step: Step, root: Expression, wanted: readonly string[], isTest: boolean): readonly Input[] {
+  const visit = (expression: Expression, fields: readonly string[], isKey: boolean, isTested = false): Input[] => {
+    const { kind, operator = '', parts } = expression;
+    const operands = operandsOf(expression);
+    const all = (list: readonly Expression[], inner = fields): Input[] =>
+      list.flatMap((one) => visit(one, inner, isKey));
+    const path = statePathOf(step, expression);
+    const [name] = parts;
+    if (path?.length) {
+      const whole = [...path, ...fields];
+      const root = rootOf(expression);
+      const aliasDepth = operandOf(step, root)?.path?.length ?? 0;
+      const source = aliasDepth > 0 ? sourcesOf(root, whole.slice(aliasDepth), isKey) : [];
+      return [{ kind: 'state', path: whole, aliasDepth, fields, isKey }, ...source, ...selectorsOf(expression)];
+    }
+    if (kind === 'name' && parts.length === 1 && typeof name === 'string')
+      return path ? [] : [{ kind: 'variable', name, isAlias: false, fields, isKey }];
+    if (kind === 'name' && operator !== '') return all(operands, [operator, ...fields]);
+    if (kind === 'lookup')
+      return [...all(operands.slice(0, 1)), ...operands.slice(1).flatMap((key) => visit(key, [], true))];
+    if (kind === 'logic')
+      return decidingOperands(expression, (one) => operandOf(step, one)?.isTruthy ?? false, isTested).flatMap(
+        (one, i) =>
+          visit(one, operator === '?' && i === 0 ? [] : fields, isKey, isTested || (operator === '?' && i === 0)),
+      );
+    if (kind === 'call') return visitCall(expression, fields, isKey);
+    if (kind === 'assignment' && /^(\?\?|\|\||&&)?=$/.test(operator))
+      return [...all(operands.slice(1)), ...operands.slice(0, 1).flatMap((target) => selectorsOf(target))];
+    if (operator === '{…}') {
+      const field = operands.findLast(({ key }) => key !== undefined && key === fields[0]);
+      const spreads = fields.length > 0 ? operands.filter(({ key }) => key === undefined) : [];
+      return field ? visit(field, fields.slice(1), isKey) : spreads.length > 0 ? all(spreads) : all(operands, []);
+    }
+    return all(operands, kind === 'arithmetic' || kind === 'comparison' || kind === 'size' ? [] : fields);
+  };
+
+  /** Returns the inputs of the keys in a chain such as `log[seq].votes.get(id)`. */
+  const selectorsOf = (expression: Expression): Input[] => {
+    const [owner, ...keys] = operandsOf(expression);
+    return owner && isAccess(expression) ? [...keys.flatMap((key) => visit(key, [], true)), ...selectorsOf(owner)] : [];
+  };
+
+  /** Returns the variable or call that yielded an object of the state. */
+  const sourcesOf = (alias: Expression, fields: readonly string[], isKey: boolean): Input[] => {
+    const [name] = alias.parts;
+    if (alias.kind === 'name' && typeof name === 'string')
+      return [{ kind: 'variable', name, isAlias: true, fields, isKey }];
+    return alias.kind === 'call'
+      ? visitCall(alias, fields, isKey)
+      : operandsOf(alias).flatMap((one) => visit(one, fields, isKey));
+  };
+
+  const visitCall = (call: Expression, fields: readonly string[], isKey: boolean): Input[] => {
+    const { receivers, args } = splitCall(call);
+    const { calls } = operandOf(step, call) ?? {};
+    const results: Input[] = calls ? [{ kind: 'result', calls, fields, isKey }] : [];
+    // A helper's parameters lead back to the arguments that it used.
+    if (calls && call.operator === '') return results;
+    // The functions of `ctx.log` get the whole state, and read its log.
+    const log: Input[] =
+      receivers[0]?.operator === 'log' && args[0]?.parts[0] === STATE
+        ? [{ kind: 'state', path: ['log'], fields: [], isKey }]
+        : [];
+    // In `ctx.apply(index, entry, result)`, the wrong `result` is the argument of that name.
+    const named = args.find(({ kind, parts }) => kind === 'name' && fields.length > 0 && parts[0] === fields[0]);
+    if (named) return visit(named, fields.slice(1), isKey);
+    return [...results, ...log, ...[...receivers, ...args].flatMap((one) => visit(one, fields, isKey))];
+  };
+
+  return visit(root, wanted, false, isTest);
+}
+
+/** Whether an expression reads a field, an item or a Map's entry. */
+function isAccess({ kind, operator = '' }: Expression): boolean {
+  return kind === 'lookup' || (kind === 'name' && operator !== '') || (kind === 'call' && /^(get|has)$/.test(operator));
+}
+
+/** Returns the expression with which a chain of accesses starts. */
+function rootOf(expression: Expression): Expression {
+  const [owner] = operandsOf(expression);
+  return owner && isAccess(expression) ? rootOf(owner) : expression;
+}
+
+/** Returns the part of the node's state that an expression read, if any. */
+function statePathOf(step: Step, expression: Expression): StatePath | undefined {
+  const { kind, operator, parts } = expression;
+  const [owner, key] = operandsOf(expression);
+  if (!owner || !isAccess(expression))
+    return kind === 'name' && parts[0] === STATE ? [] : operandOf(step, expression)?.path;
+  const name = key ? (key.literal ?? operandOf(step, key)?.key) : operator;
+  const ownerPath = statePathOf(step, owner);
+  return ownerPath && name !== undefined ? [...ownerPath, String(name)] : undefined;
+}
