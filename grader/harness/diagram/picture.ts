@@ -16,6 +16,28 @@ export interface RunPicture {
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];
   readonly legend: string;
+  /** Set if the columns are log indexes, so that a page can draw them. Older results lack it. */
+  readonly logs?: PictureLogs;
+  /** For each row, the values that are lists, such as a log's terms, by their column's name. Older results lack it. */
+  readonly lists?: readonly Readonly<Record<string, ValueList>>[];
+}
+
+/** An ellipsis at its start has no era. */
+export type ValueList = readonly { readonly text: string; readonly era?: number }[];
+
+export interface PictureLogs {
+  /** The entries of each of the picture's rows; null where a log has none. */
+  readonly entries: readonly (readonly (GridEntry | null)[])[];
+  /** The protocol's word for a committed entry. */
+  readonly committedName: string;
+  /** The picture's legend, without the key to its text. */
+  readonly legend: string;
+}
+
+/** A row of the picture, and the data of its first node. */
+interface Row {
+  readonly cells: readonly string[];
+  readonly node: GridRow;
 }
 
 const INDEXES_MAX = 8;
@@ -54,24 +76,54 @@ export function drawPicture(
   const rows = grid.rows
     .filter(({ id }) => grid.log || !isFaulty(id))
     .filter(({ id }) => isTold(id) || (!isClient(id) && serverCount <= NODES_MAX))
-    .map((row) => [row.id, ...sections.flatMap(({ cellsOf }) => cellsOf(row)), remarkOf(index, row)]);
+    .map((row): Row => ({
+      cells: [row.id, ...sections.flatMap(({ cellsOf }) => cellsOf(row)), remarkOf(index, row)],
+      node: row,
+    }));
   const header = [
     grid.valueNames.length === 0 && grid.indexes.length > 0 ? (grid.log?.unit ?? '') : '',
     ...sections.flatMap((one) => one.header),
     '',
   ];
   const isUsed = (_: string, i: number): boolean =>
-    showsLog || i === header.length - 1 || rows.some((row) => row[i] !== '' && row[i] !== '–');
+    showsLog || i === header.length - 1 || rows.some(({ cells }) => cells[i] !== '' && cells[i] !== '–');
   const shown = mergeEqualRows(
-    rows.map((row) => row.filter(isUsed)).filter((row) => grid.log || row.slice(1, -1).some(Boolean)),
+    rows
+      .map((row) => ({ ...row, cells: row.cells.filter(isUsed) }))
+      .filter(({ cells }) => grid.log || cells.slice(1, -1).some(Boolean)),
   );
   // A picture shows how nodes differ.
   if (shown.length < 2) return undefined;
+  const lists = shown.map(({ node }) => listsOf(grid, node));
   return {
     header: header.filter(isUsed),
-    rows: shown,
+    rows: shown.map(({ cells }) => cells),
     legend: sections.flatMap(({ legend }) => legend).join(' '),
+    ...(showsLog && grid.indexes.length > 0 && { logs: logsOf(grid, shown) }),
+    ...(lists.some((list) => Object.keys(list).length > 0) && { lists }),
   };
+}
+
+function logsOf(grid: Grid, rows: readonly Row[]): PictureLogs {
+  return {
+    entries: rows.map(({ node }) => node.entries.map((entry) => entry ?? null)),
+    committedName: grid.log?.committedName ?? 'committed',
+    legend: [grid.log?.legend ?? '', ...describeRest(grid)].join(' '),
+  };
+}
+
+function listsOf({ valueNames }: Grid, { values }: GridRow): Readonly<Record<string, ValueList>> {
+  return Object.fromEntries(
+    values.flatMap((value, i) => (typeof value === 'object' ? [[valueNames[i] ?? '', lastCells(value)]] : [])),
+  );
+}
+
+function lastCells(list: ValueList): ValueList {
+  return list.length > CELLS_MAX ? [{ text: '…' }, ...list.slice(-CELLS_MAX)] : list;
+}
+
+function describeRest({ indexes, lastIndex }: Grid): readonly string[] {
+  return (indexes.at(-1) ?? 0) < lastIndex ? [`The longest log ends at ${lastIndex}.`] : [];
 }
 
 /** Chooses the last indexes, or those from just before the first at which two logs conflict or one has a gap. */
@@ -88,7 +140,8 @@ function indexesAroundDifference(lastIndex: number, logs: readonly LogRow[]): re
   return Array.from({ length: Math.min(INDEXES_MAX, lastIndex) }, (_, i) => first + i);
 }
 
-function logSection({ log, indexes, lastIndex, rows }: Grid): Section {
+function logSection(grid: Grid): Section {
+  const { log, indexes, rows } = grid;
   const statuses = new Set(rows.flatMap(({ entries }) => entries.map((entry) => entry?.status)));
   const meanings = {
     committed: `[ ] ${log?.committedName}`,
@@ -99,7 +152,7 @@ function logSection({ log, indexes, lastIndex, rows }: Grid): Section {
   const key = Object.entries(meanings).flatMap(([status, meaning]) =>
     statuses.has(status as GridEntry['status']) ? meaning : [],
   );
-  const rest = (indexes.at(-1) ?? 0) < lastIndex ? [`The longest log ends at ${lastIndex}.`] : [];
+  const rest = describeRest(grid);
   return {
     header: indexes.map((at) => ` ${at}`),
     cellsOf: ({ entries }) => entries.map(formatEntry),
@@ -119,7 +172,9 @@ function valueSection({ valueNames, places }: Grid): Section {
   const format = (value: DiagramValue = ''): string =>
     typeof value === 'string'
       ? value
-      : [...(value.length > CELLS_MAX ? ['…'] : []), ...value.slice(-CELLS_MAX).map(({ text }) => text)].join(' ');
+      : lastCells(value)
+          .map(({ text }) => text)
+          .join(' ');
   // A node without a summary lists its tallies among its values.
   const isValue = (_: unknown, i: number): boolean => !places.includes(valueNames[i] ?? '');
   return {
@@ -170,11 +225,13 @@ function remarkOf(index: DiagramIndex, { id, isDown, note }: GridRow): string {
 }
 
 /** Gives nodes that look alike one row. */
-function mergeEqualRows(rows: readonly (readonly string[])[]): RunPicture['rows'] {
-  const merged = new Map<string, readonly string[]>();
-  for (const [id = '', ...cells] of rows) {
-    const key = JSON.stringify(cells);
-    merged.set(key, [`${merged.get(key)?.[0] ?? ''} ${id}`.trim(), ...cells]);
+function mergeEqualRows(rows: readonly Row[]): readonly Row[] {
+  const merged = new Map<string, Row>();
+  for (const { cells, node } of rows) {
+    const [id = '', ...rest] = cells;
+    const key = JSON.stringify(rest);
+    const first = merged.get(key);
+    merged.set(key, { cells: [`${first?.cells[0] ?? ''} ${id}`.trim(), ...rest], node: first?.node ?? node });
   }
   return [...merged.values()];
 }

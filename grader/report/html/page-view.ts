@@ -9,6 +9,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
 import { escapeText } from '../../support/escape.ts';
 import { mapView, type MapView } from '../views/map-view.ts';
+import { drawnCounterexample, type DrawnCounterexample } from './picture-view.ts';
 import type { Prose } from './prose-html.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
 import {
@@ -67,6 +68,7 @@ export interface Chapter<Entry> {
 /** A task's results, with hints for each diagnosed mistake. */
 export interface OutcomeView extends Omit<TaskView, 'diagnoses' | 'results'> {
   readonly folder: string;
+  readonly counterexample: DrawnCounterexample | null;
   /**
    * Failures come first. On a single-task page, `isOpen` expands the failure that the terminal shows and the run to
    * draw. `player` links to the run's interactive page, or is empty.
@@ -223,6 +225,7 @@ function outcomeView(
   return {
     ...view,
     folder: result ? taskSubpath(result.task) : '',
+    counterexample: drawnCounterexample(view.counterexample),
     diagnoses,
     results: failuresFirst(view.results).map((test) => ({
       ...test,

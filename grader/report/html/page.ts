@@ -100,6 +100,7 @@ async function htmlPage(
       outcome: 'report/outcome.html.hbs',
       problem: 'report/problem.html.hbs',
       path: 'report/path.html.hbs',
+      picture: 'report/picture.html.hbs',
       counterexample: 'report/counterexample.html.hbs',
       diagnoses: 'report/diagnoses.html.hbs',
       tests: 'report/tests.html.hbs',

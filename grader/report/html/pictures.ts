@@ -16,11 +16,12 @@ export interface Viewer {
 
 /** Returns the viewer, or null if no test has a run to draw. */
 export async function viewerFor({ tasks }: Pick<RunResult, 'tasks'>, root: string): Promise<Viewer | null> {
-  return tasks.some(({ tests }) => tests.some(hasDiagram)) ? loadViewer(root) : null;
+  return tasks.some(({ tests }) => tests.some(hasDrawing)) ? loadViewer(root) : null;
 }
 
-function hasDiagram({ diagram, failure }: TestResult): boolean {
-  return diagram !== undefined || failure?.trace !== undefined;
+/** A counterexample's picture needs the viewer's style, and its history needs the script. */
+function hasDrawing({ diagram, failure }: TestResult): boolean {
+  return [diagram, failure?.trace, failure?.picture, failure?.history].some((data) => data !== undefined);
 }
 
 const compiled = new Map<string, Promise<Viewer>>();

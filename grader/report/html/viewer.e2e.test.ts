@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import type { Diagram } from '../../harness/diagram/diagram.ts';
+import type { Failure } from '../../harness/suite/outcome.ts';
 import type { RunResult, TaskResult, TestResult } from '../../results/model.ts';
 import { encode } from '../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
@@ -85,6 +86,52 @@ function rowsIn(page: Page): Promise<readonly number[]> {
 function click(page: Page, name: string | RegExp): Promise<void> {
   return page.getByRole('button', { name }).first().click();
 }
+
+describe.runIf(report)('the end of a run in a report', () => {
+  async function openWith(name: string, drawn: Pick<Failure, 'picture' | 'history'>): ReturnType<typeof openPage> {
+    const result = resultOf({ failure: { summary: 'Wrong.', ...drawn } });
+    return openPage(await writePage(renderHtmlPage(result, workbook), name));
+  }
+
+  test('is a grid of log entries, whose borders tell them apart', async () => {
+    const entries = (['committed', 'unwritten'] as const).map((status, era) => [{ text: hostileText, era, status }]);
+    const { page, problems } = await openWith('logs.html', {
+      picture: {
+        header: ['index', ' 1', ''],
+        rows: ['S1', 'S2'].map((name) => [name, '', hostileText]),
+        legend: '',
+        logs: { entries, committedName: 'committed', legend: '' },
+      },
+    });
+    await page.setViewportSize({ width: 390, height: 844 });
+    const borders = `[...document.querySelectorAll('.run-picture td .log-entry')].map((one) => getComputedStyle(one).borderStyle)`;
+    expect(await page.evaluate(borders)).toEqual(['solid', 'dotted']);
+    expect(await page.locator('.run-picture :is(img, script)').count()).toBe(0);
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(390);
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme });
+      expect(await accessibilityProblems(page)).toEqual([]);
+    }
+    expect(problems).toEqual([]);
+  });
+
+  test('is a timeline for a history', async () => {
+    const read = {
+      client: 'C1',
+      call: 'read "<k>"',
+      result: '1',
+      isTelling: true,
+      invokedAt: 0,
+      returnedAt: 1,
+      isWrong: true,
+    };
+    const history = { key: 'k', sentence: 'Stale.', got: '1', expected: '2', shown: [read], others: 0, claim: '' };
+    const { page, problems } = await openWith('history.html', { history });
+    expect(await page.locator('.run-picture .operation.wrong').textContent()).toContain(read.call);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
+});
 
 describe.runIf(report)('a run in a report', () => {
   test('opens at the violation and supports keyboard stepping', async () => {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Tally } from '../../harness/diagram/diagram.ts';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
-import { eraClass } from './era-class.ts';
+import { eraClass } from '../../report/diagram/era-class.ts';
 import { gridAt, type EntryStatus, type Grid, type GridEntry } from '../../harness/diagram/grid-model.ts';
 import { useSize } from './hooks.ts';
 import { Value } from './values.tsx';

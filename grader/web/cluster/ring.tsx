@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
-import { eraClass } from './era-class.ts';
+import { eraClass } from '../../report/diagram/era-class.ts';
 import type { FrameNode } from './frame-node.ts';
 import type { Frame, FrameMessage } from './frame.ts';
 import { useSize } from './hooks.ts';

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
-import { eraClass } from './era-class.ts';
+import { eraClass } from '../../report/diagram/era-class.ts';
 import { useSize } from './hooks.ts';
 import { usePrinting } from './printing.ts';
 import type { Selection } from './selection.ts';

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
-import { eraClass } from './era-class.ts';
+import { eraClass } from '../../report/diagram/era-class.ts';
 import { SPEEDS, type Playback } from './playback.ts';
 import { sentenceOf } from '../../harness/diagram/sentence.ts';
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { DiagramRow, Partition } from '../../harness/diagram/diagram.ts';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
-import { eraClass } from './era-class.ts';
+import { eraClass } from '../../report/diagram/era-class.ts';
 import { Cross, TimelineArrow } from './timeline-arrow.tsx';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { TimelineModel, TimelineRow } from './timeline-model.ts';

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { DiagramValue } from '../../harness/protocol/diagram-adapter.ts';
-import { eraClass } from './era-class.ts';
+import { eraClass } from '../../report/diagram/era-class.ts';
 
 /** Shows text, or a list of cells in the colours of their eras. */
 export function Value({ value }: { readonly value: DiagramValue | undefined }): JSX.Element {

@@ -2,7 +2,7 @@ import { h, render } from 'preact';
 import type { NamedDiagram } from '../../harness/diagram/diagram.ts';
 import { html } from './elements.ts';
 import { EmbeddedRun } from './embedded-run.tsx';
-import { renderHistory } from './history.ts';
+import { drawHistories, renderHistory } from './history.ts';
 
 /** Entry point of the HTML report's script: adds a cluster view for each run embedded in the page. */
 for (const data of document.querySelectorAll<HTMLScriptElement>('script.run')) {
@@ -13,6 +13,7 @@ for (const data of document.querySelectorAll<HTMLScriptElement>('script.run')) {
     console.error(error);
   }
 }
+drawHistories(document);
 
 function show(data: HTMLScriptElement): void {
   const [first, second] = JSON.parse(data.text) as readonly NamedDiagram[];

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Figure, HistoryFigure, LogsFigure, TableFigure } from '../../../study/quiz/question.ts';
 import { serverName } from '../../../study/quiz/raft/model.ts';
 import { range } from '../../../study/quiz/sampling.ts';
-import { eraClass } from '../../cluster/era-class.ts';
+import { eraClass } from '../../../report/diagram/era-class.ts';
 
 /** Every figure is a table, so that a screen reader can read it. */
 export function renderFigure(figure: Figure): JSX.Element {

@@ -1,4 +1,5 @@
 import { playableTasks } from '../../../harness/protocol/registry.ts';
+import { drawnCounterexample, type DrawnCounterexample } from '../../../report/html/picture-view.ts';
 import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
@@ -18,6 +19,7 @@ import { stepMarksOf, type StepMark } from './step-marks.ts';
 
 /** The view model of a result on a task's page. */
 export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips' | 'relevantTypeErrors'> {
+  readonly counterexample: DrawnCounterexample | null;
   readonly tone: TestView['tone'];
   /** The outcome in a few sentences, for a screen reader. */
   readonly announcement: string;
@@ -82,6 +84,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
   const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
   const page = {
     ...view,
+    counterexample: drawnCounterexample(view.counterexample),
     tone: toneOf(result, view),
     graderErrors: describeGraderErrors(result, graderError),
     typeErrors: view.problem ? [] : relevantTypeErrorViews(result),

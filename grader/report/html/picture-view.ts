@@ -1,0 +1,91 @@
+import type { EntryStatus, GridEntry } from '../../harness/diagram/grid-model.ts';
+import type { PictureLogs, RunPicture, ValueList } from '../../harness/diagram/picture.ts';
+import { eraClass } from '../diagram/era-class.ts';
+import type { CounterexampleView } from '../views/counterexample-view.ts';
+
+/** A counterexample with the data from which a page draws the end of its run. Also built in the browser. */
+export interface DrawnCounterexample extends CounterexampleView {
+  readonly table: PictureTable | null;
+  /** The history as JSON, which the page's script draws, or empty. */
+  readonly historyData: string;
+}
+
+/** One row for each group of nodes that look alike. */
+export interface PictureTable {
+  readonly isLog: boolean;
+  /** The heading of the nodes' names, such as `index`, or empty. */
+  readonly corner: string;
+  readonly columns: readonly string[];
+  readonly hasRemarks: boolean;
+  readonly rows: readonly PictureRow[];
+  readonly legend: string;
+  /** A sample of each kind of log entry in the table. */
+  readonly key: readonly PictureItem[];
+}
+
+export interface PictureRow {
+  readonly name: string;
+  /** A cell has several items if its value is a list. */
+  readonly cells: readonly (readonly PictureItem[])[];
+  readonly remark: string;
+}
+
+export interface PictureItem {
+  readonly text: string;
+  /** The CSS classes that draw it, or empty for plain text. */
+  readonly classes: string;
+  /** What the look of a log entry means, or empty. */
+  readonly meaning: string;
+}
+
+export function drawnCounterexample(view: CounterexampleView | null): DrawnCounterexample | null {
+  if (!view) return null;
+  const { picture, history } = view;
+  return { ...view, table: picture && pictureTable(picture), historyData: history ? JSON.stringify(history) : '' };
+}
+
+export function pictureTable(picture: RunPicture): PictureTable {
+  const { header, rows, legend, logs } = picture;
+  return {
+    isLog: logs !== undefined,
+    corner: header[0] ?? '',
+    columns: header.slice(1, -1).map((name) => name.trim()),
+    hasRemarks: rows.some((row) => row.at(-1) !== ''),
+    rows: rows.map((row, i) => ({ name: row[0] ?? '', cells: cellsOf(picture, i), remark: row.at(-1) ?? '' })),
+    legend: logs?.legend ?? legend,
+    key: logs ? keyOf(logs) : [],
+  };
+}
+
+function cellsOf({ header, rows, logs, lists }: RunPicture, row: number): PictureRow['cells'] {
+  if (logs) return (logs.entries[row] ?? []).map((entry) => (entry ? [entryItem(entry, logs)] : []));
+  return header.slice(1, -1).map((name, i) => {
+    const list: ValueList = lists?.[row]?.[name] ?? [{ text: rows[row]?.[i + 1] ?? '' }];
+    return list.map(({ text, era }) => ({
+      text,
+      classes: era === undefined ? '' : `era-cell ${eraClass(era)}`,
+      meaning: '',
+    }));
+  });
+}
+
+function meaningsOf({ committedName }: PictureLogs): Readonly<Record<EntryStatus, string>> {
+  return {
+    committed: committedName,
+    uncommitted: `not ${committedName}`,
+    unwritten: 'not on disk',
+    snapshot: 'in a snapshot',
+    omitted: 'not shown',
+  };
+}
+
+function entryItem({ text, era, status }: GridEntry, logs: PictureLogs): PictureItem {
+  return { text, classes: `log-entry is-${status} ${eraClass(era)}`.trim(), meaning: meaningsOf(logs)[status] };
+}
+
+function keyOf(logs: PictureLogs): readonly PictureItem[] {
+  const statuses = Object.keys(meaningsOf(logs)) as readonly EntryStatus[];
+  return statuses
+    .filter((status) => logs.entries.flat().some((entry) => entry?.status === status))
+    .map((status) => entryItem({ text: '', era: undefined, status }, logs));
+}
