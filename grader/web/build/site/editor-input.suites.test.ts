@@ -16,15 +16,21 @@ const CLIPBOARD = 'one\ntwo';
 
 const MARKS = DECORATED.map((line) => ({ line, message: 'Is `next` right?' }));
 const PATH = { title: 'Path', rows: DECORATED.map((line) => ({ line, lastLine: line, note: 'a is 1\nb is 2' })) };
+const CHAIN = {
+  parts: PATH.rows.map((row) => ({ title: 'In call 1', rows: [{ ...row, note: 'b is 2' }] })),
+  wholePath: PATH,
+};
+const showChain = `editor.showChain(${JSON.stringify(CHAIN)})`;
 const showMarks = `editor.markLines(${JSON.stringify(MARKS)})`;
 const showPath = `editor.showPath(${JSON.stringify(PATH)})`;
 const showErrors = `view.dispatch(setDiagnostics(view.state, ${JSON.stringify(DECORATED)}.map((line) => (
   { from: view.state.doc.line(line).from, to: view.state.doc.line(line).to, severity: 'error', message: 'Wrong.' }
 ))))`;
-const hidePath = `document.querySelector('.cm-path-title button').click()`;
+const hidePath = `document.querySelector('.cm-path-title > button:last-child').click()`;
 
 const DECORATIONS: Readonly<Record<string, readonly string[]>> = {
   'a path': [showPath],
+  'marks and a chain': [showMarks, showChain],
   'marks, a path and errors': [showMarks, showPath, showErrors],
   'marks after Hide': [showMarks, showPath, hidePath],
 };
@@ -148,8 +154,11 @@ for (const [browser, isAvailable, open, inputs] of [
       await page.press(['ControlOrMeta+a', 'ControlOrMeta+c']);
     });
 
-    test('each decoration is drawn at its line', async () => {
-      await reset(page, 1, [showMarks, showPath, showErrors]);
+    test.each([
+      ['path', showPath],
+      ['chain', showChain],
+    ])('each decoration is drawn at its line, with a %s', async (_, showValues) => {
+      await reset(page, 1, [showMarks, showValues, showErrors]);
       const rows = await page.evaluate<string[]>('[...view.contentDOM.children].map((row) => row.textContent)');
       expect(rows).toEqual(
         LINES.flatMap((text, i): unknown[] =>

@@ -5,6 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { diagnose } from '../../../diagnosis/diagnose.ts';
 import { loadMistakes } from '../../../diagnosis/load-mistakes.ts';
 import { findTypeErrors } from '../../../diagnosis/syntax/type-errors.ts';
+import { pathView } from '../../../report/views/path-view.ts';
 import type { RunResult } from '../../../results/model.ts';
 import { accessibilityProblems, hasBrowser } from '../../../testing/browser.ts';
 import { buildEditorPage } from '../../../testing/editor-page.ts';
@@ -94,6 +95,42 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await textsOf(page, '.cm-lintRange-error').toContain('state.nextIndex[peer] = 1;');
     await page.locator('.cm-lintRange-error').first().hover();
     await textsOf(page, '.cm-diagnostic').toEqual([expect.stringMatching(/on line 3 should be closed after line 4/)]);
+    expect(problems).toEqual([]);
+  });
+
+  test('a chain is shown at once, and one key away from the whole path', async () => {
+    const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
+    const partOf = (number: number, lines: readonly number[], isChain: boolean) =>
+      pathView(
+        {
+          number,
+          functions: ['onTimer'],
+          ...(number === 2 && { isDeciding: true }),
+          lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: '', notes: [`<b>${line}</b>`] })),
+        },
+        { isChain, hasNumberedCalls: true },
+      );
+    const parts = [partOf(1, [3], true), partOf(2, [152, 150], true)];
+    const notes = [`3 <b>150</b> ${parts[1]?.title}`, `2 <b>152</b> ${parts[1]?.title}`];
+    await call(page, 'editor.setSource', 'step();\n'.repeat(200));
+    await call(page, 'editor.showChain', { parts, wholePath: partOf(2, [149, 152, 150], false) });
+    await textsOf(page, '.cm-chain-note').toEqual(expect.arrayContaining(notes));
+    await textsOf(page, '.cm-chain-end .cm-chain-note').toEqual(notes.slice(0, 1));
+    expect(await page.locator('.cm-path-skipped').count()).toBe(0);
+    for (const colorScheme of ['light', 'dark'] as const) {
+      await page.emulateMedia({ colorScheme });
+      expect([colorScheme, await accessibilityProblems(page)]).toEqual([colorScheme, []]);
+    }
+    await page.getByRole('button', { name: /^1: .*line 3$/ }).click();
+    await textsOf(page, '.cm-chain-note').toContain(`1 <b>3</b> ${parts[0]?.title}`);
+
+    await page.getByRole('button', { name: 'Whole path' }).press('Enter');
+    await textsOf(page, '.cm-path-note').toHaveLength(3);
+    await textsOf(page, '.cm-chain-note').toEqual([]);
+    await page.keyboard.press('Enter');
+    await textsOf(page, '.cm-chain-note').toEqual(expect.arrayContaining(notes));
+    await page.locator('.cm-content').press('Space');
+    await textsOf(page, '.cm-path-title, .cm-chain-note').toEqual([]);
     expect(problems).toEqual([]);
   });
 

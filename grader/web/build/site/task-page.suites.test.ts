@@ -61,16 +61,13 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
   test('leads from a failure, through its path, hints and prints, to its run', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
-    const line = faulty.split('\n').findIndex((one) => one.includes('ctx.log.append')) + 1;
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(
-      /expected[^]*got[^]*What .* did[^]*Most likely: .*does not persist[^]*Rule:/,
-    );
+    expect(await text(page, '.result')).toMatch(/^In (call|event) [^]*Most likely: .*does not persist[^]*Rule:/m);
     const interview = await openSitePage(site, 'interview/', page.context());
     expect(await text(interview.page, '.drill')).toMatch(/mistake in your task-01 code[^]*persist an entry/);
     await interview.page.close();
     await expectHeadlineInView(page);
-    for (const selector of ['.suspicion', '.cm-path-note']) {
+    for (const selector of ['.suspicion', '.cm-chain-end .cm-chain-note']) {
       const boxes = await Promise.all((await page.locator(selector).all()).map((one) => one.boundingBox()));
       const inView = boxes.filter((box) => box && box.y > 0 && Math.floor(box.y + box.height) <= viewport.height);
       expect(inView, selector).not.toEqual([]);
@@ -79,8 +76,12 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
-    await page.locator(`.path [data-line="${line}"]`).first().click();
-    expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(String(line));
+    expect(await page.locator('.cm-chain-links button').count()).toBe(await page.locator('.chain [data-line]').count());
+    await click(page, 'Hide');
+    const lastLink = page.locator('.chain-end [data-line]');
+    await lastLink.click();
+    expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(await lastLink.getAttribute('data-line'));
+    await page.locator('.cm-chain-line.cm-chain-end').waitFor();
 
     const translatedCode = `[...document.querySelectorAll('.result :is(pre, code, .schedule, .counterexample dd)')]
       .filter((element) => element.translate).map((element) => element.outerHTML)`;

@@ -2,8 +2,8 @@ import { history, undo } from '@codemirror/commands';
 import { EditorState } from '@codemirror/state';
 import { describe, expect, test } from 'vitest';
 import { pathView } from '../../../report/views/path-view.ts';
-import { setPath } from './executed-lines.ts';
 import { replaceSource } from './replace-source.ts';
+import { setPath } from './shown-values.ts';
 import { lineMarks, setSuspectLines, shownMarks, suspectLines } from './suspect-lines.ts';
 
 describe('the mark of line 2', () => {

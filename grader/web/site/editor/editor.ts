@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
-import { EditorState, Prec, type Extension, type Line } from '@codemirror/state';
+import { EditorState, Prec, type Extension } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -18,11 +18,14 @@ import { completion } from './completion.ts';
 import { hover } from './hover.ts';
 import { isReplacement, replaceSource } from './replace-source.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
-import { executedLines, setPath } from './executed-lines.ts';
+import { executedLines } from './executed-lines.ts';
+import { lineAt } from './line-at.ts';
+import type { Chain } from './shown-values.ts';
 import { setSuspectLines, suspectLines, type LineMark } from './suspect-lines.ts';
 import { theme } from './theme.ts';
 import { typeErrors } from './type-errors.ts';
 import { typeOverLines } from './type-over-lines.ts';
+import { showChain, showPath } from './values-title.ts';
 
 export type { LineMark };
 
@@ -43,8 +46,10 @@ export interface Editor {
   readonly setSource: (source: string) => void;
   /** Replaces the marks of suspect lines. A mark disappears when its line is edited. */
   readonly markLines: (marks: readonly LineMark[]) => void;
-  /** Shows the lines that ran, with their values, until the next edit. Scrolls to `line`, or else to their middle. */
-  readonly showPath: (path: PathView | null, line?: number) => void;
+  /** Shows the lines that led to a failure, with their values, until the next edit. Scrolls to the last one. */
+  readonly showChain: (chain: Chain | null) => void;
+  /** Shows the lines that ran instead, with their values, until the next edit. Scrolls to their middle. */
+  readonly showPath: (path: PathView | null) => void;
   /** Puts the cursor on a line, scrolls to it and focuses the editor. */
   readonly goToLine: (line: number) => void;
   /** Scrolls the editor to a line that is out of view. The page, the cursor and the focus stay where they are. */
@@ -79,10 +84,8 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     getSource: () => view.state.doc.toString(),
     setSource: (text) => view.dispatch(replaceSource(view.state, text)),
     markLines: (marks) => view.dispatch({ effects: setSuspectLines.of(marks) }),
-    showPath: (path, line = path?.rows[Math.floor(path.rows.length / 2)]?.line) => {
-      const scroll = line === undefined ? [] : [EditorView.scrollIntoView(lineAt(view, line).from, { y: 'center' })];
-      view.dispatch({ effects: [setPath.of(path), ...scroll] });
-    },
+    showChain: (chain) => showChain(view, chain),
+    showPath: (path) => showPath(view, path),
     goToLine: (number) => {
       const { from, text } = lineAt(view, number);
       const anchor = from + text.length - text.trimStart().length;
@@ -101,10 +104,6 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
       }),
     focus: () => view.focus(),
   };
-}
-
-function lineAt({ state: { doc } }: EditorView, number: number): Line {
-  return doc.line(Math.max(1, Math.min(number, doc.lines)));
 }
 
 function editing(): Extension {

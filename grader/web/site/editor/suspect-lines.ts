@@ -10,14 +10,14 @@ import { Decoration, EditorView, gutter, GutterMarker, type DecorationSet } from
 import { spansLine } from '../../../harness/localize/path/statements.ts';
 import { html } from '../../viewer/elements.ts';
 import { withCodeSpans } from '../code-spans.ts';
-import { shownPath } from './executed-lines.ts';
 import { noteBelow } from './notes.ts';
+import { shownRows, shownValues } from './shown-values.ts';
 
 export interface LineMark {
   /** 1-based. */
   readonly line: number;
   readonly message: string;
-  /** Replaces the message while a path shows the values of the line's statement. */
+  /** Replaces the message while a chain or path shows the values of the line's statement. */
   readonly withoutValues?: string;
 }
 
@@ -56,7 +56,7 @@ const highlight = Decoration.line({ class: 'cm-suspect-line' });
 
 /** Returns the marks, each with the message to show now. */
 export function shownMarks(state: EditorState): readonly LineMark[] {
-  const rowsWithValues = state.field(shownPath)?.rows.filter(({ note }) => note !== '') ?? [];
+  const rowsWithValues = shownRows(state.field(shownValues)).filter(({ note }) => note !== '');
   return state.field(lineMarks).map(({ line, message, withoutValues = message }) => ({
     line,
     message: rowsWithValues.some((row) => spansLine(row, line)) ? withoutValues : message,
@@ -75,8 +75,8 @@ function decorate(state: EditorState): DecorationSet {
 /** Highlights the lines that a grading suspects, with a mark in the gutter and the message below. */
 export const suspectLines: Extension = [
   lineMarks,
-  shownPath,
-  EditorView.decorations.compute([lineMarks, shownPath], decorate),
+  shownValues,
+  EditorView.decorations.compute([lineMarks, shownValues], decorate),
   gutter({
     class: 'cm-suspect-gutter',
     markers: ({ state }) => {

@@ -3,6 +3,7 @@ import { stepsView } from '../../../report/views/steps-view.ts';
 import { anchorOf } from '../../../report/views/view.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
+import type { Chain } from '../editor/shown-values.ts';
 import { render } from './render.ts';
 import type { ResultView } from './result-view.ts';
 import { RunStatus } from './run-status.ts';
@@ -13,6 +14,7 @@ import { GRADE_SHORTCUT } from './toolbar.ts';
 
 export interface ResultActions {
   readonly goToLine: (line: number) => void;
+  readonly showChain: (chain: Chain) => void;
   readonly showPath: (path: PathView) => void;
   readonly showHints: (parent: HTMLElement, result: TaskResult) => void;
   readonly watchFailure: (testIndex: number) => void;
@@ -116,6 +118,9 @@ export class ResultPanel {
     const control = (event.target as Element).closest<HTMLElement>('button, a');
     if (!control) return;
     const { line, path, run, watchCode, hint } = control.dataset;
+    // The learner may have hidden the chain, or reloaded the page.
+    const chain = this.#shown?.view.chain;
+    if (chain && control.closest('.counterexample .chain')) this.#actions.showChain(chain);
     if (line !== undefined) this.#actions.goToLine(Number(line));
     if (!this.#shown) return;
     const { result, view } = this.#shown;

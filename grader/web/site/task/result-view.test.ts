@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../diagnosis/advice.ts';
+import type { CallPath } from '../../../harness/localize/path/call-path.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
 import type { Task, TaskResult, TestResult } from '../../../results/model.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
@@ -49,6 +50,26 @@ test('marks each step by its own tests, whichever function is at fault', () => {
   ];
   const view = viewOf({ ...failing, diagnoses: [], steps, tests, cause: { function: 'shared' } });
   expect(view.stepMarks?.map(({ status }) => status)).toEqual(['failing', 'passed']);
+});
+
+test('gives the editor every part of the chain, and the whole path of the last', () => {
+  const callOf = (number: number, lines: readonly number[]): CallPath => ({
+    number,
+    functions: ['quorumMatch'],
+    ...(number === 2 && { isDeciding: true }),
+    lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: 'step();', notes: [] })),
+  });
+  const path = {
+    excerpt: [callOf(1, [9]), callOf(2, [4])],
+    calls: [callOf(1, [8, 9]), callOf(2, [3, 4])],
+    uncalled: [],
+    usedFields: [],
+  };
+  expect(viewOf(failingWith({ summary: 'Wrong.', path })).chain).toMatchObject({
+    parts: [{ rows: [{ line: 9, isStressed: false }] }, { rows: [{ line: 4, isStressed: true }] }],
+    wholePath: { rows: [{ line: 3 }, { line: 4 }] },
+  });
+  expect(viewOf(failingWith({ summary: 'Wrong.' })).chain).toBeNull();
 });
 
 test('marks the line of a load problem', () => {

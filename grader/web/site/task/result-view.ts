@@ -2,7 +2,6 @@ import { playableTasks } from '../../../harness/protocol/registry.ts';
 import { drawnCounterexample, type DrawnCounterexample } from '../../../report/html/picture-view.ts';
 import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
-import type { PathView } from '../../../report/views/path-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
 import { describeLaterFailure, type StepsView } from '../../../report/views/steps-view.ts';
 import { relevantTypeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
@@ -13,6 +12,7 @@ import { isNotWritten } from '../../../results/is-not-written.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
+import type { Chain } from '../editor/shown-values.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
 import { stepMarksOf, type StepMark } from './step-marks.ts';
@@ -43,8 +43,8 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   /** The failing run that the button above the result shows. */
   readonly run: ListedTest | null;
   readonly marks: readonly LineMark[];
-  /** The path that the editor shows after a grading, and its most relevant line. */
-  readonly editorPath: { readonly path: PathView; readonly line: number } | null;
+  /** What the editor shows after a grading. */
+  readonly chain: Chain | null;
 }
 
 export interface ListedTest extends TestView {
@@ -100,7 +100,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     results,
     run: offeredRun(view, results),
     marks,
-    editorPath: view.planned ? null : editorPathOf(view),
+    chain: chainOf(view),
     mistake,
   };
   return { ...page, announcement: announcementOf(page) };
@@ -170,18 +170,10 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   return line === null ? [] : [{ line, message: typeError ? escapeText(typeError.message) : headline }];
 }
 
-function editorPathOf({ counterexample }: TaskView): ResultView['editorPath'] {
-  const excerpts = counterexample?.excerpt.filter(({ rows }) => rows.length > 0) ?? [];
-  const excerpt = excerpts.find(({ isDeciding }) => isDeciding) ?? excerpts.at(-1);
-  const [best] = excerpt?.rows.toSorted((a, b) => Number(b.isMarked) - Number(a.isMarked) || a.rank - b.rank) ?? [];
-  if (!excerpt || !best) return null;
-  // The editor dims the lines that a path lacks, so an excerpt would suggest that they did not run.
-  const whole = counterexample?.paths.find(
-    ({ number, isDeciding, rows }) =>
-      (excerpt.isDeciding ? isDeciding : number !== null && number === excerpt.number) &&
-      rows.some(({ line }) => line === best.line),
-  );
-  return { path: { ...(whole ?? excerpt), title: excerpt.title }, line: best.lastLine };
+function chainOf({ counterexample }: TaskView): Chain | null {
+  const parts = counterexample?.excerpt.filter(({ rows }) => rows.length > 0) ?? [];
+  const wholePath = counterexample?.paths.find(({ isDeciding, rows }) => isDeciding && rows.length > 0) ?? null;
+  return parts.length > 0 ? { parts, wholePath } : null;
 }
 
 function announcementOf(view: Omit<ResultView, 'announcement'>): string {

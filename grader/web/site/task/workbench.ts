@@ -76,6 +76,9 @@ class Workbench {
     };
     this.#panel = new ResultPanel(panes.element('result'), task, {
       goToLine,
+      showChain: (chain) => {
+        if (this.#shown?.source === this.#editor.getSource()) this.#editor.showChain(chain);
+      },
       showPath: (path) => {
         panes.show('code');
         this.#showPath(path, this.#shown?.source);
@@ -198,10 +201,10 @@ class Workbench {
     this.#editor.showPath(isCurrent ? path : path && { ...path, title: PATH_OUTDATED, isShortened: false, rows: [] });
   }
 
-  /** Scrolls the editor to a failure's path or marked line, if it still has the `source` that ran. */
-  #revealFailure({ editorPath, marks: [mark] }: ResultView, source: string): void {
+  /** Scrolls the editor to a failure's chain or marked line, if it still has the `source` that ran. */
+  #revealFailure({ chain, marks: [mark] }: ResultView, source: string): void {
     if (source !== this.#editor.getSource()) return;
-    if (editorPath) this.#editor.showPath(editorPath.path, editorPath.line);
+    if (chain) this.#editor.showChain(chain);
     else if (mark) this.#editor.revealLine(mark.line);
   }
 
@@ -279,7 +282,7 @@ class Workbench {
     });
     this.#panel.showResult(result, view);
     this.#shown = { source, result, marks: view.marks };
-    this.#editor.showPath(null);
+    this.#editor.showChain(null);
     this.#editor.markLines([]);
     this.#compareWithResult();
     return view;
