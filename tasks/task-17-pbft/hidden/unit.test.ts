@@ -600,7 +600,11 @@ test('accepts only one pre-prepare per view and sequence number', () =>
           },
           (outcomes) =>
             preparedDigests(outcomes, 0, 1).length > 1
-              ? { kind: 'unexpected-prepare', message: 'it sent prepares for both requests' }
+              ? {
+                  kind: 'unexpected-prepare',
+                  message: 'it sent prepares for both requests',
+                  wrong: wrong.action('send', { type: 'prepare' }),
+                }
               : undefined,
         ),
       ),

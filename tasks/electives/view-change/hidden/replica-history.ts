@@ -257,10 +257,11 @@ export class ReplicaHistory {
   /** Entering a view resets the primary's sequence number, so a second entry makes it assign a number twice. */
   #checkEntryCount({ enters }: Step, before: FixtureState, after: FixtureState): Problem | undefined {
     const count = (after.viewEntries ?? 0) - (before.viewEntries ?? 0);
+    const problem = { kind: 'entered-again', wrong: wrong.state('viewEntries') };
     if (!enters && count > 0)
-      return { kind: 'entered-again', message: `${this.#self} called ctx.enterView; expected no call in this step` };
+      return { ...problem, message: `${this.#self} called ctx.enterView; expected no call in this step` };
     if (enters === 'as primary' && count > 1)
-      return { kind: 'entered-again', message: `${this.#self} called ctx.enterView ${count} times; expected one call` };
+      return { ...problem, message: `${this.#self} called ctx.enterView ${count} times; expected one call` };
     return undefined;
   }
 
