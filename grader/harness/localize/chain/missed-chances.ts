@@ -1,7 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
 import { overlaps, type StatePath } from '../path/state-paths.ts';
-import { inEvaluationOrder, isInRanges, type Expression, type Statement } from '../path/statements.ts';
+import { inEvaluationOrder, isInRanges, splitCall, type Expression, type Statement } from '../path/statements.ts';
 import type { ExecutionGraph, Step } from './execution-graph.ts';
 
 /*
@@ -91,9 +91,21 @@ export function goalOfWrite({ statements, steps }: ExecutionGraph, path: StatePa
   const seen = steps.filter(({ changes }) => changes.some((change) => overlaps(change.path, at > 0 ? path : field)));
   const appends = path[0] === 'log' ? statements.filter(({ reads }) => reads.includes('.append')) : [];
   return {
-    statements: [...writersOf(path[at] ?? ''), ...appends, ...seen.map(({ statement }) => statement)],
+    statements: [
+      ...writersOf(path[at] ?? ''),
+      ...appends,
+      ...statements.filter((one) => callsSuppliedHelper(one, statements)),
+      ...seen.map(({ statement }) => statement),
+    ],
     keys: path.filter((_, i) => i >= field.length && i !== at),
   };
+}
+
+/** Whether a statement hands the state to a function of `#harness`, such as `adoptTerm`, which may change any field. */
+function callsSuppliedHelper({ kind, expression }: Statement, all: readonly Statement[]): boolean {
+  if (kind !== 'action' || expression?.kind !== 'call' || expression.operator !== '') return false;
+  const takesState = splitCall(expression).args[0]?.parts[0] === 'state';
+  return takesState && !all.some((one) => one.function === expression.parts[0]);
 }
 
 /** Returns the best few missed chances of a goal, each at another statement. */

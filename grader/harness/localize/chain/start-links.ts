@@ -75,11 +75,10 @@ function linksOfFact(graph: ExecutionGraph, fact: WrongFact, scope: Scope): read
   if (fact.kind === 'result') return resultLinks(scope, path);
   const changes = path.length > 0 ? stateLinks(graph, node, path, before) : [];
   if (fact.kind === 'disk') return diskLinks(graph, changes, scope);
-  const isWritten = changes.some(({ note }) => note !== undefined);
-  // A statement that left the field as it was matters only if nothing else changed it, and if it has a value to show.
-  const telling = changes.filter(
-    ({ note, skipped, step }) => note ?? skipped ?? (isWritten ? undefined : step.summary),
-  );
+  const write = changes.find(({ note }) => note !== undefined)?.step;
+  // A statement that left the field as it was matters only if it had the last chance, and has a value to show.
+  const isLastChance = (step: Step): boolean => !write || (step.turn > write.turn && scope.ofTurn.includes(step));
+  const telling = changes.filter(({ note, skipped, step }) => note ?? skipped ?? (isLastChance(step) && step.summary));
   // If a later call skipped the write itself, the field is stuck, and its last change matters less.
   const isStuck = ({ step, skipped, isIndirect }: Link): boolean =>
     skipped !== undefined && !isIndirect && step.root !== changes[0]?.step.root;

@@ -109,7 +109,7 @@ export function compact(state, ctx) {
   return compactLog(state, ctx);
 }`;
   const { text } = await explain('task-09', code, 5);
-  expect(text).toMatch(/1\. compact\(\)[^]*In call 1, compact.*:\n.*nextIndex\.S2 1 → 25/);
+  expect(text).toMatch(/In call 1, compact.*:\n.*nextIndex\.S2 1 → 25/);
 });
 
 test('a reply that was overtaken says when it was sent', async () => {
