@@ -2,9 +2,11 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Small test files that take minutes. */
 const LONG_TESTS: readonly string[] = [
+  'grader/quality/gallery/gallery.suites.test.ts',
   'grader/quality/proof/fuzz-targets.suites.test.ts',
   'grader/quality/proof/proof.suites.test.ts',
   'grader/runner/scorecard.suites.test.ts',
+  'grader/web/build/site/editor-input.suites.test.ts',
   'grader/web/build/site/same-results.suites.test.ts',
 ];
 
