@@ -205,13 +205,13 @@ describe.runIf(host)('a compromised host process', () => {
     ],
     [
       'fills memory outside the heap',
-      'const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); serveRequests = () => new Promise(() => {});',
+      '{ const kept = []; setInterval(() => kept.push(Buffer.alloc(5e7, 1)), 1); serveRequests = () => new Promise(() => {}); }',
       'memory',
       /exceeded the memory limit/,
     ],
     [
       'fills memory without a pause',
-      'const kept = []; for (;;) kept.push(Buffer.alloc(5e7, 1));',
+      '{ const kept = []; for (;;) kept.push(Buffer.alloc(5e7, 1)); }',
       'memory',
       /exceeded the memory limit/,
     ],

@@ -69,9 +69,9 @@ export function describeExecution(running: RunningStatement, statement: Statemen
     oddity: oddity && bounded(oddity),
     isTruthy: result && (statement.kind !== 'condition' || Boolean(result.value)),
     operands: operandsSeen(running, statement),
-    changes: kept(changes),
-    changesMeanwhile: kept(changesMeanwhile),
-    actions: kept(emitted),
+    changes: firstBounded(changes),
+    changesMeanwhile: firstBounded(changesMeanwhile),
+    actions: firstBounded(emitted),
     outcome: hasThrown
       ? 'throws'
       : ending !== undefined || isUnawaited || meanwhile !== ''
@@ -104,7 +104,7 @@ function firstFew(items: readonly { readonly text: string }[]): readonly string[
   return texts.length > ACTIONS_MAX ? [...texts.slice(0, ACTIONS_MAX - 1), 'and more'] : texts;
 }
 
-function kept<Item extends { readonly text: string }>(items: readonly Item[]): readonly Item[] {
+function firstBounded<Item extends { readonly text: string }>(items: readonly Item[]): readonly Item[] {
   return items.slice(0, KEPT_MAX).map((item) => ({ ...item, text: bounded(item.text) }));
 }
 
