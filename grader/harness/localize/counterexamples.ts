@@ -1,5 +1,6 @@
 import { isWholeNodeTask } from '../protocol/registry.ts';
 import type { FailureFacts } from './findings.ts';
+import { compareKeys } from './compare-keys.ts';
 
 /*
  * Apart from the counterexample, only the first failing run is shrunk. The others get no key events, and a long one
@@ -49,11 +50,6 @@ export function simplestFailure<Test extends Candidate>(task: string, tests: rea
 
 export function isGeneratedRow({ failure }: Candidate): boolean {
   return failure.rows?.[0]?.tags?.includes('generated') ?? false;
-}
-
-function compareKeys(a: readonly number[], b: readonly number[]): number {
-  const at = a.findIndex((value, i) => value !== b[i]);
-  return at < 0 ? 0 : Math.sign((a[at] ?? 0) - (b[at] ?? 0));
 }
 
 /** A run of this length is easy to follow, so it isn't worth looking for a shorter one. */

@@ -51,7 +51,7 @@ export interface Submission extends Pick<
 > {
   /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
-  /** Whether the submission is instrumented, to record its path or to search for repairs. */
+  /** Whether the submission is instrumented, to record its path. */
   readonly isInstrumented?: boolean;
 }
 

@@ -48,13 +48,13 @@ export function findLeads(
     fact ? { ...lead, function: fact.function, stoppingLine, since, isInTurn: false } : [],
   );
   // A field that breaks an invariant has just changed. If no line of this turn did that, supplied code did.
-  const isFresh = outcome.breaksInvariant === true && fact?.kind === 'state';
+  const isJustChanged = outcome.breaksInvariant === true && fact?.kind === 'state';
   const ofCause = recorded.turnNumbered(run ? cause?.eventNumber : cause?.callNumber);
   const storm = run && failure.finding === 'MESSAGE-STORM' ? lastOfMostFrequentType(run) : undefined;
   return [
     ...leadAt('check', endlessTurn(recorded, failure)),
     ...leadAt('check', recorded.originOf(recorded.turnNumbered(storm))),
-    ...ofFact.flatMap((lead) => (!isFresh ? lead : lead.turn === last ? { ...lead, isInTurn: true } : [])),
+    ...ofFact.flatMap((lead) => (!isJustChanged ? lead : lead.turn === last ? { ...lead, isInTurn: true } : [])),
     ...(cause?.deviations ?? []).flatMap(factsOf).flatMap((deviation) => leadAt('cause', ofCause, deviation)),
     ...leadAt('cause', ofCause),
     ...leadAt('story', recorded.turnNumbered(faultyEvent ?? decidingEvent)),
@@ -70,8 +70,8 @@ export function findLeads(
 function endlessTurn(recorded: RecordedCase, { states, events }: FailureFacts): number | undefined {
   const { turns, outcome } = recorded.rerun;
   if (!outcome.run?.ceiling || states === undefined) return undefined;
-  const told = recorded.turnNumbered(events) ?? -1;
-  return turns.findIndex(({ entries }, turn) => turn > told && entries.length > 0);
+  const lastStoryTurn = recorded.turnNumbered(events) ?? -1;
+  return turns.findIndex(({ entries }, turn) => turn > lastStoryTurn && entries.length > 0);
 }
 
 /** A field that has not changed since its node restarted has the value that was on the disk. */

@@ -39,6 +39,7 @@ export const COST = {
   /** From a read to the guard that kept a field or a variable from being written. */
   missedWrite: 1.5,
   missedAssignment: 2.5,
+  /** Added if a guard only skipped a call of a helper, or if a statement left the field unchanged. */
   weakChance: 2,
   /** The start at the second best guard, if something is missing. */
   secondStart: 2.5,

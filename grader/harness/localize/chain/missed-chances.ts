@@ -1,5 +1,6 @@
 import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
+import { compareKeys } from '../compare-keys.ts';
 import { overlaps, type StatePath } from '../path/state-paths.ts';
 import { inEvaluationOrder, isInRanges, splitCall, type Expression, type Statement } from '../path/statements.ts';
 import type { ExecutionGraph, Step } from './execution-graph.ts';
@@ -14,7 +15,7 @@ import type { ExecutionGraph, Step } from './execution-graph.ts';
 export interface Goal {
   /** The statements that do it themselves. */
   readonly statements: readonly Statement[];
-  /** The values that tell it from its like, such as a client's id or a sequence number. */
+  /** The values that identify the wanted write or action, such as a client's id or a sequence number. */
   readonly keys: readonly string[];
 }
 
@@ -127,7 +128,7 @@ export function missedChances(graph: ExecutionGraph, goal: Goal, range: SearchRa
     };
   });
   const best: MissedChance[] = [];
-  scored.sort((a, b) => a.order.map((value, i) => value - (b.order[i] ?? 0)).find(Boolean) ?? 0);
+  scored.sort((a, b) => compareKeys(a.order, b.order));
   for (const { step, skipped, isIndirect } of scored)
     if (best.length < CHANCES_MAX && !best.some((other) => other.step.statement === step.statement))
       best.push({ step, skipped, isIndirect });

@@ -18,7 +18,7 @@ export interface Lead {
   readonly turn: number;
   /** The first such turn, if it is known. */
   readonly since?: number | undefined;
-  /** Set if only the last turn can have. */
+  /** Whether the fact is known to come from `turn` itself. */
   readonly isInTurn: boolean;
   /** The function that has the fact, or that behaves differently from the reference, if that is known. */
   readonly function?: string | undefined;
@@ -29,11 +29,11 @@ export interface Lead {
 /** The steps that a lead may start at. */
 interface Scope extends SearchRange, Pick<Lead, 'stoppingLine'> {
   readonly steps: readonly Step[];
-  /** Those of the lead's own turn. */
+  /** The steps of the lead's own turn. */
   readonly ofTurn: readonly Step[];
 }
 
-/** Returns the steps that produced a lead's fact, or that kept the missing thing from happening. The best costs nothing. */
+/** Returns the steps that produced a lead's fact, or that kept the missing thing from happening. The best has cost 0. */
 export function startLinks(graph: ExecutionGraph, lead: Lead): readonly Link[] {
   const { fact, node, turn, since = 0, isInTurn } = lead;
   const ofNode = graph.steps.filter((step) => step.node === node && since <= step.turn && step.turn <= turn);
@@ -78,11 +78,12 @@ function linksOfFact(graph: ExecutionGraph, fact: WrongFact, scope: Scope): read
   const write = changes.find(({ note }) => note !== undefined)?.step;
   // A statement that left the field as it was matters only if it had the last chance, and has a value to show.
   const isLastChance = (step: Step): boolean => !write || (step.turn > write.turn && scope.ofTurn.includes(step));
-  const telling = changes.filter(({ note, skipped, step }) => note ?? skipped ?? (isLastChance(step) && step.summary));
+  const relevant = changes.filter(({ note, skipped, step }) => note ?? skipped ?? (isLastChance(step) && step.summary));
   // If a later call skipped the write itself, the field is stuck, and its last change matters less.
   const isStuck = ({ step, skipped, isIndirect }: Link): boolean =>
     skipped !== undefined && !isIndirect && step.root !== changes[0]?.step.root;
-  return telling.map((link) => (link === telling.find(isStuck) ? { ...link, cost: COST.result } : link));
+  const stuck = relevant.find(isStuck);
+  return relevant.map((link) => (link === stuck ? { ...link, cost: COST.result } : link));
 }
 
 /** Returns a field's last change, and the write to disk that missed it or the guard that skipped one. */
@@ -114,15 +115,22 @@ function resultLinks({ ofTurn }: Scope, fields: readonly string[]): readonly Lin
 
 function actionLinks(steps: readonly Step[], action: Action, fields?: readonly string[]): readonly Link[] {
   const identity = Object.entries(action.with).filter(([, value]) => value !== undefined);
-  const isIt = (other: RecordedAction): boolean =>
+  const matchesAction = (other: RecordedAction): boolean =>
     other.kind === action.kind &&
     identity.every(([name, value]) => !(name in other.with) || other.with[name] === value);
   // A call of the state machine emits no effect.
   const step = steps.findLast(({ actions, statement }) =>
-    action.kind === 'execute' ? performs(statement, 'execute') : actions.some(isIt),
+    action.kind === 'execute' ? performs(statement, 'execute') : actions.some(matchesAction),
   );
   return step
-    ? [{ step, cost: 0, note: step.actions.find(isIt)?.text, ...(fields ? { fields } : { isOccurrence: true }) }]
+    ? [
+        {
+          step,
+          cost: 0,
+          note: step.actions.find(matchesAction)?.text,
+          ...(fields ? { fields } : { isOccurrence: true }),
+        },
+      ]
     : [];
 }
 
@@ -142,7 +150,7 @@ function outcomeLinks(graph: ExecutionGraph, scope: Scope, suspect: string | und
   // What a handler does after other events have run is the likeliest to be outdated.
   const resumed = wait ? graph.steps.filter(({ root, turn }) => root === wait.root && turn > wait.turn) : [];
   const late = resumed.find(({ changes }) => changes.length > 0) ?? resumed.find(({ actions }) => actions.length > 0);
-  if (wait && late) return [{ step: late, cost: 0, isOccurrence: true }];
+  if (late) return [{ step: late, cost: 0, isOccurrence: true }];
   const acting = ofTurn.filter(({ outcome }) => outcome !== 'none');
   const actions = graph.statements.filter(({ kind }) => kind === 'action');
   const guard = ofTurn.findLast((step) => skippedBy(graph, step, actions));

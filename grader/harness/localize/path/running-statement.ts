@@ -64,14 +64,14 @@ export function describeExecution(running: RunningStatement, statement: Statemen
     times,
     notes: notes.map(bounded),
     remark: remark && bounded(remark),
-    summary: hasThrown ? summary && bounded(summary) : (ending ?? (summary && bounded(summary))),
+    summary: (hasThrown ? undefined : ending) ?? (summary && bounded(summary)),
     summaryLine,
     oddity: oddity && bounded(oddity),
     isTruthy: result && (statement.kind !== 'condition' || Boolean(result.value)),
     operands: operandsSeen(running, statement),
-    changes: firstBounded(changes),
-    changesMeanwhile: firstBounded(changesMeanwhile),
-    actions: firstBounded(emitted),
+    changes: truncateItems(changes),
+    changesMeanwhile: truncateItems(changesMeanwhile),
+    actions: truncateItems(emitted),
     outcome: hasThrown
       ? 'throws'
       : ending !== undefined || isUnawaited || meanwhile !== ''
@@ -104,7 +104,7 @@ function firstFew(items: readonly { readonly text: string }[]): readonly string[
   return texts.length > ACTIONS_MAX ? [...texts.slice(0, ACTIONS_MAX - 1), 'and more'] : texts;
 }
 
-function firstBounded<Item extends { readonly text: string }>(items: readonly Item[]): readonly Item[] {
+function truncateItems<Item extends { readonly text: string }>(items: readonly Item[]): readonly Item[] {
   return items.slice(0, KEPT_MAX).map((item) => ({ ...item, text: bounded(item.text) }));
 }
 
