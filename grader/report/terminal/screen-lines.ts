@@ -121,14 +121,15 @@ function commandLines(task: TaskView, shown: TestView, options: ReportOptions): 
     `npx grade ${rerunArguments} --details`,
     ...(isOwnRun ? replays.map(({ command }) => command) : []),
   ];
+  const indent = '  ';
   const rows: string[] = [];
   for (const command of commands) {
     const joined = `${rows.at(-1)}${COMMAND_GAP}${command}`;
-    if (rows.length > 0 && widthOf(joined) <= options.width) rows[rows.length - 1] = joined;
-    else rows.push(`  ${command}`);
+    if (rows.length > 0 && widthOf(indent + joined) <= options.width) rows[rows.length - 1] = joined;
+    else rows.push(command);
   }
-  const others = isOwnRun ? [] : replays.map(({ command }) => `  A cluster run also fails: ${command}`);
-  return ['', ...[...rows, ...others].flatMap((row) => wrapAfter('  ', row.trimStart(), options.width, '    '))];
+  const others = isOwnRun ? [] : replays.map(({ command }) => `A cluster run also fails: ${command}`);
+  return ['', ...[...rows, ...others].flatMap((row) => wrapAfter(indent, row, options.width, '    '))];
 }
 
 function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): NextView['commands'] {
