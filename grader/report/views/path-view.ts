@@ -53,8 +53,9 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
   const timeOf = (number: number | undefined): string =>
     number === undefined ? '' : node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
   const time = timeOf(path.number);
-  const occasion = path.isFromAnotherRun ? `${path.isDeciding ? 'a' : 'an earlier'} call of a rerun` : time;
-  const place = `${node === undefined ? '' : ` on ${node}`}${occasion === '' ? '' : ` in ${occasion}`}`;
+  const occasion = occasionOf(path, time);
+  const onNode = node === undefined ? '' : ` on ${node}`;
+  const place = `${onNode}${occasion && ` ${occasion}`}`;
   const digits = Math.max(context.digits ?? 2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
@@ -84,7 +85,8 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
     };
   });
   const subject = functions.length > 2 || functions.length === 0 ? 'your code' : formatList(functions);
-  const chainTitle = `In ${occasion && `${occasion}, `}${subject}${node === undefined ? '' : ` on ${node}`}`;
+  const opening = occasion === '' ? 'In' : `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)},`;
+  const chainTitle = `${opening} ${subject}${onNode}`;
   const wholeTitle =
     functions.length + lines.length === 0 ? `None of your code ran${place}` : `What ${subject} did${place}`;
   return {
@@ -95,6 +97,12 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
     rows,
     prints: prints.map(escapeText),
   };
+}
+
+/** Says when a call ran. A call of another run has no number that the learner could look up. */
+function occasionOf({ isFromAnotherRun, isLaterCall }: CallPath, time: string): string {
+  if (isFromAnotherRun) return isLaterCall ? 'in a later call' : 'when the grader repeated the test';
+  return time && `in ${time}`;
 }
 
 function ordinal(n: number): string {

@@ -35,7 +35,7 @@ test.for([
   const { failure } = await gradeCode('task-03-commitment', `${declaration}\n${code}`);
   expect(failure?.finding).toBe('G-HIDDEN-STATE');
   const call = { isFromAnotherRun: true, lines: lines.map((text) => ({ text })) };
-  expect(failure?.path?.excerpt).toMatchObject([call, { ...call, isDeciding: true }]);
+  expect(failure?.path?.excerpt).toMatchObject([call, { ...call, isDeciding: true, isLaterCall: true }]);
 });
 
 test('an event that never ends in the model checker gets a path', async () => {

@@ -26,6 +26,8 @@ export interface CallPath {
   readonly isDeciding?: true;
   /** Set if the code keeps data outside its state, so that the values may differ from those of the failure. */
   readonly isFromAnotherRun?: true;
+  /** Set if an earlier call of that other run is shown too. */
+  readonly isLaterCall?: true;
   readonly lines: readonly PathLine[];
   /** Set if `lines` leaves some out. */
   readonly isShortened?: true;

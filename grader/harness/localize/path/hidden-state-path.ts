@@ -39,6 +39,7 @@ export async function findHiddenStatePath(
       ...(node !== undefined && { node }),
       ...(turn === last.turn && { isDeciding: true }),
       isFromAnotherRun: true,
+      ...(write && turn === last.turn && { isLaterCall: true }),
       lines: firstExecutions.map((line, rank) => ({ ...toPathLine(line, source), depth: 0, rank })),
     };
   };

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import type { CallPath } from '../../harness/localize/path/call-path.ts';
+import { pathView } from './path-view.ts';
+
+test.for<[Partial<CallPath>, string, string]>([
+  [{}, 'In countVote', 'What countVote did'],
+  [{ node: 'S1', number: 3 }, 'In event #3, countVote on S1', 'What countVote did on S1 in event #3'],
+  [
+    { isFromAnotherRun: true },
+    'When the grader repeated the test, countVote',
+    'What countVote did when the grader repeated the test',
+  ],
+  [{ isFromAnotherRun: true, isLaterCall: true }, 'In a later call, countVote', 'What countVote did in a later call'],
+])('the title of a call with %j says when it ran', ([fields, inChain, alone]) => {
+  const path = { functions: ['countVote'], lines: [], ...fields };
+  expect(pathView(path, { isChain: true }).title).toBe(inChain);
+  expect(pathView(path).title).toBe(alone);
+});
