@@ -125,7 +125,7 @@ describe('describes a step by its trigger and its changes', () => {
     [{ kind: 'timer', name: 'soon 1' }, ['S2 continues immediately']],
     [{ kind: 'timer', name: 'after 2' }, ["S2's delay ends"]],
     [{ kind: 'timer', name: 'rpc timeout' }, ["S2's RPC times out"]],
-    [{ kind: 'client', message: { command: { op: 'put', key: 'x', value: 1 } } }, ['client ──put x──▶ S2']],
+    [{ kind: 'client', message: { command: { op: 'put', key: 'x', value: 1 } } }, ['client ──put x 1──▶ S2']],
     [
       { kind: 'client', message: { command: { op: 'get', key: 'x', clientId: 'c', seq: 3 } } },
       ['client ──get x (c, request 3)──▶ S2'],

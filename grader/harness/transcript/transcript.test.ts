@@ -50,7 +50,7 @@ test('numbers events consecutively and includes those that summaries omit', asyn
     'S2 replies vote(term 1) to S1',
     'S1: its write completes',
     'S1: its heartbeat timer fires',
-    'client ──put x──▶ S1',
+    'client ──put x 1──▶ S1',
     'S1 applies entry 1: ok',
     '  S1 lastApplied 0 → 1',
     'S2 crashes',

@@ -1,5 +1,4 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
-import { short } from '../../harness/kernel/short.ts';
 import {
   describeReceived,
   describeSent,
@@ -11,6 +10,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { ballotText } from './ballots.ts';
 import type { PaxosTypes } from './trace-types.ts';
@@ -19,7 +19,7 @@ import type { PaxosTypes } from './trace-types.ts';
 export function explainPaxosStall({ waiting, field, serverCount }: StalledRun<PaxosTypes>): StuckNode | undefined {
   const { id, state, sent } = waiting;
   if (!('chosen' in state)) return undefined;
-  const learned = `${id} has learned ${state.chosen ? `the value ${short(state.chosen.v)}` : 'no value'}.`;
+  const learned = `${id} has learned ${state.chosen ? `the value ${inlineValue(state.chosen.v)}` : 'no value'}.`;
   const prepare = sent.findLast(({ type }) => type === 'prepare');
   const isLearning = !state.chosen && (field === undefined || field === 'chosen');
   if (!prepare)

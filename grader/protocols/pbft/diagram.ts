@@ -1,8 +1,8 @@
-import { isRecord } from '../../harness/kernel/plain.ts';
 import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
 import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { describeRequest } from '../../harness/transcript/describe.ts';
 import { primaryOf } from './assemble.ts';
+import { opText } from './formatter.ts';
 import { isBallot, isPbftMessage } from './messages.ts';
 import type { PbftClientState, PbftState } from './state.ts';
 
@@ -34,15 +34,15 @@ export const pbftDiagram: DiagramAdapter = {
   // A pre-prepare reveals the request behind a digest, which gives the digest a readable name.
   explains: (message) =>
     isPbftMessage(message) && message.type === 'pre-prepare'
-      ? [message.digest, `${message.request.client}'s ${formatOperation(message.request.op)}`]
+      ? [message.digest, `${message.request.client}'s ${opText(message.request.op)}`]
       : undefined,
   label: (message, nameOf) => {
     if (isPbftMessage(message) && message.type === 'pre-prepare')
-      return `pre-prepare ${message.seq}: ${nameOf(message.digest)} (${formatOperation(message.request.op)})`;
+      return `pre-prepare ${message.seq}: ${nameOf(message.digest)} (${opText(message.request.op)})`;
     if (isBallot(message)) return `${message.type} ${message.seq}: ${nameOf(message.digest)}`;
     if (message.type === 'evidence' || message.type === 'gossip') return message.type;
     if (!isPbftMessage(message)) return undefined;
-    if (message.type === 'request') return `request ${formatOperation(message.op)}`;
+    if (message.type === 'request') return `request ${opText(message.op)}`;
     return message.type === 'reply' ? `reply ${inlineValue(message.result)}` : undefined;
   },
   // Extracts a vote, which the diagram tallies under the label `place`.
@@ -68,9 +68,3 @@ export const pbftDiagram: DiagramAdapter = {
     return isBallot(message) ? { kind: 'signal', text: `${message.type} ${nameOf(message.digest)}` } : undefined;
   },
 };
-
-function formatOperation(op: unknown): string {
-  if (!isRecord(op)) return inlineValue(op);
-  const { type, key, value } = op;
-  return [type, key, ...(value === undefined ? [] : [value])].map(inlineValue).join(' ');
-}

@@ -15,7 +15,7 @@ export function isPbftState(state: StateCopy): boolean {
 }
 
 /** Formats an operation, such as `put x 1`. */
-function opText(op: unknown): string {
+export function opText(op: unknown): string {
   if (!isRecord(op) || typeof op['type'] !== 'string') return inlineValue(op);
   const { type, key, value } = op;
   return `${type} ${String(key)}${value === undefined ? '' : ` ${valueText(value)}`}`;

@@ -10,6 +10,7 @@ import {
   type StalledRun,
   type StuckNode,
 } from '../../harness/protocol/stall.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import { simulatedSigner } from '../../harness/signing/simulated.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { digestText, requestKey } from './accessors.ts';
@@ -174,7 +175,7 @@ function describeClient(
     authenticated(
       client.id,
       client.received.filter(({ content }) => content['type'] === 'reply' && isOfRequest(content)),
-    ).map(({ number, from, content }) => ({ number, from, label: `the result ${short(content['result'])}` })),
+    ).map(({ number, from, content }) => ({ number, from, label: `the result ${inlineValue(content['result'])}` })),
   );
   return {
     node: client.id,

@@ -10,7 +10,7 @@ import type {
   RequestVoteReply,
 } from './messages.ts';
 import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
-import { commandNotation } from './command-text.ts';
+import { commandNotation, commandText } from './command-text.ts';
 import type { LogEntry } from './state.ts';
 import { comparableValue, inlineValue } from '../../harness/protocol/value-text.ts';
 import { describeKvReply, describeOperation } from '../../harness/transcript/narrate-kv.ts';
@@ -146,8 +146,7 @@ function describeRequest(message: unknown): string | undefined {
   const { command, read } = (message ?? {}) as { readonly command?: unknown; readonly read?: unknown };
   if (read === true) return 'read';
   if (!isRecord(command) || !('key' in command)) return describeOperation(message);
-  const { op, key, clientId, seq } = command;
-  return `${inlineValue(op)} ${inlineValue(key)}${clientId === undefined ? '' : ` (${inlineValue(clientId)}, request ${inlineValue(seq ?? '?')})`}`;
+  return commandText(command);
 }
 
 /** Formats a reply to a client, or a command's result. */

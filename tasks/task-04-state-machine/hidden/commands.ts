@@ -24,17 +24,13 @@ export function matchesExpected(actual: unknown, expectedResult: ExpectedResult)
 const formatExpected = (expectedResult: ExpectedResult): string =>
   expectedResult === anyFailure ? '{"error":…,"ok":false}' : canonicalText(expectedResult);
 
-function formatCommand({ op, ...rest }: Command): string {
-  return [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
-}
-
 export function describeMismatch(
   index: Index,
   command: Command,
   actual: unknown,
   expectedResult: ExpectedResult,
 ): string {
-  return `entry ${index}, ${formatCommand(command)}, had the result ${canonicalText(actual)}; expected ${formatExpected(expectedResult)}`;
+  return `entry ${index}, ${canonicalText(command)}, had the result ${canonicalText(actual)}; expected ${formatExpected(expectedResult)}`;
 }
 
 export type Step = readonly [command: Command, wanted: ExpectedResult];

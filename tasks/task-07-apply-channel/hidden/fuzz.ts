@@ -33,7 +33,6 @@ import {
   applies,
   dropsNoRequest,
   expectReplies,
-  formatCommand,
   removesAnswered,
   unknownOutcome,
   wrongEffect,
@@ -108,7 +107,7 @@ function expectedResults(log: readonly LogEntry[]): ExpectedResult[] {
 const ENTRIES_SHOWN = 12;
 
 function describeLog(log: readonly LogEntry[]): string[] {
-  const lines = log.map(({ command }, i) => `entry ${i + 1}: ${formatCommand(command)}`);
+  const lines = log.map(({ command }, i) => `entry ${i + 1}: ${canonicalText(command)}`);
   return lines.length <= ENTRIES_SHOWN ? lines : lines.toSpliced(ENTRIES_SHOWN / 2, lines.length - ENTRIES_SHOWN, '…');
 }
 

@@ -7,7 +7,7 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
-import type { ApplyResult, Command, LogEntry, Plain } from '#tasks/task-07-apply-channel';
+import type { ApplyResult, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 
 export type Check = NonNullable<Row['check']>;
 
@@ -34,11 +34,6 @@ export function formatExpected(expected: ExpectedResult): string {
   return expected === anyFailure ? '{"error":…,"ok":false}' : canonicalText(expected);
 }
 
-export function formatCommand({ op, clientId, seq, ...rest }: Command): string {
-  const text = [op, ...Object.values(rest as Record<string, Plain>).map(canonicalText)].join(' ');
-  return clientId === undefined ? text : `${text} (${clientId}, seq ${seq ?? '?'})`;
-}
-
 // Checks on a row's outcomes.
 
 type ClientReply = readonly [request: number, reply: unknown];
@@ -61,7 +56,7 @@ export function applies(log: readonly LogEntry[], results: readonly ExpectedResu
     const applied = appliedIn(outcomes);
     for (const [i, expected] of [...results.entries()].slice(skipped)) {
       const { index, entry, result } = applied[i - skipped] ?? {};
-      const entryLabel = `entry ${i + 1}, ${formatCommand((log[i] as LogEntry).command)}`;
+      const entryLabel = `entry ${i + 1}, ${canonicalText((log[i] as LogEntry).command)}`;
       if (index === undefined)
         return plainProblem(
           `${entryLabel}, is committed, but was not reported with ctx.apply`,

@@ -14,7 +14,7 @@ export interface History {
   readonly sessionsAt: (lastApplied: Index) => RaftState['sessions'];
 }
 
-export const stringify = (value: unknown): string =>
+const stringify = (value: unknown): string =>
   JSON.stringify(value, (_key, item: unknown) => {
     if (item instanceof Set) return { set: [...item] };
     return item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item;

@@ -1,4 +1,5 @@
 import {
+  canonicalText,
   allOf,
   describeDifferences,
   isEqual,
@@ -42,7 +43,6 @@ import {
   RETAINED_MAX,
   roleIs,
   snapshotIs,
-  stringify,
   trimsTo,
   type Check,
   type History,
@@ -123,7 +123,7 @@ function accessorRow(
   const check: Check = (outcomes) =>
     last(outcomes).result === undefined
       ? undefined
-      : plainProblem(`${call} returned ${stringify(last(outcomes).result)}; expected undefined`, wrong.result());
+      : plainProblem(`${call} returned ${canonicalText(last(outcomes).result)}; expected undefined`, wrong.result());
   return {
     name,
     state,
@@ -338,7 +338,7 @@ const termsAt =
       const isDiscarded = result === undefined && index <= state.lastDiscardedIndex;
       if (result !== termOf(index) && !isDiscarded)
         return plainProblem(
-          `termAt(${index}) returned ${stringify(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`,
+          `termAt(${index}) returned ${canonicalText(result)}, with lastDiscardedIndex ${state.lastDiscardedIndex}; expected ${termOf(index)}`,
           { ...wrong.result(), call: outcomes.length - indices.length + i + 1 },
         );
     }
@@ -1035,7 +1035,7 @@ function installRow({
     const actual = (result as { term?: unknown } | undefined)?.term;
     if (actual !== replyTerm)
       return plainProblem(
-        `onInstallSnapshot returned ${stringify(result)}; expected a reply with term ${replyTerm}`,
+        `onInstallSnapshot returned ${canonicalText(result)}; expected a reply with term ${replyTerm}`,
         wrong.result('term'),
       );
     // A snapshot sent in chunks is not installed after the first one.

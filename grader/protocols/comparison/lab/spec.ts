@@ -1,4 +1,5 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
+import { clip, valueText } from '../../../harness/protocol/value-text.ts';
 import { stacks, usualTuning, type RunSpec } from '../lab.ts';
 
 interface Range {
@@ -68,5 +69,5 @@ function isInRange({ from, to, isInteger }: Range, value: unknown): boolean {
 }
 
 function formatValue(value: unknown): string {
-  return value === undefined ? 'nothing' : JSON.stringify(value).slice(0, 60);
+  return value === undefined ? 'nothing' : clip(valueText(value), 60);
 }
