@@ -6,6 +6,9 @@ import { clause, Script } from './script.ts';
 
 /** Messages to the servers that a step doesn't name are lost. */
 export class MultiPaxosScript extends Script<ReplicaState> {
+  /** Each write has its own client, so that none is taken for a retry. */
+  #clientCount = 0;
+
   async campaign(node: NodeId, acceptor: NodeId): Promise<void> {
     const { run } = this;
     await run.fire(node, 'election');
@@ -21,7 +24,8 @@ export class MultiPaxosScript extends Script<ReplicaState> {
     const among = [leader, ...acceptors];
     const slot = run.state(leader).nextSlot;
     const waiting = among.filter((node) => run.state(node).lastApplied < slot);
-    await run.ask(leader, { command: write(value, `client ${value}`) });
+    this.#clientCount += 1;
+    await run.ask(leader, { command: write(value, `c${this.#clientCount}`) });
     await run.deliverAll({ among });
     await run.lose();
     const voters = among.filter((node) => {
