@@ -591,8 +591,6 @@ entryPoints:
     - write
     - writesOvertaken
     - wrong
-    - wrongAction
-    - wrongSend
     - WrongFact
   '#mistake':
     - Call

@@ -294,10 +294,6 @@ export {
   differingField,
   /** @deprecated Internal to the grader. */
   inCallAt,
-  /** @deprecated Internal to the grader. */
-  wrongAction,
-  /** @deprecated Internal to the grader. */
-  wrongSend,
 } from '../protocols/wrong-facts.ts';
 export type {
   /** @deprecated Internal to the grader. */

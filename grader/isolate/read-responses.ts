@@ -12,7 +12,6 @@ import type { Message } from '../harness/node/node.ts';
 import type { LoadFault, PureOutcome } from '../harness/cluster/code-host.ts';
 import type { StateCopy } from '../harness/trace/events.ts';
 import { wrong, type WrongFact } from '../harness/trace/wrong-fact.ts';
-import { simpleFieldsOf } from '../harness/trace/action-of.ts';
 import { requireCount, requireDuration, requireArray, MalformedResponse, requireRecord, text } from './read-json.ts';
 
 /**
@@ -72,7 +71,7 @@ function readWrongOutput(value: unknown): WrongFact {
   const { kind: actionKind, with: identity } = requireRecord(action, 'action in a fact');
   if (kind !== 'action' || (actionKind !== 'send' && actionKind !== 'reply'))
     throw new MalformedResponse('a fact that is not allowed');
-  return wrong.action(actionKind, simpleFieldsOf(identity), field === undefined ? undefined : readKey(field));
+  return wrong.action(actionKind, identity, field === undefined ? undefined : readKey(field));
 }
 
 function readError(value: unknown): ThrownError {

@@ -1,17 +1,6 @@
 import { expect, test } from 'vitest';
-import type { EmittedEffect } from '../harness/trace/events.ts';
 import { wrong } from '../harness/trace/wrong-fact.ts';
-import { differingField, inCallAt, wrongSend } from './wrong-facts.ts';
-
-test('identifies a sent message by its simple values, and by the first call that sent it to that node', () => {
-  const message = { type: 'accept', slot: 2, v: { op: 'noop' } };
-  const outcomes = ['S2', 'S3', 'S3'].map((to) => ({
-    effects: [{ kind: 'send', to, message } as unknown as EmittedEffect],
-  }));
-  const fact = wrong.action('send', { type: 'accept', slot: 2, to: 'S3' }, 'v');
-  expect(wrongSend({ to: 'S3', message }, 'v')).toEqual(fact);
-  expect(wrongSend({ to: 'S3', message }, 'v', outcomes)).toEqual({ ...fact, call: 2 });
-});
+import { differingField, inCallAt } from './wrong-facts.ts';
 
 test('names no call if none was found', () => {
   expect(inCallAt(-1, wrong.result())).toEqual(wrong.result());

@@ -15,7 +15,12 @@ const FIELDS_MAX = 16;
 const STRING_LENGTH_MAX = 120;
 
 /** Identifies an emitted effect by its simple values. */
-export function actionOf(effect: EmittedEffect | { readonly kind: 'reply'; readonly reply: unknown }): Action {
+export function actionOf(
+  effect:
+    | EmittedEffect
+    | { readonly kind: 'send'; readonly to: string; readonly message: object }
+    | { readonly kind: 'reply'; readonly reply: unknown },
+): Action {
   switch (effect.kind) {
     case 'send':
       return { kind: 'send', with: { ...simpleFieldsOf(effect.message), to: effect.to } };

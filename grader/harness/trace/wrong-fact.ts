@@ -1,5 +1,5 @@
 import type { NodeId } from '../node/node.ts';
-import { actionOf, type Action } from './action-of.ts';
+import { actionOf, simpleFieldsOf, type Action } from './action-of.ts';
 import type { EmittedEffect } from './events.ts';
 
 /** A field's name, an array's index or a Map's key. */
@@ -22,6 +22,15 @@ export type WrongFact = (
   readonly function?: string;
 };
 
+interface SentMessage {
+  readonly to: NodeId;
+  readonly message: object;
+}
+
+interface CallEffects {
+  readonly effects: readonly EmittedEffect[];
+}
+
 export interface WrongFacts {
   /** A field of the state has a wrong value, or has failed to change: `wrong.state('matchIndex', 'S2')`. */
   state(...path: readonly PathKey[]): WrongFact;
@@ -29,10 +38,16 @@ export interface WrongFacts {
   disk(...path: readonly PathKey[]): WrongFact;
   /** A call's result is wrong, or one part of it. */
   result(...path: readonly PathKey[]): WrongFact;
-  /** An action should not have happened. With `field`, it was due, but that field of it is wrong. */
-  action(kind: Action['kind'], identity?: Action['with'], field?: string): WrongFact;
-  /** Like `action`, for an effect that the check has observed. */
-  effect(effect: EmittedEffect, field?: string): WrongFact;
+  /**
+   * An action should not have happened. With `field`, it was due, but that field of it is wrong. Only the simple fields
+   * of `identity` count, so it may come from the submission.
+   */
+  action(kind: Action['kind'], identity?: unknown, field?: string): WrongFact;
+  /**
+   * Like `action`, for an effect or a sent message that the check has observed. Given the row's `outcomes` from the
+   * first call on, it also names the call that emitted it.
+   */
+  effect(effect: EmittedEffect | SentMessage, field?: string, outcomes?: readonly CallEffects[]): WrongFact;
   /** An action was due and did not happen: `wrong.missing('send', { type: 'commit', seq: 1 })`. */
   missing(kind: Action['kind'], identity?: Action['with']): WrongFact;
 }
@@ -42,11 +57,24 @@ export const wrong: WrongFacts = {
   state: (...path) => ({ kind: 'state', path }),
   disk: (...path) => ({ kind: 'disk', path }),
   result: (...path) => ({ kind: 'result', path }),
-  action: (kind, identity = {}, field) => ({
+  action: (kind, identity, field) => ({
     kind: 'action',
-    action: { kind, with: identity },
+    action: { kind, with: simpleFieldsOf(identity) },
     ...(field !== undefined && { field }),
   }),
-  effect: (effect, field) => ({ kind: 'action', action: actionOf(effect), ...(field !== undefined && { field }) }),
+  effect: (effect, field, outcomes = []) => {
+    const index = outcomes.findIndex(({ effects }) => effects.some((emitted) => isSameEffect(emitted, effect)));
+    return {
+      kind: 'action',
+      action: actionOf('message' in effect ? { ...effect, kind: 'send' } : effect),
+      ...(field !== undefined && { field }),
+      ...(index >= 0 && { call: index + 1 }),
+    };
+  },
   missing: (kind, identity = {}) => ({ kind: 'missing', action: { kind, with: identity } }),
 };
+
+function isSameEffect(emitted: EmittedEffect, observed: EmittedEffect | SentMessage): boolean {
+  if (!('message' in observed)) return emitted === observed;
+  return emitted.kind === 'send' && emitted.to === observed.to && emitted.message === observed.message;
+}

@@ -5,7 +5,6 @@ import {
   paxosRules,
   results,
   wrong,
-  wrongAction,
   type Call,
   type CallOutcome,
   type Row,
@@ -105,7 +104,7 @@ export const returnedQuorum = ({ result }: Outcome): readonly Promised[] | undef
   Array.isArray(result) ? (result as Promised[]) : undefined;
 
 /** States that the ballot `n` of a call's prepares is wrong. */
-export const wrongBallotSent = (n: Ballot | undefined): WrongFact => wrongAction('send', { type: 'prepare', n }, 'n');
+export const wrongBallotSent = (n: Ballot | undefined): WrongFact => wrong.action('send', { type: 'prepare', n }, 'n');
 
 /** States that a prepare is missing. It names no recipient, because any majority is enough. */
 export const missingPrepare = wrong.missing('send', { type: 'prepare' });

@@ -1,4 +1,4 @@
-import { wrongAction, type Call, type CallOutcome, type WrongFact } from '#harness/suite';
+import { wrong, type Call, type CallOutcome, type WrongFact } from '#harness/suite';
 import type { Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 
 export type Outcome = CallOutcome<ProposerState>;
@@ -28,4 +28,4 @@ export const acceptsSentBy = ({ effects }: Outcome): readonly SentAccept[] =>
 export const accept = (n: Ballot, v: Plain = 'a'): Call => ({ call: 'onAccept', with: { type: 'accept', n, v } });
 
 /** States that one field of an accept request is wrong. */
-export const wrongAccept = (request: SentAccept, field: 'n' | 'v'): WrongFact => wrongAction('send', request, field);
+export const wrongAccept = (request: SentAccept, field: 'n' | 'v'): WrongFact => wrong.action('send', request, field);

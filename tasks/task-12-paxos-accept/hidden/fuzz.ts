@@ -23,7 +23,6 @@ import {
   table,
   tagged,
   wrong,
-  wrongAction,
   type CheckResult,
   type FuzzTarget,
   type Random,
@@ -166,7 +165,7 @@ function checkLearner(outcomes: readonly Outcome[], provable: Proposal | undefin
   if (!provable)
     return plainProblem(
       'it treated a value as chosen without knowing that a majority accepted it under one ballot',
-      decided.length > 0 ? wrongAction('decide', decided[0]) : wrong.state('chosen'),
+      decided.length > 0 ? wrong.action('decide', decided[0]) : wrong.state('chosen'),
     );
   const { v } = provable;
   if (chosen === null || !isEqual(chosen.v, v))
@@ -180,7 +179,7 @@ function checkLearner(outcomes: readonly Outcome[], provable: Proposal | undefin
         `it called ctx.decide with the values ${canonicalText(decided)}; expected one call, with ${canonicalText(v)}`,
         decided.length === 0
           ? wrong.missing('decide')
-          : wrongAction('decide', decided.at(-1), decided.length === 1 ? 'value' : undefined),
+          : wrong.action('decide', decided.at(-1), decided.length === 1 ? 'value' : undefined),
       );
 }
 

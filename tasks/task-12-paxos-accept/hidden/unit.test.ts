@@ -14,7 +14,6 @@ import {
   test,
   wait,
   wrong,
-  wrongAction,
   type Call,
   type Row,
   type Scenario,
@@ -694,7 +693,7 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
         effects.filter(({ kind }) => kind === 'decide').map(() => i),
       );
       const wrongDecision = (index: number, field?: string): WrongFact =>
-        inCallAt(callIndexes[index] ?? -1, wrongAction('decide', decided[index], field));
+        inCallAt(callIndexes[index] ?? -1, wrong.action('decide', decided[index], field));
       if (chosen === null)
         return decided.length === 0
           ? undefined

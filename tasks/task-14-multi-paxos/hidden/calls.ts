@@ -5,8 +5,6 @@ import {
   isEqual,
   plainProblem,
   wrong,
-  wrongAction,
-  wrongSend,
   type Call,
   type CallOutcome,
   type CheckResult,
@@ -179,7 +177,7 @@ export function executedRow({ name, calls, results: expected, because }: Executi
 
 function wrongApply(effect: { readonly index: Slot }, outcomes: readonly Outcome[], field?: string): WrongFact {
   const index = outcomes.findIndex((outcome) => appliedIn([outcome]).some((one) => one === effect));
-  return inCallAt(index, wrongAction('apply', { index: effect.index }, field));
+  return inCallAt(index, wrong.action('apply', { index: effect.index }, field));
 }
 
 /** Finds the first departure from executing slots 1 to `count` in order. */
@@ -218,4 +216,4 @@ export const findAnnouncement = (outcomes: readonly Outcome[], slot: Slot): Sent
 
 /** States that announcing a slot was wrong. A watermark may be due, but with a lower value. */
 export const wrongAnnouncement = (sent: Sent<Decide>, outcomes?: readonly Outcome[]): WrongFact =>
-  wrongSend(sent, 'slot' in sent.message ? undefined : 'chosenUpTo', outcomes);
+  wrong.effect(sent, 'slot' in sent.message ? undefined : 'chosenUpTo', outcomes);

@@ -7,7 +7,6 @@ import {
   orderOf,
   plainProblem,
   wrong,
-  wrongSend,
   type Call,
   type CheckResult,
 } from '#harness/suite';
@@ -94,12 +93,12 @@ export class LeaderChecker {
     if (fromSlot !== lastApplied + 1)
       return plainProblem(
         `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`,
-        wrongSend(first, 'fromSlot'),
+        wrong.effect(first, 'fromSlot'),
       );
     if (toSlot < fromSlot + 9)
       return plainProblem(
         `its prepare covers slots ${fromSlot} to ${toSlot}; a batch must cover at least ten slots`,
-        wrongSend(first, 'toSlot'),
+        wrong.effect(first, 'toSlot'),
       );
     this.#leadership = {
       n,
@@ -171,7 +170,7 @@ function checkSkipsPhase1({ n, isBatched, hasLed }: Leadership, outcome: Outcome
   const higher = preparesOf([outcome]).find(({ message }) => orderOf(message.n, n) > 0);
   return (
     higher &&
-    plainProblem('it started another ballot while it was the leader; expected it to skip phase 1', wrongSend(higher))
+    plainProblem('it started another ballot while it was the leader; expected it to skip phase 1', wrong.effect(higher))
   );
 }
 
@@ -185,11 +184,11 @@ function checkProposals(leadership: Leadership, outcome: Outcome): CheckResult {
         ? {
             kind: 'wrong-proposal',
             message: `it proposed ${canonicalText(v)} in slot ${slot}; expected ${allowed.map(canonicalText).join(' or ') || 'no proposal there'}`,
-            wrong: wrongSend(sent, allowed.length > 0 ? 'v' : 'slot'),
+            wrong: wrong.effect(sent, allowed.length > 0 ? 'v' : 'slot'),
           }
         : plainProblem(
             `it sent an accept request for slot ${canonicalText(slot)}; expected a number`,
-            wrongSend(sent, 'slot'),
+            wrong.effect(sent, 'slot'),
           );
     leadership.proposed.set(slot, v);
   }

@@ -21,7 +21,6 @@ import {
   test,
   write,
   wrong,
-  wrongSend,
   type Call,
   type CheckResult,
 } from '#harness/suite';
@@ -186,13 +185,13 @@ function prepareRow({
         return {
           kind: 'slot-not-prepared',
           message: `its prepare does not cover slot ${String(missing[0])}`,
-          wrong: wrongSend(first, first.message.fromSlot > (missing[0] ?? 0) ? 'fromSlot' : 'toSlot'),
+          wrong: wrong.effect(first, first.message.fromSlot > (missing[0] ?? 0) ? 'fromSlot' : 'toSlot'),
         };
       const early = sent.find(({ message }) => message.fromSlot < Math.min(...slots));
       if (early)
         return plainProblem(
           `its prepare has fromSlot ${early.message.fromSlot}; expected the first open slot, ${Math.min(...slots)}`,
-          wrongSend(early, 'fromSlot'),
+          wrong.effect(early, 'fromSlot'),
         );
       const incorrect = sent.find(
         ({ message }) =>
@@ -202,7 +201,7 @@ function prepareRow({
         return {
           kind: 'wrong-prepare-ballot',
           message: `it sent a prepare with ballot ${ballotText(incorrect.message.n)}; all its prepares must use the same ballot${above === null ? '' : `, above ${ballotText(above)}`}`,
-          wrong: wrongSend(incorrect, 'n'),
+          wrong: wrong.effect(incorrect, 'n'),
         };
       const n = sent[0]?.message.n;
       const stale = (['ballot', 'promised'] as const).find(
@@ -541,7 +540,7 @@ const slotNotProposed = (slot: Slot): CheckResult => ({
 const wrongBallot = (sent: Sent<AcceptSlot>, own: Ballot, outcomes: Parameters<Check>[0]): CheckResult => ({
   kind: 'wrong-ballot',
   message: `it has proposed in slot ${sent.message.slot} under ballot ${ballotText(sent.message.n)}; expected its own ballot, ${ballotText(own)}`,
-  wrong: wrongSend(sent, 'n', outcomes),
+  wrong: wrong.effect(sent, 'n', outcomes),
 });
 
 interface TakeoverExample {
@@ -579,7 +578,7 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
             callNumber:
               outcomes.findIndex((outcome) => acceptsOf([outcome]).some(({ message }) => message === other.message)) +
               1,
-            wrong: wrongSend(other, 'v', outcomes),
+            wrong: wrong.effect(other, 'v', outcomes),
           };
       }
       const incorrect = sent.find(({ message }) => canonicalText(message.n) !== canonicalText(n));
@@ -589,7 +588,7 @@ function takeoverRow({ name, attempt, votes, values, because }: TakeoverExample)
         beyond &&
         plainProblem(
           `it has proposed ${canonicalText(beyond.message.v)} in slot ${beyond.message.slot}; expected no proposal in that slot`,
-          wrongSend(beyond, undefined, outcomes),
+          wrong.effect(beyond, undefined, outcomes),
         )
       );
     },
@@ -630,7 +629,7 @@ function firstProposalsRow({ name, attempt, votes, values, because }: TakeoverEx
           return {
             kind: 'wrong-proposal',
             message: `${proposed}; expected ${required ? canonicalText(required) : 'no proposal there'}`,
-            wrong: wrongSend(request, required && 'v', outcomes),
+            wrong: wrong.effect(request, required && 'v', outcomes),
           };
         const skipsReported =
           required !== noop &&
@@ -639,14 +638,14 @@ function firstProposalsRow({ name, attempt, votes, values, because }: TakeoverEx
         return {
           kind: skipsReported ? 'slot-not-proposed' : 'wrong-slot',
           message: `${proposed}; expected this new command in slot ${firstOpenSlot + expected.findIndex((value) => isEqual(value, v))}`,
-          wrong: wrongSend(request, 'slot', outcomes),
+          wrong: wrong.effect(request, 'slot', outcomes),
         };
       }
       const restart = preparesOf(outcomes).find(({ message }) => !isEqual(message.n, n));
       if (restart)
         return plainProblem(
           'it started another ballot; expected it to skip phase 1',
-          wrongSend(restart, undefined, outcomes),
+          wrong.effect(restart, undefined, outcomes),
         );
       return expected[0] === noop || 2 * (recipients.size + 1) > servers.length
         ? undefined
@@ -780,7 +779,7 @@ test("proposes the highest reported ballot's value in each open slot", async () 
       incorrect &&
       plainProblem(
         `it has proposed ${canonicalText(incorrect.message.v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}`,
-        wrongSend(incorrect, differingField(incorrect.message, { n: attempt.n, v: a })[0], outcomes),
+        wrong.effect(incorrect, differingField(incorrect.message, { n: attempt.n, v: a })[0], outcomes),
       )
     );
   };
@@ -969,7 +968,7 @@ async function skipPhase1Row({
       if (restart)
         return plainProblem(
           'it sent another prepare; expected it to skip phase 1',
-          wrongSend(restart, undefined, outcomes),
+          wrong.effect(restart, undefined, outcomes),
         );
       const sent = acceptsOf(after);
       for (const [i, v] of commands.entries()) {
@@ -986,7 +985,7 @@ async function skipPhase1Row({
         if (incorrect)
           return plainProblem(
             `it has proposed ${canonicalText(v)} in slot ${incorrect.message.slot} under ballot ${ballotText(incorrect.message.n)}; expected slot ${slot} and ballot ${ballotText(n)}`,
-            wrongSend(incorrect, incorrect.message.slot === slot ? 'n' : 'slot', outcomes),
+            wrong.effect(incorrect, incorrect.message.slot === slot ? 'n' : 'slot', outcomes),
           );
       }
       return undefined;
@@ -1049,7 +1048,7 @@ const isNotLeader: Check = (outcomes) => {
     sent && {
       kind: 'acts-as-leader',
       message: `it sent ${sent.to} an accept request for slot ${sent.message.slot}, although it must not lead`,
-      wrong: wrongSend(sent, undefined, outcomes),
+      wrong: wrong.effect(sent, undefined, outcomes),
     }
   );
 };
@@ -1103,7 +1102,7 @@ async function checkLatePromiseForBatch(): Promise<void> {
             early &&
             plainProblem(
               `it has proposed in slot ${early.message.slot}, which no peer’s promise covers`,
-              wrongSend(early, undefined, outcomes),
+              wrong.effect(early, undefined, outcomes),
             )
           );
         },
@@ -1612,7 +1611,7 @@ const announcesOnly =
       if ('slot' in message && message.slot === 1 && canonicalText(message.v) !== canonicalText(v))
         return plainProblem(
           `it announced ${canonicalText(message.v)} as chosen in slot 1; the chosen value is ${canonicalText(v)}`,
-          wrongSend(sent, 'v', outcomes),
+          wrong.effect(sent, 'v', outcomes),
         );
     }
     return undefined;
@@ -1915,7 +1914,7 @@ test('resends and announces only safe values with a heartbeat', async () => {
             stale &&
             plainProblem(
               `it has proposed ${canonicalText(stale.message.v)} in slot 1, where ${canonicalText(b)} is chosen`,
-              wrongSend(stale, 'v', outcomes),
+              wrong.effect(stale, 'v', outcomes),
             )
           );
         },
@@ -1932,7 +1931,7 @@ test('resends and announces only safe values with a heartbeat', async () => {
             const { n, slot, v } = sent.message;
             const difference = describeDifferences('request', { n, slot, v }, expected);
             if (difference !== '')
-              return plainProblem(difference, wrongSend(sent, differingField(sent.message, expected)[0], outcomes));
+              return plainProblem(difference, wrong.effect(sent, differingField(sent.message, expected)[0], outcomes));
           }
           return undefined;
         },

@@ -5,8 +5,6 @@ import {
   isSignedBy,
   plainProblem,
   wrong,
-  wrongAction,
-  wrongSend,
   type CallOutcome,
   type CheckResult,
   type WrongFact,
@@ -104,7 +102,7 @@ function checkPhaseMessages(history: History): CheckResult {
     if (!slot || slot.digest !== message['digest'] || slot.view !== message['view'])
       return plainProblem(
         `it sent a ${String(message['type'])} for sequence number ${String(message['seq'])} of view ${String(message['view'])}, but it must not accept that request for this slot`,
-        wrongSend({ to, message }),
+        wrong.effect({ to, message }),
       );
   }
   for (const slot of accepted.values()) {
@@ -164,8 +162,8 @@ export function findWrongExecution(executed: readonly Executed[], due: readonly 
   const index = executed.findIndex((one, i) => one.seq !== due[i]?.seq || !isSameRequest(one, due[i]));
   const [actual, expected] = [executed[index], due[index]];
   if (!actual) return wrong.missing('execute', { index: due[executed.length]?.seq });
-  if (isSameRequest(actual, expected)) return wrongAction('execute', { index: actual.seq }, 'index');
-  return wrongAction('execute', { index: actual.seq }, actual.seq === expected?.seq ? 'entry' : undefined);
+  if (isSameRequest(actual, expected)) return wrong.action('execute', { index: actual.seq }, 'index');
+  return wrong.action('execute', { index: actual.seq }, actual.seq === expected?.seq ? 'entry' : undefined);
 }
 
 function checkExecution(history: History, lastExecuted: number): CheckResult {
@@ -218,7 +216,7 @@ function checkReplies({ self, view, sent, executed }: History): CheckResult {
     const [field = 'to'] = differingField(unexpected?.message, { view, timestamp, client, replica: self, result });
     return plainProblem(
       `it should have sent ${missing}`,
-      unexpected ? wrongSend(unexpected, field) : wrong.missing('send', { type: 'reply', to: client, timestamp }),
+      unexpected ? wrong.effect(unexpected, field) : wrong.missing('send', { type: 'reply', to: client, timestamp }),
     );
   }
 
@@ -226,7 +224,7 @@ function checkReplies({ self, view, sent, executed }: History): CheckResult {
     unexpected &&
     plainProblem(
       `it sent ${describe(unexpected.to, unexpected.message)}, but it executed no matching request`,
-      wrongSend(unexpected),
+      wrong.effect(unexpected),
     )
   );
 }

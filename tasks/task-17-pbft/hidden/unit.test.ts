@@ -16,7 +16,6 @@ import {
   tagged,
   test,
   wrong,
-  wrongSend,
   type CallOutcome,
   type CheckResult,
   type Row,
@@ -150,7 +149,7 @@ const backupVotes = (request: Signed<PbftRequest>): readonly Call[] =>
 function findMissingPrePrepare(outcomes: readonly Outcome[], peer: NodeId, { seq, request }: Executed): WrongFact {
   const sent = sentBy(outcomes, 'pre-prepare');
   const misnumbered = sent.find(({ to, message }) => to === peer && message.digest === digest(request));
-  if (misnumbered) return wrongSend(misnumbered, 'seq', outcomes);
+  if (misnumbered) return wrong.effect(misnumbered, 'seq', outcomes);
   const isPartial = sent.some(({ message }) => message.seq === seq);
   return wrong.missing('send', { type: 'pre-prepare', seq, ...(isPartial && { to: peer }) });
 }
@@ -184,12 +183,12 @@ function assignmentRow(
           return {
             kind: actual.view === view ? 'pre-prepare-request' : 'pre-prepare-view',
             message: `the pre-prepare for number ${seq} must have view ${view}, and request ${request.timestamp} of ${request.client} unchanged with its digest:\n${describeDifferences('message', actual, required)}`,
-            wrong: wrongSend(found, differingField(actual, required)[0], outcomes),
+            wrong: wrong.effect(found, differingField(actual, required)[0], outcomes),
           };
         if (!isSignedBy(self, message))
           return plainProblem(
             `the pre-prepare for number ${seq} has no valid signature from ${self}`,
-            wrongSend(found, 'signature', outcomes),
+            wrong.effect(found, 'signature', outcomes),
           );
       }
     }
@@ -198,7 +197,7 @@ function assignmentRow(
       unexpected && {
         kind: 'extra-pre-prepare',
         message: `it assigned sequence number ${unexpected.message.seq} to ${canonicalText((unexpected.message as unknown as PrePrepare).request)}; expected no pre-prepare with that number`,
-        wrong: wrongSend(unexpected, undefined, outcomes),
+        wrong: wrong.effect(unexpected, undefined, outcomes),
       }
     );
   });
@@ -216,7 +215,7 @@ const checkNoGaps: NonNullable<ReplicaRow['check']> = (outcomes) => {
         kind: 'sequence-gap',
         message: `it assigned sequence number ${assigned[missing]}; expected ${missing + 1} next`,
         details: { isAfterFirst: missing > 0 },
-        wrong: first && wrongSend(first, 'seq', outcomes),
+        wrong: first && wrong.effect(first, 'seq', outcomes),
       };
 };
 
@@ -230,7 +229,7 @@ const checkNoReuse: NonNullable<ReplicaRow['check']> = (outcomes) => {
     reused &&
     plainProblem(
       `it assigned sequence number ${reused.message.seq} to two different requests`,
-      wrongSend(reused, 'seq', outcomes),
+      wrong.effect(reused, 'seq', outcomes),
     )
   );
 };
@@ -359,7 +358,7 @@ test('assigns a sequence number to each correctly signed client request', () =>
           return tooHigh
             ? plainProblem(
                 'it assigned a sequence number above the high watermark',
-                wrongSend(tooHigh, undefined, outcomes),
+                wrong.effect(tooHigh, undefined, outcomes),
               )
             : checkNoReuse(outcomes);
         },
@@ -394,13 +393,13 @@ function findMissingVote(
       Object.entries(expected).filter(([name, value]) => Reflect.get(message, name) !== value).length === 1,
   );
   return flawed
-    ? wrongSend(flawed, differingField(flawed.message, expected)[0], outcomes)
+    ? wrong.effect(flawed, differingField(flawed.message, expected)[0], outcomes)
     : wrong.missing('send', { type, view, seq });
 }
 
 /** States that a vote has a wrong `replica` or signature. */
 const wrongSender = (sent: Sent, self: NodeId, outcomes: readonly Outcome[]): WrongFact =>
-  wrongSend(sent, differingField(sent.message, { replica: self })[0] ?? 'signature', outcomes);
+  wrong.effect(sent, differingField(sent.message, { replica: self })[0] ?? 'signature', outcomes);
 
 function acceptsRow({ prePrepare, before = [], ...example }: PrePrepareExample): ReplicaRow {
   const { view, seq, digest: proposedDigest } = prePrepare as PrePrepare;
@@ -435,7 +434,7 @@ function rejectsRow({ prePrepare, before = [], ...example }: PrePrepareExample):
       sent && {
         kind: 'unexpected-prepare',
         message: `it sent a prepare; expected it to reject this pre-prepare for view ${view}, sequence number ${seq}`,
-        wrong: wrongSend(sent, undefined, outcomes),
+        wrong: wrong.effect(sent, undefined, outcomes),
       }
     );
   });
@@ -637,7 +636,7 @@ function isPreparedRow(
         message: `it sends a commit for sequence number ${seq}, although that request is not prepared`,
         callNumber:
           outcomes.findIndex((outcome) => sentBy([outcome], 'commit').some((sent) => commits.includes(sent))) + 1,
-        wrong: wrongSend(commits[0] as Sent, undefined, outcomes),
+        wrong: wrong.effect(commits[0] as Sent, undefined, outcomes),
       };
     const incorrect = commits.find(
       ({ message }) =>
@@ -1489,7 +1488,7 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
       kind: 'client-reply',
       message: 'it sent no reply to C1',
       wrong: misaddressed
-        ? wrongSend(misaddressed, 'to', outcomes)
+        ? wrong.effect(misaddressed, 'to', outcomes)
         : wrong.missing('send', { type: 'reply', to: 'C1' }),
     };
   }
@@ -1515,7 +1514,7 @@ const checkReply: NonNullable<ReplicaRow['check']> = (outcomes) => {
     message:
       describeDifferences('reply', Object.fromEntries(fields), expected) ||
       'its reply to C1 has no valid signature from S2',
-    wrong: wrongSend(incorrect, differingField(incorrect.message, expected)[0] ?? 'signature', outcomes),
+    wrong: wrong.effect(incorrect, differingField(incorrect.message, expected)[0] ?? 'signature', outcomes),
   };
 };
 

@@ -11,8 +11,6 @@ import {
   test,
   votesOn,
   wrong,
-  wrongAction,
-  wrongSend,
   type CallOutcome,
   type CheckResult,
   type Problem,
@@ -149,8 +147,8 @@ function findWrongVote({ type, round, allowed }: ExpectedVote, self: NodeId, out
   const [first] = sent;
   if (!first) return findMissingMessage(outcomes, type, round);
   if (!allowed.includes(nameOf(first)))
-    return wrongSend(first, allowed.some((vote) => vote !== 'none') ? 'id' : undefined, outcomes);
-  return wrongSend(sent.find((one) => nameOf(one) !== nameOf(first)) ?? first, undefined, outcomes);
+    return wrong.effect(first, allowed.some((vote) => vote !== 'none') ? 'id' : undefined, outcomes);
+  return wrong.effect(sent.find((one) => nameOf(one) !== nameOf(first)) ?? first, undefined, outcomes);
 }
 
 /** States that the validator's message is missing, or that it was sent without a signature. */
@@ -159,7 +157,7 @@ function findMissingMessage(outcomes: readonly Outcome[], type: MessageType, rou
     .flatMap(({ effects }) => effects)
     .filter((effect) => effect.kind === 'send')
     .find(({ message }) => differingField(message, { type, round, signer: undefined }).length === 0);
-  return unsigned ? wrongSend(unsigned, 'signature', outcomes) : wrong.missing('send', { type, round });
+  return unsigned ? wrong.effect(unsigned, 'signature', outcomes) : wrong.missing('send', { type, round });
 }
 
 /** Requires at most one vote of this type and round, with an acceptable value, signed and sent to every peer. */
@@ -211,7 +209,7 @@ function checkBroadcast(
   if (unsigned)
     return plainProblem(
       `its ${type} has no valid signature from ${self}: ${canonicalText(unsigned.message)}`,
-      wrongSend(unsigned, 'signature', outcomes),
+      wrong.effect(unsigned, 'signature', outcomes),
     );
   const missing = servers.find((id) => id !== self && !sent.some(({ to }) => to === id));
   return missing && plainProblem(`it sent ${missing} no ${type}`, wrong.missing('send', { type, round, to: missing }));
@@ -239,7 +237,7 @@ function findWrongDecision(value: Plain, outcomes: readonly Outcome[]): WrongFac
   const index = outcomes.findIndex((outcome) => decisionsIn([outcome]).some((one) => one === decision));
   return inCallAt(
     index,
-    wrongAction('decide', decision, value !== null && decision?.height === 1 ? 'value' : undefined),
+    wrong.action('decide', decision, value !== null && decision?.height === 1 ? 'value' : undefined),
   );
 }
 
@@ -321,7 +319,7 @@ function proposes(round: number, value: Plain | undefined, validRound: number, t
       : {
           kind: 'wrong-proposal',
           message: `it proposes ${canonicalText(first.value)} with validRound ${first.validRound} in round ${round}; expected ${describeProposal(value, validRound)}`,
-          wrong: wrongSend(sent[0] as Sent, value === null ? undefined : field, outcomes),
+          wrong: wrong.effect(sent[0] as Sent, value === null ? undefined : field, outcomes),
         };
   });
 }

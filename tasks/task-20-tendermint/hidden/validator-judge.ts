@@ -5,7 +5,6 @@ import {
   isSignedBy,
   plainProblem,
   wrong,
-  wrongAction,
   type CallOutcome,
   type Problem,
   type WrongFact,
@@ -156,7 +155,7 @@ function checkEffects(history: History, outcome: Outcome): Problem | undefined {
   )
     return plainProblem(
       `it decides ${canonicalText(value)} for height ${height}, but a decision requires a valid value and a quorum of precommits in one round`,
-      wrongAction('decide', { height, value }),
+      wrong.action('decide', { height, value }),
     );
   Object.assign(history, newHeight(height + 1));
   const { lockedValue, lockedRound, validValue, validRound } = outcome.state;
@@ -180,7 +179,7 @@ function checkSent(history: History, outcome: Outcome): Problem | undefined {
     const earlier = ownMessage(history, message.type, message.round);
     if (earlier?.signature === message.signature) continue;
     const problem = earlier
-      ? plainProblem(`after a ${describe(history, earlier)}`, wrongAction('send', message))
+      ? plainProblem(`after a ${describe(history, earlier)}`, wrong.action('send', message))
       : (checkDelivery(history, outcome, position, message) ?? checkContent(history, message));
     if (problem !== undefined)
       return { ...problem, message: `it sends a ${describe(history, message)} ${problem.message}` };
@@ -193,7 +192,7 @@ function checkDelivery(history: History, outcome: Outcome, position: number, mes
   if (!outcome.effects.slice(0, position).some(({ kind }) => kind === 'persist'))
     return plainProblem('without first writing to disk', wrong.disk('signed'));
   if (!isSignedBy(history.self, message))
-    return plainProblem('with an invalid signature', wrongAction('send', message, 'signature'));
+    return plainProblem('with an invalid signature', wrong.action('send', message, 'signature'));
   const { type, height, round } = message;
   const to = findMissedPeer(history, outcome, message);
   return to === undefined
@@ -207,24 +206,24 @@ function checkContent(history: History, message: Message): Problem | undefined {
   const { round, id } = message;
   if (id === null && hasTimedOut(history, round, 'prevote', 'precommit')) return undefined;
   if (!hasQuorum(history, 'prevote', round, id))
-    return plainProblem('without a quorum of matching prevotes', wrongAction('send', message));
+    return plainProblem('without a quorum of matching prevotes', wrong.action('send', message));
   const isKnown = id === null || proposalsIn(history).some(({ value }) => isValid(value) && digest(value) === id);
-  return isKnown ? undefined : plainProblem('without a valid proposal', wrongAction('send', message));
+  return isKnown ? undefined : plainProblem('without a valid proposal', wrong.action('send', message));
 }
 
 function checkProposal(history: History, proposal: Proposal): Problem | undefined {
   if (proposerOf(history, proposal.height, proposal.round) !== history.self)
-    return plainProblem('although it is not the proposer', wrongAction('send', proposal));
+    return plainProblem('although it is not the proposer', wrong.action('send', proposal));
   if (proposal.validRound < history.validRound)
     return plainProblem(
       `instead of the valid value of round ${history.validRound}`,
-      wrongAction('send', proposal, 'validRound'),
+      wrong.action('send', proposal, 'validRound'),
     );
   return isValid(proposal.value) && isJustified(history, proposal)
     ? undefined
     : plainProblem(
         'that no validator can prevote',
-        wrongAction('send', proposal, isValid(proposal.value) ? 'validRound' : 'value'),
+        wrong.action('send', proposal, isValid(proposal.value) ? 'validRound' : 'value'),
       );
 }
 
@@ -241,14 +240,17 @@ function checkPrevote(history: History, prevote: TendermintVote): Problem | unde
     );
     return mayReject || hasTimedOut(history, round, 'propose', 'prevote', 'precommit')
       ? undefined
-      : plainProblem('without a timeout or a proposal to reject', wrongAction('send', prevote));
+      : plainProblem('without a timeout or a proposal to reject', wrong.action('send', prevote));
   }
   if (id === lock?.id) return undefined;
   const matching = proposals.filter(
     (proposal) => digest(proposal.value) === id && isValid(proposal.value) && isJustified(history, proposal),
   );
   if (matching.length === 0)
-    return plainProblem('without a proposal that satisfies line 22 or 28 of Algorithm 1', wrongAction('send', prevote));
+    return plainProblem(
+      'without a proposal that satisfies line 22 or 28 of Algorithm 1',
+      wrong.action('send', prevote),
+    );
   if (!lock || !matching.every(conflictsWithLock)) return undefined;
   const isReleased = votes.some(
     (vote) =>
@@ -259,7 +261,7 @@ function checkPrevote(history: History, prevote: TendermintVote): Problem | unde
   );
   return isReleased
     ? undefined
-    : plainProblem(`although it is locked by its ${describe(history, lock)}`, wrongAction('send', prevote, 'id'));
+    : plainProblem(`although it is locked by its ${describe(history, lock)}`, wrong.action('send', prevote, 'id'));
 }
 
 function checkRound(history: History, { height, round }: ValidatorState): Problem | undefined {

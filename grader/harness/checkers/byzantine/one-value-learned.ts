@@ -1,6 +1,5 @@
 import { canonicalText, isEqual } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
-import { simpleFieldsOf } from '../../trace/action-of.ts';
 import { Broken } from '../../trace/checker.ts';
 import type { ProtocolTypes } from '../../trace/typed-events.ts';
 import { defineChecker } from '../../trace/define-checker.ts';
@@ -32,7 +31,7 @@ export const oneValueLearned = defineChecker<LearnerTypes, Memory>({
       got: `two values`,
       expected: 'the same value at every correct node',
       nodes: [learned.node, node],
-      wrong: { ...wrong.action('decide', simpleFieldsOf(value), 'value'), node },
+      wrong: { ...wrong.action('decide', value, 'value'), node },
     });
   },
 });

@@ -7,7 +7,6 @@ import { isMessage } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { describeType, findTypeMismatch, type Contract, type TypeMismatch, type TypeName } from './shapes.ts';
 import { wrong, type PathKey, type WrongFact } from '../../trace/wrong-fact.ts';
-import { simpleFieldsOf } from '../../trace/action-of.ts';
 
 /** The pure call that starts checking outputs against a `Contract`, or stops if it has no argument. */
 export const CHECK_OUTPUTS = '$checkOutputs';
@@ -130,7 +129,7 @@ class OutputChecker {
     const [verb, fact] =
       output === 'result'
         ? ['returned', wrong.result(...keys)]
-        : ['sent', wrong.action(output, simpleFieldsOf(value), keys[0]?.toString())];
+        : ['sent', wrong.action(output, value, keys[0]?.toString())];
     this.#fail(`${this.#name} ${verb} ${textOf(value)}${detail}`, mismatch, fact);
   }
 

@@ -7,7 +7,6 @@ import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
-import { wrongAction } from '../../wrong-facts.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -74,6 +73,6 @@ function checkLearned(memory: CheckerState, node: NodeId, value: Plain): Checker
     expected:
       chosen === null ? 'a value that a majority has accepted and persisted under one ballot' : canonicalText(chosen.v),
     nodes: [node],
-    wrong: wrongAction('decide', value, chosen === null ? undefined : 'value'),
+    wrong: wrong.action('decide', value, chosen === null ? undefined : 'value'),
   });
 }

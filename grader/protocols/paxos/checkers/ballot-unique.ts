@@ -4,7 +4,7 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { ballotText } from '../ballots.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { wrongSend } from '../../wrong-facts.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -45,7 +45,7 @@ export const ballotUnique = defineChecker<PaxosTypes, CheckerState>({
           ? 'a new ballot after every crash: persist each ballot before sending its prepare'
           : 'ballots that are unique to each proposer',
       nodes: [...new Set([firstUse.by, node])],
-      wrong: { ...wrongSend({ to, message }, 'n'), node },
+      wrong: { ...wrong.effect({ to, message }, 'n'), node },
     });
   },
 });

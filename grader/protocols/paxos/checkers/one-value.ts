@@ -4,7 +4,7 @@ import { ballotText } from '../ballots.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { wrongSend } from '../../wrong-facts.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 /** For each ballot, the value that was proposed under it. */
@@ -28,7 +28,7 @@ export const oneValue = defineChecker<PaxosTypes, CheckerState>({
       got: `two values under ballot ${ballotText(n)}`,
       expected: 'the same value in every accept request of a ballot',
       nodes: [node],
-      wrong: wrongSend({ to, message }, 'v'),
+      wrong: wrong.effect({ to, message }, 'v'),
     });
   },
 });

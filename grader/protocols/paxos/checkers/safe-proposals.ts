@@ -7,7 +7,7 @@ import type { Ballot } from '../state.ts';
 import type { Plain } from '../../../harness/node/plain.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { wrongAction } from '../../wrong-facts.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PaxosTypes } from '../trace-types.ts';
 
 /** The vote reported in a promise; null if the acceptor had accepted nothing. */
@@ -97,7 +97,7 @@ function findViolation(
     got: canonicalText(v),
     expected: `${canonicalText(highest.v)}, the reported value with the highest ballot`,
     nodes: [node, ...reported.map(([from]) => from)],
-    wrong: wrongAction('send', accept, 'v'),
+    wrong: wrong.action('send', accept, 'v'),
   });
 }
 

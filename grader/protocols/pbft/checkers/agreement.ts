@@ -4,7 +4,7 @@ import { requestKey } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { wrongAction } from '../../wrong-facts.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PbftTypes } from '../trace-types.ts';
 
 /** For each sequence number, the first request executed: its canonical text, its label and the replica. */
@@ -27,7 +27,7 @@ export const pbftAgreement = ofCorrect(
         got: requestKey(entry),
         expected: first.label,
         nodes: [...new Set([first.by, node])],
-        wrong: { ...wrongAction('execute', { index }), node },
+        wrong: { ...wrong.action('execute', { index }), node },
       });
     },
   }),

@@ -4,7 +4,7 @@ import { requestKey } from '../accessors.ts';
 import { Broken, type Violation } from '../../../harness/trace/checker.ts';
 import { ofCorrect } from '../../../harness/checkers/byzantine/correct.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { wrongAction } from '../../wrong-facts.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import type { PbftTypes } from '../trace-types.ts';
 
 interface CheckerState {
@@ -30,7 +30,7 @@ export const execution = ofCorrect(
       const { client, timestamp, op } = entry;
       const { count, seq, timestamps } = memory.progress[node] ?? { count: 0, seq: 0, timestamps: {} };
       const createViolation = (violation: Omit<Violation, 'nodes'>, ...nodes: readonly NodeId[]): Broken =>
-        new Broken({ ...violation, nodes: [...new Set([node, ...nodes])], wrong: wrongAction('execute', { index }) });
+        new Broken({ ...violation, nodes: [...new Set([node, ...nodes])], wrong: wrong.action('execute', { index }) });
       if (index <= seq)
         return createViolation({
           summary: `${node} executes sequence number ${index} after ${seq}`,

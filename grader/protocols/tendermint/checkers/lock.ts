@@ -3,7 +3,7 @@ import { ownMessage, type TendermintVote } from '../messages.ts';
 import { idText, formatRound } from '../accessors.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
-import { wrongAction } from '../../wrong-facts.ts';
+import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import { validatorSetOf, mayBeQuorum, emptyValidatorSet, type ValidatorSet } from './power.ts';
 import type { TendermintTypes } from '../trace-types.ts';
 
@@ -67,7 +67,7 @@ function checkPrevote(memory: CheckerState, node: NodeId, vote: TendermintVote):
       got: `no prevote quorum for anything else in round ${currentLock.round} or later`,
       expected: `a prevote for nil or ${idText(currentLock.id)}, because its precommit may have helped to decide that value`,
       nodes: [node],
-      wrong: wrongAction('send', vote, 'id'),
+      wrong: wrong.action('send', vote, 'id'),
     });
   }
   return { ...memory, prevotes: { ...memory.prevotes, [key]: [...known, node] } };

@@ -6,7 +6,6 @@ import {
   isNewView,
   isSignedBy,
   wrong,
-  wrongAction,
   type Call,
   type Problem,
   type Row,
@@ -234,7 +233,7 @@ export class ReplicaHistory {
         checkpoint: initialCheckpoint(),
         prepared: this.#prepared,
       },
-      (...path) => wrongAction('send', message, ...path),
+      (...path) => wrong.action('send', message, ...path),
     );
   }
 
@@ -249,7 +248,7 @@ export class ReplicaHistory {
       conflicting && {
         kind: 'entered-again',
         message: `${this.#self} sent two different NEW-VIEWs for view ${conflicting.view}`,
-        wrong: wrongAction('send', { type: 'new-view', view: conflicting.view }),
+        wrong: wrong.action('send', { type: 'new-view', view: conflicting.view }),
       }
     );
   }
@@ -272,7 +271,7 @@ export class ReplicaHistory {
         ? {
             kind: 'entered-again',
             message: `${this.#self} sent a NEW-VIEW; expected none in this step`,
-            wrong: wrongAction('send', message),
+            wrong: wrong.action('send', message),
           }
         : undefined;
     if (enters === 'as backup')
@@ -288,7 +287,7 @@ export class ReplicaHistory {
         kind: 'no-new-view',
         message: `${this.#self} did not send a signed NEW-VIEW for view ${view} to all others`,
         wrong: message
-          ? wrongAction('send', message, differingField(message, { view })[0] ?? 'signature')
+          ? wrong.action('send', message, differingField(message, { view })[0] ?? 'signature')
           : this.#missingBroadcast(outcome, 'new-view', view),
       };
     const isGenuine = (viewChange: Signed<ViewChange>): boolean =>
@@ -299,14 +298,14 @@ export class ReplicaHistory {
       return {
         kind: 'wrong-quorum',
         message: `the NEW-VIEW has VIEW-CHANGEs of [${signers.join(', ')}]; expected 2f + 1 valid ones, all for view ${view}`,
-        wrong: wrongAction('send', message, 'viewChanges'),
+        wrong: wrong.action('send', message, 'viewChanges'),
       };
     const { prePrepares } = this.#cluster.newView(view, message.viewChanges);
     if (isEqual(message.prePrepares, prePrepares)) return undefined;
     return {
       kind: 'wrong-proposals',
       message: `the NEW-VIEW proposes ${formatPlan(message.prePrepares)}; expected ${formatPlan(prePrepares)}, each with view ${view}, its request’s digest and ${this.#self}’s signature`,
-      wrong: wrongAction('send', message, 'prePrepares'),
+      wrong: wrong.action('send', message, 'prePrepares'),
     };
   }
 

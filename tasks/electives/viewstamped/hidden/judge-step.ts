@@ -1,4 +1,4 @@
-import { canonicalText, isEqual, wrong, wrongSend, type Call, type CallOutcome, type Problem } from '#harness/suite';
+import { canonicalText, isEqual, wrong, type Call, type CallOutcome, type Problem } from '#harness/suite';
 import type { Command, NodeId, VrMessage, VrState } from '#tasks/electives/viewstamped';
 
 export type ExpectedState = Pick<VrState, 'status' | 'view' | 'log' | 'lastNormalView' | 'commitNumber'>;
@@ -61,14 +61,14 @@ export function checkStep(
       return {
         kind: `unexpected-${message.type}`,
         message: `${action}; expected no such message`,
-        wrong: wrongSend({ to, message }, isMisaddressed ? 'to' : undefined),
+        wrong: wrong.effect({ to, message }, isMisaddressed ? 'to' : undefined),
       };
     const wrongField = findDifference(message, allowed.message);
     if (wrongField !== undefined)
       return {
         kind: `${message.type}-${wrongField}`,
         message: `${action}; expected ${formatMessage(allowed.message)}`,
-        wrong: wrongSend({ to, message }, wrongField),
+        wrong: wrong.effect({ to, message }, wrongField),
       };
   }
   const missing = required.find((due) => !isSent(due));
