@@ -42,10 +42,10 @@ export async function observeFailure(
   const recorded = await RecordedCase.open(submission, reproduce, failure.rows !== undefined);
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
   const story = marksFault ? storyWithFaultyEvent(failure, recorded.rerun.outcome) : {};
-  const marked = marksFault ? stoppingLine(failure, file) : [];
-  const path = await findPath(recorded, { ...failure, ...story }, submission, exports, stoppingLine(failure, file)[0]);
+  const line = stoppingLine(failure, file);
+  const path = await findPath(recorded, { ...failure, ...story }, submission, exports, line);
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
-  const frame = path && marked.length > 0 ? buildFrame(marked, path, submission) : undefined;
+  const frame = path && marksFault && line !== undefined ? buildFrame([line], path, submission) : undefined;
   return {
     ...story,
     ...(marksFault && refineCause(failure, frame, exports)),
@@ -61,9 +61,9 @@ function storyWithFaultyEvent({ cause }: FailureFacts, { run }: RerunOutcome): L
 }
 
 /** Returns the line that threw or loops, if any. Other findings, such as a promise in the state, are detected after the faulty line. */
-function stoppingLine(failure: FailureFacts, file: string): readonly number[] {
+function stoppingLine(failure: FailureFacts, file: string): number | undefined {
   const { location, finding } = failure;
-  return location?.file === file && (finding === undefined || isEndlessLoop(failure)) ? [location.line] : [];
+  return location?.file === file && (finding === undefined || isEndlessLoop(failure)) ? location.line : undefined;
 }
 
 /** Blames the function of an endless loop, or adds the missing action if no line is to blame. */

@@ -29,11 +29,7 @@ export function codeView(result: Pick<TaskResult, 'file' | 'cause'>, failure: Fa
   };
   const chain = path?.excerpt ?? [];
   const digits = Math.max(2, ...chain.flatMap(({ lines }) => lines.map(({ line }) => String(line).length)));
-  const excerpt = chain.map((call, i) => {
-    const view = pathView(call, { ...context, isChain: true, digits });
-    const isNamed = view.number !== null || call.node !== undefined || call.isFromAnotherRun;
-    return isNamed || i === 0 ? view : { ...view, title: `Later, ${view.title.replace('In', 'in')}` };
-  });
+  const excerpt = chain.map((call) => pathView(call, { ...context, isChain: true, digits }));
   const isElsewhere = location !== undefined && basename(location.file) !== basename(result.file);
   const suffices =
     excerpt.length > 0 && !isElsewhere && (!frame || excerpt.some(({ rows }) => rows.some(({ isMarked }) => isMarked)));

@@ -154,7 +154,7 @@ function headlineOf(test: FailedTestResult): string {
 }
 
 function settingOf(test: FailedTestResult): string {
-  const { during, rows, servers, seed, events, keyEvents, faultyEvent } = test.failure;
+  const { during, rows, servers, seed, events, keyEvents } = test.failure;
   const title = titleOf(test);
   if (rows) return `Example: ${during ?? title}`;
   const shown = keyEvents?.filter(({ number }) => number !== undefined).length ?? events;
@@ -167,15 +167,18 @@ function settingOf(test: FailedTestResult): string {
     ...(seed === undefined ? [] : [`seed ${seed}`]),
     ...length,
   ];
-  const key =
-    faultyEvent !== undefined && keyEvents?.some(({ number }) => number === faultyEvent)
-      ? '. The likely fault is marked.'
-      : '';
+  const key = markedEventOf(test.failure) === undefined ? '' : '. The likely fault is marked.';
   return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}${key}`;
 }
 
+/** A chain that quotes the faulty event already points at it. */
+function markedEventOf({ faultyEvent, keyEvents = [], path }: Failure): number | undefined {
+  const isFaulty = ({ number }: { readonly number?: number }): boolean => number === faultyEvent;
+  return keyEvents.some(isFaulty) && !path?.excerpt.some(isFaulty) ? faultyEvent : undefined;
+}
+
 function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: CodeView): readonly StepView[] {
-  const { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] } = failure;
+  const { keyEvents, example, frame, cause, schedule = [], premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   // `got` describes the last call, which may only reveal what an earlier one did.
   const lastLine = example?.findLast(({ call }) => call !== undefined);
@@ -215,7 +218,7 @@ function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: Cod
     )
       .map(readableText)
       .map(escapeText),
-    isFaulty: number !== undefined && number === faultyEvent,
+    isFaulty: number !== undefined && number === markedEventOf(failure),
     isCited: pathOf(number)?.isDeciding === true,
     path: pathOf(number),
   }));

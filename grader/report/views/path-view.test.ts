@@ -10,6 +10,12 @@ test.for<[Partial<CallPath>, string, string]>([
     'When the grader repeated the test, countVote',
     'What countVote did when the grader repeated the test',
   ],
+  [{ isLaterCall: true }, 'In a later call, countVote', 'What countVote did in a later call'],
+  [
+    { node: 'S1', number: 3, continues: { number: 1 } },
+    'In event #3, countVote on S1 continues from event #1',
+    'What countVote did on S1 in event #3',
+  ],
   [{ isFromAnotherRun: true, isLaterCall: true }, 'In a later call, countVote', 'What countVote did in a later call'],
 ])('the title of a call with %j says when it ran', ([fields, inChain, alone]) => {
   const path = { functions: ['countVote'], lines: [], ...fields };

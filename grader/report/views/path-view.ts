@@ -86,7 +86,8 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
   });
   const subject = functions.length > 2 || functions.length === 0 ? 'your code' : formatList(functions);
   const opening = occasion === '' ? 'In' : `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)},`;
-  const chainTitle = `${opening} ${subject}${onNode}`;
+  const begun = timeOf(path.continues?.number);
+  const chainTitle = `${opening} ${subject}${onNode}${path.continues ? ` continues${begun && ` from ${begun}`}` : ''}`;
   const wholeTitle =
     functions.length + lines.length === 0 ? `None of your code ran${place}` : `What ${subject} did${place}`;
   return {
@@ -100,9 +101,10 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
 }
 
 /** Says when a call ran. A call of another run has no number that the learner could look up. */
-function occasionOf({ isFromAnotherRun, isLaterCall }: CallPath, time: string): string {
+function occasionOf({ isFromAnotherRun, isLaterCall, continues, node }: CallPath, time: string): string {
   if (isFromAnotherRun) return isLaterCall ? 'in a later call' : 'when the grader repeated the test';
-  return time && `in ${time}`;
+  if (time !== '') return `in ${time}`;
+  return continues ? 'after a wait' : isLaterCall && node === undefined ? 'in a later call' : '';
 }
 
 function ordinal(n: number): string {

@@ -21,6 +21,7 @@ export class ExecutionGraph {
   readonly steps: Step[] = [];
   readonly statements: readonly Statement[];
   readonly #byCall = new Map<number, Step[]>();
+  readonly #changingRoots = new Set<number>();
 
   constructor({ executions, turns }: Recording, statements: readonly Statement[]) {
     this.statements = statements;
@@ -33,6 +34,7 @@ export class ExecutionGraph {
         node: turns[execution.turn]?.node,
       };
       this.steps.push(step);
+      if (step.changes.length > 0) this.#changingRoots.add(step.root);
       if (!this.#byCall.get(step.call)?.push(step)) this.#byCall.set(step.call, [step]);
     }
   }
@@ -41,9 +43,18 @@ export class ExecutionGraph {
     return this.#byCall.get(call) ?? [];
   }
 
-  /** Returns the function that the grader called, and that led to a step. */
-  rootFunctionOf({ root }: Step): string | undefined {
-    return this.stepsOfCall(root)[0]?.statement.function;
+  /** Whether a call by the grader changed the state. */
+  hasChanged(root: number): boolean {
+    return this.#changingRoots.has(root);
+  }
+
+  /** Returns the first step of the grader's call that led to a step. */
+  rootOf(step: Step): Step {
+    return this.stepsOfCall(step.root)[0] ?? step;
+  }
+
+  rootFunctionOf(step: Step): string {
+    return this.rootOf(step).statement.function;
   }
 
   /** Orders steps by when they have their values. A statement that uses its helpers' results comes after them. */

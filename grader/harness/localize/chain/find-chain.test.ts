@@ -248,3 +248,56 @@ test('a check without a fact gets what its last call did', async () => {
     await chainOf(source, { n: 0 }, calls, wrong.state('unknown'), [{ source: 'fallback', fact: undefined }]),
   ).toEqual(['2:2 n 1 → 2']);
 });
+
+test('a message that a helper only passes on is shown at the call of that helper', async () => {
+  const source = `function toAll(message, ctx) {
+    for (const peer of ['S2']) ctx.send(peer, message);
+  }
+  export function f(state, n, ctx) {
+    toAll({ type: 'vote', n }, ctx);
+  }`;
+  const chain = await chainOf(source, {}, [['f', 3]], wrong.action('send', { type: 'vote' }));
+  expect(chain.at(-1)).toMatch(/^1:5 sends S2 /);
+  expect(chain.filter((line) => line.includes('sends'))).toHaveLength(1);
+});
+
+test('a helper that is skipped after a wrong write is not shown', async () => {
+  const source = `function advance(state) {
+    state.round++;
+  }
+  export function f(state, isAhead) {
+    advance(state);
+    if (isAhead) advance(state);
+  }`;
+  const chain = await chainOf(source, { round: 0 }, [['f', false]], wrong.state('round'));
+  expect(chain.at(-1)).toBe('1:2 round 0 → 1');
+});
+
+test('shows the guard that dropped an item before the last one was added', async () => {
+  const source = `export function onVote(state, { from, isEarly }, ctx) {
+    if (isEarly) return;
+    state.votes.push(from);
+    if (state.votes.length >= 2) ctx.send('S2', { type: 'done' });
+  }`;
+  const calls: Call[] = [
+    ['onVote', { from: 'S2', isEarly: true }],
+    ['onVote', { from: 'S3', isEarly: false }],
+  ];
+  const chain = await chainOf(source, { votes: [] }, calls, wrong.missing('send', { type: 'done' }));
+  expect(chain[0]).toBe('1:2 isEarly is true, so line 3 is skipped');
+});
+
+test("shows the checks that a handler passed before its helper's wrong write", async () => {
+  const source = `function enter(state, round) {
+    state.round = round;
+  }
+  function next(state) {
+    enter(state, state.round + 1);
+  }
+  export function onTimeout(state, timeout) {
+    if (timeout.round !== state.round) return;
+    next(state);
+  }`;
+  const chain = await chainOf(source, { round: 0 }, [['onTimeout', { round: 0 }]], wrong.state('round'));
+  expect(chain[0]).toBe('1:8 0 !== 0 is false');
+});

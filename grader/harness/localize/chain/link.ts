@@ -39,6 +39,10 @@ export const COST = {
   /** From a read to the guard that kept a field or a variable from being written. */
   missedWrite: 1.5,
   missedAssignment: 2.5,
+  /** From a read of a collection to a guard at which an earlier event was ignored. */
+  droppedItem: 1.5,
+  /** The start at an early exit that a handler passed before it did the wrong thing. */
+  admission: 2.25,
   /** Added if a guard only skipped a call of a helper, or if a statement left the field unchanged. */
   weakChance: 2,
   /** The start at the second best guard, if something is missing. */
@@ -48,7 +52,7 @@ export const COST = {
   actionGuard: 1.25,
   guard: 2.5,
   /** Added for an early exit that was not taken. */
-  exit: 0.75,
+  exit: 0.25,
   /** From a helper's action to the helper's call: if the action should not have happened, and otherwise. */
   decidingCaller: 1,
   caller: 3,

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../node/node.ts';
 import type { RecordedAction } from '../path/recording.ts';
 import type { StatePath } from '../path/state-paths.ts';
-import { inEvaluationOrder, splitCall } from '../path/statements.ts';
-import { operandOf, type ExecutionGraph, type Step } from './execution-graph.ts';
+import { inEvaluationOrder, MUTATORS, splitCall, type Statement } from '../path/statements.ts';
+import { operandOf, type ExecutionGraph, type StateWrite, type Step } from './execution-graph.ts';
 import { inputsOf, type Input } from './inputs-of.ts';
 import { COST, type Link } from './link.ts';
-import { goalOfWrite, missedChances } from './missed-chances.ts';
+import { goalOfWrite, missedChances, type SearchRange } from './missed-chances.ts';
 
 /** How many writes of a collection, and how many guards of a statement are followed. */
 const BRANCHES_MAX = 3;
@@ -118,12 +118,15 @@ export function stateLinks(
   aliasDepth = 0,
 ): readonly Link[] {
   const writes = graph.writesOf(node, path, before);
-  const whole = writes.findIndex(({ change }) => change.path.length <= path.length);
+  const changesItems = ({ step, change }: StateWrite): boolean =>
+    change.path.length > path.length || (change.path.length === path.length && callsMutator(step.statement));
+  const whole = writes.findIndex((write) => !changesItems(write));
   // A collection's value comes from all the writes of its items since it was last replaced.
   const written = writes
     .slice(0, whole < 0 ? undefined : whole + 1)
     // Storing a variable's object in the state gives the variable no new value.
-    .filter(({ change }) => change.path.length > aliasDepth)
+    .filter((write) => write.change.path.length > aliasDepth || changesItems(write))
+    .filter(({ step }) => !createsOnDemand(step.statement))
     .filter(({ step }, i, list) => list.findIndex((other) => other.step.statement === step.statement) === i)
     .slice(0, BRANCHES_MAX)
     .map(({ step, change }, i): Link => ({
@@ -136,7 +139,35 @@ export function stateLinks(
   const missed = (path.length > aliasDepth ? missedChances(graph, goalOfWrite(graph, path), range) : []).map(
     (chance, i): Link => ({ ...chance, cost: (writes.length > 0 ? COST.missedWrite : COST.value) + i * COST.further }),
   );
-  return [...written, ...missed].sort((a, b) => a.cost - b.cost);
+  const additions = writes.slice(0, whole < 0 ? undefined : whole).map(({ step }) => step.statement);
+  const dropped = droppedItemLinks(graph, additions, {
+    node,
+    after: writes[whole]?.step.index ?? -1,
+    before: range.after,
+  });
+  return [...written, ...missed, ...dropped].sort((a, b) => a.cost - b.cost);
+}
+
+/** Returns the guards at which earlier events were ignored, although they could have added to a collection. */
+function droppedItemLinks(
+  graph: ExecutionGraph,
+  statements: readonly Statement[],
+  range: SearchRange,
+): readonly Link[] {
+  const chances =
+    statements.length > 0 ? missedChances(graph, { statements, keys: [] }, { ...range, isIdleOnly: true }) : [];
+  return chances.flatMap(({ step, skipped }, i) =>
+    skipped ? { step, skipped, cost: COST.droppedItem + i * COST.further } : [],
+  );
+}
+
+/** Whether a statement only creates a collection in order to use it, as `return (state.own.votes ??= new Map())` does. */
+function createsOnDemand({ kind, expression }: Statement): boolean {
+  return kind !== 'action' && expression?.operator === '??=';
+}
+
+function callsMutator({ expression }: Statement): boolean {
+  return expression?.kind === 'call' && MUTATORS.includes(expression.operator ?? '');
 }
 
 /** Follows a loop's item to the collection. */

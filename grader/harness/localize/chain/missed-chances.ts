@@ -32,6 +32,8 @@ export interface SearchRange {
   /** Indexes of steps. Both are excluded. */
   readonly after: number;
   readonly before: number;
+  /** Set to search only the grader's calls that changed nothing. */
+  readonly isIdleOnly?: true;
 }
 
 /** The methods of `ctx` that perform each action. */
@@ -113,7 +115,7 @@ function callsSuppliedHelper({ kind, expression }: Statement, all: readonly Stat
 export function missedChances(graph: ExecutionGraph, goal: Goal, range: SearchRange): readonly MissedChance[] {
   const levels = levelsOf(graph.statements, goal.statements);
   const scored = graph.steps.slice(range.after + 1, range.before).flatMap((step) => {
-    if (step.node !== range.node) return [];
+    if (step.node !== range.node || (range.isIdleOnly && graph.hasChanged(step.root))) return [];
     const { statement } = step;
     const level = levels.findIndex((statements) => skippedBy(graph, step, statements));
     const skipped = skippedBy(graph, step, levels[level] ?? []);

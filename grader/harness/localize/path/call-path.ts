@@ -26,8 +26,10 @@ export interface CallPath {
   readonly isDeciding?: true;
   /** Set if the code keeps data outside its state, so that the values may differ from those of the failure. */
   readonly isFromAnotherRun?: true;
-  /** Set if an earlier call of that other run is shown too. */
+  /** Set in a chain if an earlier call is shown too. */
   readonly isLaterCall?: true;
+  /** Set in a chain if the lines continue a function after its `await`. It has the number of the call or event that began it. */
+  readonly continues?: Pick<CallPath, 'number'>;
   readonly lines: readonly PathLine[];
   /** Set if `lines` leaves some out. */
   readonly isShortened?: true;

@@ -55,14 +55,16 @@ function excerptOf(
   chain: readonly ChainLine[],
   { source }: SourceOutline,
 ): readonly CallPath[] {
-  const groups: ChainLine[][] = [];
+  const groups: [ChainLine, ...ChainLine[]][] = [];
   for (const line of chain) {
-    if (groups.at(-1)?.[0]?.step.turn === line.step.turn) groups.at(-1)?.push(line);
+    const [first] = groups.at(-1) ?? [];
+    if (first?.step.turn === line.step.turn && first.origin.turn === line.origin.turn) groups.at(-1)?.push(line);
     else groups.push([line]);
   }
-  return groups.map((lines) => ({
-    ...recorded.headingOf(lines[0]?.step.turn ?? 0),
-    functions: [...new Set(lines.flatMap(({ step }) => recorded.functionOfRoot(step.root) ?? []))],
+  return groups.map((lines, i) => ({
+    ...headingOf(recorded, lines[0]),
+    functions: [...new Set(lines.map(({ origin }) => origin.statement.function))],
+    ...(i > 0 && { isLaterCall: true }),
     ...(lines === groups.at(-1) && { isDeciding: true }),
     lines: lines.map(({ line, note, rank, step: { remark } }) => ({
       line,
@@ -75,4 +77,10 @@ function excerptOf(
     })),
     isShortened: true,
   }));
+}
+
+function headingOf(recorded: RecordedCase, { step, origin }: ChainLine): Omit<CallPath, 'lines'> {
+  const { number } = recorded.headingOf(origin.turn);
+  const continues = number === undefined ? {} : { number };
+  return { ...recorded.headingOf(step.turn), ...(origin.turn !== step.turn && { continues }) };
 }

@@ -115,10 +115,6 @@ export class RecordedCase {
     return timeline.numbered(number ?? 0) === origin ? this.turnNumbered(number) : undefined;
   }
 
-  functionOfRoot(root: number): string | undefined {
-    return this.lines.find((line) => line.root === root)?.function;
-  }
-
   /** Returns the turn of a call or event. A crash has none. */
   turnNumbered(number: number | undefined): number | undefined {
     return number !== undefined && this.#numbers.includes(number) ? this.#numbers.indexOf(number) : undefined;
