@@ -171,7 +171,7 @@ export class ExpressionOutliner {
   #describeUnary(operator: string, argument: AnyNode): Expression {
     if (argument.type === 'Literal') return constant(operator === 'void' ? 'undefined' : `${operator}${argument.raw}`);
     if (operator === '!') return { kind: 'logic', operator, parts: ['!', this.outline(argument)] };
-    if (operator === 'delete') return { kind: 'other', parts: [this.#describeTarget(argument)] };
+    if (operator === 'delete') return { kind: 'other', operator, parts: [this.#describeTarget(argument)] };
     // Unlike a call, `typeof` accepts an undeclared name.
     return {
       kind: 'other',

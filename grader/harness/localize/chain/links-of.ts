@@ -1,7 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
 import type { RecordedAction } from '../path/recording.ts';
 import type { StatePath } from '../path/state-paths.ts';
-import { inEvaluationOrder, MUTATORS, splitCall, type Statement } from '../path/statements.ts';
+import { inEvaluationOrder, isVariable, MUTATORS, operandsOf, splitCall, type Statement } from '../path/statements.ts';
 import { operandOf, type ExecutionGraph, type StateWrite, type Step } from './execution-graph.ts';
 import { inputsOf, type Input } from './inputs-of.ts';
 import { COST, type Link } from './link.ts';
@@ -25,9 +25,15 @@ export function linksOf(graph: ExecutionGraph, link: Link, originOf: OriginOf): 
     const extra = input.isKey || isOccurrence ? COST.indirect : 0;
     return inputLinks(graph, step, input).map((one) => ({ ...one, cost: one.cost + extra }));
   });
-  // A constant or a jump says nothing itself, so the condition that chose it does.
-  const isChosen = isOccurrence === true || (inputs.length === 0 && kind !== 'definition');
+  // A constant, a jump or a pick says nothing itself, so the condition that chose it does.
+  const isChosen =
+    isOccurrence === true || (inputs.length === 0 && kind !== 'definition') || picksVariable(step.statement);
   return [...values, ...controlLinks(graph, link, isChosen)];
+}
+
+/** Whether a statement only assigns one variable to another, as `best = other` does. */
+function picksVariable({ expression }: Statement): boolean {
+  return expression?.operator === '=' && operandsOf(expression).every(isVariable);
 }
 
 /** Returns the guards and the call that let a step run, and a wait after which they may have been outdated. */
@@ -51,7 +57,7 @@ function controlLinks(
   return links;
 }
 
-function describeWait({ changesMeanwhile }: Step): string {
+export function describeWait({ changesMeanwhile }: Step): string {
   const texts = new Set(changesMeanwhile.map(({ text }) => text));
   return `while it waits, ${[...texts].slice(0, WAIT_CHANGES_MAX).join(' and ')}`;
 }
@@ -94,9 +100,10 @@ function variableLinks(
     return { step, cost, fields: isPattern ? [name, ...fields] : fields };
   };
   // Changes through an alias are writes of the state, which are followed by their paths.
-  if (isAlias) return [linkTo(declaration, COST.value)];
-  const { expression, writes } = latest.statement;
-  const isReplaced = latest === declaration || (expression?.operator === '=' && writes.includes(name));
+  const replaces = ({ statement }: Step): boolean =>
+    statement.expression?.operator === '=' && statement.writes.includes(name);
+  if (isAlias) return [linkTo(assignments.find(replaces) ?? declaration, COST.value)];
+  const isReplaced = latest === declaration || replaces(latest);
   const statements = graph.statements.filter(
     (one) => one.function === reader.statement.function && one.changes?.includes(name),
   );
@@ -120,12 +127,20 @@ export function stateLinks(
   const writes = graph.writesOf(node, path, before);
   const changesItems = ({ step, change }: StateWrite): boolean =>
     change.path.length > path.length || (change.path.length === path.length && callsMutator(step.statement));
-  const whole = writes.findIndex((write) => !changesItems(write));
+  // An object that is created again was removed before, which explains more.
+  const whole = writes.findIndex(
+    (write) => !changesItems(write) && write.step.statement.expression?.operator !== '??=',
+  );
   // A collection's value comes from all the writes of its items since it was last replaced.
   const written = writes
     .slice(0, whole < 0 ? undefined : whole + 1)
     // Storing a variable's object in the state gives the variable no new value.
-    .filter((write) => write.change.path.length > aliasDepth || changesItems(write))
+    .filter(
+      (write) =>
+        write.change.path.length > aliasDepth ||
+        changesItems(write) ||
+        write.step.statement.expression?.operator === 'delete',
+    )
     .filter(({ step }) => !createsOnDemand(step.statement))
     .filter(({ step }, i, list) => list.findIndex((other) => other.step.statement === step.statement) === i)
     .slice(0, BRANCHES_MAX)

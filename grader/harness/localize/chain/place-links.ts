@@ -1,4 +1,4 @@
-import { splitCall } from '../path/statements.ts';
+import { isVariable, splitCall } from '../path/statements.ts';
 import type { Step } from './execution-graph.ts';
 import { passesOn, type Link } from './link.ts';
 
@@ -37,5 +37,5 @@ function placesOf(link: Link): readonly Link[] {
 /** Whether a step only sends a message that was made elsewhere, so that its line says nothing about the message. */
 function sendsArgument({ actions, statement: { expression } }: Step): boolean {
   if (!actions.some(({ kind }) => kind === 'send') || expression?.kind !== 'call') return false;
-  return splitCall(expression).args.every(({ kind, parts }) => kind === 'name' && parts.length === 1);
+  return splitCall(expression).args.every(isVariable);
 }

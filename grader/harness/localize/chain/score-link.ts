@@ -50,6 +50,14 @@ const TRAITS = {
       statement.kind === 'item' || (statement.kind === 'subject' && !skipped),
   },
   dispatches: { adjustment: 2, applies: ({ step }) => dispatches(step.statement) },
+  visitsPeers: {
+    adjustment: 2,
+    applies: ({ step: { statement }, note, skipped }) =>
+      !note &&
+      !skipped &&
+      statement.reads.includes('.peers') &&
+      (statement.kind === 'subject' || statement.expression?.operator === 'forEach'),
+  },
   passesOn: { adjustment: 2.5, applies: passesOn },
   findsStateObject: { adjustment: 3, applies: ({ step }) => findsStateObject(step) },
 } satisfies Record<string, Trait>;
@@ -62,11 +70,13 @@ export function scoreLink(link: Link, context: ScoringContext): number {
   );
 }
 
-/** Whether a statement removes items, or assigns a constant or an empty collection. */
+/** Whether a statement removes items, or resets a field to a number, null or an empty collection. */
 function clears({ expression }: Statement): boolean {
   if (expression?.operator !== '=') return /^(clear|delete|splice)$/.test(expression?.operator ?? '');
   const [, value] = operandsOf(expression);
-  return value !== undefined && value.kind !== 'name' && operandsOf(value).length === 0;
+  return (
+    value !== undefined && value.kind !== 'name' && typeof value.literal !== 'string' && operandsOf(value).length === 0
+  );
 }
 
 /** Whether a statement only asks what kind of message, command or event it has. */

@@ -65,7 +65,7 @@ function admissionLinks(graph: ExecutionGraph, { step, note }: Link): readonly L
   while (inHandler.caller) inHandler = inHandler.caller;
   return (note === undefined ? [] : graph.guardsOf(inHandler))
     .filter(({ isTruthy, statement }) => isTruthy === false && statement.kind === 'condition')
-    .map((guard, i) => ({ step: guard, cost: COST.admission + i * COST.further, isEnd: true }));
+    .map((guard, i) => ({ step: guard, cost: COST.admission + i * COST.exit }));
 }
 
 function linksOfFact(graph: ExecutionGraph, fact: WrongFact, scope: Scope): readonly Link[] {
@@ -84,7 +84,10 @@ function linksOfFact(graph: ExecutionGraph, fact: WrongFact, scope: Scope): read
     return links.length === 0 && fact.action.kind === 'reply' ? resultLinks(scope, fields ?? []) : links;
   }
   const path = fact.path.map(pathKeyOf);
-  if (fact.kind === 'result') return resultLinks(scope, path);
+  if (fact.kind === 'result') {
+    const links = resultLinks(scope, path);
+    return links[0] ? [...links, ...skippedReturnLinks(graph, links[0].step)] : [];
+  }
   const changes = path.length > 0 ? stateLinks(graph, node, path, before) : [];
   if (fact.kind === 'disk') return diskLinks(graph, changes, scope);
   const write = changes.find(({ note }) => note !== undefined)?.step;
@@ -127,7 +130,25 @@ function diskLinks(graph: ExecutionGraph, changes: readonly Link[], scope: Scope
 /** A handler's result is that of the first call that ends, because supplied code may then call others for a value. */
 function resultLinks({ ofTurn }: Scope, fields: readonly string[]): readonly Link[] {
   const step = ofTurn.find(({ depth, statement: { kind } }) => depth === 0 && (kind === 'return' || kind === 'end'));
-  return step ? [{ step, cost: 0, fields }] : [];
+  if (!step) return [];
+  // A closing brace says nothing, so what ran just before it is shown too.
+  const before =
+    step.statement.kind === 'end' ? ofTurn.filter(({ call, index }) => call === step.call && index < step.index) : [];
+  return [
+    { step, cost: 0, fields },
+    ...before.toReversed().map((one, i) => ({ step: one, cost: COST.value + i * COST.further })),
+  ];
+}
+
+/** Returns the guards at which a call came closest to an earlier `return`. */
+function skippedReturnLinks(graph: ExecutionGraph, { statement, call, node, index }: Step): readonly Link[] {
+  const statements = graph.statements.filter(
+    (one) => one.kind === 'return' && one.function === statement.function && one.offset < statement.offset,
+  );
+  const range = { node, after: graph.stepsOfCall(call)[0]?.index ?? index, before: index };
+  return missedChances(graph, { statements, keys: [] }, range)
+    .filter(({ step, skipped }) => step.call === call && skipped && step.isTruthy)
+    .map((chance) => ({ ...chance, cost: COST.missedWrite }));
 }
 
 function actionLinks(steps: readonly Step[], action: Action, fields?: readonly string[]): readonly Link[] {
@@ -175,7 +196,11 @@ function outcomeLinks(graph: ExecutionGraph, scope: Scope, suspect: string | und
   const answer = ofTurn.findLast(
     ({ statement, summary }) => statement.kind === 'return' && statement.function === suspect && summary,
   );
-  const result = answer ? [{ step: answer, cost: 0 }] : resultLinks(scope, []).filter(({ step }) => step.summary);
+  const result = answer
+    ? [{ step: answer, cost: 0 }]
+    : resultLinks(scope, [])
+        .slice(0, 1)
+        .filter(({ step }) => step.summary);
   return [
     ...result,
     ...acting.toReversed().map((step): Link => ({ step, cost: COST.result })),

@@ -115,6 +115,10 @@ export function spansLine(
   return other !== undefined && line <= other && other <= lastLine;
 }
 
+export function isVariable({ kind, parts }: Expression): boolean {
+  return kind === 'name' && parts.length === 1;
+}
+
 export function operandsOf({ parts }: Expression): readonly Expression[] {
   return parts.filter((part) => typeof part !== 'string');
 }
