@@ -9,7 +9,8 @@ import { adviceLines, allHintLines, hintLevelLines, unwrittenStepLines } from '.
 import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { hintsFor } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { readWalkthrough } from '../actions/read-walkthrough.ts';
+import { stepTextsOf } from '../../study/step-texts.ts';
+import { readLesson, readWalkthrough } from '../actions/read-walkthrough.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
@@ -28,7 +29,7 @@ export const addHint: AddCommand = (yargs, session, finish) =>
         .option('all', { type: 'boolean', default: false, describe: 'Show all hint levels at once' })
         .option('fuzz', fuzzOption)
         .example([
-          ['$0 hint task-03', 'Show a question first; repeat for the rule, then the fix'],
+          ['$0 hint task-03', 'Show a question first; repeat for the place, then what to change'],
           ['$0 hint task-03 --all', 'Show all hints'],
         ]),
     async (args) => {
@@ -92,7 +93,7 @@ async function nextHintForRun(
     return (options) => adviceLines(result, advice, options);
   const loadMistakes = async (): Promise<readonly LoadedMistake[]> =>
     (await import('../../diagnosis/load-mistakes.ts')).loadMistakes(root);
-  const hints = await hintsFor(result, advice, loadMistakes);
+  const hints = await hintsFor(result, advice, { loadMistakes, loadStepTexts: () => stepTextsOf(readLesson(task)) });
   if (!hints)
     return () => [
       `The last diagnosis, ${result.diagnoses?.[0]?.mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`,

@@ -1,5 +1,6 @@
 import { isEndlessLoop, type SourceLocation } from '../cluster/code-error.ts';
 import type { FailedTest } from './case-log.ts';
+import { confirmCause } from './cause/confirm-cause.ts';
 import { findMissingAction } from './cause/find-missing-action.ts';
 import type { RerunOutcome } from './cause/trials.ts';
 import { storyOf } from './events/key-events.ts';
@@ -43,12 +44,13 @@ export async function observeFailure(
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
   const story = marksFault ? storyWithFaultyEvent(failure, recorded.rerun.outcome) : {};
   const line = stoppingLine(failure, file);
-  const path = await findPath(recorded, { ...failure, ...story }, submission, exports, line);
+  const found = await findPath(recorded, { ...failure, ...story }, submission, exports, line);
+  const path = found?.path;
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
   const frame = path && marksFault && line !== undefined ? buildFrame([line], path, submission) : undefined;
   return {
     ...story,
-    ...(marksFault && refineCause(failure, frame, exports)),
+    ...(marksFault && refineCause(failure, frame, exports, found?.recorded ?? recorded)),
     ...(frame && { frame }),
     ...(path && { path: { ...path, ...(extra && { requested: extra }) } }),
     ...describeLinesRun(failure, recorded.rerun, submission),
@@ -66,14 +68,23 @@ function stoppingLine(failure: FailureFacts, file: string): number | undefined {
   return location?.file === file && (finding === undefined || isEndlessLoop(failure)) ? location.line : undefined;
 }
 
-/** Blames the function of an endless loop, or adds the missing action if no line is to blame. */
-function refineCause(failure: FailureFacts, frame: CodeFrame | undefined, exports: readonly string[]): LineFindings {
+/** Blames the function of an endless loop, or adds the missing action if no line is to blame. Keeps only what the run confirms. */
+function refineCause(
+  failure: FailureFacts,
+  frame: CodeFrame | undefined,
+  exports: readonly string[],
+  recorded: RecordedCase,
+): LineFindings {
   if (isEndlessLoop(failure)) {
     const name = exportNamed(frame?.marks[0]?.function, exports) ?? exportNamed(frame?.entry, exports);
     return name === undefined ? {} : { cause: { function: name } };
   }
+  const { cause } = failure;
+  if (!cause) return {};
   const missing = frame ? undefined : findMissingAction(failure);
-  return failure.cause && missing !== undefined ? { cause: { ...failure.cause, missing } } : {};
+  const turn = recorded.turnNumbered(cause.eventNumber ?? cause.callNumber);
+  const executions = recorded.rerun.executions.filter((execution) => execution.turn === turn);
+  return { cause: confirmCause({ ...cause, ...(missing !== undefined && { missing }) }, executions) };
 }
 
 function exportNamed(localName: string | undefined, exports: readonly string[]): string | undefined {

@@ -43,7 +43,10 @@ test.for(Object.keys(bugs).filter((draft) => isSelected(taskOf(draft))))('%s', a
   book.write(relative(book.root, submission), starter);
 
   const [screen = '', ...hints] = outputs.map(({ out, err }) => out + err);
+  for (const hint of hints) expect(hint.split('\n\n')[1]?.split('\n').length, hint).toBeLessThanOrEqual(6);
   const shown = [...screen.matchAll(/^ +>? +(\d+) \|/gm)].map(([, line]) => Number(line));
+  const mentioned = [...hints.join(' ').matchAll(/(?:at|check|see)\s+line\s+(\d+)/g)].map(([, line]) => Number(line));
+  if (shown.length > 0) expect(shown).toEqual(expect.arrayContaining(mentioned));
   const faulty = bugs[draft]?.flatMap(({ lines }) => lines).filter((line) => shown.includes(line)) ?? [];
   const heading = `Faulty lines on the screen: ${faulty.join(', ') || 'none'}\n`;
   await expect([heading, screen, ...hints].join(`${'─'.repeat(80)}\n`)).toMatchFileSnapshot(

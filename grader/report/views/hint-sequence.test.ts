@@ -3,6 +3,7 @@ import type { Mistake } from '../../diagnosis/mistake.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import type { TaskResult } from '../../results/model.ts';
+import type { StepText } from '../../study/step-texts.ts';
 import { hintsForCounterexample, hintsForMistake, hintsForTypeError } from './hint-sequence.ts';
 
 const failing = (name: string, title: string): FailedTestResult => ({
@@ -34,8 +35,9 @@ function hintsFor(
   failure: Partial<Failure>,
   result: Partial<TaskResult> = {},
   verdict: FailedTestResult['verdict'] = 'fail',
+  stepTexts: readonly StepText[] = [],
 ) {
-  const test = { ...failing('first', 'votes once'), verdict, failure: { summary: 'It failed.', ...failure } };
+  const test = { ...failing('first', 'votes once'), step: 2, verdict, failure: { summary: 'It failed.', ...failure } };
   return hintsForCounterexample(
     { kind: 'counterexample', test, others: [] },
     {
@@ -48,6 +50,7 @@ function hintsFor(
       cause: { function: 'onVote' },
       ...result,
     },
+    stepTexts,
   );
 }
 
@@ -74,24 +77,82 @@ test('a failure keeps its hints when its line, seed or wording changes', () => {
   expect(idAt(1)).toBe(idAt(2));
 });
 
-test.each([
-  [
-    {},
-    { cause: { function: 'onVote', missing: 'write `log` to disk' } },
-    'what to change',
-    /^Make onVote write log to disk\.$/,
+const chainOf = (...lines: readonly (readonly [line: number, note: string, role?: 'skips' | 'leaves-value'])[]) => ({
+  excerpt: [
+    {
+      functions: ['onVote'],
+      lines: lines.map(([line, note, role], rank) => ({
+        line,
+        lastLine: line,
+        text: 'code',
+        depth: 0,
+        notes: [note],
+        rank,
+        ...(role && { role }),
+      })),
+    },
   ],
+  calls: [],
+  uncalled: [],
+  usedFields: [],
+});
+const stepText = (step: number, requirements: string[], ...passages: string[]): StepText => ({
+  step,
+  requirements,
+  passages: passages.map((text) => ({ text })),
+});
+const keptVote = {
+  wrong: { kind: 'state', path: ['votedFor'] },
+  path: chainOf([9, '4 > 4 is false, so line 10 is skipped', 'skips'], [3, 'currentTerm 3 → 4', 'leaves-value']),
+} as const;
+const lessonTexts = [
+  stepText(1, ['clear `votedFor` always'], 'A simple version: clear `votedFor` always.'),
+  stepText(2, ['restart the timer', 'clear `votedFor` in a new term'], 'Restart the timer.', 'Set `votedFor` to null.'),
+  stepText(3, ['persist `votedFor`'], 'Persist `votedFor` after you set `votedFor`.'),
+];
+const steps = lessonTexts.map(() => ({ title: '', functions: ['onVote'] }));
+
+test('the hints lead from the requirement, through the chain, to the part of the walkthrough', () => {
+  expect(hintsFor(keptVote, { steps }, 'fail', lessonTexts)).toMatchObject({
+    hints: [
+      expect.stringMatching(/^Step 2 requires: “clear `votedFor` in a new term”\. Which .* `votedFor` .*\?$/),
+      expect.stringMatching(/^Look at line 3: currentTerm 3 → 4\. Later code .* check line 9: 4 > 4 is false/),
+      'From the walkthrough of step 2: Set `votedFor` to null.',
+    ],
+    lastTitle: 'what to change',
+  });
+});
+
+test('an earlier step is quoted only if no later one has revised its functions', () => {
+  const texts = [lessonTexts[0], stepText(2, ['count'], 'Count.')].filter((text) => text !== undefined);
+  const lastHintWith = (functions: string[]) =>
+    hintsFor(keptVote, { steps: [...steps.slice(0, 1), { title: '', functions }] }, 'fail', texts).hints[2];
+  expect(lastHintWith(['onReply'])).toMatch(/^From the walkthrough of step 1/);
+  expect(lastHintWith(['onVote'])).toMatch(/^From the walkthrough of step 2/);
+});
+
+test('no hint words a difference from the reference as what the code does', () => {
+  const cause = { function: 'onVote', did: 'DID', should: 'SHOULD', missing: 'MISSING' };
+  expect(hintsFor(keptVote, { cause }).hints.join(' ')).not.toMatch(/DID|SHOULD|MISSING/);
+});
+
+test.each([
   [{}, { typeSlips: [typeErrorIn('onVote')] }, 'what to change', /type error on line 4.*field\.$/],
-  [{}, { typeSlips: [typeErrorIn('onTimeout')] }, 'where to look', /^The grader has no specific fix/],
-  [{ frame: markAt(7) }, {}, 'where to look', /^The grader has no specific fix.* line 7, in tally\./],
-  [{}, {}, 'where to look', /failure\. Print the state before and after onVote .* npx grade debug task-05$/],
-])('the last hint promises only what it has: %j %j', (failure, result, title, text) => {
+  [keptVote, { typeSlips: [typeErrorIn('onVote')] }, 'what to do next', /^Work through this case/],
+  [{}, { typeSlips: [typeErrorIn('onTimeout')] }, 'what to do next', /following step 2 of the lesson/],
+])('without a walkthrough, the last hint promises only what it has: %#', (failure, result, title, text) => {
   const { hints, lastTitle } = hintsFor(failure, result);
   expect(lastTitle).toBe(title);
   expect(hints[2]).toMatch(text);
 });
 
-test('no hint repeats a thrown error or says the failure twice', () => {
+test('without a chain, the second hint says where to start and how to see the values', () => {
+  expect(hintsFor({ frame: markAt(7) }).hints[1]).toMatch(
+    /^Start at line 7, in tally\. Print .* npx grade debug task-05$/,
+  );
+});
+
+test('no hint repeats a thrown error', () => {
   const summary = 'TypeError: votes is undefined.';
   const thrown = hintsFor(
     { summary, error: { name: 'TypeError' }, location: { file: 'a.ts', line: 9, column: 1 } },
@@ -99,13 +160,6 @@ test('no hint repeats a thrown error or says the failure twice', () => {
     'learner-error',
   );
   expect(thrown.hints.join(' ')).not.toMatch(/votes is undefined|returns nothing/);
-  const { hints } = hintsFor({ rule, summary: 'It proves nothing: nobody wins.', got: 'nobody wins' });
-  expect(hints.join(' ').match(/nobody wins/g)).toHaveLength(1);
-});
-
-test('the first hint starts at the marked line, even if another line throws', () => {
-  const failure = { error: { name: 'TypeError' }, location: { file: 'a.ts', line: 9, column: 1 }, frame: markAt(7) };
-  expect(hintsFor(failure, {}, 'learner-error').hints[0]).toMatch(/^Start at line 7\. .* error on line 9\?$/);
 });
 
 const lostVote = { mistake: 'X', title: 'the vote is lost', signs: [] };
@@ -127,12 +181,12 @@ test('the hints for a catalogued mistake restart when another test shows it', ()
   expect(hintsForLostVote('first').id).not.toBe(hintsForLostVote('second').id);
 });
 
-test('the first hint for a catalogued mistake names the function of the marked line', () => {
+test('the second hint for a catalogued mistake has the place and the rule', () => {
   const tests = [{ ...failing('first', 'votes once'), failure: { summary: '', frame: markAt(7) } }];
   const result = { ...twoFailures, tests, cause: { function: 'onVote', lines: [7] } };
-  const mistake = { id: 'X', hints: ['Why?', '', ''] } as unknown as Mistake;
+  const mistake = { id: 'X', hints: ['Why?', 'The rule.', ''] } as unknown as Mistake;
   const { hints } = hintsForMistake(mistake, { kind: 'mistake', diagnosis: lostVote, others: [] }, result);
-  expect(hints[0]).toBe('Start at line 7, in tally. Why?');
+  expect(hints.slice(0, 2)).toEqual(['Why?', 'Start at line 7, in tally. The rule.']);
 });
 
 test('a separate finding is not offered as an alternative to the named mistake', () => {

@@ -4,28 +4,38 @@ import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
-import { isWrongRow } from './counterexample-view.ts';
-import { rankedLines, type PathLine } from '../../harness/localize/path/call-path.ts';
-import { pathContextOf } from './code-view.ts';
-import { noteOf } from './path-view.ts';
-import { describeDifference } from './difference.ts';
-import { withLine } from './with-line.ts';
-import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
 import { titleNamed, titleOf } from '../../results/test-title.ts';
+import type { StepText } from '../../study/step-texts.ts';
+import { askAbout, describePlace, quoteLine, suspectLines } from './chain-hints.ts';
+import { quoteLesson, type LessonQuotes } from './lesson-quotes.ts';
+import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
+import { withLine } from './with-line.ts';
 
 /** Three increasingly specific hints for one mistake. */
 export interface HintSequence {
   /** Identifies the sequence. Hints restart at the first level when the id changes. */
   readonly id: string;
-  readonly hints: readonly [question: string, rule: string, last: string];
+  readonly hints: readonly [question: string, place: string, last: string];
+  /** What the second hint offers. Defaults to the place. */
+  readonly secondTitle?: 'the place' | 'the rule' | 'the place and the rule';
   /** What the last hint offers. */
-  readonly lastTitle: 'the fix' | 'what to change' | 'a change to try' | 'where to look';
+  readonly lastTitle: 'the fix' | 'what to change' | 'what to do next';
   /** Extra paragraphs shown when the last hint is requested again. */
   readonly afterLastHint: readonly string[];
   /** Paragraphs shown before the hints (and `below`, after them) when all levels are printed together. */
   readonly above: readonly string[];
   readonly below: readonly string[];
 }
+
+/** What the hints take from the task, and from the place where they are shown. */
+export interface HintSources {
+  readonly loadMistakes: () => Promise<readonly Omit<Mistake, 'signals'>[]>;
+  readonly loadStepTexts: () => readonly StepText[];
+  readonly pointersFor?: PointersFor;
+}
+
+/** About six lines of a terminal. */
+const HINT_LENGTH_MAX = 420;
 
 type MistakeAdvice = Extract<Advice, { kind: 'mistake' }>;
 type CounterexampleAdvice = Extract<Advice, { kind: 'counterexample' }>;
@@ -64,28 +74,26 @@ const TYPE_ERROR_HINTS: Readonly<
 export async function hintsFor(
   result: TaskResult,
   advice: MistakeAdvice | CounterexampleAdvice,
-  loadMistakes: () => Promise<readonly Omit<Mistake, 'signals'>[]>,
-  pointersFor?: PointersFor,
+  { loadMistakes, loadStepTexts, pointersFor }: HintSources,
 ): Promise<HintSequence | undefined> {
   const forTypeError = hintsForTypeError(result);
   if (forTypeError) return forTypeError;
-  if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, pointersFor);
+  if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, loadStepTexts(), pointersFor);
   const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
   return mistake && hintsForMistake(mistake, advice, result);
 }
 
 /** Says what hint number `level`, counted from 1, offers. */
-export function hintTitle({ lastTitle }: HintSequence, level: number): string {
-  return ['a question', 'the rule'][level - 1] ?? lastTitle;
+export function hintTitle({ secondTitle = 'the place', lastTitle }: HintSequence, level: number): string {
+  return ['a question', secondTitle][level - 1] ?? lastTitle;
 }
 
-/** Builds the hints for a catalogued mistake. The first hint names the function at fault, if known. */
+/** Builds the hints for a catalogued mistake. The second one starts with a line of the chain, if there is room. */
 export function hintsForMistake(
   mistake: Omit<Mistake, 'signals'>,
   { diagnosis, others }: MistakeAdvice,
   result: TaskResult,
 ): HintSequence {
-  const { cause } = result;
   const {
     id,
     title,
@@ -95,15 +103,13 @@ export function hintsForMistake(
     source,
   } = mistake;
   const alternatives = describeOtherMistakes(others, result);
-  const first = [
-    // The report of a planned failure leaves the name to this hint.
-    ...(result.isPlannedFailure ? [`Most likely: ${title}.`] : []),
-    ...(cause ? [describeLocation(cause, counterexampleOf(result)?.failure)] : []),
-    question,
-  ];
+  // The report of a planned failure leaves the name to the first hint.
+  const first = result.isPlannedFailure ? `Most likely: ${title}. ${question}` : question;
+  const place = placeOfMistake(result, HINT_LENGTH_MAX - rule.length);
   return {
     id: JSON.stringify([id, counterexampleOf(result)?.name]),
-    hints: [first.join(' '), rule, fix],
+    hints: [first, place === undefined ? rule : `${place} ${rule}`, fix],
+    secondTitle: place === undefined ? 'the rule' : 'the place and the rule',
     lastTitle: 'the fix',
     afterLastHint: [`In short: ${mistake.fix}`, ...alternatives],
     above: [
@@ -120,20 +126,39 @@ export function hintsForMistake(
   };
 }
 
+function placeOfMistake(result: TaskResult, room: number): string | undefined {
+  const failure = counterexampleOf(result)?.failure;
+  const lines = failure ? suspectLines(failure) : [];
+  const numbers = lines.map(({ line }) => line).sort((a, b) => a - b);
+  const places =
+    failure && lines[0]
+      ? [
+          `Look at ${lines.map((line) => quoteLine(line, failure)).join(' Also see ')}`,
+          `Look at ${numbers.length > 1 ? 'lines' : 'line'} ${numbers.join(' and ')}.`,
+        ]
+      : placeWithoutChain(failure, result.cause);
+  return places.find((place) => place.length < room);
+}
+
 /** Builds the hints for a counterexample that matches no catalogued mistake. */
 export function hintsForCounterexample(
   { test, others }: CounterexampleAdvice,
   result: TaskResult,
+  stepTexts: readonly StepText[] = [],
   pointersFor: PointersFor = terminalPointers,
 ): HintSequence {
-  const { cause } = result;
   const pointers = pointersFor(result.task, test.suite);
-  const last = lastHintFor(test, result, pointers);
+  const quotes = quoteLesson(stepTexts, test, result);
+  const change = changeFor(test, result, quotes);
   const separate = describeOtherMistakes(others, result);
   return {
-    id: identifyFailure(test, cause),
-    hints: [questionFor(test, cause), ruleFor(test, pointers), last.text],
-    lastTitle: last.title,
+    id: identifyFailure(test, result.cause),
+    hints: [
+      `${requirementFor(test, quotes)} ${askAbout(test.failure)}`,
+      placeFor(test.failure, result.cause, pointers),
+      change ?? nextActionFor(test, pointers),
+    ],
+    lastTitle: change === undefined ? 'what to do next' : 'what to change',
     afterLastHint: separate,
     above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
     below: separate,
@@ -150,6 +175,7 @@ export function hintsForTypeError(result: TaskResult): HintSequence | undefined 
   return {
     id: JSON.stringify([kind, functions, message.replaceAll(/\bline \d+/g, '')]),
     hints: [`Look at line ${line}. ${question}`, rule, `On line ${line}, ${toSentence(message)} ${change}`],
+    secondTitle: 'the rule',
     lastTitle: 'what to change',
     afterLastHint: alternatives,
     above: ['A type error fits this failure.'],
@@ -178,134 +204,50 @@ function identifyFailure({ name, verdict, failure }: FailedTestResult, cause: Ca
   return JSON.stringify([...symptom, verdict, finding, error?.name, cause?.function, cause?.missing]);
 }
 
-function describeLocation({ function: name, line, lines }: Cause, failure: Failure | undefined): string {
-  const [start] = failure ? describeStartLine(failure) : [];
-  return start ?? `It goes wrong in ${withLine(name, lines?.[0] ?? line)}.`;
+function requirementFor(test: FailedTestResult, quotes: LessonQuotes | undefined): string {
+  if (quotes?.requirements.length)
+    return `Step ${quotes.step} requires: ${quotes.requirements.map((text) => `“${text}”`).join(' and ')}.`;
+  return `The test is “${titleOf(test)}” (${test.source}).`;
 }
 
-function questionFor({ verdict, failure }: FailedTestResult, cause: Cause | undefined): string {
-  const { rows, during, step, violation, summary, keyEvents, faultyEvent, location, frame } = failure;
-  const code = cause?.function ?? 'your code';
-  const event = keyEvents?.find(({ number }) => number !== undefined && number === faultyEvent);
-  if (isEndlessLoop(failure))
-    return `A loop in ${code} does not end. Which value must change for it to end, and does every iteration change it?`;
-  if (isRunaway(failure))
-    return `${toSentence(failure.got ?? summary)} What in ${code} starts the next attempt, and what would ever stop it?`;
-  if (verdict !== 'fail' && location && failure.error) return questionForError(location.line, frame?.marks[0]?.line);
-  if (verdict !== 'fail') return `${toSentence(summary)} Which part of ${code} can cause that?`;
-  const [line] = rankedLines(failure.path);
-  if (line) return questionAbout(line, failure);
-  if (rows)
-    return `Work through the example “${during}” on paper, using only the lesson. At which step does ${code} do something else?`;
-  if (violation !== undefined && step === undefined)
-    return `${toSentence(violation)} What should happen next, and which condition in ${code} prevents it?`;
-  if (event)
-    return `Look at event #${event.number}: ${event.sentence ?? `${event.text}.`} What does the lesson require of ${code} here?`;
-  return `${toSentence(violation ?? summary)} Which decision of ${code} made that possible?`;
+function placeFor(failure: Failure, cause: Cause | undefined, { afterPrinting }: Pointers): string {
+  const [first, second] = suspectLines(failure);
+  if (!first)
+    return [
+      ...placeWithoutChain(failure, cause),
+      `Print the state before and after ${cause?.function ?? 'each call'} with console.log, ${afterPrinting}`,
+    ].join(' ');
+  const place = describePlace(first, failure);
+  return second ? `${place} If that line is right, check ${quoteLine(second, failure)}` : place;
 }
 
-function quoteLine(line: PathLine, failure: Failure): string {
-  return toSentence(`Line ${line.line} ran like this: ${pathContextOf(failure).rename(noteOf(line))}`);
+function placeWithoutChain(failure: Failure | undefined, cause: Cause | undefined): readonly string[] {
+  const [mark] = failure?.frame?.marks ?? [];
+  if (mark) return [`Start at line ${mark.line}${mark.function === '' ? '' : `, in ${mark.function}`}.`];
+  if (failure?.location) return [`Start at line ${failure.location.line}.`];
+  return cause ? [`It goes wrong in ${withLine(cause.function, cause.lines?.[0] ?? cause.line)}.`] : [];
 }
 
-function questionAbout(line: PathLine, failure: Failure): string {
-  const isDecision = line.notes.some((note) => / is (true|false)$/.test(note));
-  const question =
-    line.remark !== undefined
-      ? 'What did you mean that line to do?'
-      : isDecision
-        ? 'Does the lesson decide this case in the same way? If not, is the condition wrong, or one of its values?'
-        : 'Does the lesson ask for that here? What must be checked or done before that line, and what after it?';
-  return `${quoteLine(line, failure)} ${question}`;
-}
-
-function questionForError(thrownAt: number, marked = thrownAt): string {
-  return marked === thrownAt
-    ? `The error arises on line ${thrownAt}. Which values does that line use, and is each of them what you expect?`
-    : `Start at line ${marked}. Which values does it produce, and how do they lead to the error on line ${thrownAt}?`;
-}
-
-function ruleFor(test: FailedTestResult, { lesson }: Pointers): string {
-  const { step, source, verdict, failure } = test;
-  const { rule, rows, summary } = failure;
-  const lessonPointer = `Read ${step ? `step ${step} of ` : ''}${lesson}`;
-  if (isEndlessLoop(failure))
-    return `Check the first and last values of the loop's range, and each path through its body. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx. ${lessonPointer}`;
-  if (isRunaway(failure))
-    return `If every message or timer causes another one at once, the exchange never ends. Send when something has changed, and wait before a retry. ${lessonPointer}`;
-  if (!rule || verdict !== 'fail' || failure.purpose !== undefined)
-    return [`The test is “${titleOf(test)}” (${source}).`, ...describeOtherRows(failure), lessonPointer].join(' ');
-  const { expected } = describeDifference(rows?.[0] ?? failure);
-  // A wrong row's summary is the reason for its expectation. Any other summary only repeats the failure.
-  const requirement = isWrongRow(test) ? summary : expected && `Expected: ${expected}`;
-  return [
-    `Rule: ${rule.name} (${rule.id}), ${rule.source}.`,
-    ...(requirement ? [toSentence(requirement)] : []),
-    ...describeOtherRows(failure),
-    lessonPointer,
-  ].join(' ');
-}
-
-/** The screen has one example. Another that fails in the same way shows which of its details matter. */
-function describeOtherRows({ rows: [shown, ...others] = [] }: Failure): readonly string[] {
-  const { kind, field } = shown?.mismatch ?? {};
-  const alike = others.find(
-    ({ name, mismatch }) => name !== shown?.name && mismatch?.kind === kind && mismatch?.field === field,
-  );
-  return alike ? [`The example “${alike.name}” fails too. What do the two have in common?`] : [];
-}
-
-/** Says what to change if the grader has observed that, and otherwise admits that it hasn't. */
-function lastHintFor(
+function changeFor(
   { failure }: FailedTestResult,
   { cause, typeSlips = [] }: TaskResult,
-  { afterPrinting, wholePath }: Pointers,
-): { readonly title: HintSequence['lastTitle']; readonly text: string } {
+  quotes: LessonQuotes | undefined,
+): string | undefined {
   const typeError = typeSlips.find(({ kind, functions, hasRun }) =>
     cause && functions ? hasRun !== false && functions.includes(cause.function) : hasRun && kind === 'slip',
   );
-  if (cause?.missing !== undefined)
-    return { title: 'what to change', text: toSentence(`Make ${cause.function} ${cause.missing.replaceAll('`', '')}`) };
-  if (typeError)
-    return {
-      title: 'what to change',
-      text: `Fix the ${typeError.kind === 'slip' ? 'slip' : 'type error'} on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`,
-    };
-  const lines = rankedLines(failure.path);
-  const pitfall = lines.find(({ remark }) => remark !== undefined);
-  if (pitfall)
-    return {
-      title: 'a change to try',
-      text: `Rewrite line ${pitfall.line} before you look for a mistake in the protocol, because JavaScript may not do there what you meant: ${toSentence(pitfall.remark ?? '')}`,
-    };
-  const [, next] = lines;
-  const sentences = [
-    'The grader has no specific fix for this failure.',
-    ...describeStartLine(failure),
-    ...compareWithReference(failure, cause),
-    ...(next ? [`${quoteLine(next, failure)} Is that right too?`] : []),
-    failure.path
-      ? `Compare each line that ran with the lesson. ${wholePath}`
-      : `Print the state before and after ${cause?.function ?? 'each call'} with console.log, ${afterPrinting}`,
-  ];
-  return { title: 'where to look', text: sentences.join(' ') };
+  const isOnChain = failure.path?.excerpt.some(({ lines }) => lines.some(({ line }) => line === typeError?.line));
+  if (typeError && isOnChain !== false)
+    return `Fix the ${typeError.kind === 'slip' ? 'slip' : 'type error'} on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`;
+  if (quotes?.walkthrough !== undefined) return `From the walkthrough of step ${quotes.step}: ${quotes.walkthrough}`;
+  return isEndlessLoop(failure)
+    ? 'Make every path through the loop bring it closer to its end. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx.'
+    : undefined;
 }
 
-function describeStartLine({ frame, location }: Failure): readonly string[] {
-  const [mark] = frame?.marks ?? [];
-  if (mark) return [`Start at line ${mark.line}${mark.function === '' ? '' : `, in ${mark.function}`}.`];
-  return location ? [`Start at line ${location.line}.`] : [];
-}
-
-function compareWithReference({ summary, error }: Failure, cause: Cause | undefined): readonly string[] {
-  const { did, should } = cause ?? {};
-  // What a call that throws did is the error itself.
-  if (did === undefined || should === undefined || error || summary.includes(did)) return [];
-  return [toSentence(`Your code: ${did}`), toSentence(`The reference, which is only one correct solution: ${should}`)];
-}
-
-function isRunaway({ finding }: Failure): boolean {
-  return finding === 'MESSAGE-STORM' || finding === 'LIVELOCK';
+function nextActionFor({ step, failure }: FailedTestResult, { lesson, wholePath }: Pointers): string {
+  const reading = `Work through this case on paper, following ${step ? `step ${step} of ` : ''}${lesson}`;
+  return failure.path ? `${reading}\nThen compare your answer with each line that ran. ${wholePath}` : reading;
 }
 
 function toSentence(text: string): string {

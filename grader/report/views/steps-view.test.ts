@@ -13,6 +13,6 @@ test.each([
   const view = stepsView(result);
   expect([view?.heading.match(/\d/)?.[0], view?.passing]).toEqual([step.toString(), passing]);
   const advice = { kind: 'counterexample', test: counterexampleOf(result) as FailedTestResult, others: [] } as const;
-  const [, rule] = hintsForCounterexample(advice, result).hints;
-  expect(rule).toContain(`Read step ${step} of the lesson`);
+  const [, , last] = hintsForCounterexample(advice, result).hints;
+  expect(last).toContain(`following step ${step} of the lesson`);
 });

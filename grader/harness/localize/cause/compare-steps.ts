@@ -204,7 +204,8 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
   // Truncation can make different values format identically. Prefer the visible differences.
   const visible = pairs.filter(({ did, should }) => did !== should);
   const shown = visible.length > 0 ? visible : pairs;
-  const wording = (of: 'did' | 'should'): string => [...new Set(shown.map((pair) => pair[of]))].join('; ');
+  const wording = (of: 'did' | 'should'): string =>
+    `${step.of === 'write' ? 'on disk, ' : ''}${[...new Set(shown.map((pair) => pair[of]))].join('; ')}`;
   return pairs.length === 0
     ? undefined
     : {

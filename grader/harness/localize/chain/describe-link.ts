@@ -1,6 +1,8 @@
+import type { LineRole } from '../path/call-path.ts';
 import { inEvaluationOrder, type Expression } from '../path/statements.ts';
 import { operandOf, type ExecutionGraph } from './execution-graph.ts';
 import type { Link } from './link.ts';
+import { describeWait } from './links-of.ts';
 
 /** The line of a statement that has the value which matters, and that value. */
 export interface LinkText {
@@ -30,6 +32,14 @@ export function describeLink(graph: ExecutionGraph, link: Link): LinkText {
   const isShown =
     reason !== outcome && (reason !== guard?.summary || `${reason}; ${outcome}`.length <= NOTE_LENGTH_MAX);
   return { line, note: [isShown && reason, outcome].filter(Boolean).join('; ') || undefined };
+}
+
+export function roleOf(graph: ExecutionGraph, { step, skipped, isFromEarlierEvent, note }: Link): LineRole | undefined {
+  if (step.oddity !== undefined) return 'uses-undefined';
+  if (skipped) return 'skips';
+  if (graph.isInterrupted(step) && note === describeWait(step)) return 'is-interrupted';
+  if (isFromEarlierEvent) return 'leaves-value';
+  return step.statement.kind === 'condition' ? 'passes' : undefined;
 }
 
 /** Returns the field of an object literal that the link is about. */

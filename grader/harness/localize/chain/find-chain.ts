@@ -1,6 +1,7 @@
+import type { LineRole } from '../path/call-path.ts';
 import type { Recording } from '../path/recording.ts';
 import type { Statement } from '../path/statements.ts';
-import { describeLink, type LinkText } from './describe-link.ts';
+import { describeLink, roleOf, type LinkText } from './describe-link.ts';
 import { ExecutionGraph, type Step } from './execution-graph.ts';
 import { followLinks } from './follow-links.ts';
 import type { Link } from './link.ts';
@@ -28,6 +29,7 @@ export interface ChainLine extends LinkText {
   readonly origin: Step;
   /** 0 for the line that bears most directly on the failure. */
   readonly rank: number;
+  readonly role: LineRole | undefined;
 }
 
 /** Returns the few lines that led to a failure, in the order in which they produced their values. */
@@ -59,7 +61,15 @@ export function findChain(
     const { line, note } = describeLink(graph, link);
     const isShown = lines.some((other) => other.line === line || (other.step === link.step && other.note === note));
     if (!isShown && (note || lines.length === 0))
-      lines.push({ line, note, step: link.step, origin: graph.rootOf(link.step), rank: lines.length, position });
+      lines.push({
+        line,
+        note,
+        step: link.step,
+        origin: graph.rootOf(link.step),
+        role: roleOf(graph, link),
+        rank: lines.length,
+        position,
+      });
   }
   return lines.sort((a, b) => a.position - b.position || a.line - b.line);
 }

@@ -56,7 +56,12 @@ export interface PathLine {
   readonly begunIn?: number;
   /** In an excerpt, 0 for the line that bears most directly on the failure. A short window keeps it longest. */
   readonly rank?: number;
+  /** In an excerpt, what is special about this execution, if anything. */
+  readonly role?: LineRole;
 }
+
+/** `skips` and `passes` are guards, and `leaves-value` is a change that a later call or iteration reads. */
+export type LineRole = 'uses-undefined' | 'is-interrupted' | 'skips' | 'passes' | 'leaves-value';
 
 /** Returns the chain's lines that have values, the most relevant first. */
 export function rankedLines(path: FailurePath | undefined): readonly PathLine[] {

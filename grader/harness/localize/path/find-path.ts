@@ -10,6 +10,12 @@ import { localNameOf, type SourceOutline, type Statement } from './statements.ts
 /** Of a longer example, only the last calls and those of the chain get a whole path. */
 const CALLS_MAX = 12;
 
+export interface FoundPath {
+  readonly path: FailurePath;
+  /** The rerun that has the path's turns in depth. */
+  readonly recorded: RecordedCase;
+}
+
 /** Returns what the submission did in a failure, or undefined if none of it can be tied to the failure. */
 export async function findPath(
   first: RecordedCase,
@@ -17,7 +23,7 @@ export async function findPath(
   { statements, source }: SourceOutline,
   exports: readonly string[],
   stoppingLine: number | undefined,
-): Promise<FailurePath | undefined> {
+): Promise<FoundPath | undefined> {
   const leads = findLeads(first, failure, stoppingLine);
   const examined = [...new Set(leads.filter((lead) => lead.source !== 'fallback').map(({ turn }) => turn))];
   const last = Math.max(...leads.map(({ turn }) => turn));
@@ -36,7 +42,7 @@ export async function findPath(
     ...reached.flatMap(({ reads, writes }) => [...reads, ...writes]),
     ...recorded.rerun.executions.flatMap(({ changes }) => changes.flatMap(({ path }) => path.map((key) => `.${key}`))),
   ];
-  return {
+  const path: FailurePath = {
     excerpt: excerptOf(recorded, chain, { statements, source }),
     calls: [...new Set([...chain.map(({ step }) => step.turn), ...listed])]
       .sort((a, b) => a - b)
@@ -47,6 +53,7 @@ export async function findPath(
       .map((name) => name.slice(1))
       .sort(),
   };
+  return { path, recorded };
 }
 
 /** Groups the chain's consecutive lines by the turn in which they ran. */
@@ -66,7 +73,7 @@ function excerptOf(
     functions: [...new Set(lines.map(({ origin }) => origin.statement.function))],
     ...(i > 0 && { isLaterCall: true }),
     ...(lines === groups.at(-1) && { isDeciding: true }),
-    lines: lines.map(({ line, note, rank, step: { remark } }) => ({
+    lines: lines.map(({ line, note, rank, role, step: { remark } }) => ({
       line,
       lastLine: line,
       text: clip(source[line - 1]?.trim() ?? '', TEXT_LENGTH_MAX),
@@ -74,6 +81,7 @@ function excerptOf(
       notes: note ? [note] : [],
       ...(remark !== undefined && { remark }),
       rank,
+      ...(role && { role }),
     })),
     isShortened: true,
   }));

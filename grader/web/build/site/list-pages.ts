@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { playableTasks } from '../../../protocols/index.ts';
 import { taskStatuses } from '../../../progress/task-status.ts';
 import type { Task } from '../../../results/model.ts';
+import { stepTextsOf } from '../../../study/step-texts.ts';
 import { homeView } from '../../site/home/home-view.ts';
 import { isElective } from '../../../workbook/task-id.ts';
 import { taskLabel, taskTitle } from '../../../workbook/task-title.ts';
@@ -33,7 +34,8 @@ const APPS = {
   solutions: 'Solutions',
 };
 
-export async function listPages(source: SiteSource, { pages }: Documents): Promise<readonly SitePage[]> {
+export async function listPages(source: SiteSource, documents: Documents): Promise<readonly SitePage[]> {
+  const { pages } = documents;
   const lessons = new Set(source.tasks.map(({ id }) => taskPage(id)));
   const articles = [...pages].filter(([path]) => !lessons.has(path));
   const comparisons = articles.filter(([path]) => path.startsWith(COMPARISONS));
@@ -64,7 +66,7 @@ export async function listPages(source: SiteSource, { pages }: Documents): Promi
         pages: comparisons.map(([path, { title }]) => ({ path, title })),
       },
     },
-    ...(await Promise.all(source.tasks.map((task) => taskPages(source, task, pages.get(taskPage(task.id)))))).flat(),
+    ...(await Promise.all(source.tasks.map((task) => taskPages(source, task, documents)))).flat(),
     ...Object.entries(APPS).map(([name, title]) => ({
       path: `${name}/`,
       title,
@@ -97,8 +99,10 @@ function articlePage(path: string, { title, html, headings }: RenderedMarkdown):
 async function taskPages(
   { tasks, hasSolutions }: SiteSource,
   task: Task,
-  lesson: RenderedMarkdown | undefined,
+  { pages, sources }: Documents,
 ): Promise<readonly SitePage[]> {
+  const lesson = pages.get(taskPage(task.id));
+  const markdown = sources.find(({ path }) => path === taskPage(task.id))?.markdown ?? '';
   const contract = await readFile(join(task.folder, 'contract.ts'), 'utf8').catch(() => null);
   const peers = tasks.filter(({ id }) => isElective(id) === isElective(task.id));
   const neighbour = (offset: number): object | null => {
@@ -117,6 +121,7 @@ async function taskPages(
       heading: task.manifest.title,
       label: isElective(task.id) ? taskLabel(task) : `${taskLabel(task)} · ${task.manifest.subtrack}`,
       html: lesson?.html ?? '',
+      stepTexts: JSON.stringify(stepTextsOf(markdown)),
       steps: steps.map((heading, i) => ({ ...heading, number: i + 1 })),
       hasContract: contract !== null,
       hasSolutions,

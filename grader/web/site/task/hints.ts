@@ -3,6 +3,7 @@ import { HINT_LEVELS } from '../../../progress/hint-level.ts';
 import { hintsFor, hintTitle, type HintSequence } from '../../../report/views/hint-sequence.ts';
 import { hintedStep, type HintedStep } from '../../../report/views/hinted-step.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
+import type { StepText } from '../../../study/step-texts.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { html } from '../../viewer/elements.ts';
 import { siteUrl } from '../assets.ts';
@@ -47,9 +48,17 @@ export async function showHints(
 async function loadHints(result: TaskResult): Promise<HintSequence | undefined> {
   const advice = adviceFor(result);
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return undefined;
-  const hints = await hintsFor(result, advice, () => mistakesOf(result.task), sitePointers);
+  const hints = await hintsFor(result, advice, {
+    loadMistakes: () => mistakesOf(result.task),
+    loadStepTexts,
+    pointersFor: sitePointers,
+  });
   // A stored result can name a mistake that this deployment no longer has.
   return hints ?? loadHints({ ...result, diagnoses: [] });
+}
+
+function loadStepTexts(): readonly StepText[] {
+  return JSON.parse(document.querySelector<HTMLElement>('.lesson')?.dataset['stepTexts'] ?? '[]') as StepText[];
 }
 
 function showUpTo(

@@ -1,0 +1,81 @@
+import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
+import { rankedLines, type LineRole, type PathLine } from '../../harness/localize/path/call-path.ts';
+import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Action, WrongFact } from '../../harness/trace/wrong-fact.ts';
+import { pathContextOf } from './code-view.ts';
+import { noteOf } from './path-view.ts';
+import { clip } from '../../harness/protocol/value-text.ts';
+
+/* Each sentence here either asks, or states what the recorded run shows. None compares the code with the reference. */
+
+const NOTE_LENGTH_MAX = 110;
+const ROLE_REMARKS: Readonly<Record<LineRole, string>> = {
+  'uses-undefined': 'Did you expect undefined there?',
+  'is-interrupted': 'Does the code after this wait allow for that change?',
+  'skips': 'Is the condition wrong for this case, or one of its values?',
+  'passes': 'Should this case get past that check?',
+  'leaves-value': 'Later code depends on that change.',
+};
+const NOUNS: Readonly<Record<Action['kind'], string>> = {
+  send: 'message',
+  reply: 'reply',
+  persist: 'write to disk',
+  timer: 'start of the timer',
+  cancel: 'stop of the timer',
+  execute: 'execution',
+  apply: 'call of ctx.apply',
+  decide: 'decision',
+};
+
+/** Asks about the wrong value or action of a failure. */
+export function askAbout(failure: Failure): string {
+  const { wrong, finding, error, location } = failure;
+  if (isEndlessLoop(failure)) return 'Which value must change for the loop to end, and does every iteration change it?';
+  if (finding === 'MESSAGE-STORM' || finding === 'LIVELOCK')
+    return 'What starts the next message or attempt, and what would ever stop it?';
+  if (error && location)
+    return `Which values does line ${location.line} use, and does each have what that line needs in this case?`;
+  return (
+    (wrong && askAboutFact(wrong, failure.rows !== undefined)) ??
+    'At which call or event does your code first do something else?'
+  );
+}
+
+function askAboutFact(fact: WrongFact, isExample: boolean): string | undefined {
+  if (fact.kind === 'throw') return undefined;
+  if (fact.kind === 'missing')
+    return `When is the missing ${nounOf(fact.action)} first due in this case, and what does your code do at that moment?`;
+  if (fact.kind === 'action')
+    return fact.field === undefined
+      ? `What should rule out that ${nounOf(fact.action)} in this case, and where does your code check it?`
+      : `What should the \`${fact.field}\` of that ${nounOf(fact.action)} be, and where does your code get it?`;
+  const [first] = fact.path;
+  const field = typeof first === 'string' ? `\`${first}\`` : undefined;
+  if (fact.kind === 'disk')
+    return `Which write to disk should contain the change of ${field ?? 'the state'}, and when does it begin?`;
+  if (fact.kind === 'result' && isExample)
+    return `Work out by hand what this example should return${field ? ` as ${field}` : ''}. At which value does your code first differ?`;
+  return field && `Which call or event should give ${field} its value in this case, and what should that value be?`;
+}
+
+function nounOf({ kind, with: { type } }: Action): string {
+  return kind === 'send' && typeof type === 'string' ? `${type} message` : NOUNS[kind];
+}
+
+/** Returns the two lines of the chain that most often have the fault, the likelier first. */
+export function suspectLines({ path }: Failure): readonly PathLine[] {
+  const [last, ...earlier] = rankedLines(path);
+  const cause = earlier.find(({ role }) => role !== 'passes') ?? earlier[0];
+  const isCauseFirst = cause !== undefined && cause.role !== 'passes' && (cause.role !== undefined || !last?.role);
+  return (isCauseFirst ? [cause, last] : [last, cause]).filter((line) => line !== undefined);
+}
+
+/** Names a line, with its value and what is odd about it. */
+export function describePlace(line: PathLine, failure: Failure): string {
+  return [`Look at ${quoteLine(line, failure)}`, line.role && ROLE_REMARKS[line.role]].filter(Boolean).join(' ');
+}
+
+export function quoteLine(line: PathLine, failure: Failure): string {
+  const note = clip(pathContextOf(failure).rename(noteOf(line)), NOTE_LENGTH_MAX);
+  return `line ${line.line}: ${note}${/[.…]$/.test(note) ? '' : '.'}`;
+}

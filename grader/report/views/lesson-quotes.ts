@@ -1,0 +1,173 @@
+import { rankedLines } from '../../harness/localize/path/call-path.ts';
+import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
+import type { FailedTestResult } from '../../results/counterexample.ts';
+import type { TaskResult } from '../../results/model.ts';
+import type { Passage, StepText } from '../../study/step-texts.ts';
+import { titleOf } from '../../results/test-title.ts';
+
+/*
+ * A lesson is prose, so its parts are matched to a failure by the words and names that they share. Rare ones count most.
+ * A hint only quotes what is found, and never claims that the code breaks it.
+ */
+
+/** What a lesson says about a failure. */
+export interface LessonQuotes {
+  readonly step: number;
+  /** The one or two requirements that fit best. */
+  readonly requirements: readonly string[];
+  /** The parts of the step's walkthrough that cover the failure. */
+  readonly walkthrough: string | undefined;
+}
+
+type Query = ReadonlyMap<string, number>;
+
+const WEIGHTS = {
+  fact: 2.5,
+  reason: 1.5,
+  symptom: 1,
+  function: 2,
+  nearLine: 0.6,
+  farLine: 0.4,
+  requirement: 1,
+} as const;
+const NEAR_LINES = 3;
+/** An earlier step is quoted only if it fits this many times better than the failing one. */
+const EARLIER_STEP_MARGIN = 2.25;
+/** A passage that fits less than this share of the best one is left out. */
+const PASSAGE_SHARE_MIN = 0.2;
+const REQUIREMENT_SHARE_MIN = 0.65;
+/** With these, a hint fits six lines of a terminal. */
+const QUOTE_LENGTH_MAX = 385;
+const REQUIREMENTS_LENGTH_MAX = 260;
+/** A longer introduction of a list is used for matching, but is not quoted. */
+const LEAD_IN_LENGTH_MAX = 80;
+/** What lessons call the actions that a fact names. */
+const ACTION_WORDS: Readonly<Record<string, string>> = { disk: 'persist save', timer: 'timer timeout' };
+const COMMON_WORDS: ReadonlySet<string> = new Set(
+  'the and for its that this with has have must your you are not from than then but state ctx const return code'.split(
+    ' ',
+  ),
+);
+
+export function quoteLesson(
+  texts: readonly StepText[],
+  test: FailedTestResult,
+  result: TaskResult,
+): LessonQuotes | undefined {
+  const rarity = rarityIn(texts.flatMap(({ requirements, passages }) => [...requirements, ...passages.map(contextOf)]));
+  const fitOf = (text: string, query: Query): number => {
+    const words = wordsOf(text);
+    return words.reduce((sum, word) => sum + (query.get(word) ?? 0) * rarity(word), 0) / (words.length + 8) ** 0.3;
+  };
+  const query = queryOf(test, result);
+  const fitOfStep = ({ step, requirements, passages }: StepText): number =>
+    Math.max(0, ...[...requirements, ...passages.map(contextOf)].map((text) => fitOf(text, query))) /
+    (step === test.step ? 1 : EARLIER_STEP_MARGIN);
+  const [chosen] = texts
+    .filter(({ step }) => isInForce(step, test, result))
+    .sort((a, b) => fitOfStep(b) - fitOfStep(a));
+  if (!chosen) return undefined;
+  const requirements = chooseRequirements(chosen.requirements, (text) => fitOf(text, query));
+  const refined = withWords(query, requirements.join(' '), WEIGHTS.requirement);
+  const walkthrough = quotePassages(chosen.passages, (passage) => fitOf(contextOf(passage), refined));
+  return { step: chosen.step, requirements, walkthrough };
+}
+
+/** An earlier step's text counts if its functions are on the chain, and no step since has revised them. */
+function isInForce(
+  step: number,
+  { step: current = 0, failure }: FailedTestResult,
+  { steps = [] }: TaskResult,
+): boolean {
+  if (step >= current) return step === current;
+  const functions = steps[step - 1]?.functions ?? [];
+  const revised = steps.slice(step, current).flatMap((later) => later.functions);
+  const onChain = failure.path?.excerpt.flatMap((call) => call.functions) ?? [];
+  return functions.some((name) => onChain.includes(name)) && !functions.some((name) => revised.includes(name));
+}
+
+function queryOf(test: FailedTestResult, { cause }: TaskResult): Query {
+  const { wrong, summary, purpose, during, got, expected, rule, rows, path } = test.failure;
+  const sources: readonly (readonly [texts: readonly unknown[], weight: number])[] = [
+    [namesIn(wrong), WEIGHTS.fact],
+    [[summary, purpose], WEIGHTS.reason],
+    [[during, got, expected, rows ? '' : titleOf(test), rows ? '' : rule?.name], WEIGHTS.symptom],
+    [[cause?.function, ...(path?.excerpt.flatMap(({ functions }) => functions) ?? [])], WEIGHTS.function],
+    [
+      rankedLines(path)
+        .slice(0, NEAR_LINES)
+        .map(({ text }) => text),
+      WEIGHTS.nearLine,
+    ],
+    [rankedLines(path).map(({ text }) => text), WEIGHTS.farLine],
+  ];
+  return sources.reduce<Query>((query, [texts, weight]) => withWords(query, texts.join(' '), weight), new Map());
+}
+
+function namesIn(fact: WrongFact | undefined): readonly unknown[] {
+  if (!fact || fact.kind === 'throw') return [];
+  if (!('action' in fact)) return [ACTION_WORDS[fact.kind], ...fact.path];
+  const { kind, with: identity } = fact.action;
+  return [ACTION_WORDS[kind] ?? kind, identity['type'], identity['name'], fact.kind === 'action' ? fact.field : ''];
+}
+
+function withWords(query: Query, text: string, weight: number): Query {
+  return new Map([...query, ...wordsOf(text).map((word) => [word, (query.get(word) ?? 0) + weight] as const)]);
+}
+
+/** Lists the stems of a text's words once each. A name such as `nextSlot` counts whole, and by its parts. */
+function wordsOf(text: string): readonly string[] {
+  const names = text.match(/[A-Za-z]{3,}/g) ?? [];
+  const words = [...names, ...names.flatMap((name) => name.split(/(?<=[a-z])(?=[A-Z])/))].map((word) =>
+    word.toLowerCase(),
+  );
+  const kept = words.filter((word) => word.length > 2 && !COMMON_WORDS.has(word));
+  return [...new Set(kept.map((word) => word.replace(/(?<=...)(ing|ed|es|e|s)$/, '')))];
+}
+
+function rarityIn(texts: readonly string[]): (word: string) => number {
+  const counts = new Map<string, number>();
+  for (const word of texts.flatMap(wordsOf)) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return (word) => Math.log(1 + texts.length / (counts.get(word) ?? 1));
+}
+
+function contextOf({ leadIn = '', text }: Passage): string {
+  return `${leadIn} ${text}`;
+}
+
+/** Returns the requirement that fits best, and the next one if it fits nearly as well and there is room. */
+function chooseRequirements(all: readonly string[], fitOf: (text: string) => number): readonly string[] {
+  const [first, second] = all.toSorted((a, b) => fitOf(b) - fitOf(a));
+  if (first === undefined) return [];
+  const takesSecond =
+    second !== undefined &&
+    fitOf(second) >= REQUIREMENT_SHARE_MIN * fitOf(first) &&
+    first.length + second.length <= REQUIREMENTS_LENGTH_MAX;
+  return all.filter((text) => text === first || (takesSecond && text === second));
+}
+
+/** Quotes the passages that fit best, as many as there is room for, in the walkthrough's order. */
+function quotePassages(passages: readonly Passage[], fitOf: (passage: Passage) => number): string | undefined {
+  const ranked = passages.map((passage) => ({ passage, fit: fitOf(passage) })).sort((a, b) => b.fit - a.fit);
+  const chosen = new Set<Passage>();
+  for (const { passage, fit } of ranked) {
+    if (fit < PASSAGE_SHARE_MIN * (ranked[0]?.fit ?? 0)) break;
+    chosen.add(passage);
+    if (chosen.size > 1 && joinPassages(passages, chosen).length > QUOTE_LENGTH_MAX) chosen.delete(passage);
+  }
+  return joinPassages(passages, chosen) || undefined;
+}
+
+function joinPassages(all: readonly Passage[], chosen: ReadonlySet<Passage>): string {
+  const ordered = all.filter((passage) => chosen.has(passage));
+  return ordered
+    .flatMap((passage, i) => {
+      const { leadIn = '', text } = passage;
+      const previous = ordered[i - 1];
+      const isAfterGap = previous !== undefined && all[all.indexOf(passage) - 1] !== previous;
+      const isLeadInNew = leadIn !== previous?.leadIn && leadIn.length <= LEAD_IN_LENGTH_MAX;
+      return [isAfterGap && '…', isLeadInNew && leadIn, text];
+    })
+    .filter(Boolean)
+    .join(' ');
+}
