@@ -171,14 +171,14 @@ test("shows the failure's details when no known mistake matches", async () => {
 
       No catalogued mistake matches the failure in “b”.
 
-      1. S3 lacks \\u{1b}[2Jentry 2. Which decision of your code made that possible?
+      1. The test is “b” (Raft §5). In which event does your code first go against
+      that?
 
-      2. Rule: Leader Completeness (LC), Raft §5.4. Expected: entries 1 and 2. Read
-      the lesson: tasks/task-02-bad/README.md
+      2. Print the state before and after each call with console.log, or step
+      through the call: npx grade debug task-02
 
-      3. The grader has no specific fix for this failure. Print the state before and
-      after each call with console.log, or step through the call: npx grade debug
-      task-02
+      3. Work through this case on paper, following the lesson:
+      tasks/task-02-bad/README.md
     "
   `);
   await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
@@ -220,18 +220,14 @@ test('gives three hints about the faulty function when no known mistake matches'
       cause,
     },
   });
-  const [question, rule, difference] = [await hint('2'), await hint('2'), await hint('2')];
-  expect(question.replaceAll(/\s+/g, ' ')).toContain(
-    'It has voted already. Which decision of part made that possible?',
-  );
-  expect(question).not.toContain('term becomes 2');
-  expect(rule.replaceAll(/\s+/g, ' ')).toContain('One vote a term (VOTE), Raft §5.2. Read the lesson');
-  expect(difference.replaceAll(/\s+/g, ' ')).toContain(
-    'where to look The grader has no specific fix for this failure. Your code: term becomes 2. The reference, which is only one correct solution: term stays 1.',
-  );
-  // The first hint for a known mistake also names the faulty function.
+  const [question, place, last] = [await hint('2'), await hint('2'), await hint('2')];
+  expect(question.replaceAll(/\s+/g, ' ')).toContain('The test is “b” (Raft §5). In which event');
+  expect(place).toContain('It goes wrong in part (line 4).');
+  expect(last.replaceAll(/\s+/g, ' ')).toContain('what to do next Work through this case on paper');
+  expect(question + place + last).not.toMatch(/term (becomes|stays)/);
+  // The second hint for a known mistake also names the faulty function.
   await saveFailingRun({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');
-  expect(await hint('2', '--all')).toContain('It goes wrong in part (line 4). What about X-TWO?');
+  expect(await hint('2', '--all')).toContain('It goes wrong in part (line 4). The rule of X-TWO.');
 });
 
 test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import glob from 'fast-glob';
 import { expect, test, vi } from 'vitest';
@@ -24,6 +24,9 @@ const { grade } = gradeIn(book);
 const { tasks } = await discover(join(import.meta.dirname, '../../..'));
 const taskOf = (draft: string) => tasks.find(({ id }) => draft.startsWith(`${id}/`)) ?? expect.fail(draft);
 for (const { id } of tasks) copyTask(book, id);
+cpSync(join(import.meta.dirname, '../../../tasks/shared-mistakes'), join(book.root, 'tasks/shared-mistakes'), {
+  recursive: true,
+});
 const copies = (await discover(book.root)).tasks;
 
 test('every draft has its bugs listed', () => {

@@ -35,10 +35,10 @@ export function askAbout(failure: Failure): string {
     return 'What starts the next message or attempt, and what would ever stop it?';
   if (error && location)
     return `Which values does line ${location.line} use, and does each have what that line needs in this case?`;
-  return (
-    (wrong && askAboutFact(wrong, failure.rows !== undefined)) ??
-    'At which call or event does your code first do something else?'
-  );
+  // The field that breaks an invariant is often set correctly, long after the fault.
+  const isLateSymptom = wrong?.kind === 'state' && failure.step !== undefined;
+  const question = wrong && !isLateSymptom ? askAboutFact(wrong, failure.rows !== undefined) : undefined;
+  return question ?? `In which ${failure.rows ? 'call' : 'event'} does your code first go against that?`;
 }
 
 function askAboutFact(fact: WrongFact, isExample: boolean): string | undefined {
@@ -65,7 +65,11 @@ function nounOf({ kind, with: { type } }: Action): string {
 /** Returns the two lines of the chain that most often have the fault, the likelier first. */
 export function suspectLines({ path }: Failure): readonly PathLine[] {
   const [last, ...earlier] = rankedLines(path);
-  const cause = earlier.find(({ role }) => role !== 'passes') ?? earlier[0];
+  const others = earlier.filter(({ line }) => line !== last?.line);
+  const cause =
+    others.find(({ role }) => role === 'is-interrupted' || role === 'uses-undefined') ??
+    others.find(({ role }) => role !== 'passes') ??
+    others[0];
   const isCauseFirst = cause !== undefined && cause.role !== 'passes' && (cause.role !== undefined || !last?.role);
   return (isCauseFirst ? [cause, last] : [last, cause]).filter((line) => line !== undefined);
 }

@@ -167,18 +167,11 @@ function settingOf(test: FailedTestResult): string {
     ...(seed === undefined ? [] : [`seed ${seed}`]),
     ...length,
   ];
-  const key = markedEventOf(test.failure) === undefined ? '' : '. The likely fault is marked.';
-  return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}${key}`;
-}
-
-/** A chain that quotes the faulty event already points at it. */
-function markedEventOf({ faultyEvent, keyEvents = [], path }: Failure): number | undefined {
-  const isFaulty = ({ number }: { readonly number?: number }): boolean => number === faultyEvent;
-  return keyEvents.some(isFaulty) && !path?.excerpt.some(isFaulty) ? faultyEvent : undefined;
+  return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
 }
 
 function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: CodeView): readonly StepView[] {
-  const { keyEvents, example, frame, cause, schedule = [], premises = [] } = failure;
+  const { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
   // `got` describes the last call, which may only reveal what an earlier one did.
   const lastLine = example?.findLast(({ call }) => call !== undefined);
@@ -218,7 +211,7 @@ function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: Cod
     )
       .map(readableText)
       .map(escapeText),
-    isFaulty: number !== undefined && number === markedEventOf(failure),
+    isFaulty: number !== undefined && number === faultyEvent,
     isCited: pathOf(number)?.isDeciding === true,
     path: pathOf(number),
   }));

@@ -31,8 +31,8 @@ const WEIGHTS = {
   requirement: 1,
 } as const;
 const NEAR_LINES = 3;
-/** An earlier step is quoted only if it fits this many times better than the failing one. */
-const EARLIER_STEP_MARGIN = 2.25;
+/** A step must fit this many times better if it is not the failing one, and again if its functions are not on the chain. */
+const MARGIN = 2.25;
 /** A passage that fits less than this share of the best one is left out. */
 const PASSAGE_SHARE_MIN = 0.2;
 const REQUIREMENT_SHARE_MIN = 0.65;
@@ -62,7 +62,8 @@ export function quoteLesson(
   const query = queryOf(test, result);
   const fitOfStep = ({ step, requirements, passages }: StepText): number =>
     Math.max(0, ...[...requirements, ...passages.map(contextOf)].map((text) => fitOf(text, query))) /
-    (step === test.step ? 1 : EARLIER_STEP_MARGIN);
+    (isOnChain(step, test, result) ? 1 : MARGIN) /
+    (step === test.step ? 1 : MARGIN);
   const [chosen] = texts
     .filter(({ step }) => isInForce(step, test, result))
     .sort((a, b) => fitOfStep(b) - fitOfStep(a));
@@ -74,16 +75,17 @@ export function quoteLesson(
 }
 
 /** An earlier step's text counts if its functions are on the chain, and no step since has revised them. */
-function isInForce(
-  step: number,
-  { step: current = 0, failure }: FailedTestResult,
-  { steps = [] }: TaskResult,
-): boolean {
+function isInForce(step: number, test: FailedTestResult, result: TaskResult): boolean {
+  const { step: current = 0 } = test;
   if (step >= current) return step === current;
-  const functions = steps[step - 1]?.functions ?? [];
-  const revised = steps.slice(step, current).flatMap((later) => later.functions);
-  const onChain = failure.path?.excerpt.flatMap((call) => call.functions) ?? [];
-  return functions.some((name) => onChain.includes(name)) && !functions.some((name) => revised.includes(name));
+  const { steps = [] } = result;
+  const revised = steps.slice(step, current).flatMap(({ functions }) => functions);
+  return isOnChain(step, test, result) && !steps[step - 1]?.functions.some((name) => revised.includes(name));
+}
+
+function isOnChain(step: number, { failure: { path } }: FailedTestResult, { steps = [] }: TaskResult): boolean {
+  const functions = path?.excerpt.flatMap((call) => call.functions) ?? [];
+  return steps[step - 1]?.functions.some((name) => functions.includes(name)) ?? false;
 }
 
 function queryOf(test: FailedTestResult, { cause }: TaskResult): Query {

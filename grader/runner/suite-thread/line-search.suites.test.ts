@@ -31,11 +31,10 @@ test('shows a wrong comparison in a helper, and gives three different hints abou
   expect(rankedLines(failure?.path).find(({ line }) => line === 2)?.notes).toEqual(['2 * 1 >= 2 is true']);
   const advice = adviceFor(result);
   if (advice.kind !== 'counterexample') throw new Error(advice.kind);
-  const [question, rule, pointer] = hintsForCounterexample(advice, result).hints;
-  expect(question).toMatch(/^Line \d+ ran like this: /);
-  expect(question).not.toContain('disk');
-  expect(rule).toContain(failure?.summary);
-  expect(pointer).toMatch(/Line \d+ ran like this: /);
+  const [question, place, last] = hintsForCounterexample(advice, result).hints;
+  expect(question).toMatch(/what this example should return/);
+  expect(place).toMatch(/line 2: 2 \* 1 >= 2 is true/);
+  expect(last).toContain('step 1 of the lesson');
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {

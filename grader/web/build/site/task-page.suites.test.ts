@@ -88,8 +88,8 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await page.evaluate(translatedCode)).toEqual([]);
 
     await click(page, 'Hint');
-    await click(page, 'Next hint: the rule');
-    expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the rule/);
+    await click(page, 'Next hint: the place');
+    expect(await text(page, '.hints')).toMatch(/Hint 1 of 3: a question[^]*Hint 2 of 3: the place/);
     await expectAccessible(page);
     await page.getByRole('tab', { name: 'Printed' }).click();
     expect(await text(page, '#panel-printed')).toMatch(/appended \d/);
@@ -257,7 +257,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await grade(page, paxos.replace('void ctx.persist();', ''));
     await expectHeadlineInView(page);
     await click(page, 'Hint');
-    await click(page, 'Next hint: the rule');
+    await click(page, 'Next hint: the place');
     expect(await link.count()).toBe(0);
     await click(page, 'Next hint');
     await page.getByRole('link', { name: 'See the solution' }).waitFor();
