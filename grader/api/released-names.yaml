@@ -95,6 +95,7 @@ flags:
   grade class merge: [out, format]
   grade dev check: [json, seeds, seed, fresh, unsafe, host, holder, brief, mistake, signals, jobs]
   grade dev starters: [check]
+  grade dev outcomes: []
   grade dev puzzles: [again]
   grade dev new: [number, elective, part, title]
 entryPoints:

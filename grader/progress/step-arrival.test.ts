@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Progress, TaskResult, TaskProgress } from '../results/model.ts';
+import { withRecorded } from '../testing/recorded-result.ts';
 import { steppedResult } from '../testing/stepped-result.ts';
 import { withGraded } from './scores.ts';
-import { withStepHistory, mayYetBePlanned } from './step-arrival.ts';
+import { withStepHistory, isPlannedUndecided } from './step-arrival.ts';
 
 /** Grades the files in order, and says of each whether its failure was planned. */
 function plannedIn(gradings: readonly (readonly [source: string, TaskResult])[], progress: Progress = {}) {
@@ -97,9 +98,60 @@ test('breaking a solved task is not planned, also with progress from before step
 
 test('a partial result waits for the other tests if they could show that its step is not begun', () => {
   const partial: TaskResult = { ...steppedResult('+ +-'), isPartial: true };
-  const waitsAfter = (stored?: TaskProgress) => mayYetBePlanned(withStepHistory(partial, stored, 'a'), stored);
+  const waitsAfter = (stored?: TaskProgress) => isPlannedUndecided(withStepHistory(partial, stored, 'a'), stored);
   const at = (number: number) => ({ best: 1, last: 1, step: { number } });
   expect([undefined, at(1), at(2)].map(waitsAfter)).toEqual([true, false, false]);
+});
+
+const recordedTrap = (result: TaskResult) => withRecorded(result, 4, atTrap);
+const withOwnBug = recordedTrap({
+  ...atTrap,
+  tests: atTrap.tests.map((one) => (one.failure ? { ...one, failure: { summary: '', finding: 'OTHER' } } : one)),
+});
+
+test('with recorded outcomes, a trap is planned whenever the file behaves as the simple version', () => {
+  const simple = recordedTrap(atTrap);
+  expect(plannedIn([['a', simple]])).toEqual([true]);
+  expect(plannedIn([['a', withOwnBug]])).toEqual([false]);
+  expect(
+    plannedIn([
+      ['a', steppedResult('+ + . -')],
+      ['b', withOwnBug],
+      ['c', simple],
+      ['d', withOwnBug],
+    ]),
+  ).toEqual([false, false, true, false]);
+  const earlier = { best: 3, last: 3, step: { number: 4, plannedFailure: 'of an earlier version' } };
+  expect(plannedIn([['a', simple]], { [atTrap.task]: earlier })).toEqual([true]);
+});
+
+test('with recorded outcomes, a first grading tells a step that is not begun from an attempt', () => {
+  const checkpoint = steppedResult('+ -+');
+  const [notBegun, attempt] = [
+    withRecorded(checkpoint, 2, checkpoint),
+    withRecorded(steppedResult('+ --'), 2, checkpoint),
+  ];
+  expect(plannedIn([['a', attempt]])).toEqual([false]);
+  expect(
+    plannedIn([
+      ['a', notBegun],
+      ['edited', notBegun],
+    ]),
+  ).toEqual([true, false]);
+});
+
+test('an early report of a trap waits, unless the file has already behaved differently', () => {
+  const running = ({ tests, ...result }: TaskResult): TaskResult => ({
+    ...result,
+    isPartial: true,
+    tests: tests.map((one) => (one.name === '4.2' ? { ...one, verdict: 'not-run' } : one)),
+  });
+  const waits = (result: TaskResult) => isPlannedUndecided(withStepHistory(result, undefined), undefined);
+  expect([running(recordedTrap(atTrap)), recordedTrap(atTrap), running(withOwnBug)].map(waits)).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test.each([

@@ -1,11 +1,17 @@
 import { digestOf } from '../harness/trace/trace.ts';
+import { behavesAsCheckpoint, hasOutcomes, testsUnlikeCheckpoint } from '../results/checkpoint-outcome.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
 import { firstOpenStep, hasCheckpoints } from '../results/current-step.ts';
 import type { TaskProgress, TaskResult } from '../results/model.ts';
-import { hasPlannedMistake, mayBePlannedFailure, trapQuestionOf } from '../results/planned-failure.ts';
+import {
+  hasPlannedMistake,
+  isAtRecordedTrap,
+  mayBePlannedFailure,
+  trapQuestionOf,
+} from '../results/planned-failure.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 
-/** Adds what only the previous grading can tell: whether the current step used to pass, or is not begun. */
+/** Adds whether the current step used to pass, or is not begun. `stored` is the progress before this grading. */
 export function withStepHistory(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   // The same file fails an earlier step only with other seeds or tests, which is not the effect of an edit.
   const reachedStep = stored?.step?.reached ?? (stored?.sourceHash === sourceHash ? 0 : (stored?.step?.number ?? 0));
@@ -16,17 +22,25 @@ export function withStepHistory(result: TaskResult, stored: TaskProgress | undef
 }
 
 /**
- * Test results alone can't distinguish a step that is not begun from one that is wrong. A failure therefore counts as
- * planned from the first grading that reaches its step until the learner works on that step.
+ * A trap's failure is planned if the file behaves as the simple version. In another step, a wrong attempt may fail just
+ * as no attempt does. That step counts as not begun from the first grading that reaches it until its code changes, and
+ * so does a trap without recorded outcomes.
  */
 function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   if (!mayBePlannedFailure(result)) return result;
+  if (isAtRecordedTrap(result))
+    return behavesAsCheckpoint(result, stepOf(result)) ? { ...result, isPlannedFailure: true } : result;
   const isUnchanged = keysOf(result, sourceHash).some((key) => key === stored?.step?.plannedFailure);
   return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
 }
 
-/** Whether the remaining tests of a partial result may still make `withStepHistory` call its failure planned. */
-export function mayYetBePlanned(result: TaskResult, stored: TaskProgress | undefined): boolean {
+/**
+ * Whether an early report must wait, because the remaining tests or the final diagnosis decide if its failure is
+ * planned. Takes a result of `withStepHistory`.
+ */
+export function isPlannedUndecided(result: TaskResult, stored: TaskProgress | undefined): boolean {
+  if (result.reachedStep !== undefined) return false;
+  if (isAtRecordedTrap(result)) return testsUnlikeCheckpoint(result, stepOf(result)).length === 0;
   if (!result.isPartial || result.isPlannedFailure) return false;
   return mayBePlannedFailure(result) && (stored?.step?.number ?? 0) < stepOf(result);
 }
@@ -34,7 +48,8 @@ export function mayYetBePlanned(result: TaskResult, stored: TaskProgress | undef
 /** Returns what the next call of `withStepHistory` needs. A file that doesn't load says nothing about its steps. */
 export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProgress, 'step'> {
   if (result.problem || !hasCheckpoints(result.steps)) return {};
-  const planned = result.isPlannedFailure && { plannedFailure: keysOf(result, sourceHash)[0] };
+  const planned = result.isPlannedFailure &&
+    !isAtRecordedTrap(result) && { plannedFailure: keysOf(result, sourceHash)[0] };
   const setback = result.reachedStep !== undefined && { reached: result.reachedStep };
   return { step: { number: stepOf(result), ...planned, ...setback } };
 }
@@ -45,6 +60,7 @@ function hasArrived(result: TaskResult, stored: TaskProgress | undefined): boole
   // Earlier versions stored no step. Without one, a gain in points counts as reaching a new step.
   const isFurther = previous === undefined ? (stored?.last ?? 0) < result.points : previous < current;
   // A learner who has written several steps at once may have written this one too.
+  if (hasOutcomes(result, current)) return isFurther && behavesAsCheckpoint(result, current);
   const passesNone = result.tests.every(({ step, verdict }) => step !== current || verdict !== 'pass');
   return isFurther && (hasPlannedMistake(result) || result.tests.some(isNotWritten) || passesNone);
 }

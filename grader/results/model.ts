@@ -87,6 +87,19 @@ export interface ManifestTest {
    * Set for an instructor's extra test, listed in a JSON file next to its suite. Its points add to the task's total.
    */
   readonly added?: true;
+  /** Names of rows that a correct file may pass or fail before the test's step, because the lesson allows both. */
+  readonly openRows?: readonly string[];
+  /** How the test ends for the checkpoint before its step. `grade dev outcomes` records it beside the checkpoints. */
+  readonly beforeStep?: CheckpointOutcome;
+}
+
+/** How a test ends. Empty if it passes. */
+export interface CheckpointOutcome {
+  /** Unless a table of fixed rows fails: the broken rule's id, the finding, or else the verdict. */
+  readonly reason?: string;
+  /** For a table: the number of failing rows, apart from `openRows`. `digest` identifies them. */
+  readonly rows?: number;
+  readonly digest?: string;
 }
 
 /** A task as found on disk, with the file to be graded. */
@@ -318,7 +331,7 @@ export interface TaskProgress {
   readonly sourceHash?: string;
   /**
    * The current step after the last run; one more than the last step if all pass. `plannedFailure` is set while the
-   * step is not begun, and identifies its failure. `reached` is the result's `reachedStep`.
+   * step is not begun, and identifies its failure, unless behaviour alone decides that. `reached` is the result's `reachedStep`.
    */
   readonly step?: { readonly number: number; readonly plannedFailure?: string; readonly reached?: number };
   /** Marks the learner's current task. */

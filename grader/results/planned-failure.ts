@@ -1,7 +1,8 @@
+import { hasOutcomes } from './checkpoint-outcome.ts';
 import { counterexampleOf } from './counterexample.ts';
 import { firstOpenStep } from './current-step.ts';
 import type { TaskResult, TaskStep } from './model.ts';
-import { firstStepOf } from './lesson-steps.ts';
+import { extendsFunction, firstStepOf } from './lesson-steps.ts';
 
 /**
  * Whether the counterexample could come from a correct file in which the current step is not begun. That happens only
@@ -16,7 +17,7 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   if (diagnoses.length > 0 && !hasPlannedMistake(result)) return false;
   const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
   const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));
-  if (introduced.length === step.functions.length || (introduced.length > 0 && !hasStub)) return false;
+  if (!extendsFunction(number, steps) || (introduced.length > 0 && !hasStub)) return false;
   return shown.verdict === 'fail' && (step.question === undefined || shown.name === step.example);
 }
 
@@ -24,6 +25,11 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
 export function hasPlannedMistake(result: TaskResult): boolean {
   const planned = openStepOf(result)?.plannedMistakes ?? [];
   return planned.includes(result.diagnoses?.[0]?.mistake ?? '');
+}
+
+/** Whether the current step is a trap whose simple version can be recognized by its behaviour. */
+export function isAtRecordedTrap(result: TaskResult): boolean {
+  return trapQuestionOf(result) !== undefined && hasOutcomes(result, firstOpenStep(result) ?? 0);
 }
 
 /** Returns the lesson's question if the current step is a trap. */

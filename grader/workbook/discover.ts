@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import { loadArchive } from './archive.ts';
-import { parseAddedTests, parseManifest } from './manifest.ts';
+import { parseAddedTests, parseManifest, withOutcomes } from './manifest.ts';
 import type { BrokenTask, Discovery, Task } from '../results/model.ts';
 import { referenceIn } from './reference-in.ts';
 import { compareTaskIds, isCopyOf } from './task-id.ts';
-import { TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
+import { outcomesFile, TASK_AND_SIBLING_FOLDERS, TASK_FOLDERS, taskFolder, taskIdOf } from './task-folders.ts';
 import { withEarlierTasks } from './with-earlier-tasks.ts';
 
 /** Finds the numbered tasks of a workbook and then its electives, each with the learner's own file as its submission. */
@@ -83,7 +83,9 @@ async function readTask(root: string, file: string, lists: readonly string[]): P
   const id = basename(folder);
   const manifest = parseManifest(await readFile(join(root, file), 'utf8'));
   if (!('title' in manifest)) return { id, message: `${file} can't be used: ${manifest.join('; ')}.` };
-  const tests = [...manifest.tests];
+  // A hand-out has no such file, because its task.json includes the outcomes.
+  const outcomes = manifest.checkpoints ? await readFile(join(root, outcomesFile(id)), 'utf8').catch(() => '{}') : '{}';
+  const tests = [...withOutcomes(manifest.tests, outcomes)];
   for (const list of lists) {
     const added = parseAddedTests(await readFile(join(root, list), 'utf8'), basename(list, '.json'));
     if ('problems' in added) return { id, message: `${list} can't be used: ${added.problems.join('; ')}.` };

@@ -1,4 +1,4 @@
-import type { ManifestTest, TaskManifest } from '../results/model.ts';
+import type { CheckpointOutcome, ManifestTest, TaskManifest } from '../results/model.ts';
 
 /** The suites that an edition with only public tests includes. */
 export function publicSuitesOf({ publicSuites = ['unit'] }: TaskManifest): readonly string[] {
@@ -31,6 +31,18 @@ export function parseAddedTests(
     : value.json;
   const problems = [...validateTests(tests)];
   return problems.length > 0 ? { problems } : (tests as readonly ManifestTest[]);
+}
+
+/**
+ * Adds the contents of `steps/outcomes.json` to the tests. A damaged file counts as missing, so that it can be recorded
+ * again.
+ */
+export function withOutcomes(tests: readonly ManifestTest[], text: string): readonly ManifestTest[] {
+  const value = parseJson(text);
+  const outcomes = 'json' in value && isRecord(value.json) ? value.json : {};
+  return tests.map((test) =>
+    isRecord(outcomes[test.name]) ? { ...test, beforeStep: outcomes[test.name] as CheckpointOutcome } : test,
+  );
 }
 
 function parseJson(text: string): { readonly json: unknown } | { readonly problem: string } {
@@ -113,6 +125,7 @@ function* validateTests(tests: unknown): Generator<string> {
       continue;
     }
     if (test.title !== undefined && !isNonEmptyString(test.title)) yield `${label} has an empty or invalid title`;
+    if (!isStringList(test.openRows ?? [])) yield `${label} must have a list of rows' names as \`openRows\``;
     // A suite may register a test by its name or its title, so neither may be another test's.
     for (const text of new Set([test.name, test.title ?? test.name])) {
       const key = `${test.suite}\n${text}`;

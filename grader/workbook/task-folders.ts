@@ -24,6 +24,11 @@ export function solutionFolder(id: string): string {
   return `solutions/${taskSubpath(id)}`;
 }
 
+/** The file that says how each checkpoint fares in the next step's tests. */
+export function outcomesFile(id: string): string {
+  return `${solutionFolder(id)}/steps/outcomes.json`;
+}
+
 export function isInTaskFolder(path: string): boolean {
   return path.startsWith('tasks/task-') || path.startsWith(`tasks/${ELECTIVES}/`);
 }

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { TaskResult } from '../../results/model.ts';
 import { fakeTask } from '../../testing/fake-task.ts';
+import { withRecorded } from '../../testing/recorded-result.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { checkTask } from '../check.ts';
 import type { Variant } from '../variant.ts';
@@ -20,6 +21,15 @@ test.each([
   [3, steppedResult('+ + + -', 'BUG'), /doesn't introduce step 4.* names BUG/],
 ])('checks checkpoint %i (case %#)', (step, result, expected) => {
   expect(problemsOf({ kind: 'checkpoint', step }, result)).toMatch(expected);
+});
+
+test.each([
+  ['+ + + -+', /^$/],
+  ['+ + + ++', /ends “4.1” with \{"reason":"fail"\}, but .*outcomes.json has \{\}.*grade dev outcomes task-01/],
+  ['+ + + -', /ends “4.2” .* has no entry/],
+])('compares a checkpoint with the stored outcomes %s', (stored, expected) => {
+  const result = withRecorded(steppedResult('+ + + -+', 'TRAP'), 4, steppedResult(stored));
+  expect(problemsOf({ kind: 'checkpoint', step: 3 }, result)).toMatch(expected);
 });
 
 test('a trap’s report shows the question, and not the mistake', () => {

@@ -7,6 +7,7 @@ import { firstOpenStep } from '../../results/current-step.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { mayBePlannedFailure } from '../../results/planned-failure.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
+import { outcomeProblems } from './record-outcomes.ts';
 
 /** A checkpoint passes the steps so far and not the next one, and its report is good news or a trap's question. */
 export function checkpointProblems(
@@ -24,6 +25,8 @@ export function checkpointProblems(
     );
   if (firstOpenStep(result) !== step + 1)
     return [`${name} already passes step ${step + 1}. Add a test that needs that step, or merge it with another.`];
+  const outdated = outcomeProblems(name, result, step);
+  if (outdated.length > 0) return outdated;
   const shown = counterexampleOf(reported);
   const isTrap = result.steps?.[step]?.question !== undefined;
   if ((shown || isTrap) && !mayBePlannedFailure(reported))

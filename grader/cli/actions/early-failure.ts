@@ -1,7 +1,7 @@
 import type { DiagnosisWorker } from '../../diagnosis/diagnosis-worker.ts';
 import { failureToDiagnose } from '../../diagnosis/needs-diagnosis.ts';
 import { readProgress } from '../../progress/progress.ts';
-import { mayYetBePlanned } from '../../progress/step-arrival.ts';
+import { isPlannedUndecided } from '../../progress/step-arrival.ts';
 import type { ByTask } from '../../progress/task-records.ts';
 import { screenBlocks } from '../../report/terminal/screen-lines.ts';
 import { taskView } from '../../report/views/view.ts';
@@ -55,7 +55,7 @@ async function explain(session: Session, run: RunResult, { worker, hashes, show 
   const diagnosed =
     reply && 'diagnosed' in reply ? reply.diagnosed : { ...run, tasks: [await diagnoseWithoutCompiler(root, failed)] };
   const [result = failed] = (hashes ? await withPlaceInLesson(session, diagnosed, hashes) : diagnosed).tasks;
-  if (hashes && mayYetBePlanned(result, (await readProgress(root))[result.task])) return;
+  if (hashes && isPlannedUndecided(result, (await readProgress(root))[result.task])) return;
   show(() => screenBlocks(taskView(result, root), reportOptions(root, terminal), true));
 }
 

@@ -67,14 +67,18 @@ test('lists the supported shells for an unknown one', async () => {
   expect(err).toContain('bash, zsh, fish');
 });
 
-test.each([...commandWords.filter((word) => word !== 'dev'), 'dev check', 'dev starters', 'dev puzzles', 'dev new'])(
-  '%s has examples in its help',
-  async (command) => {
-    const { code, out } = await grade(...command.split(' '), '--help');
-    expect(code).toBe(0);
-    expect(out).toMatch(/\nExamples:\n +(?:\S+ )*grade \S/);
-  },
-);
+test.each([
+  ...commandWords.filter((word) => word !== 'dev'),
+  'dev check',
+  'dev starters',
+  'dev outcomes',
+  'dev puzzles',
+  'dev new',
+])('%s has examples in its help', async (command) => {
+  const { code, out } = await grade(...command.split(' '), '--help');
+  expect(code).toBe(0);
+  expect(out).toMatch(/\nExamples:\n +(?:\S+ )*grade \S/);
+});
 
 test.each([
   [['solutoin', '3'], '`solution`'],

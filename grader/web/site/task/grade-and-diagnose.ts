@@ -1,7 +1,7 @@
 import { needsTypeCheck } from '../../../diagnosis/needs-diagnosis.ts';
 import type { TestLine } from '../../../harness/suite/outcome.ts';
 import { digestOf } from '../../../harness/trace/trace.ts';
-import { withStepHistory, mayYetBePlanned } from '../../../progress/step-arrival.ts';
+import { withStepHistory, isPlannedUndecided } from '../../../progress/step-arrival.ts';
 import { withDiagrams } from '../../../report/diagram/with-diagrams.ts';
 import { isUngraded } from '../../../results/is-conclusive.ts';
 import type { Task, TaskResult, TaskProgress, RunResult } from '../../../results/model.ts';
@@ -42,7 +42,7 @@ export async function gradeAndDiagnose(
   const showEarly = async (partial: RunResult): Promise<void> => {
     for (const diagnosed of (await diagnoseRun(partial, source)).tasks) {
       const result = withStepHistory(diagnosed, stored, digestOf(source));
-      if (!signal.aborted && !mayYetBePlanned(result, stored)) status.showFailure(result);
+      if (!signal.aborted && !isPlannedUndecided(result, stored)) status.showFailure(result);
     }
   };
   const onCounterexample = (partial: RunResult): void => void showEarly(partial);
