@@ -18,11 +18,11 @@ test('a new learner is sent to the introduction and to step 1', async () => {
   expect(out).toMatch(/Step 1 of 6: Start as leader\n[^]*Next, write becomeLeader[^]*introduction: tasks\/README.md/);
 });
 
-test('a function that lacks its last step fails only there, and people see titles', async () => {
+test('a function that lacks a part of its last step fails only there, and people see titles', async () => {
   book.write(`tasks/${FILE}`, reference.replace('reply.term > state.currentTerm', 'false'));
   const [name, title] = ['heeds the terms of requests and replies', 'steps down on a higher term'];
   expect((await grade('1')).out).toMatch(
-    /Step 6 of 6: Handle stale replies and higher terms[^]*Steps 1, 2, 3 and 4 pass\.\s+Step 6 is next/,
+    /Step 6 of 6: Handle stale replies and higher terms \(5 of 8 examples pass\)\s+✗/,
   );
 
   const { out: details } = await grade('1', '--details');
