@@ -50,8 +50,8 @@ async function unlistedSuites({ folder, manifest }: Task, displayPath: string): 
 }
 
 function testListProblems({ manifest }: Task, folder: string): readonly string[] {
-  const allowed: readonly (keyof ManifestTest)[] = ['name', 'title', 'step', 'points', 'source'];
-  return manifest.tests.flatMap(({ suite, added, ...test }) =>
+  const allowed: readonly (keyof ManifestTest)[] = ['name', 'title', 'step', 'points', 'source', 'openRows'];
+  return manifest.tests.flatMap(({ suite, added, beforeStep: _recorded, ...test }) =>
     unknownFields(test, allowed, `${folder}/${added ? `hidden/${suite}.json` : 'task.json'}: the test “${test.name}”`),
   );
 }
