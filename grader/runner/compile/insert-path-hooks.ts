@@ -1,12 +1,12 @@
-import { parse, type AnyNode, type Function as FunctionNode } from 'acorn';
+import { parse, type AnyNode, type Function as FunctionNode, type SwitchStatement } from 'acorn';
 import { full, fullAncestor } from 'acorn-walk';
 import MagicString from 'magic-string';
 import { SET_PATH_HOOKS, type SourceOutline, type Statement } from '../../harness/localize/path/statements.ts';
 import type { CompiledForm, CompiledScript } from './compile-script.ts';
 import { freshName } from './fresh-name.ts';
-import { isLoopCounter } from './insert-loop-counters.ts';
+import { isLoopCounter, withoutCounter } from './insert-loop-counters.ts';
 import { enclosingFunction, exportSource, isPrint, readSourceMap, type SourcePositions } from './instrumentation.ts';
-import { branchesAround, branchesOfIf } from './outline-branches.ts';
+import { branchesAround, branchesOfIf, enclosingLoop } from './outline-branches.ts';
 import { ExpressionOutliner, UNOBSERVED_NAME } from './outline-expression.ts';
 
 const IDLE_HOOKS =
@@ -84,7 +84,11 @@ class HookInserter {
           branches: branchesAround(node.body),
         });
       case 'SwitchStatement':
-        return this.#hookExpression(node, node.discriminant, { kind: 'subject', branches: branchesAround(node) });
+        return this.#hookExpression(node, node.discriminant, {
+          kind: 'subject',
+          branches: branchesAround(node),
+          cases: this.#hookCases(node),
+        });
       case 'ForInStatement':
       case 'ForOfStatement': {
         this.#hookExpression(node, node.right, { kind: 'subject', isLoop: true, branches: branchesAround(node.body) });
@@ -107,10 +111,18 @@ class HookInserter {
           ...(node.id.type === 'Identifier' && { variables }),
         });
       }
-      case 'ExpressionStatement':
-        return this.#hookExpression(node, node.directive === undefined ? node.expression : null, { kind: 'action' });
+      case 'ExpressionStatement': {
+        const counter = splicedCounter(withoutCounter(node.expression), enclosingLoop(ancestors));
+        const detour = counter === undefined ? undefined : this.#slotCount++;
+        this.#hookExpression(node, node.directive === undefined ? node.expression : null, {
+          kind: 'action',
+          ...(detour !== undefined && { detour }),
+        });
+        if (detour !== undefined) this.#wrap(node, '{ ', `; ${this.#detourSource(detour, `${counter}--`)} }`);
+        return;
+      }
       case 'ReturnStatement':
-        if (!node.argument) return this.#hookJump(node, 'return');
+        if (!node.argument) return this.#hookJump(node, 'return', enclosingLoop(ancestors) && this.#slotCount++);
         return this.#hookExpression(node, node.argument, {
           kind: 'return',
         });
@@ -184,12 +196,32 @@ class HookInserter {
     this.#wrap(node, `${hooks}.end(${call}, (${hooks}.begin(${call}, ${id}), `, '))');
   }
 
-  #hookJump(node: AnyNode, kind: 'return' | 'jump'): void {
+  #hookJump(node: AnyNode, kind: 'return' | 'jump', detour?: number): void {
+    const id = this.#add(node, undefined, {
+      kind,
+      ...(node.type === 'ThrowStatement' && { isThrow: true }),
+      ...(detour !== undefined && { detour }),
+    });
     this.#wrap(
       node,
-      `{ ${this.#report(this.#add(node, undefined, { kind, ...(node.type === 'ThrowStatement' && { isThrow: true }) }))}; `,
+      `{ ${detour === undefined ? '' : this.#detourSource(detour, 'continue')}${this.#report(id)}; `,
       ' }',
     );
+  }
+
+  #hookCases({ cases }: SwitchStatement): NonNullable<Statement['cases']> {
+    return cases.flatMap(({ start, end, consequent }, i) => {
+      const next = cases[i + 1];
+      const nextLine = next && this.#positions.positionOf(next)?.line;
+      if (consequent.length === 0 || nextLine === undefined) return [];
+      const detour = this.#slotCount++;
+      this.#output.appendLeft(end, `; ${this.#detourSource(detour, 'break')}`);
+      return { range: [start, end] as const, detour, nextLine };
+    });
+  }
+
+  #detourSource(slot: number, statement: string): string {
+    return `if (${this.#hooks}.value(${this.#call}, false, ${slot})) ${statement}; `;
   }
 
   #report(statement: number, value = 'void 0'): string {
@@ -251,6 +283,22 @@ class HookInserter {
     const written = /^[\p{ID_Continue}$]+/u.exec(this.#positions.positionOf(identifier)?.rest ?? '')?.[0];
     return written ?? this.#code.slice(identifier.start, identifier.end);
   }
+}
+
+/** Returns `i` for a call such as `list.splice(i, 1)` in a loop with `i++`, unless the loop's body changes `i`. */
+function splicedCounter(call: AnyNode, loop: AnyNode | undefined): string | undefined {
+  if (loop?.type !== 'ForStatement' || loop.update?.type !== 'UpdateExpression' || loop.update.operator !== '++')
+    return undefined;
+  const { argument: counter } = loop.update;
+  if (counter.type !== 'Identifier' || call.type !== 'CallExpression' || methodNameOf(call) !== 'splice')
+    return undefined;
+  const isCounter = (node: AnyNode | undefined): boolean => node?.type === 'Identifier' && node.name === counter.name;
+  const targets: AnyNode[] = [];
+  full(loop.body, (node) => {
+    if (node.type === 'UpdateExpression') targets.push(node.argument);
+    if (node.type === 'AssignmentExpression') targets.push(node.left);
+  });
+  return isCounter(call.arguments[0]) && !targets.some(isCounter) ? counter.name : undefined;
 }
 
 function isInForEach(ancestors: readonly AnyNode[]): boolean {

@@ -31,6 +31,12 @@ export function branchesAround(body: AnyNode): Branches {
   return { whenTrue: [], whenFalse: [rangeOf(body)], controlled: [rangeOf(body)] };
 }
 
+/** Returns the innermost loop of the innermost function. */
+export function enclosingLoop(ancestors: readonly AnyNode[]): AnyNode | undefined {
+  const nearest = ancestors.findLast((node) => isFunction(node) || node.type === 'StaticBlock' || LOOP.test(node.type));
+  return nearest && LOOP.test(nearest.type) ? nearest : undefined;
+}
+
 /** Returns the rest of the function, loop or iteration. Leaving a loop also skips its later iterations. */
 function rangeSkippedBy(jump: AnyNode, ancestors: readonly AnyNode[]): CodeRange {
   const inFunction = ancestors.slice(Math.max(0, ancestors.findLastIndex(isFunction)));

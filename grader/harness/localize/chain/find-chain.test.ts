@@ -1,22 +1,10 @@
-import { compileFunction } from 'node:vm';
-import { transformSync } from 'esbuild';
-import { afterEach, describe, expect, test } from 'vitest';
-import { insertPathHooks } from '../../../runner/compile/insert-path-hooks.ts';
-import type { Callable } from '../../cluster/exchange.ts';
-import { setStepObserver, stepObserver } from '../../cluster/step-observer.ts';
-import type { Message } from '../../node/node.ts';
-import type { LoadedModule } from '../../protocol/node-factory.ts';
+import { describe, expect, test } from 'vitest';
 import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
-import { connectRecorder } from '../path/path-recorder.ts';
-import { CONTROL_RECORDER, isRecording, type Recording } from '../path/recording.ts';
-import { findChain } from './find-chain.ts';
+import { recordCalls, type Call } from '../testing/record-calls.ts';
+import { chooseLines, findDependences } from './find-chain.ts';
 import type { Lead } from './start-links.ts';
 
-afterEach(() => setStepObserver(undefined));
-
-type Call = readonly [name: string, input?: unknown, node?: string];
-
-/** Makes the calls in order, and explains `fact` after the last. `ctx.persist()` ends during the next call. */
+/** Makes the calls in order, and explains `fact` after the last. */
 async function chainOf(
   source: string,
   state: object,
@@ -24,38 +12,12 @@ async function chainOf(
   fact?: WrongFact,
   more: Partial<Lead>[] = [],
 ) {
-  const compiled = transformSync(source, { loader: 'ts', format: 'iife', globalName: '$exports', sourcemap: true });
-  const { code, statements } = insertPathHooks(compiled, 'script');
-  const module = connectRecorder((compileFunction(`${code}; return $exports;`) as () => LoadedModule)());
-  const control = module[CONTROL_RECORDER] as Callable;
-  control({ statements, isExample: true, turns: new Map(calls.map((_, turn) => [turn, 20])) });
-  const writes: (() => void)[] = [];
-  const ctx = {
-    send: (to: string, message: Message) => stepObserver?.onEffect({ kind: 'send', to, message, id: 1 }),
-    persist: () => {
-      stepObserver?.onEffect({ kind: 'persist', contents: {} });
-      return new Promise<void>((resolve) => writes.push(resolve));
-    },
-  };
-  const states = { S1: state, S2: structuredClone(state) } as Record<string, object>;
-  for (const [name, input, node = 'S1'] of calls) {
-    const earlier = writes.splice(0);
-    stepObserver?.onStep(node, { kind: 'client', message: {} }, states[node] ?? {});
-    try {
-      (module[name] as Callable)(states[node], input, ctx);
-    } catch {
-      // The recording has the error.
-    }
-    for (const resolve of earlier) resolve();
-    await Promise.resolve();
-  }
-  stepObserver?.onPureCall?.();
-  const recording = control() as Recording;
-  expect(isRecording(recording, statements.length)).toBe(true);
+  const { recording, statements } = await recordCalls(source, state, calls);
   const lead: Lead = { source: 'check', fact, node: 'S1', turn: calls.length - 1, isInTurn: false };
   const leads = [lead, ...more.map((other) => ({ ...lead, isInTurn: true, ...other }))];
   const originOf = (turn: number) => (calls[turn - 1]?.[2] === 'S2' ? turn - 1 : undefined);
-  return findChain(recording, statements, leads, originOf).map(
+  const dependences = findDependences(recording, statements, leads, originOf);
+  return (dependences ? chooseLines(dependences) : []).map(
     ({ step, line, note }) => `${step.turn + 1}:${line} ${note}`,
   );
 }

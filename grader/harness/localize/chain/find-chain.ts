@@ -1,13 +1,14 @@
 import type { LineRole } from '../path/call-path.ts';
 import type { Recording } from '../path/recording.ts';
 import type { Statement } from '../path/statements.ts';
+import type { Suspect } from '../slips/suspect.ts';
 import { describeLink, roleOf, type LinkText } from './describe-link.ts';
 import { ExecutionGraph, type Step } from './execution-graph.ts';
 import { followLinks } from './follow-links.ts';
 import type { Link } from './link.ts';
 import type { OriginOf } from './links-of.ts';
 import { placeLinks } from './place-links.ts';
-import { scoreLink } from './score-link.ts';
+import { scoreLink, type ScoringContext } from './score-link.ts';
 import { startLinks, type Lead } from './start-links.ts';
 
 /*
@@ -32,30 +33,48 @@ export interface ChainLine extends LinkText {
   readonly role: LineRole | undefined;
 }
 
-/** Returns the few lines that led to a failure, in the order in which they produced their values. */
-export function findChain(
+type PlacedLine = ChainLine & { readonly position: number };
+
+/** All the steps that a failure depends on. */
+export interface Dependences extends Pick<ScoringContext, 'graph' | 'suspect'> {
+  /** The link that produced the fact. */
+  readonly start: Link;
+  /** The cheapest first. */
+  readonly links: readonly Link[];
+  /** Nothing after this index matters. */
+  readonly end: number;
+}
+
+/** Follows a failure back from its leads. Returns undefined if none of them leads to the submission. */
+export function findDependences(
   recording: Recording,
   statements: readonly Statement[],
   leads: readonly Lead[],
   originOf: OriginOf,
-): readonly ChainLine[] {
+): Dependences | undefined {
   const graph = new ExecutionGraph(recording, statements);
   const starts = chooseStarts(graph, leads, originOf);
-  if (!starts[0]) return [];
+  const [start] = starts;
+  if (!start) return undefined;
   const last = starts.filter(({ cost }) => cost <= SECOND_CHAIN.cause);
   const end = Math.max(...last.map(({ step }) => graph.completionOf(step)));
-  const context = { graph, start: starts[0].step, suspect: leads.find(({ source }) => source !== 'check')?.function };
-  const inTime = followLinks(graph, starts, originOf).filter(({ step }) => step.index <= end);
-  const candidates = [...placeLinks(inTime)]
+  const links = followLinks(graph, starts, originOf).filter(({ step }) => step.index <= end);
+  return { graph, start, links, end, suspect: leads.find(({ source }) => source !== 'check')?.function };
+}
+
+/** Returns the few lines that led to a failure, with those of its slip, in the order in which they produced their values. */
+export function chooseLines({ graph, start, links, end, suspect }: Dependences, slip?: Suspect): readonly ChainLine[] {
+  const context = { graph, start: start.step, suspect };
+  const candidates = [...placeLinks(links)]
     .map(([found, link]) => ({
       link,
-      score: found === starts[0] ? -Infinity : scoreLink(link, context),
+      score: found === start ? -Infinity : scoreLink(link, context),
       // An argument is computed before the helper runs.
       position: found.expression ? found.step.index : graph.completionOf(found.step),
     }))
     .filter(({ link, position }) => link.step.statement.kind !== 'entry' && position <= end)
     .sort((a, b) => a.score - b.score);
-  const lines: (ChainLine & { readonly position: number })[] = [];
+  const lines: PlacedLine[] = [];
   for (const { link, score, position } of candidates) {
     if (lines.length === LINES.max || (lines.length >= LINES.min && score > SCORE_MAX)) break;
     const { line, note } = describeLink(graph, link);
@@ -71,7 +90,44 @@ export function findChain(
         position,
       });
   }
-  return lines.sort((a, b) => a.position - b.position || a.line - b.line);
+  return [...(slip ? withSlip(graph, lines, slip) : lines)].sort((a, b) => a.position - b.position || a.line - b.line);
+}
+
+/** Adds a slip's lines after the best one. They replace other executions of the same lines, and then the worst lines. */
+function withSlip(graph: ExecutionGraph, lines: readonly PlacedLine[], suspect: Suspect): readonly PlacedLine[] {
+  const place = (step: Step, wantedLine?: number): PlacedLine => {
+    const usual = describeLink(graph, { step, cost: 0 });
+    const line = wantedLine ?? usual.line;
+    const isSameExecution = (other: Step): boolean =>
+      other === step.caller ||
+      (other.call === step.call && (other.nth === step.nth || other.statement !== step.statement));
+    const shown = lines.find((one) => one.line === line && isSameExecution(one.step));
+    const note = line === usual.line ? usual.note : undefined;
+    return (
+      shown ?? {
+        line,
+        note,
+        step,
+        origin: graph.rootOf(step),
+        role: undefined,
+        rank: 0,
+        position: graph.completionOf(step),
+      }
+    );
+  };
+  const { step, slip, note, context = [] } = suspect;
+  const own = place(step, slip.line);
+  const pinned = [
+    {
+      ...own,
+      note: note === undefined || own.note?.includes(note) ? own.note : [note, own.note].filter(Boolean).join('; '),
+    },
+    ...context.map((one) => ({ ...place(one.step), ...(one.note !== undefined && { note: one.note }) })),
+  ].filter(({ line }, i, all) => all.findIndex((one) => one.line === line) === i);
+  const [best, ...others] = lines.map((one) => pinned.find(({ line }) => line === one.line) ?? one);
+  return [...new Set([...(best ? [best] : []), ...pinned, ...others])]
+    .slice(0, LINES.max)
+    .map((one, rank) => ({ ...one, rank }));
 }
 
 /** Returns the starts of the most certain lead that has any, and those of a second one that their chain doesn't reach. */

@@ -67,7 +67,7 @@ function inputLinks(graph: ExecutionGraph, reader: Step, input: Input): readonly
   if (input.kind === 'state') return readLinks(graph, reader, input);
   // Of a callback's results, an odd one says the most, and otherwise the last.
   const ends = input.calls.flatMap((call) => graph.endOf(call) ?? []);
-  const step = ends.find(({ oddity, remark }) => oddity ?? remark) ?? ends.at(-1);
+  const step = ends.find(({ oddity, pitfall }) => oddity ?? pitfall) ?? ends.at(-1);
   return step ? [{ step, cost: COST.result, fields: input.fields }] : [];
 }
 

@@ -21,7 +21,7 @@ const TAG_FIELDS: ReadonlySet<unknown> = new Set(['type', 'kind', 'op']);
 
 /** What makes a line more (negative) or less worth showing. The values follow a fit to model-labelled faulty files. */
 const TRAITS = {
-  hasOddValue: { adjustment: -2.5, applies: ({ step }) => (step.oddity ?? step.remark) !== undefined },
+  hasOddValue: { adjustment: -2.5, applies: ({ step }) => (step.oddity ?? step.pitfall) !== undefined },
   isInSuspectFunction: {
     adjustment: -2,
     applies: ({ step }, { graph, start, suspect }) =>

@@ -1,9 +1,12 @@
 import type { NodeId } from '../../node/node.ts';
+import type { Slip } from '../slips/slip.ts';
 
 /** What the submission did in a failure. All values are text for display. */
 export interface FailurePath {
   /** The chain: the few lines that led to the wrong fact, cause first, grouped by the call or event in which they ran. */
   readonly excerpt: readonly CallPath[];
+  /** The slip that explains the failure, if there is one. The chain has its line. */
+  readonly slip?: Slip;
   /** The whole paths of an example's last calls, or of a story's events. */
   readonly calls: readonly CallPath[];
   /** The whole path that `grade replay --event` asked for. */

@@ -1,5 +1,6 @@
 import { clip } from '../../protocol/value-text.ts';
 import type { PathLine } from './call-path.ts';
+import { remarkOn } from './find-pitfall.ts';
 import type { Execution, Recording } from './recording.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
@@ -44,7 +45,7 @@ export function executedLines({ executions }: Recording, { statements }: SourceO
       target.notes.push(...execution.notes);
     }
     target.lastLine = Math.max(target.lastLine, lastLine);
-    target.remark ??= execution.remark;
+    target.remark ??= execution.pitfall && remarkOn(execution.pitfall);
     lineOfExecution.set(i, target);
     lastOfCall.set(execution.call, target);
   }
@@ -76,8 +77,11 @@ function newLine(
 }
 
 /** The line's own result sums up what its callbacks return, so only their last facts and actions are kept. */
-function addCallbackNotes({ callbackNotes, remark: known }: ExecutedLine, { notes, remark, outcome }: Execution): void {
-  if (remark !== undefined && known === undefined) callbackNotes.clear();
+function addCallbackNotes(
+  { callbackNotes, remark: known }: ExecutedLine,
+  { notes, pitfall, outcome }: Execution,
+): void {
+  if (pitfall && known === undefined) callbackNotes.clear();
   const facts = notes.filter((note) => !note.startsWith('returns'));
   for (const note of outcome === 'throws' ? facts : facts.slice(-1)) callbackNotes.add(note);
 }

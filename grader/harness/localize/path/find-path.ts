@@ -1,9 +1,11 @@
 import { clip } from '../../protocol/value-text.ts';
-import { findChain, type ChainLine } from '../chain/find-chain.ts';
+import { chooseLines, findDependences, type ChainLine } from '../chain/find-chain.ts';
 import { findLeads } from '../chain/find-leads.ts';
 import type { FailureFacts } from '../findings.ts';
+import { findSlip } from '../slips/find-slip.ts';
 import type { CallPath, FailurePath } from './call-path.ts';
 import { TEXT_LENGTH_MAX } from './executed-lines.ts';
+import { remarkOn } from './find-pitfall.ts';
 import type { RecordedCase } from './recorded-case.ts';
 import { localNameOf, type SourceOutline, type Statement } from './statements.ts';
 
@@ -32,7 +34,11 @@ export async function findPath(
     : [...first.rerun.turns.keys()].slice(0, last + 1).slice(-CALLS_MAX);
   const recorded = leads.length > 0 ? await first.including(examined, [...listed, last]) : undefined;
   if (!recorded) return undefined;
-  const chain = findChain(recorded.rerun, statements, leads, (turn) => recorded.originOf(turn));
+  const dependences = findDependences(recorded.rerun, statements, leads, (turn) => recorded.originOf(turn));
+  if (!dependences) return undefined;
+  const isExample = !recorded.rerun.outcome.run;
+  const suspect = await findSlip(dependences, { leads, isExample, passWith: (list) => recorded.passWith(list) });
+  const chain = chooseLines(dependences, suspect);
   const deciding = chain.at(-1)?.step.turn;
   if (deciding === undefined) return undefined;
   const reached = recorded.rerun.reached.flatMap((id) => statements[id] ?? []);
@@ -43,7 +49,8 @@ export async function findPath(
     ...recorded.rerun.executions.flatMap(({ changes }) => changes.flatMap(({ path }) => path.map((key) => `.${key}`))),
   ];
   const path: FailurePath = {
-    excerpt: excerptOf(recorded, chain, { statements, source }),
+    excerpt: excerptOf(recorded, chain, { statements, source }, suspect?.slip.line),
+    ...(suspect && { slip: suspect.slip }),
     calls: [...new Set([...chain.map(({ step }) => step.turn), ...listed])]
       .sort((a, b) => a - b)
       .map((turn) => ({ ...recorded.wholePathOf(turn), ...(turn === deciding && { isDeciding: true }) })),
@@ -56,11 +63,12 @@ export async function findPath(
   return { path, recorded };
 }
 
-/** Groups the chain's consecutive lines by the turn in which they ran. */
+/** Groups the chain's consecutive lines by the turn in which they ran. A slip's name replaces its line's remark. */
 function excerptOf(
   recorded: RecordedCase,
   chain: readonly ChainLine[],
   { source }: SourceOutline,
+  slipLine: number | undefined,
 ): readonly CallPath[] {
   const groups: [ChainLine, ...ChainLine[]][] = [];
   for (const line of chain) {
@@ -73,13 +81,13 @@ function excerptOf(
     functions: [...new Set(lines.map(({ origin }) => origin.statement.function))],
     ...(i > 0 && { isLaterCall: true }),
     ...(lines === groups.at(-1) && { isDeciding: true }),
-    lines: lines.map(({ line, note, rank, role, step: { remark } }) => ({
+    lines: lines.map(({ line, note, rank, role, step: { pitfall } }) => ({
       line,
       lastLine: line,
       text: clip(source[line - 1]?.trim() ?? '', TEXT_LENGTH_MAX),
       depth: 0,
       notes: note ? [note] : [],
-      ...(remark !== undefined && { remark }),
+      ...(pitfall && line !== slipLine && { remark: remarkOn(pitfall) }),
       rank,
       ...(role && { role }),
     })),

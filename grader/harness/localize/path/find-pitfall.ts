@@ -1,6 +1,8 @@
 import { isEqual, isObject, isRecord } from '../../kernel/plain.ts';
-import { sourceOf, type ObservedValues } from './describe-statement.ts';
-import { FUNCTION, Opaque, PROMISE, type Copy } from './safe-copy.ts';
+import type { PitfallKind } from '../slips/slip.ts';
+import type { ObservedValues } from './describe-statement.ts';
+import type { Pitfall } from './recording.ts';
+import { copyText, FUNCTION, Opaque, PROMISE, type Copy } from './safe-copy.ts';
 import { inEvaluationOrder, operandsOf, type Expression, type Statement } from './statements.ts';
 
 /** What each method returns if it doesn't find its argument. */
@@ -12,63 +14,100 @@ const NOT_FOUND: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ['get', undefined],
 ]);
 
-/** Describes a pitfall of JavaScript that took effect in one execution of a statement. */
+const VALUE_LENGTH = 40;
+
+const REMARKS: Readonly<Record<PitfallKind, string>> = {
+  'default-sort': 'without a comparator, numbers are sorted as text',
+  'return-in-for-each': 'this returns only from the callback, and forEach discards the result',
+  'uncalled-function': 'this is a function, and without () it is not called',
+  'promise-as-condition': 'a promise counts as true, whatever its result',
+  'brackets-on-collection': 'brackets use a property of the Map or Set, which is not one of its entries',
+  'object-as-key': 'an object as a key becomes the text "[object Object]"',
+  'object-as-text': 'every object becomes the same text, "[object Object]"',
+  'equal-objects': 'equal contents, but two different arrays or objects',
+  'equal-item': 'an equal item is there, but this looks for the very same object',
+  'ordered-objects': 'this turns an object or array into text before it compares',
+  'ordered-strings': 'these are strings, so they are compared character by character',
+  'not-a-number': 'the result is NaN, which is neither less than, equal to nor greater than any number',
+};
+
+/** Words a pitfall for its line of a path. */
+export function remarkOn({ kind }: Pitfall): string {
+  return REMARKS[kind];
+}
+
+/** Finds a pitfall of JavaScript that took effect in one execution of a statement. */
 export function findPitfall(
   { kind, expression, isInForEach }: Statement,
   { slots, result }: ObservedValues,
-): string | undefined {
+): Pitfall | undefined {
   if (!expression) return undefined;
-  if (isInForEach && kind === 'return' && result?.value !== undefined)
-    return 'this returns only from the callback, and forEach discards the result';
+  if (isInForEach && kind === 'return' && result?.value !== undefined) return { kind: 'return-in-for-each' };
   const [subject = expression] =
     expression.kind === 'await' || expression.operator === 'void' ? operandsOf(expression) : [];
   const copyOf = ({ slot = -1, literal }: Expression): Copy | undefined =>
     literal === undefined ? slots.get(slot) : { value: literal, isComplete: true };
   if (kind === 'action' && subject.kind === 'name' && copyOf(subject)?.value === FUNCTION)
-    return `${sourceOf(subject)} is a function, and without () it is not called`;
-  if (kind === 'condition' && result?.value === PROMISE) return 'a promise counts as true, whatever its result';
-  return inEvaluationOrder(expression)
-    .map((one) => pitfallOf(one, copyOf))
-    .find((text) => text !== undefined);
+    return { kind: 'uncalled-function', slot: subject.slot };
+  if (kind === 'condition' && result?.value === PROMISE) return { kind: 'promise-as-condition' };
+  for (const one of inEvaluationOrder(expression)) {
+    const found = pitfallOf(one, copyOf);
+    const value = found === 'default-sort' ? copyText(copyOf(one)?.value, VALUE_LENGTH) : undefined;
+    if (found) return { kind: found, slot: one.slot, value };
+  }
+  return undefined;
 }
 
-function pitfallOf(expression: Expression, copyOf: (expression: Expression) => Copy | undefined): string | undefined {
+function pitfallOf(
+  expression: Expression,
+  copyOf: (expression: Expression) => Copy | undefined,
+): PitfallKind | undefined {
   const { kind, operator = '' } = expression;
   const operands = operandsOf(expression);
   const [own, left, right] = [expression, ...operands].map(copyOf);
-  if (kind === 'lookup' && right && (left?.value instanceof Map || left?.value instanceof Set))
-    return 'brackets use a property of the Map or Set, which is not one of its entries';
-  if (kind === 'lookup' && isPlainRecord(right?.value)) return 'an object as a key becomes the text "[object Object]"';
+  if (kind === 'lookup') return right && pitfallOfLookup(left?.value, right.value);
   if (!own) return undefined;
+  if (/^(sort|toSorted)$/.test(operator) && kind === 'call' && operands.length === 1 && isMisordered(own.value))
+    return 'default-sort';
   if (kind === 'comparison' && left && right) return pitfallOfComparison(operator, left, right, own.value);
-  if (kind === 'call' && left && right && missesEqualItem(operator, left.value, right, own.value))
-    return `an equal item is there, but ${operator} looks for the very same object`;
+  if (kind === 'call' && left && right && missesEqualItem(operator, left.value, right, own.value)) return 'equal-item';
   const arisesHere = (test: (value: unknown) => boolean): boolean =>
     ['arithmetic', 'call', 'other'].includes(kind) &&
     test(own.value) &&
     !operands.some((one) => test(copyOf(one)?.value));
-  if (arisesHere(Number.isNaN))
-    return 'the result is NaN, which is neither less than, equal to nor greater than any number';
+  if (arisesHere(Number.isNaN)) return 'not-a-number';
   return arisesHere((value) => typeof value === 'string' && value.includes('[object Object]'))
-    ? 'every object becomes the same text, "[object Object]"'
+    ? 'object-as-text'
     : undefined;
 }
 
-function pitfallOfComparison(operator: string, left: Copy, right: Copy, result: unknown): string | undefined {
+function pitfallOfLookup(owner: unknown, key: unknown): PitfallKind | undefined {
+  if (!(owner instanceof Map || owner instanceof Set)) return isPlainRecord(key) ? 'object-as-key' : undefined;
+  const isMember = key instanceof Opaque || (typeof key === 'string' && key in owner);
+  return isMember ? undefined : 'brackets-on-collection';
+}
+
+/** Whether a list has only numbers, or only numeric keys, and they are not in ascending order. */
+function isMisordered(list: unknown): boolean {
+  const isNumeric = (item: unknown): boolean =>
+    typeof item === 'number' || (typeof item === 'string' && /^\d+$/.test(item));
+  return Array.isArray(list) && list.every(isNumeric) && list.some((item, i) => Number(item) < Number(list[i - 1]));
+}
+
+function pitfallOfComparison(operator: string, left: Copy, right: Copy, result: unknown): PitfallKind | undefined {
   const values = [left.value, right.value];
   if (/^[!=]=/.test(operator)) {
     const saysDifferent = result === operator.startsWith('!');
     return saysDifferent && isObject(left.value) && left.isComplete && isEqual(left.value, right.value)
-      ? `equal contents, but two different ${Array.isArray(left.value) ? 'arrays' : 'objects'}`
+      ? 'equal-objects'
       : undefined;
   }
   if (!/^[<>]/.test(operator)) return undefined;
-  if (values.some((value) => Array.isArray(value) || isPlainRecord(value)))
-    return `${operator} turns an object or array into text before it compares`;
+  if (values.some((value) => Array.isArray(value) || isPlainRecord(value))) return 'ordered-objects';
   const [a, b] = values;
-  const isMisordered =
+  const isWrong =
     typeof a === 'string' && typeof b === 'string' && /^\d+$/.test(a + b) && a < b !== Number(a) < Number(b);
-  return isMisordered ? 'these are strings, so they are compared character by character' : undefined;
+  return isWrong ? 'ordered-strings' : undefined;
 }
 
 function missesEqualItem(method: string, collection: unknown, { value, isComplete }: Copy, result: unknown): boolean {

@@ -4,6 +4,7 @@ import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
+import { ValueCorrector } from '../slips/correct-value.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
 import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan } from './recording.ts';
 import { beginRunning, describeExecution, type RunningStatement } from './running-statement.ts';
@@ -60,6 +61,7 @@ export function connectRecorder(module: LoadedModule): LoadedModule {
 /** Records one rerun. It runs in the submission's process, and so inside the sandbox if there is one. */
 class PathRecorder implements StepObserver {
   readonly #plan: RecordingPlan;
+  readonly #corrector: ValueCorrector | undefined;
   readonly #turns: OpenTurn[] = [];
   readonly #lastTurnOfNode = new Map<NodeId | undefined, OpenTurn>();
   readonly #executions: RunningStatement[] = [];
@@ -81,13 +83,17 @@ class PathRecorder implements StepObserver {
   readonly hooks: PathHooks<Call | undefined> = {
     enter: (statement, args) => (this.#isCopying ? undefined : this.#enter(statement, args)),
     begin: (call, statement) => call && this.#begin(call, statement),
-    value: (call, value, slot) => (call && this.#noteValue(call, value, slot), value),
+    value: (call, value, slot) => {
+      if (call) this.#noteValue(call, value, slot);
+      return this.#corrector ? this.#corrector.correct(value, slot, this.#state) : value;
+    },
     wait: (call, value) => (call && this.#wait(call), value),
     end: (call, value) => (call && this.#end(call, value), value),
   };
 
   constructor(plan: RecordingPlan) {
     this.#plan = plan;
+    this.#corrector = plan.corrections && new ValueCorrector(plan.corrections);
   }
 
   onStep(node: NodeId, { kind }: NodeEvent, state: object): void {

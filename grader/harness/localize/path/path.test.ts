@@ -77,8 +77,8 @@ test('lists a helper below its caller, joins a statement’s lines, and leaves o
 
 describe('remarks on a pitfall only if it takes effect', () => {
   test.each([
-    ['return a === [1];', 'return a === [2];', 'two different arrays'],
-    ['return a !== [1];', 'return a !== a;', 'two different arrays'],
+    ['return a === [1];', 'return a === [2];', 'two different'],
+    ['return a !== [1];', 'return a !== a;', 'two different'],
     ['return a < [2];', 'return a[0] < 2;', 'into text'],
     ['return `${a}0` < "9";', 'return `${a}0` < "20";', 'character by character'],
     ['return [a].includes([1]);', 'return [a].includes(a);', 'the very same object'],

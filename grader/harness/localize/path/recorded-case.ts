@@ -5,6 +5,7 @@ import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { Timeline } from '../events/timeline.ts';
+import type { Correction } from '../slips/correct-value.ts';
 import type { CallPath, PathLine } from './call-path.ts';
 import { executedLines, toPathLine, type ExecutedLine } from './executed-lines.ts';
 import { record, type RecordedRerun, type RecordingPlan } from './recording.ts';
@@ -82,6 +83,12 @@ export class RecordedCase {
     const isSame =
       rerun?.turns.length === this.rerun.turns.length && rerun.outcome.failure === this.rerun.outcome.failure;
     return isSame ? new RecordedCase(this.#submission, this.#reproduce, plan, rerun) : undefined;
+  }
+
+  /** Reruns the case with some values corrected. Returns the recording if it then passes. */
+  async passWith(corrections: readonly Correction[]): Promise<RecordedRerun | undefined> {
+    const rerun = await record(this.#submission.host, this.#reproduce, { ...this.#plan, corrections });
+    return rerun?.outcome.failure === undefined ? rerun : undefined;
   }
 
   #turnsAround(turn: number): readonly number[] {

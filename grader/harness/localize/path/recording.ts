@@ -3,6 +3,8 @@ import { isRecord } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
 import type { Reproducer, RerunOutcome } from '../cause/trials.ts';
+import type { Correction } from '../slips/correct-value.ts';
+import { PITFALL_KINDS, type PitfallKind } from '../slips/slip.ts';
 import type { StatePath } from './state-paths.ts';
 import type { Statement } from './statements.ts';
 
@@ -18,6 +20,8 @@ export interface RecordingPlan {
   readonly turns: ReadonlyMap<number, number>;
   /** The statements whose first execution is also recorded in the remaining turns, until the recording is full. */
   readonly watched?: ReadonlySet<number>;
+  /** Set in a trial of a slip. */
+  readonly corrections?: readonly Correction[];
 }
 
 export interface Recording {
@@ -60,7 +64,7 @@ export interface Execution {
   readonly summaryLine?: number | undefined;
   /** An operand that was undefined, if the statement computed with it. */
   readonly oddity?: string | undefined;
-  readonly remark?: string | undefined;
+  readonly pitfall?: Pitfall | undefined;
   /** A condition's outcome, and true for any other statement. Absent if it did not finish. */
   readonly isTruthy?: boolean | undefined;
   readonly operands: readonly Operand[];
@@ -70,6 +74,14 @@ export interface Execution {
   readonly actions: readonly RecordedAction[];
   /** `waits` means that the state changed during its `await`, that the promise was rejected or never settled, or that it is in a `forEach` callback. */
   readonly outcome: 'none' | 'acts' | 'waits' | 'throws';
+}
+
+/** A pitfall of JavaScript that took effect. */
+export interface Pitfall {
+  readonly kind: PitfallKind;
+  /** The expression that has it, unless that is the whole statement or an assignment's target. */
+  readonly slot?: number | undefined;
+  readonly value?: string | undefined;
 }
 
 /** The value of one expression that was evaluated. */
@@ -137,6 +149,7 @@ export function isRecording(value: unknown, statementCount: number): value is Re
   const [statement, count] = [below(statementCount), below(Infinity)];
   const text: Check = (item) => typeof item === 'string' && item.length <= NOTE_LENGTH_MAX;
   const flag: Check = (item) => typeof item === 'boolean';
+  const pitfallKind: Check = (item) => PITFALL_KINDS.some((kind) => kind === item);
   const changes = listOf(shaped({ path: listOf(text), text }));
   const operand = shaped({
     slot: count,
@@ -161,7 +174,7 @@ export function isRecording(value: unknown, statementCount: number): value is Re
         nth: count,
         times: count,
         notes: listOf(text),
-        remark: optional(text),
+        pitfall: optional(shaped({ kind: pitfallKind, slot: optional(count), value: optional(text) })),
         summary: optional(text),
         summaryLine: optional(count),
         oddity: optional(text),

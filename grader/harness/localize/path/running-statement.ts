@@ -58,12 +58,11 @@ export function describeExecution(running: RunningStatement, statement: Statemen
     ...(ending === undefined ? [] : [ending]),
   ];
   const { text: summary, line: summaryLine, oddity } = summarizeStatement(statement, running);
-  const remark = findPitfall(statement, running);
   const hasThrown = ending !== undefined && !hasWaited;
   return {
     times,
     notes: notes.map(bounded),
-    remark: remark && bounded(remark),
+    pitfall: findPitfall(statement, running),
     summary: (hasThrown ? undefined : ending) ?? (summary && bounded(summary)),
     summaryLine,
     oddity: oddity && bounded(oddity),

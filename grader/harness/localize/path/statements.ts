@@ -31,6 +31,13 @@ export interface Statement {
   readonly isThrow?: true;
   /** Set for the header of a branch or loop, and for a statement that waits. */
   readonly branches?: Branches;
+  /**
+   * The slot of an inserted condition that is false, unless a trial of a slip corrects it. Then a `return` in a loop
+   * becomes `continue`, and a `splice` at a loop's counter takes the counter back.
+   */
+  readonly detour?: number;
+  /** For a `switch`: the cases with code that another case follows. Their detour is a `break`. */
+  readonly cases?: readonly { readonly range: CodeRange; readonly detour: number; readonly nextLine: number }[];
 }
 
 /** Offsets in the compiled code. The end is excluded. */

@@ -1,0 +1,40 @@
+import { clip } from '../../protocol/value-text.ts';
+import type { Step } from '../chain/execution-graph.ts';
+import { sourceOf } from '../path/describe-statement.ts';
+import { inEvaluationOrder, type Expression } from '../path/statements.ts';
+import type { Correction } from './correct-value.ts';
+import type { Slip } from './slip.ts';
+
+const CODE_LENGTH_MAX = 32;
+
+/** A slip that has happened, and that may explain the failure. */
+export interface Suspect {
+  readonly slip: Slip;
+  /** The execution of the slip's line. */
+  readonly step: Step;
+  /** What the chain says about that line, if its usual note doesn't show the slip. */
+  readonly note?: string | undefined;
+  /** Other steps that the chain must show with it, and any notes that replace their usual ones. */
+  readonly context?: readonly { readonly step: Step; readonly note?: string }[];
+  /** If it is set, the slip counts only if the failure vanishes with it. */
+  readonly correction?: Correction | undefined;
+  /** A step whose statement must then also run more often in its turn. */
+  readonly repeats?: Step;
+}
+
+export function expressionsOf({ statement: { expression } }: Step): readonly Expression[] {
+  return expression ? inEvaluationOrder(expression) : [];
+}
+
+export function codeOf(expression: Expression): string {
+  return clip(sourceOf(expression), CODE_LENGTH_MAX);
+}
+
+export function lineOf({ statement }: Step, expression: Expression | undefined): number {
+  return expression?.line ?? statement.line;
+}
+
+/** Returns the name of the variable that an expression consists of, if any. */
+export function variableOf({ kind, parts: [name, ...rest] }: Expression): string | undefined {
+  return kind === 'name' && typeof name === 'string' && rest.length === 0 ? name : undefined;
+}

@@ -1,0 +1,117 @@
+import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
+import { sourceOf } from '../path/describe-statement.ts';
+import { operandsOf, type Expression } from '../path/statements.ts';
+import type { Correction } from './correct-value.ts';
+import { codeOf, expressionsOf, lineOf, variableOf, type Suspect } from './suspect.ts';
+
+/** Log indices and terms start at 1, so a truth test is right for them, as it is for an amount. */
+const ZERO_MEANS_NONE = /(?<!find)index|term|count|length|size|compare/i;
+
+/** Returns the pitfall that the recorder saw in a step. */
+export function pitfallsIn(step: Step): readonly Suspect[] {
+  if (!step.pitfall) return [];
+  const { kind, slot, value } = step.pitfall;
+  const expression = slot === undefined ? undefined : expressionsOf(step).find((one) => one.slot === slot);
+  const [first] = expression ? operandsOf(expression) : [];
+  const code = kind === 'uncalled-function' ? expression && codeOf(expression) : expression?.operator;
+  const line = lineOf(step, expression);
+  const suspect = { step, slip: { kind, line, code, value } };
+  if (!expression) return [suspect];
+  if (kind === 'equal-objects') return [{ ...suspect, correction: correctionOf(expression, 'byContents') }];
+  if (kind === 'default-sort')
+    return [{ ...suspect, note: `${code}() gives ${value}`, correction: correctionOf(expression, 'numericOrder') }];
+  // `(count + 1) || 1` expects the NaN.
+  const isHandled = expressionsOf(step).some((one) => one.operator === '||' && one.parts.includes(expression));
+  return kind === 'not-a-number' && (isHandled || !first) ? [] : [suspect];
+}
+
+/** Finds `x++` and `x--` whose value is used. */
+export function postfixValuesIn(graph: ExecutionGraph, step: Step): readonly Suspect[] {
+  const { kind, expression: whole } = step.statement;
+  return expressionsOf(step).flatMap((one): Suspect | [] => {
+    const value = operandOf(step, one)?.key;
+    if ((one.operator !== '++' && one.operator !== '--') || value === undefined) return [];
+    // `list[i++]` and `turn++ % n` are idioms.
+    const isIdiom = expressionsOf(step).some(
+      (outer) => (outer.kind === 'lookup' || outer.operator === '%') && outer.parts.includes(one),
+    );
+    if (isIdiom || (kind === 'action' && one === whole)) return [];
+    // If another line has set the counter, that line may be the one that is off by one.
+    const writes = step.changes.flatMap(({ path }) => graph.writesOf(step.node, path, step.index));
+    if (writes.some((write) => write.step.statement !== step.statement)) return [];
+    const code = codeOf(one);
+    return {
+      step,
+      slip: { kind: 'postfix-value', line: lineOf(step, one), code, value },
+      note: `${code} gives ${value}`,
+      correction: correctionOf(one, one.operator === '++' ? 'incremented' : 'decremented'),
+    };
+  });
+}
+
+/** Finds `<`, `<=`, `>` and `>=` with undefined. After `?.`, that is intended, unless it `hasSkipped` what is missing. */
+export function orderedUndefinedIn(step: Step, hasSkipped: boolean): readonly Suspect[] {
+  return expressionsOf(step).flatMap((one): Suspect | [] => {
+    if (one.kind !== 'comparison' || !/^[<>]/.test(one.operator ?? '') || !operandOf(step, one)) return [];
+    const missing = operandsOf(one).find((operand) => falsyKeyOf(step, operand) === 'undefined');
+    if (!missing || (sourceOf(missing).includes('?.') && !hasSkipped)) return [];
+    const code = codeOf(missing);
+    return {
+      step,
+      slip: { kind: 'ordered-undefined', line: lineOf(step, one), code },
+      note: `${code} is undefined`,
+      correction: correctionOf(one, 'trueIfUndefined'),
+    };
+  });
+}
+
+/** Finds a stored or received 0 or "" whose truth is tested, and a 0, "" or false that `||` replaces. */
+export function falsyValuesIn(graph: ExecutionGraph, step: Step): readonly Suspect[] {
+  const suspectOf = (operand: Expression, keys: readonly string[], correction: Correction): readonly Suspect[] => {
+    const key = falsyKeyOf(step, operand);
+    if (key === undefined || !keys.includes(key) || !isGiven(graph, step, operand)) return [];
+    const [code, value] = [codeOf(operand), key === '' ? '""' : key];
+    const slip = { kind: 'falsy-value', line: lineOf(step, operand), code, value } as const;
+    return [{ step, slip, note: `${code} is ${value}`, correction }];
+  };
+  const visit = (expression: Expression, isTested: boolean): readonly Suspect[] => {
+    const { kind, operator } = expression;
+    const operands = operandsOf(expression);
+    const [first, second] = operands;
+    if (kind !== 'logic' || !first) {
+      const own = isTested ? suspectOf(expression, ['0', ''], correctionOf(expression, 'trueIfPresent')) : [];
+      return [...own, ...operands.flatMap((one) => visit(one, false))];
+    }
+    if (operator !== '||' || isTested || !second)
+      return operands.flatMap((one, i) =>
+        visit(one, operator === '&&' || (operator !== '??' && (i === 0 || isTested))),
+      );
+    const fallback = operandOf(step, expression)?.key;
+    const replaced = ['0', '', 'false'].filter((key) => key !== fallback && (key !== 'false' || fallback !== 'true'));
+    const own = suspectOf(first, replaced, correctionOf(expression, 'firstIfPresent'));
+    return [...own, ...operands.flatMap((one) => visit(one, false))];
+  };
+  const { kind, expression } = step.statement;
+  return expression ? visit(expression, kind === 'condition') : [];
+}
+
+/** Whether the code only read a value. If it computed a 0, that may be the mistake. */
+function isGiven(graph: ExecutionGraph, step: Step, expression: Expression): boolean {
+  const name = variableOf(expression);
+  const source = name === undefined ? undefined : graph.assignmentsOf(step, name)[0]?.statement.expression;
+  const origin = source?.operator === '=' ? operandsOf(source).at(-1) : source;
+  // The `&&` has already tested the value.
+  if (origin?.operator === '&&') return false;
+  return [expression, origin ?? expression].every(
+    (one) => ['name', 'lookup', 'call', 'logic'].includes(one.kind) && !ZERO_MEANS_NONE.test(sourceOf(one)),
+  );
+}
+
+function falsyKeyOf(step: Step, expression: Expression): string | undefined {
+  const operand = operandOf(step, expression);
+  return operand?.isTruthy === false ? operand.key : undefined;
+}
+
+function correctionOf(expression: Expression, to: Correction['to']): Correction {
+  return { slot: expression.slot ?? -1, to, operands: operandsOf(expression).flatMap(({ slot }) => slot ?? []) };
+}
