@@ -1,4 +1,5 @@
 import { gradesReferences } from '../../results/grades-references.ts';
+import { namedMistakes } from '../views/slip-hints.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Results, TaskResult, TestResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -108,7 +109,8 @@ function summaryOf({ tasks }: Results, root: string): string {
 }
 
 function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardTask {
-  const { problem, cause, diagnoses: [mistake] = [] } = task;
+  const { problem, cause } = task;
+  const [mistake] = namedMistakes(task);
   const id = shortId(task.task);
   return {
     fullId: task.task,

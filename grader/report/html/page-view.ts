@@ -1,4 +1,5 @@
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
+import { namedMistakes } from '../views/slip-hints.ts';
 import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import type { Results, TaskResult } from '../../results/model.ts';
 import { withGraded } from '../../progress/scores.ts';
@@ -217,8 +218,9 @@ function outcomeView(
   result: TaskResult | undefined,
   { mistakes, playPages, isOnly }: OutcomeContext,
 ): OutcomeView {
+  const named = result ? namedMistakes(result) : [];
   const diagnoses = view.diagnoses.map((diagnosis, i) => {
-    const mistake = mistakes.find(({ id }) => id === result?.diagnoses?.[i]?.mistake);
+    const mistake = mistakes.find(({ id }) => id === named[i]?.mistake);
     return { ...diagnosis, mistake: mistake ? mistakeView(mistake) : null };
   });
   const featured = [view.counterexample, view.featuredRun].map((one) => one && view.results[one.testIndex]);

@@ -9,6 +9,7 @@ import type { StepText } from '../../study/step-texts.ts';
 import { askAbout, describePlace, quoteLine, suspectLines } from './chain-hints.ts';
 import { quoteLesson, type LessonQuotes } from './lesson-quotes.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
+import { hintsForSlip } from './slip-hints.ts';
 import { withLine } from './with-line.ts';
 
 /** Three increasingly specific hints for one mistake. */
@@ -76,7 +77,7 @@ export async function hintsFor(
   advice: MistakeAdvice | CounterexampleAdvice,
   { loadMistakes, loadStepTexts, pointersFor }: HintSources,
 ): Promise<HintSequence | undefined> {
-  const forTypeError = hintsForTypeError(result);
+  const forTypeError = hintsForSlip(result) ?? hintsForTypeError({ ...result, diagnoses: [] });
   if (forTypeError) return forTypeError;
   if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, loadStepTexts(), pointersFor);
   const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);

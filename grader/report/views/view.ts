@@ -4,7 +4,7 @@ import { featuredRun } from '../../results/featured-run.ts';
 import { gradesReferences, REFERENCES_NOTICE } from '../../results/grades-references.ts';
 import { isUngraded } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import type { Diagnosis, Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
+import type { Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -16,6 +16,7 @@ import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { describeSetback } from './setback.ts';
+import { namedMistakes, type NamedMistake } from './slip-hints.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
 import { queryFor, titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
@@ -172,7 +173,7 @@ function describeReferences(tests: readonly TestResult[]): string {
 export function taskView(result: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
   const task = withoutAnswer(result);
   const planned = plannedView(task);
-  const { tests, points, maxPoints, cause, diagnoses = [] } = task;
+  const { tests, points, maxPoints, cause } = task;
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
   const hasResults = !problem && !notRun;
@@ -206,7 +207,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     cause: hasResults && cause ? causeView(cause) : null,
     counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
     featuredRun: hasResults ? featuredRunView(task) : null,
-    diagnoses: hasResults ? diagnoses.map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
+    diagnoses: hasResults ? namedMistakes(task).map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     scorecard: scorecardView(task),
     next: planned ? plannedNextView(task, planned) : hasResults ? nextView(task, root) : null,
   };
@@ -358,7 +359,7 @@ function describeOtherFinding(foundIn: string, result: TaskResult): string {
     : escapeText(`Separate finding, in “${titleNamed(foundIn, tests)}”`);
 }
 
-function diagnosisView({ title, signs, foundIn }: Diagnosis, index: number, result: TaskResult): DiagnosisView {
+function diagnosisView({ title, signs, foundIn }: NamedMistake, index: number, result: TaskResult): DiagnosisView {
   return {
     lead: foundIn === undefined ? (index === 0 ? 'Most likely' : 'Or') : describeOtherFinding(foundIn, result),
     isSeparate: foundIn !== undefined,

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { adviceFor } from '../../diagnosis/advice.ts';
+import type { Slip } from '../../harness/localize/slips/slip.ts';
+import type { TaskResult } from '../../results/model.ts';
+import { steppedResult } from '../../testing/stepped-result.ts';
+import { hintsFor } from './hint-sequence.ts';
+import { hintsForSlip, namedMistakes } from './slip-hints.ts';
+import { taskView } from './view.ts';
+
+const slip: Slip = { kind: 'change-after-persist', line: 61, otherLine: 60, field: 'log' };
+const diagnosed = steppedResult('+ -', 'X-ONE');
+const path = { excerpt: [], calls: [], uncalled: [], usedFields: [], slip };
+const result: TaskResult = {
+  ...diagnosed,
+  tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, path } } : one)),
+};
+
+test('a slip takes the place of the catalogued mistake, in the report and in the hints', async () => {
+  expect(taskView(result, '/').diagnoses).toMatchObject([
+    { lead: 'Most likely', title: 'line 61 changes log after ctx.persist() has begun the write' },
+  ]);
+  const advice = adviceFor(result);
+  const hints = advice.kind === 'mistake' ? await hintsFor(result, advice, async () => []) : undefined;
+  expect(hints?.hints[1]).toContain('Line 60 begins the write, and line 61 changes log');
+  expect(JSON.stringify(hints)).not.toContain('X-ONE');
+});
+
+test('a type error that is the cause leaves no other name', () => {
+  const typeSlips = [{ line: 3, kind: 'slip', message: 'Write `of`.', isCause: true }] as const;
+  expect(namedMistakes({ ...result, typeSlips })).toEqual([]);
+  expect(hintsForSlip({ ...result, typeSlips })).toBeUndefined();
+});
+
+test('a planned failure leaves the slip to the hints', () => {
+  const planned = { ...result, isPlannedFailure: true } as const;
+  expect(taskView(planned, '/').diagnoses).toEqual([]);
+  expect(hintsForSlip(planned)).toBeDefined();
+});
