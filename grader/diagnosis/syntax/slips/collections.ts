@@ -1,15 +1,12 @@
 import { ts } from 'ts-morph';
-import { isAssignment, unwrap, usesOf, type TypedFile } from '../value-sources.ts';
+import { unwrap, usesOf, type TypedFile } from '../value-sources.ts';
 import { isOfKind, membersOf, objectListing, textOf, type Slip } from './slip.ts';
 
 type Collection = 'array' | 'Map' | 'Set';
 
 /** Finds arrays, Maps and Sets that are treated as plain objects. */
 export function findMisusedCollections(file: TypedFile): readonly Slip[] {
-  return file.nodes.flatMap(
-    (node) =>
-      checkForIn(node, file) ?? checkIn(node, file) ?? checkListing(node, file) ?? checkBrackets(node, file) ?? [],
-  );
+  return file.nodes.flatMap((node) => checkForIn(node, file) ?? checkIn(node, file) ?? checkListing(node, file) ?? []);
 }
 
 function collectionOf(node: ts.Node, { checker }: TypedFile): Collection | undefined {
@@ -95,20 +92,6 @@ function checkListing(node: ts.Node, file: TypedFile): Slip | undefined {
   const isCounted = ts.isPropertyAccessExpression(node.parent) && node.parent.name.text === 'length';
   const instead = isCounted ? `${name}.size` : `[...${items}]`;
   return { node, message: `\`Object.${listing.method}\` of a ${kind} is always empty. Write \`${instead}\`.` };
-}
-
-function checkBrackets(node: ts.Node, file: TypedFile): Slip | undefined {
-  if (!ts.isElementAccessExpression(node)) return undefined;
-  const { expression, argumentExpression, parent } = node;
-  const kind = collectionOf(expression, file);
-  if (kind === undefined || kind === 'array' || isMemberName(argumentExpression, expression, file)) return undefined;
-  const [name, key] = [textOf(unwrap(expression), kind.toLowerCase()), textOf(argumentExpression)];
-  let instead = kind === 'Map' ? `${name}.get(${key})` : `${name}.has(${key})`;
-  if (ts.isDeleteExpression(parent)) instead = `${name}.delete(${key})`;
-  else if (isAssignment(parent) && parent.left === node)
-    instead = kind === 'Map' ? `${name}.set(${key}, value)` : `${name}.add(${key})`;
-  else if (kind === 'Set' && ts.isNumericLiteral(argumentExpression)) instead = `[...${name}][${key}]`;
-  return { node, message: `\`[…]\` reaches a ${kind}’s properties, not its contents. Write \`${instead}\`.` };
 }
 
 /** Whether a key names a member of the collection itself, such as `'size'` or `Symbol.iterator`. */

@@ -45,10 +45,6 @@ const SLIPS: readonly (readonly [code: string, message: string])[] = [
   ['return Object.values(map);', 'is always empty. Write `[...map.values()]`'],
   ['return Object.keys(set).length;', 'Write `set.size`'],
   ["return Object.entries(state.own['x'] as Map<string, number>);", '`Object.entries` of a Map'],
-  ['return map[n];', 'Write `map.get(n)`'],
-  ["(map as any)[n] = 'a';", 'Write `map.set(n, value)`'],
-  ['delete set[id];', 'Write `set.delete(id)`'],
-  ['return set[0];', 'Write `[...set][0]`'],
 
   ['function isMajority(): boolean { n > 2; }', 'isMajority computes n > 2 here, but drops it'],
   ['function half() { Math.floor(n / 2); } return half() + 1;', 'half computes Math.floor(n / 2)'],
