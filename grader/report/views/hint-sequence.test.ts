@@ -208,7 +208,7 @@ test('a type error gets all three hints only if it is the cause', () => {
       expect.stringContaining('every required field'),
       expect.stringContaining('On line 4, your reply has no term.'),
     ],
-    afterLastHint: ["If it isn't that, it may be: the vote is lost (X)."],
+    afterLastHint: [],
   });
   expect(hintsForTypeError({ ...twoFailures, typeSlips: [error] })).toBeUndefined();
 });

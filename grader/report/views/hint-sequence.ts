@@ -9,7 +9,7 @@ import type { StepText } from '../../study/step-texts.ts';
 import { askAbout, describePlace, quoteLine, suspectLines } from './chain-hints.ts';
 import { quoteLesson, type LessonQuotes } from './lesson-quotes.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
-import { hintsForSlip } from './slip-hints.ts';
+import { hintTextsOf, nameOfSlip, slipOf } from './slip-hints.ts';
 import { withLine } from './with-line.ts';
 
 /** Three increasingly specific hints for one mistake. */
@@ -77,8 +77,8 @@ export async function hintsFor(
   advice: MistakeAdvice | CounterexampleAdvice,
   { loadMistakes, loadStepTexts, pointersFor }: HintSources,
 ): Promise<HintSequence | undefined> {
-  const forTypeError = hintsForSlip(result) ?? hintsForTypeError({ ...result, diagnoses: [] });
-  if (forTypeError) return forTypeError;
+  const forLanguage = hintsForSlip(result) ?? hintsForTypeError(result);
+  if (forLanguage) return forLanguage;
   if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, loadStepTexts(), pointersFor);
   const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
   return mistake && hintsForMistake(mistake, advice, result);
@@ -166,21 +166,34 @@ export function hintsForCounterexample(
   };
 }
 
+/** Builds the hints for the slip that explains the counterexample, if there is one. */
+export function hintsForSlip(result: TaskResult): HintSequence | undefined {
+  const slip = slipOf(result);
+  if (!slip) return undefined;
+  return {
+    id: JSON.stringify([slip.kind, slip.code, slip.field, counterexampleOf(result)?.name]),
+    hints: hintTextsOf(slip),
+    lastTitle: 'what to change',
+    afterLastHint: [],
+    above: [`Most likely: ${nameOfSlip(slip)}`],
+    below: [],
+  };
+}
+
 /** Builds the hints for the type error that causes the counterexample, if there is one. */
 export function hintsForTypeError(result: TaskResult): HintSequence | undefined {
-  const { typeSlips: [error] = [], diagnoses = [] } = result;
+  const { typeSlips: [error] = [] } = result;
   if (!error?.isCause || error.kind === undefined) return undefined;
   const { kind, line, message, functions } = error;
   const { question, rule, change } = TYPE_ERROR_HINTS[kind];
-  const alternatives = describeOtherMistakes(diagnoses, result);
   return {
     id: JSON.stringify([kind, functions, message.replaceAll(/\bline \d+/g, '')]),
     hints: [`Look at line ${line}. ${question}`, rule, `On line ${line}, ${toSentence(message)} ${change}`],
     secondTitle: 'the rule',
     lastTitle: 'what to change',
-    afterLastHint: alternatives,
+    afterLastHint: [],
     above: ['A type error fits this failure.'],
-    below: alternatives,
+    below: [],
   };
 }
 

@@ -6,13 +6,6 @@ import { hasPlannedMistake } from '../../results/planned-failure.ts';
 /** A slip's name, and its hints: a question, the place, and what to change. */
 type SlipTexts = readonly [name: string, question: string, place: string, change: string];
 
-/** The `HintSequence` of a slip. That type's module imports this one. */
-interface SlipHints extends Readonly<Record<'afterLastHint' | 'above' | 'below', readonly string[]>> {
-  readonly id: string;
-  readonly hints: readonly [question: string, place: string, change: string];
-  readonly lastTitle: 'what to change';
-}
-
 /** A diagnosis, or a slip, which has no id in the catalogue. */
 export type NamedMistake = Omit<Diagnosis, 'mistake'> & { readonly mistake?: string };
 
@@ -177,19 +170,9 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
   return hasTypeErrorAsCause(result) ? [] : (result.diagnoses ?? []);
 }
 
-/** Builds the hints for the slip that explains the counterexample, if there is one. */
-export function hintsForSlip(result: TaskResult): SlipHints | undefined {
-  const slip = slipOf(result);
-  if (!slip) return undefined;
-  const [name, ...hints] = TEXTS[slip.kind](slip);
-  return {
-    id: JSON.stringify([slip.kind, slip.code, slip.field, counterexampleOf(result)?.name]),
-    hints,
-    lastTitle: 'what to change',
-    afterLastHint: [],
-    above: [`Most likely: ${name}`],
-    below: [],
-  };
+export function hintTextsOf(slip: Slip): readonly [question: string, place: string, change: string] {
+  const [, ...hints] = TEXTS[slip.kind](slip);
+  return hints;
 }
 
 function hasTypeErrorAsCause({ typeSlips: [error] = [] }: TaskResult): boolean {
