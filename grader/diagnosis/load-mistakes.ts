@@ -63,7 +63,7 @@ const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const s
 function validateMistake(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return ['export the mistake as `mistake`.'];
   const mistake = value as Partial<Record<keyof Mistake, unknown>>;
-  const { hints, affects, signals, step = 1 } = mistake;
+  const { hints, affects, fitsChain, signals, step = 1 } = mistake;
   const problems = textFields
     .filter((field) => !isText(mistake[field]))
     .map((field) => `\`${field}\` must be a non-empty string.`);
@@ -74,6 +74,7 @@ function validateMistake(value: unknown): readonly string[] {
   if (affects !== undefined && (!Array.isArray(affects) || affects.length === 0 || !affects.every(isText))) {
     problems.push('`affects` must name functions of the contract; omit it if any function can be affected.');
   }
+  if (fitsChain !== undefined && typeof fitsChain !== 'function') problems.push('`fitsChain` must be a function.');
   if (
     !Array.isArray(signals) ||
     !signals.some((signal) => isSignal(signal) && (signal as { kind: string }).kind !== 'code')

@@ -1,3 +1,4 @@
+import type { ChainFacts } from '../harness/localize/path/call-path.ts';
 import type { Code, Place } from './code.ts';
 import type { Evidence } from './evidence.ts';
 
@@ -21,14 +22,19 @@ export interface Mistake extends DeprecatedFields {
   readonly source: string;
   /**
    * In a task with checkpoints: the first step whose text forbids the mistake. If it is set, the signals see only the
-   * tests up to the learner's current step.
+   * tests up to the learner's current step, and the mistake is not named in an earlier step.
    */
   readonly step?: number;
   /**
    * The task's functions that this mistake can affect; defaults to all. The mistake is ruled out if another function is
-   * found at fault.
+   * found at fault, or if none of these is at fault or on the failure's chain.
    */
   readonly affects?: readonly string[];
+  /**
+   * What the title claims about the code, such as an interrupted wait. The mistake is ruled out if the failure has a
+   * chain for which this is false.
+   */
+  readonly fitsChain?: (chain: ChainFacts) => boolean;
   /** Weighted predicates for or against this mistake. Required, unless given under the deprecated name `signs`. */
   readonly signals?: readonly Signal[];
 }

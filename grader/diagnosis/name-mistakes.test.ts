@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { counterexampleOf } from '../results/counterexample.ts';
+import type { ChainFacts } from '../harness/localize/path/call-path.ts';
 import type { TaskResult, TestResult } from '../results/model.ts';
 import type { Mistake, Weight } from './mistake.ts';
 import { nameMistakes } from './name-mistakes.ts';
@@ -95,4 +96,40 @@ test('a table’s rule is no evidence if an incidental check fails', () => {
   const namedFor = (more: object) =>
     named([{ ...table(1), failure: { ...failure, ...more } }], [{ id: 'A', signals } as Mistake]);
   expect([namedFor({}), namedFor({ purpose: 'Another check.' })]).toEqual([['A'], []]);
+});
+
+/** A failed table whose chain has these facts. */
+function chained(chain: Partial<ChainFacts>, cause?: string): TestResult {
+  const test = table(1, 'first');
+  const facts = { functions: [], changed: [], changedDuringWait: [], ...chain };
+  const path = { excerpt: [], calls: [], uncalled: [], usedFields: [], chain: facts };
+  return { ...test, failure: { summary: '', ...test.failure, path, ...(cause && { cause: { function: cause } }) } };
+}
+
+test('names a mistake only if one of its functions is on the chain or at fault', () => {
+  const mistakes = [{ ...mistake('A', { first: 3 }), affects: ['log.append'] }];
+  expect(named([chained({ functions: ['compact', 'append'] })], mistakes)).toEqual(['A']);
+  expect(named([chained({ functions: ['compact'] }, 'log.append')], mistakes)).toEqual(['A']);
+  expect(named([chained({ functions: ['compact'] })], mistakes)).toEqual([]);
+});
+
+test('names a mistake about an await only if the chain has an interrupted wait', () => {
+  const mistakes = [{ ...checkThenAct, ...mistake('A', { first: 3 }) }];
+  expect(named([chained({ changed: ['acceptedN'], changedDuringWait: ['promised'] })], mistakes)).toEqual(['A']);
+  expect(named([chained({ changed: ['acceptedN'] })], mistakes)).toEqual([]);
+});
+
+test('the chain rules nothing out if there is none, or if the mistake says nothing about it', () => {
+  const demanding = { ...mistake('A', { first: 3 }), affects: ['append'], fitsChain: () => false };
+  expect(named([table(1, 'first')], [demanding])).toEqual(['A']);
+  expect(named([chained({ functions: ['compact'] })], [mistake('B', { first: 3 })])).toEqual(['B']);
+});
+
+test('does not name the mistake of a later step', () => {
+  const result = steppedResult('+ - - -');
+  const counterexample = counterexampleOf(result);
+  if (!counterexample) throw new Error('Nothing fails.');
+  const signals: Mistake['signals'] = [{ kind: 'test', weight: 3, says: '', seen: () => true }];
+  const mistakes = [1, 2, 3].map((step) => ({ id: `STEP-${step}`, step, signals }) as Mistake);
+  expect(nameMistakes(result, counterexample, { mistakes }).map((one) => one.mistake)).toEqual(['STEP-1', 'STEP-2']);
 });

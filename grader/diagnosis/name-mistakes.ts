@@ -1,3 +1,5 @@
+import { attempt } from '../harness/localize/attempt.ts';
+import { localNameOf } from '../harness/localize/path/statements.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
@@ -5,7 +7,7 @@ import type { Code } from './code.ts';
 import { readEvidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';
-import { hasCheckpoints, testsSoFar } from '../results/current-step.ts';
+import { firstOpenStep, hasCheckpoints, testsSoFar } from '../results/current-step.ts';
 
 const DIAGNOSES_MAX = 3;
 
@@ -21,6 +23,8 @@ export interface NamingOptions {
  * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown, and any
  * other mistake needs all its evidence from there. Of several, those that fit the shown row come first.
  *
+ * A mistake is left out if it belongs to a later step, or if the counterexample's chain doesn't support it.
+ *
  * If the shown failure is a row, its evidence includes the table's other rows with the same mismatch kind and field.
  */
 export function nameMistakes(
@@ -32,9 +36,9 @@ export function nameMistakes(
   // Locating the faulty function is more reliable than matching symptoms. Functions that share private data can't be
   // tried alone, so any of those may be at fault.
   const suspects = cause?.isAlone ? [cause] : testsSoFar(result).flatMap(({ failure }) => failure?.cause ?? []);
-  const candidates = mistakes.filter(
-    ({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)),
-  );
+  const candidates = mistakes
+    .filter(({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)))
+    .filter((one) => fromAllFailures ?? (isReached(one, result) && isSupported(one, counterexample.failure)));
   const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }), code);
   if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
   const { rows } = counterexample.failure;
@@ -48,6 +52,21 @@ export function nameMistakes(
     .filter(({ mistake }, i) => (i === 0 ? fitting : namedByShownAlone).includes(mistake))
     .sort((a, b) => Number(fittingFirstRow.includes(b.mistake)) - Number(fittingFirstRow.includes(a.mistake)))
     .slice(0, DIAGNOSES_MAX);
+}
+
+/** The text of a later step's mistake would give that step away. */
+function isReached({ step = 1 }: Mistake, result: TaskResult): boolean {
+  return !hasCheckpoints(result.steps) || step <= (firstOpenStep(result) ?? Infinity);
+}
+
+/** Whether the failure's chain, if it has one, agrees with what the mistake says about the code. */
+function isSupported({ affects, fitsChain }: Mistake, { cause, path }: Failure): boolean {
+  const chain = path?.chain;
+  if (!chain) return true;
+  // A function that omits something may have no line on the chain.
+  const isInvolved = (name: string): boolean =>
+    name === cause?.function || chain.functions.some((one) => one === localNameOf(name));
+  return (affects?.some(isInvolved) ?? true) && (!fitsChain || attempt(() => fitsChain(chain)) === true);
 }
 
 /** Returns the mistakes that can cause the failures in the evidence. */

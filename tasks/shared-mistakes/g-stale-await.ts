@@ -14,6 +14,7 @@ export const mistake: Mistake = {
   ],
   source: 'Raft §5.1',
   step: 1,
+  fitsChain: ({ changedDuringWait }) => ['currentTerm', 'role'].some((field) => changedDuringWait.includes(field)),
   signals: [
     {
       kind: 'trace',

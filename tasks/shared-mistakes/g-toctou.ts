@@ -15,16 +15,17 @@ export const mistake: Mistake = {
   id: 'G-TOCTOU',
   title: 'the code checks the state before an await, but changes it after the await',
   symptom:
-    'While a handler awaits a write, the server handles another message, which changes the state. The first handler then continues with an outdated check. As a result, the term decreases, entries are duplicated or lost, or a reply relies on state that was never persisted.',
+    'While a handler awaits a write, the server handles another message, which reads or changes the same state. The first handler then continues with an outdated check. As a result, it breaks a promise, overwrites newer data, or sends a reply that relies on state that was never persisted.',
   why: 'An await looks like a pause in which nothing happens. In a server, other handlers run during that pause.',
   fix: 'Change the state right after the check, with no await in between. Then await a write that includes the change, and reply last.',
   hints: [
-    'While this handler waits, the server handles a second message. Is the condition that you checked still true after the await?',
-    'A server replies to an RPC based on its current state, and persists that state before it replies (Raft §5.1; Fig. 2, persistent state). If you await between a check and a change, the state may no longer be the one that you checked.',
-    'Move every change of currentTerm, votedFor and log to before the await, next to the check that allows it; then await ctx.persist(), and reply.',
+    'Other events are handled while your function waits. Which of the values that it checked before the await can have changed, or been used again, by the time it continues?',
+    'A server handles each event as one atomic step (Schneider 1990, §2). An await splits that step in two. Other handlers then see the state without your change, and your check may no longer hold when you continue.',
+    'Make every change to the state before the first await, next to the line that reads or checks it. If a change has to come after the await, repeat the check there first.',
   ],
-  source: 'Raft §5.1, Fig. 2 (persistent state)',
+  source: 'Schneider 1990, §2',
   step: 1,
+  fitsChain: ({ changed, changedDuringWait }) => changedDuringWait.length > 0 && changed.length > 0,
   signals: [
     {
       kind: 'trace',

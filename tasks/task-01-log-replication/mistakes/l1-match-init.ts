@@ -15,6 +15,8 @@ export const mistake: Mistake = {
   source: 'Raft Fig. 2 (volatile state on leaders)',
   step: 1,
   affects: ['becomeLeader'],
+  // Code that sets matchIndex[0] has the right value, but takes the peers' positions for their names.
+  fitsChain: ({ changed }) => !changed.some((path) => /^matchIndex\.\d/.test(path)),
   signals: [
     {
       kind: 'test',

@@ -15,6 +15,18 @@ export interface FailurePath {
   readonly uncalled: readonly string[];
   /** The names of the fields that the executed statements mention or change. */
   readonly usedFields: readonly string[];
+  /** Absent if the excerpt was not found by following the wrong fact, as for hidden state. */
+  readonly chain?: ChainFacts;
+}
+
+/** What a chain consists of, for the diagnosis. */
+export interface ChainFacts {
+  /** The functions that hold its lines, and those that called them. */
+  readonly functions: readonly string[];
+  /** The parts of the state that its lines changed, such as `matchIndex.S2`. */
+  readonly changed: readonly string[];
+  /** The top-level fields that other code changed while one of its calls waited, at or before a line of the chain. */
+  readonly changedDuringWait: readonly string[];
 }
 
 /** The lines that ran for one call of an example, or for one event of a run. */

@@ -4,6 +4,7 @@ import { findLeads } from '../chain/find-leads.ts';
 import type { FailureFacts } from '../findings.ts';
 import { findSlip } from '../slips/find-slip.ts';
 import type { CallPath, FailurePath } from './call-path.ts';
+import { chainFactsOf } from './chain-facts.ts';
 import { TEXT_LENGTH_MAX } from './executed-lines.ts';
 import { remarkOn } from './find-pitfall.ts';
 import type { RecordedCase } from './recorded-case.ts';
@@ -59,6 +60,11 @@ export async function findPath(
       .filter((name) => /^\.\w+$/.test(name))
       .map((name) => name.slice(1))
       .sort(),
+    chain: chainFactsOf(
+      recorded.rerun,
+      statements,
+      chain.map(({ step }) => step),
+    ),
   };
   return { path, recorded };
 }
