@@ -4,15 +4,15 @@ export const mistake: Mistake = {
   id: 'G-HIDDEN-STATE',
   title: 'the code keeps data outside the state, or depends on object identity',
   symptom:
-    'A module-level variable survives a simulated crash, and all servers in the process share it. So a server can use data that it never persisted or received. Object identity is not part of the state either. A ballot from a message or from disk is a copy, so === fails even if the fields are equal.',
+    'A module-level variable survives a simulated crash, and all servers in the process share it. So a server can use data that it never persisted or received. Object identity is not part of the state either. An object from a message or from disk is a copy, so === fails even if the fields are equal.',
   why: 'A module-level counter or cache is the easiest way to keep data between two calls.',
   fix: 'Keep the data in the state. If the task supplies the state’s fields and none fits, use state.own. Compare objects by value. Copy an object before you store it in a second field.',
   hints: [
     'Suppose that your file is reloaded between two events, and the state is replaced by a deep copy. Which of your lines would behave differently?',
-    'A server may rely only on its state: the persistent part survives a crash, and the rest is lost (Raft Fig. 2, persistent and volatile state; Paxos Made Simple §2.5, stable storage). Object identity is not part of that state, because disks and networks return copies.',
-    'Move the variable into the state: into state.own, if the task supplies the other fields. Initialise it when the server becomes leader, or when it doesn’t exist yet. A pure function must keep nothing between calls. If you have no such variable, look for === or includes on ballots and entries, and for an object that two fields of the state share.',
+    'A server may rely only on its state (Schneider 1990, §2): the persistent part survives a crash, and the rest is lost. Object identity is not part of that state, because disks and networks return copies.',
+    'Move the variable into the state: into state.own, if the task supplies the other fields. A pure function must keep nothing between calls. If you have no such variable, look for === or includes on objects, and for an object that two parts of the state share.',
   ],
-  source: 'Raft Fig. 2 (state); Paxos Made Simple §2.5',
+  source: 'Schneider 1990, §2',
   step: 1,
   signals: [
     {

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   hints: [
     'You sent a request when your log ended at entry 5. Its successful reply arrives when your log ends at entry 7. Which entries has the follower seen?',
     'A successful reply confirms only its own request: the log up to prevLogIndex, plus the request’s entries. matchIndex must cover only entries that are known to be replicated (Raft Fig. 2, volatile state on leaders; §5.3).',
-    'Compute request.prevLogIndex + request.entries.length. If the sum is higher than matchIndex, set matchIndex to it. Don’t use the log’s last index or nextIndex.',
+    'Compute the new matchIndex from request.prevLogIndex + request.entries.length. Don’t use the log’s last index or nextIndex.',
   ],
   source: 'Raft §5.3, Fig. 2 (matchIndex)',
   step: 5,

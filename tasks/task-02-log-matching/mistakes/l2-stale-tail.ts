@@ -24,8 +24,8 @@ export const mistake: Mistake = {
   fix: 'At the first entry that differs, delete it and everything after it; then append.',
   hints: [
     'The message’s entry 4 differs from yours, and your log goes on to entry 11. Who sent you your entries 5 to 11?',
-    'On a conflict, the follower deletes the conflicting entry and all later entries (Raft Fig. 2, AppendEntries RPC, receiver 3). Two logs that share an entry must be equal up to that entry (Log Matching, Fig. 3).',
-    'Find the first index where the terms differ, and truncate your log from that index. Then append the message’s entries from that index on. Overwriting entries one by one leaves the later entries in place.',
+    'Two logs that share an entry must be equal up to that entry (Log Matching, Raft Fig. 3). So an entry that differs from the leader’s can’t stay, and neither can any entry after it (§5.3).',
+    'Where you replace an entry, delete all later entries too, and then append the message’s entries. Overwriting entries one by one leaves the later entries in place.',
   ],
   source: 'Raft §5.3, Fig. 2 (receiver 3, 4)',
   step: 2,

@@ -41,7 +41,7 @@ export const mistake: Mistake = {
   hints: [
     'The command in entry 5 fails. What should lastApplied be afterwards, and what should the client receive?',
     'All servers execute the same commands in the same order, and must get the same results (Raft §2). A failure is one of those results.',
-    'If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Then applyCommitted needs no special case.',
+    'If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Treat that result like any other: don’t throw, stop, skip it or try again.',
   ],
   source: 'Raft §2, Fig. 2 (rules for all servers)',
   step: 1,

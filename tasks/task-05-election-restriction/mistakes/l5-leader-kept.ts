@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'S3 led term 3 and has crashed. You are in term 4, which has no leader yet. A client asks you for the leader. What do you reply?',
     'A term has at most one leader (Raft §5.2), and leaderId names the leader of the current term, if it is known. When a term has just begun, no leader is known.',
-    'Write one function that starts a new term and sets currentTerm, votedFor and leaderId together. Call it from onRequestVote, onVoteReply and startElection.',
+    'Write one function that starts a new term and sets currentTerm, votedFor and leaderId together. Call it wherever the term changes.',
   ],
   source: 'Raft §5.1, §5.2',
   step: 2,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A cluster has one server. How many votes does it need, how many does it have after voting for itself, and which line of your code checks that?',
     'A candidate votes for itself, and wins with votes from a majority of the servers in the full cluster (Raft §5.2). One of one is a majority.',
-    'Move the majority check into its own function. Call it at the end of startElection and in onVoteReply.',
+    'Move the majority check into its own function. Call it whenever a vote is added, also at the end of startElection.',
   ],
   source: 'Raft §5.2',
   step: 3,

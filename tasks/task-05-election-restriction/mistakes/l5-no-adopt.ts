@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   hints: [
     'A candidate in term 9 requests your vote, but its log is too short. What is your term now, and which term will your next election use?',
     'A server that sees a higher term in any request or reply adopts that term and becomes a follower (Raft Fig. 2, rules for all servers; §5.1). This also applies to requests that it rejects.',
-    'Compare the terms first, in onRequestVote and in onVoteReply. On a higher term, update currentTerm, clear votedFor and become a follower. Reply with the new term.',
+    'Compare the terms first, in every handler that gets one. On a higher term, update currentTerm, clear votedFor and become a follower. Reply with the new term.',
   ],
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
   step: 2,

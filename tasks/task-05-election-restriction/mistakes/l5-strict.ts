@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   hints: [
     'Five servers have just been set up, with empty logs. Who votes for whom?',
     'The candidate’s log only needs to be as up-to-date as the voter’s, so a tie gets the vote (Raft Fig. 2, RequestVote RPC, receiver 2; §5.4.1).',
-    'If the last terms and the last indices are both equal, return true. Compare the indices with >= instead of >.',
+    'If both logs end with the same entry, return true. Compare the indices with >= instead of >.',
   ],
   source: 'Raft §5.4.1, Fig. 2 (RequestVote RPC, receiver 2)',
   step: 1,

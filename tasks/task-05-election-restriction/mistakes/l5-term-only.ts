@@ -23,14 +23,14 @@ function usesRequestTerm({ rows, wrongVotes }: Evidence): boolean {
 
 export const mistake: Mistake = {
   id: 'L5-TERM-ONLY',
-  title: 'the lengths of the logs are not compared, or the request’s term is used in place of lastLogTerm',
+  title: 'the lengths of the logs are not compared, or the request’s term is taken for a property of the log',
   symptom: 'A server that missed the last entries of a leader wins the next election, and committed entries are lost.',
   why: 'The last term comes first in the comparison, and it is easy to stop there. A RequestVote also has two terms that are easy to confuse: term and lastLogTerm.',
   fix: 'Compare lastLogTerm with the term of your own last entry. If they are equal, compare lastLogIndex with your last index.',
   hints: [
     'A leader wrote ten entries. One server has all ten, another has nine. Should the first one vote for the second?',
-    'Compare logs by their last entries: first by term, then by index (Raft §5.4.1). The term of the election says nothing about the candidate’s log.',
-    'You need two comparisons: lastLogTerm against the term of your last entry and, if these are equal, lastLogIndex against your last index. Don’t use the request’s term here.',
+    'A voter rejects a candidate whose log is less up-to-date than its own, such as one that only lacks the last entries (Raft §5.4.1). The term of the election says nothing about the candidate’s log.',
+    'Compare the candidate’s lastLogIndex with your own last index, unless another comparison of the logs has already decided. Don’t use the request’s term here.',
   ],
   source: 'Raft §5.4.1',
   step: 1,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'You grant S1 your vote in term 5. Then S3 asks for a vote in term 5. How does your code know that it has already voted?',
     'A server votes for at most one candidate in a term. votedFor records that candidate (Raft §5.2, Fig. 2).',
-    'Set votedFor to message.candidateId when you grant the vote. Do so after you adopt a higher term, which clears votedFor, and before you persist.',
+    'Set votedFor to message.candidateId when you grant the vote. Do so after you adopt a higher term, which clears votedFor, and before any write to disk.',
   ],
   source: 'Raft §5.2, Fig. 2 (votedFor)',
   step: 1,

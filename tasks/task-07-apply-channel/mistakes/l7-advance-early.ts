@@ -8,9 +8,9 @@ export const mistake: Mistake = {
   why: 'A queued entry will certainly be applied, so lastApplied looks like a convenient marker for the end of the queue.',
   fix: 'Raise lastApplied right after the state machine has applied the entry, with no await in between. Track the end of a queue in a separate field.',
   hints: [
-    'The state machine needs a second to apply entry 5. During that second, a snapshot copies the state machine, the sessions and lastApplied. What is missing from the snapshot?',
+    'The state machine needs a second to apply entry 5. During that second, a snapshot copies the state machine and lastApplied. What is missing from the snapshot?',
     'lastApplied must cover only entries that the state machine has finished (Raft Fig. 2, volatile state). A snapshot replaces the log up to lastApplied (Raft §7), so it must include all those entries.',
-    'Move the line that sets lastApplied to after the await, next to the session update and ctx.apply. To track which entry to queue next, use the end of your queue or a field in state.own.',
+    'Move the line that sets lastApplied to after the await, next to ctx.apply. To track which entry to queue next, use the end of your queue or a field in state.own.',
   ],
   source: 'Raft Fig. 2 (volatile state), §7',
   step: 1,

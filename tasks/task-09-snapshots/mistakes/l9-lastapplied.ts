@@ -20,7 +20,7 @@ export const mistake: Mistake = {
     'Restoring resets the state machine to its state at lastIncludedIndex (Raft Fig. 13, receiver 8). ' +
       'lastApplied is the last entry that the state machine has applied (Fig. 2). Every entry in a snapshot is ' +
       'committed (§7).',
-    'In restore, besides machine and sessions, set lastApplied to the snapshot’s last included index and raise commitIndex to it. Call restore where you install a snapshot, too.',
+    'In restore, besides machine and sessions, set lastApplied to the snapshot’s last included index and raise commitIndex to it. Call restore wherever a snapshot replaces the state machine.',
   ],
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
   step: 2,

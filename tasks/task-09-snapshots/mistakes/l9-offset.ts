@@ -42,15 +42,11 @@ export const mistake: Mistake = {
     'Convert a log index to a position in state.log in one helper, using lastDiscardedIndex. Take the term of ' +
     'the last discarded entry from the snapshot. In trim, remove the discarded entries from the message.',
   hints: [
-    'Entries 1 to 10 are discarded. Which entry is state.log[0], and which is state.log[10]? Which code still ' +
-      'needs the term of entry 10?',
+    'Entries 1 to 10 are discarded. Which entry is state.log[0]? What does your code do with index 10, and with index 9?',
     'The snapshot stores its last index and term, because the next AppendEntries needs them for the ' +
       'consistency check (Raft §7). Compaction does not change the meaning of prevLogIndex and prevLogTerm ' +
       '(§5.3).',
-    'Entry i is at position i - lastDiscardedIndex - 1. For i = lastDiscardedIndex, return the snapshot’s term ' +
-      'if the snapshot ends there. A leader can use AppendEntries only if it knows the term of nextIndex - 1. In ' +
-      'trim, raise prevLogIndex to lastDiscardedIndex and set prevLogTerm to that entry’s term. Then drop the ' +
-      'skipped entries from the front of the message.',
+    'Entry i is at position i - lastDiscardedIndex - 1. Handle a lower index before you compute that, because slice counts a negative position from the end. Of the discarded entries, only the term of the snapshot’s last one is known. Whenever you move an index, move the term and the entries that belong to it too.',
   ],
   source: 'Raft §7, Fig. 12',
   step: 1,

@@ -25,8 +25,7 @@ export const mistake: Mistake = {
     'Your client sends a write and gets no reply. Can you describe one run in which the write took effect, and ' +
       'one in which it didn’t? Can the client tell them apart?',
     'A pending operation may or may not have taken effect, so a checker of the history may complete it or leave it out (Herlihy & Wing 1990, §2). If the client says fail or ok, the checker loses that choice.',
-    'When the last attempt times out, look at all attempts. Return ok if one got a result, and fail if all got ' +
-      'definite errors. In every other case, including timeouts, return info.',
+    'Return ok only for a result, and fail only if the operation certainly did not take effect. In every other case, including a timeout, return info.',
   ],
   source: 'Herlihy & Wing 1990, §2',
   step: 4,

@@ -15,9 +15,7 @@ export const mistake: Mistake = {
       'create after a crash?',
     'No two proposers may share a ballot. Each proposer also persists the highest ballot that it has used ' +
       '(Paxos Made Simple §2.5).',
-    'Build a ballot from a round and the proposer’s name. An integer also works, if it reserves enough digits ' +
-      'for names up to C99. Set lastBallot and persist before you send the first prepare. In onNack, never lower ' +
-      'lastBallot.',
+    'Build a ballot from a round and the proposer’s name. An integer also works, if it reserves enough digits for names up to C99. A ballot must be in lastBallot, and on disk, before you use it. Never lower lastBallot.',
   ],
   source: 'Paxos Made Simple §2.5',
   step: 1,

@@ -16,8 +16,7 @@ export const mistake: Mistake = {
       'to propose "b"?',
     'If the acceptor has accepted anything, its promise reports the highest accepted ballot and that ballot’s ' +
       'value (Paxos Made Simple §2.2, phase 1 (b)).',
-    'Reply with state.acceptedN and state.acceptedV, and change neither; both are null if nothing was accepted. In onPromise, ' +
-      'store both fields under the acceptor’s name, and return them.',
+    'Reply with state.acceptedN and state.acceptedV, and change neither; both are null if nothing was accepted. Keep both fields wherever a promise is stored or passed on.',
   ],
   source: 'Paxos Made Simple §2.2 (phase 1 (b))',
   step: 3,

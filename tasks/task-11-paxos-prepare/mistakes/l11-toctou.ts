@@ -15,8 +15,7 @@ export const mistake: Mistake = {
       'both handlers finish?',
     'After promising a ballot, an acceptor never accepts a lower one (Paxos Made Simple §2.2, phase 1 (b), ' +
       'P1a). So promised must never decrease.',
-    'Set state.promised right after the comparison, before any await, and nowhere else in onPrepare. Then ' +
-      'persist, and reply with the ballot that you recorded.',
+    'Set state.promised right after the comparison, before any await, and nowhere else in onPrepare. Reply with the ballot that you recorded.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
   step: 3,

@@ -20,12 +20,10 @@ export const mistake: Mistake = {
     'Return the promises only when they first become a majority. Clear them only when you start a new ballot or ' +
     'abandon the current one.',
   hints: [
-    'Phase 2 has started with promises from S1 and S2. Then S3’s promise arrives and reports a value. What ' +
-      'does your onPromise return? What if S2’s promise arrives again, perhaps after a nack?',
+    'Phase 2 has started with promises from S1 and S2. Then S3’s promise arrives and reports a value. What does your onPromise return? What if S2’s promise arrives again?',
     'Each proposal needs its own ballot (Paxos Made Simple §2.2). So a proposer picks a value only once per ' +
       'ballot.',
-    'Return the promises only if the new promise completes the majority. In onNack, either leave ' +
-      'state.promises unchanged or also set state.ballot to null.',
+    'Return the promises only if the new promise completes the majority. Don’t empty state.promises anywhere while state.ballot stays the same.',
   ],
   source: 'Paxos Made Simple §2.2',
   step: 4,

@@ -26,7 +26,7 @@ export const mistake: Mistake = {
     'One promise reports the accepted value "a". Could "a" already be chosen? What happens if you propose "b"?',
     'A proposer must use the value with the highest ballot that its majority reports. It may use its own value ' +
       'only if no promise reports one (Paxos Made Simple §2.2, P2c, phase 2 (a)).',
-    'Go through the promises before you decide. If one has an acceptedN, take the value from the promises. And in startAccept, propose what chooseValue returns.',
+    'Go through the promises before you decide. If one has an acceptedN, take the value from the promises. Propose only what chooseValue returns.',
   ],
   source: 'Paxos Made Simple §2.2 (P2c)',
   step: 1,

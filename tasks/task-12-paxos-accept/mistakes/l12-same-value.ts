@@ -14,7 +14,7 @@ const failsOnlyOnSameValue = ({ rows }: Evidence): boolean => {
 
 export const mistake: Mistake = {
   id: 'L12-SAME-VALUE',
-  title: 'the acceptor skips the ballot check or update when it already has the same value',
+  title: 'the acceptor skips the ballot check, the update or the write when it already has the same value',
   symptom:
     'An acceptor holds "a" from ballot 1, and accepts "a" again under ballot 3. But it keeps ballot 1 in ' +
     'memory or on disk. "a" is chosen under ballot 3. The acceptor reports ballot 1 to the next proposer, ' +

@@ -18,10 +18,8 @@ export const mistake: Mistake = {
   hints: [
     'Look at the history that your checker rejected. Can two values be chosen in it? If not, which of your ' +
       'conditions fails, and which rule requires that condition?',
-    'P1a: an acceptor accepts nothing below what it has promised. P2c: *some* majority of the promises makes the value safe. Agreement is about what is chosen, not about what acceptors hold (Paxos Made Simple §2.2).',
-    'Check promises only when a value is accepted or proposed. For P2c, one suitable majority is enough: it ' +
-      'reports no value, or its highest ballot has the proposed value. For agreement, compare only values that a ' +
-      'majority has accepted. Two proposals under one ballot break a rule only if their values differ.',
+    'A checker may reject only what one of its rules forbids (Paxos Made Simple §2.2). A history may look odd and still be safe: messages repeat, arrive out of order or have no effect.',
+    'Compare the condition that failed with the lesson’s wording of its rule, and remove what the rule doesn’t ask. Check promises only when a value is accepted or proposed. Two proposals under one ballot break a rule only if their values differ. Where a rule says “some”, one example is enough.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a, P2c)',
   step: 1,

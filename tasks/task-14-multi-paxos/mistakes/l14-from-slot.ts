@@ -12,7 +12,7 @@ export const mistake: Mistake = {
   hints: [
     'A candidate has executed slots 1 to 3, and sends a prepare with fromSlot 4. What does it know about slot 4?',
     'An acceptor reports its accepted value in every slot that the prepare covers (Paxos Made Simple §3). The first of those slots is fromSlot.',
-    'When you collect the accepted values for a promise, skip only the slots below fromSlot or above toSlot. Use the same limits for the candidate’s own values.',
+    'Wherever you collect the accepted values for a promise, skip only the slots below fromSlot or above toSlot.',
   ],
   source: 'Paxos Made Simple §3',
   step: 2,

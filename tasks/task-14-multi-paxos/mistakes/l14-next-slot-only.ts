@@ -34,9 +34,7 @@ export const mistake: Mistake = {
       'prepares slot 7. How will any server learn the value of slot 5?',
     'With one prepare, a new leader runs phase 1 for all slots that it doesn’t know to be chosen. Each ' +
       'acceptor reports its accepted values in all those slots (Paxos Made Simple §3).',
-    'fromSlot is the first slot whose value isn’t in state.chosen. In onPrepare, report every slot in ' +
-      'state.accepted from fromSlot on. When you become the leader, propose in every slot that the promises ' +
-      'report.',
+    'fromSlot is the first slot whose value isn’t in state.chosen. Phase 1 covers it and every later slot. So in onPrepare, report every slot in state.accepted from fromSlot on, and never use only one slot of a report.',
   ],
   source: 'Paxos Made Simple §3',
   step: 2,

@@ -25,13 +25,10 @@ export const mistake: Mistake = {
     'heartbeat. This applies to candidates too. To lead again, send a prepare with a new ballot, and count only ' +
     'promises for that ballot.',
   hints: [
-    'S1 is the leader with ballot 1, and then promises ballot 2. Under which ballot may it propose now? Which ' +
-      'servers have promised that ballot?',
+    'Under which ballot does this server act as the leader? Which servers have promised exactly that ballot, and has it seen a higher one since?',
     'A leader may skip phase 1 for later slots only while it uses the ballot that a majority has promised ' +
       '(Paxos Made Simple §3).',
-    'Write one function that every handler calls with each ballot that it sees. If the ballot is above ' +
-      'state.ballot, set the role to follower and state.ballot to null. In onPromise, compare the request’s n ' +
-      'with state.ballot before you count.',
+    'Drop what belongs to an old ballot. When any message shows a ballot above state.ballot, set the role to follower and state.ballot to null. No promise for an earlier ballot may count, whether it arrives late or is still stored.',
   ],
   source: 'Paxos Made Simple §2.4, §3',
   step: 2,

@@ -25,13 +25,10 @@ export const mistake: Mistake = {
   hints: [
     'The leader crashes before replying, and the client retries at the next leader. That leader has already ' +
       'found the command in slot 4. Which slots may hold the command now?',
-    'If a request is chosen in several slots, replicas execute it only in the first. They detect the ' +
-      'duplicates when they execute (Paxos Made Moderately Complex §2; Raft §8).',
-    'Before you execute a command, look up its clientId in state.sessions. If seq is not above the stored seq, ' +
-      'give the state machine a no-op and report the stored result. Don’t rely on a check in propose: only the ' +
-      'executed log is the same on all replicas.',
+    'If a request is chosen in several slots, replicas execute it only in the first. They detect the duplicates when they execute (Paxos Made Moderately Complex §2).',
+    'Before you execute a command, look up its clientId in state.sessions. If seq is not above the stored seq, give the state machine a no-op and report the stored result. Don’t rely on a check at the leader: only the executed log is the same on all replicas.',
   ],
-  source: 'Raft §8; Paxos Made Moderately Complex §2',
+  source: 'Paxos Made Moderately Complex §2',
   step: 1,
   affects: ['learn'],
   signals: [

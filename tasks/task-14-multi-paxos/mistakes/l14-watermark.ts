@@ -13,7 +13,7 @@ const announcesOtherBallotsSlots = ({ rows }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L14-WATERMARK',
-  title: 'chosenUpTo is applied to values that were accepted under another ballot',
+  title: 'a value counts as chosen although it was accepted under another ballot',
   symptom:
     'A lagging follower executes a command that was never chosen. It accepted that command from an old leader, ' +
     'and then the new leader announced the slot as chosen.',
@@ -28,8 +28,7 @@ export const mistake: Mistake = {
     'A follower accepted "a" in slot 5 under ballot 1. The leader of ballot 2 announces that slot 5 is chosen. ' +
       'Must the chosen value be "a"?',
     'A value is chosen when a majority has accepted it under one ballot. Two ballots may carry two values, and only one of them can be chosen (Paxos Made Simple §2.2, §2.3).',
-    'In onDecide, compare the ballot of state.accepted[slot] with the message’s n, and learn the value only if ' +
-      'they are equal. When you compute chosenUpTo as the leader, count only votes for state.ballot.',
+    'In onDecide, learn the value that the message carries. If your messages carry none, use your own accepted value only if its ballot equals the message’s n, and announce only slots that were chosen under that ballot.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
   step: 5,

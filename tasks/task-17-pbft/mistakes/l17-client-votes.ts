@@ -21,7 +21,7 @@ export const mistake: Mistake = {
   why: 'The signature is valid and the signer matches the name in the message, so the vote looks fine. But 2f + 1 votes are a quorum only if they all come from the 3f + 1 replicas.',
   fix: 'Count a prepare, a commit or a reply only if a replica has signed it.',
   hints: [
-    'Clients have keys, too. C1 signs a commit and names itself in it. Which of your checks rejects it?',
+    'Clients have keys, too. C1 signs a vote and names itself in it. Which of your checks rejects it?',
     'A certificate consists of messages from different replicas, and at most f of those are faulty. Any number of clients may be faulty (Castro & Liskov 1999, §2, §4.2).',
     'Check that the signer is in ctx.peers, for prepares, commits and replies alike.',
   ],

@@ -15,9 +15,9 @@ export const mistake: Mistake = {
   why: '2f prepares are enough to prepare a request, so 2f or f + 1 commits also look sufficient. The bug only shows during a view change.',
   fix: 'Count the different replicas with matching commits, including this replica and the primary. Require 2f + 1.',
   hints: [
-    'A new primary hears from only 2f + 1 replicas, and f of them may be faulty. How many replicas must have prepared the request, so that the new primary is sure to learn of it?',
-    'committed-local needs 2f + 1 matching commits from different replicas, possibly including the replica’s own (Castro & Liskov 1999, §4.2).',
-    'Count each signer of a matching commit once, add this replica’s own commit, and compare with state.config.quorum.',
+    'Which replicas have sent a matching commit when your replica executes the request? How many different ones are they?',
+    'A request is committed at a replica once a quorum of different replicas has sent matching commits, possibly including the replica itself (committed-local in Castro & Liskov 1999, §4.2).',
+    'Count each signer of a matching commit once, and add this replica’s own commit. Compare the sum with the size of a quorum that your current step asks for.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 4,

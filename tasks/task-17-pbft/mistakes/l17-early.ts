@@ -19,7 +19,7 @@ export const mistake: Mistake = {
   hints: [
     'The pre-prepare takes 500 ms to reach this replica, and all other messages take 1 ms. Which messages arrive first, and what does your code do with them?',
     'A replica accepts a prepare or commit, and adds it to its log, if the signature is correct, the view is its own, and the number lies between the watermarks (Castro & Liskov 1999, §4.2). It needn’t have the pre-prepare yet.',
-    'In onPrepare and onCommit, store first. Then call one function that checks whether the request is prepared, whether it is committed, and which number is next to execute. Call it in onPrePrepare, too.',
+    'Store every valid vote first, whatever else has arrived. Then call one function that checks everything that the stored messages now allow. Call it in every handler that stores something, onPrePrepare included.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,

@@ -20,8 +20,8 @@ export const mistake: Mistake = {
   fix: 'Require matching prepares from 2f different backups. This replica counts if it is a backup, and the primary never counts. Alternatively, let the primary also send a prepare, and require 2f + 1.',
   hints: [
     'In a cluster of four, a Byzantine primary proposes A to S2 and B to S3. It also sends each a matching prepare. How many prepares does S2 count, and how many does S3 count?',
-    'A replica is prepared when it has the request, its pre-prepare, and matching prepares from 2f different backups (Castro & Liskov 1999, §4.2). With the primary, these are 2f + 1 replicas. Any two sets of 2f + 1 share a correct replica.',
-    'Ignore prepares from ctx.primaryOf(view), count each signer once, and compare with quorum − 1.',
+    'A replica is prepared when it has the pre-prepare and matching prepares from enough different backups (Castro & Liskov 1999, §4.2). The pre-prepare is the primary’s only vote. Together, these replicas must be a quorum.',
+    'Ignore prepares from ctx.primaryOf(view), and count each signer once. Add 1 for the pre-prepare, and compare the sum with the size of a quorum that your current step asks for.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,

@@ -11,15 +11,15 @@ const failsToSpreadEvidence = ({ broke, passed, pbft }: Evidence): boolean =>
 
 export const mistake: Mistake = {
   id: 'L18-NO-GOSSIP',
-  title: 'replicas don’t share pre-prepares or evidence with each other',
+  title: 'a replica does not share, or does not read, the signed messages that prove a conflict',
   symptom:
     'The primary proposes one request to S2 and S3, and another to S4. No replica ever sees both pre-prepares. Or one replica finds the conflict and doesn’t tell the others.',
   why: 'Each replica checks only the messages that it received directly. A careful attacker never sends both conflicting messages to the same replica.',
   fix: 'Embed the accepted pre-prepare in each prepare, or gossip pre-prepares. Check the embedded and gossiped votes too. When you find evidence, send it to all peers.',
   hints: [
-    'S2 has the primary’s pre-prepare for A, S4 has the one for B. Which message shows S4 what S2 received?',
+    'One replica holds a signed message that another has never received. Which of your messages carries it there? Is that message sent in this run?',
     'Equivocation is detected only when both conflicting messages reach one replica. So replicas must exchange the signed messages that they receive (Haeberlen, Kouznetsov & Druschel 2007).',
-    "In toEmbed, return [accepted] for a prepare; or send a gossip message in onMessage. In onMessage, check everything in ballotsIn(message). When you have evidence, send {type: 'evidence', evidence} to all peers, once.",
+    'When you have evidence, found or adopted, send it to all peers, once. In onMessage, check everything in ballotsIn(message). If no replica ever holds both conflicting votes, one of them must travel in a message that is sent even when the votes are split.',
   ],
   source: 'Haeberlen, Kouznetsov & Druschel 2007',
   step: 2,

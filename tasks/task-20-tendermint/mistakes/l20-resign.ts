@@ -3,7 +3,7 @@ import type { Mistake } from '#mistake';
 export const mistake: Mistake = {
   id: 'L20-RESIGN',
   step: 1,
-  title: 'a validator votes a second time after a restart',
+  title: 'a validator can forget a vote in a restart, and then vote a second time',
   symptom:
     'A validator prevotes, crashes, restarts, and prevotes something else in the same round. It has now equivocated. Together with one Byzantine validator, that is more faults than four validators tolerate.',
   why: 'The code sends the vote before persisting it, never persists it, or begins the round again after a restart. The bug shows only when a validator crashes.',
@@ -11,7 +11,7 @@ export const mistake: Mistake = {
   hints: [
     'Your validator crashes right after it has sent its prevote. What is on disk then? And what does it do after the restart, when another proposal arrives for the same round?',
     'A validator signs at most one prevote and one precommit per height and round, even across restarts. So it persists what it has signed before sending it (CometBFT specification; Buchman, Kwon & Milosevic 2018, §2.1).',
-    'Keep this order: set step, store the signed message in state.signed, ctx.persist(), ctx.broadcast. In onStart, look at state.step: begin the round only if it is propose.',
+    'Keep this order: set step, store the signed message in state.signed, ctx.persist(), ctx.broadcast. Never set step back within a round.',
   ],
   source: 'CometBFT specification, last signed state',
   signals: [

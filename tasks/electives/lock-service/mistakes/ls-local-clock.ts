@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A follower applies these entries a minute later than the leader did. Does it get the same results?',
     'A replicated state machine must be deterministic (Raft §2).',
-    'Don’t let the clock decide a result in applyEntry, and don’t free locks in findExpired. A lease expires only when an expire entry is applied.',
+    'Don’t let the clock decide a result in applyEntry, and don’t free locks anywhere else. A lease expires only when an expire entry is applied.',
   ],
   source: 'Raft §2',
   step: 1,

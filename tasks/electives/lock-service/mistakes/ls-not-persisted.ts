@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'The server restarts right after your reply. What is on its disk?',
     'Persist a change before you acknowledge it, just as Raft persists a vote before replying (Raft Fig. 2).',
-    'In both handlers, change state.fences and state.values first, and call ctx.persist last.',
+    'In a handler that changes state.fences or state.values, make the changes first, and call ctx.persist last.',
   ],
   source: 'Burrows 2006, §2.4',
   step: 4,

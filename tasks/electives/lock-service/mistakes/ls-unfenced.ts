@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'You accepted a write with token 10, and now a request with token 9 arrives. What do you know about its sender?',
     'The resource compares each request’s token with the latest token that it has seen. Chubby calls these tokens sequencers (Burrows 2006, §2.4).',
-    'In both handlers, compare the tokens as numbers before changing anything. Record the token of each accepted request.',
+    'In both handlers, compare the tokens as numbers before changing anything. Check that the highest token is recorded, so that there is something to compare with.',
   ],
   source: 'Burrows 2006, §2.4',
   step: 4,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'You are deposed during a change, and elected again. What is in state.own, and who is still waiting?',
     'An uncommitted configuration may or may not survive a change of leader (thesis §4.1).',
-    'In both phases of a change, reply unknown to the saved request and delete the change from state.own.',
+    'In onSteppedDown, however far the change has come, reply unknown to the saved request and delete the change from state.own.',
   ],
   source: 'Raft thesis §4.1',
   step: 4,

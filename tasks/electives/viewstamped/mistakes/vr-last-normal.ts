@@ -8,9 +8,9 @@ export const mistake: Mistake = {
   why: 'view and lastNormalView are equal until a view change fails.',
   fix: 'Set lastNormalView exactly when you enter a view.',
   hints: [
-    'Views 1 and 2 never started. Which primary wrote your log?',
+    'In which view was this replica’s status last normal? Which line of your code records that, and which line reports it?',
     'A DoViewChange carries the latest view in which the status was normal (§4.2, step 2).',
-    'Update lastNormalView together with the log, also after a recovery, and send it unchanged.',
+    'Set lastNormalView wherever the status becomes normal, and nowhere else. Send it unchanged.',
   ],
   source: 'VR Revisited §4.2',
   step: 1,

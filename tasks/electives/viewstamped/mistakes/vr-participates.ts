@@ -8,9 +8,9 @@ export const mistake: Mistake = {
   why: 'The handlers compare view numbers, and a restarted replica is at view 0.',
   fix: 'While recovering, only send Recovery and collect the responses.',
   hints: [
-    'Only you and the old primary held an operation. What does your DoViewChange contain after you restart?',
-    'A recovering replica takes part in neither request processing nor view changes (§4.3).',
-    'Check for the status recovering in every handler, including those for timeouts, StartView and Recovery.',
+    'Your replica has just restarted, and its log is empty. What can it truthfully tell the others?',
+    'A recovering replica may have forgotten what it acknowledged, so no other replica may rely on it until it has recovered (§4.3).',
+    'Find the handler that acted in the failing example. While the status is recovering, it may only continue the recovery.',
   ],
   source: 'VR Revisited §4.3',
   step: 4,

@@ -1,0 +1,59 @@
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { discover } from '../workbook/discover.ts';
+import { firstStepOf } from '../results/lesson-steps.ts';
+import { loadMistakes, type LoadedMistake } from './load-mistakes.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const [mistakes, { tasks }] = await Promise.all([loadMistakes(root), discover(root)]);
+
+const HINT = { lines: 6, columns: 76 } as const;
+
+/** Words that only one family of protocols uses, and the prefixes of the mistakes whose tasks teach it. */
+const PROTOCOLS = [
+  {
+    words:
+      /\b(Raft|terms?|currentTerm|votedFor|commitIndex|matchIndex|nextIndex|AppendEntries|RequestVote|InstallSnapshot)\b/,
+    // G-STALE-AWAIT is shared, but only Raft's traces show it.
+    ids: /^(L([1-9]|10|15|16)-|LS-|MC-|WR-|G-STALE-AWAIT$)/,
+  },
+  { words: /\b(ballots?|acceptors?|acceptedN|acceptedV)\b/, ids: /^L1[1-6]-/ },
+  { words: /\b(pre-prepares?|backups?|primary)\b/, ids: /^(L1[7-9]|VC|VR)-/ },
+  { words: /\b(prevotes?|precommits?|validators?)\b/, ids: /^L20-/ },
+];
+
+/** Leaves out `why`, which may say that a habit comes from another protocol. */
+function textsOf({ title, symptom, fix, hints, source }: LoadedMistake): readonly string[] {
+  return [title, symptom, fix, ...hints, source];
+}
+
+function lineCountOf(text: string): number {
+  return text.match(new RegExp(`\\S.{0,${HINT.columns - 1}}(?= |$)`, 'g'))?.length ?? 0;
+}
+
+test('a mistake uses no word of another protocol', () => {
+  const foreign = mistakes.flatMap((mistake) =>
+    PROTOCOLS.filter(({ ids }) => !ids.test(mistake.id)).flatMap(({ words }) =>
+      textsOf(mistake).flatMap((text) => (words.test(text) ? `${mistake.id}: ${text}` : [])),
+    ),
+  );
+  expect(foreign).toEqual([]);
+});
+
+test('a hint has at most six lines', () => {
+  expect(lineCountOf('word '.repeat(91).trim())).toBe(HINT.lines + 1);
+  const long = mistakes.flatMap(({ id, hints }) =>
+    hints.flatMap((hint, i) => (lineCountOf(hint) > HINT.lines ? `${id}, hint ${i + 1}` : [])),
+  );
+  expect(long).toEqual([]);
+});
+
+test('a title or hint names no function of a later step', () => {
+  const early = mistakes.flatMap(({ id, task, step = Infinity, title, hints }) => {
+    const { steps = [] } = tasks.find((one) => one.id === task)?.manifest ?? {};
+    // A name such as `compact` is also an ordinary word.
+    const names = [title, ...hints].join(' ').match(/\b[a-z]+[A-Z]\w*/g) ?? [];
+    return names.filter((name) => firstStepOf(name, steps) > step).map((name) => `${id}: ${name}`);
+  });
+  expect(early).toEqual([]);
+});
