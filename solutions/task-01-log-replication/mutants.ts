@@ -314,8 +314,7 @@ export const mutants = [
     ],
   },
   {
-    mistake: 'L1-WRONG-PREV',
-    step: 4,
+    mistake: 'L1-NO-BACKTRACK',
     edits: [
       {
         find: `    state.nextIndex[from] = nextIndex - 1;
@@ -325,8 +324,7 @@ export const mutants = [
     ],
   },
   {
-    mistake: 'L1-WRONG-PREV',
-    step: 4,
+    mistake: 'L1-NO-BACKTRACK',
     edits: [
       {
         find: `    state.nextIndex[from] = nextIndex - 1;
@@ -717,8 +715,7 @@ export function makeAppendEntries(state: RaftState, peer: NodeId, ctx: RaftConte
     ],
   },
   {
-    mistake: 'L1-WRONG-PREV',
-    step: 4,
+    mistake: 'L1-NO-BACKTRACK',
     design: 'stop-and-wait',
     second: true,
     edits: [
@@ -1028,7 +1025,7 @@ export function makeAppendEntries(`,
     edits: [{ find: '[peer, 0]', replace: '[peer, state.matchIndex[peer] ?? 0]' }],
   },
   {
-    about: 'keeps the nextIndex of its earlier leadership',
+    mistake: 'L1-NEXT-INIT',
     edits: [{ find: '[peer, nextIndex]', replace: '[peer, state.nextIndex[peer] ?? nextIndex]' }],
   },
   {
@@ -1133,5 +1130,10 @@ export function makeAppendEntries(`,
           'export async function becomeLeader(state: RaftState, ctx: RaftContext): Promise<void> { await ctx.persist();',
       },
     ],
+  },
+  {
+    mistake: 'L1-NEXT-INIT',
+    second: true,
+    edits: [{ find: '[peer, nextIndex]', replace: '[peer, nextIndex - 1]' }],
   },
 ];

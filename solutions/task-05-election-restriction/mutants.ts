@@ -1254,4 +1254,18 @@ export const mutants = [
     design: 'pre-vote',
     edits: [{ find: 'const isHigherTerm =', replace: 'resetElectionTimer(ctx); const isHigherTerm =' }],
   },
+  {
+    mistake: 'L5-NO-RETRY',
+    edits: [
+      {
+        find: 'state.currentTerm += 1;',
+        replace: "if (state.role === 'candidate') return;\n  state.currentTerm += 1;",
+      },
+    ],
+  },
+  {
+    mistake: 'L5-NO-RETRY',
+    second: true,
+    edits: [{ find: 'state.currentTerm += 1;', replace: "if (state.role !== 'candidate') state.currentTerm += 1;" }],
+  },
 ];

@@ -1138,7 +1138,7 @@ export function onReplicated(): void {`,
     edits: [{ find: "if (state.role !== 'leader') return; state.commitIndex =", replace: 'state.commitIndex =' }],
   },
   {
-    about: 'tells its waiting clients not-leader when it steps down',
+    mistake: 'L6-DEFINITE-ERROR',
     edits: [
       {
         find: "ctx.reply({ ok: false, error: 'unknown' }, request);",
@@ -1147,11 +1147,33 @@ export function onReplicated(): void {`,
     ],
   },
   {
-    about: 'sends no heartbeat to a follower that has every entry',
+    mistake: 'L6-IDLE-FOLLOWER',
     edits: [
       {
         find: 'sendNext(state, peer, ctx, parts);',
         replace: 'if (state.matchIndex[peer] !== ctx.log.lastIndex(state)) sendNext(state, peer, ctx, parts);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-IDLE-FOLLOWER',
+    second: true,
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+        replace:
+          'if (state.commitIndex === ctx.log.lastIndex(state)) return;\n  for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+      },
+    ],
+  },
+  {
+    mistake: 'L6-DEFINITE-ERROR',
+    second: true,
+    edits: [
+      {
+        find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
+        replace:
+          "for (const { index, request } of state.waiting)\n    ctx.reply({ ok: false, error: index > state.commitIndex ? 'not-leader' : 'unknown' }, request);",
       },
     ],
   },

@@ -740,7 +740,7 @@ export function onSteppedDown`,
     ],
   },
   {
-    about: 'saves no session for a failed command',
+    mistake: 'L7-FAILURE-FORGOTTEN',
     edits: [
       {
         find: 'updateSession(state, entry.command, result);',
@@ -816,5 +816,16 @@ export function onSteppedDown`,
     about: 'refills its queue only when commitIndex rises',
     design: 'bounded-queue',
     edits: [{ find: 'channel.queue.shift(); fillQueue(state, ctx);', replace: 'channel.queue.shift();' }],
+  },
+  {
+    mistake: 'L7-FAILURE-FORGOTTEN',
+    second: true,
+    edits: [
+      {
+        find: 'session === undefined || seq === undefined || seq > session.seq',
+        replace:
+          'session === undefined || seq === undefined || seq > session.seq || (seq === session.seq && !session.result.ok)',
+      },
+    ],
   },
 ];

@@ -576,7 +576,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'treats half of the acceptors as a majority',
+    mistake: 'L12-MINORITY',
     edits: [{ find: 'matchingVotes.length <=', replace: 'matchingVotes.length <' }],
   },
   {
@@ -591,5 +591,15 @@ export const mutants = [
     about: 'counts an RPC’s vote for the ballot that is current when it arrives',
     design: 'asked-by-rpc',
     edits: [{ find: '{ from, n, v: request.v }', replace: '{ from, n: state.ballot ?? n, v: request.v }' }],
+  },
+  {
+    mistake: 'L12-MINORITY',
+    second: true,
+    edits: [
+      {
+        find: 'matchingVotes.length <= ctx.peers.length / 2',
+        replace: 'matchingVotes.length + 1 <= (ctx.peers.length + 1) / 2',
+      },
+    ],
   },
 ];

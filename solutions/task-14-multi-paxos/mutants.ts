@@ -753,7 +753,7 @@ export const mutants = [
     ],
   },
   {
-    about: 'saves no session for a failed command',
+    mistake: 'L14-RETRY-RESULT',
     edits: [
       { find: 'if (seq !== undefined) state.sessions', replace: 'if (seq !== undefined && result.ok) state.sessions' },
     ],
@@ -779,11 +779,11 @@ export const mutants = [
     ],
   },
   {
-    about: 'leaves its own votes out of phase 1',
+    mistake: 'L14-OWN-PROMISE',
     edits: [{ find: 'votesFrom(state, state.fromSlot)', replace: '[]' }],
   },
   {
-    about: 'does not persist its own vote as the leader',
+    mistake: 'L14-OWN-VOTE',
     edits: [
       {
         find: 'void ctx.persist(); for (const { slot, v } of proposals)',
@@ -863,5 +863,35 @@ export const mutants = [
     about: 'does not propose its next queued command when a slot is chosen',
     design: 'one-at-a-time',
     edits: [{ find: 'learn(state, first, ctx); proposeFirst(state, ctx);', replace: 'learn(state, first, ctx);' }],
+  },
+  {
+    mistake: 'L14-RETRY-RESULT',
+    second: true,
+    edits: [
+      {
+        find: 'if (seq === session.seq) return session.result;',
+        replace: 'if (seq === session.seq) return { ok: true, value: null };',
+      },
+    ],
+  },
+  {
+    mistake: 'L14-OWN-PROMISE',
+    second: true,
+    edits: [
+      {
+        find: 'state.promises[from] = reply.accepted;',
+        replace: 'state.promises = { ...state.promises, [ctx.id]: [], [from]: reply.accepted };',
+      },
+    ],
+  },
+  {
+    mistake: 'L14-OWN-VOTE',
+    second: true,
+    edits: [
+      {
+        find: 'void ctx.persist(); for (const { slot, v } of proposals)',
+        replace: 'if (proposals.length > 1) void ctx.persist();\n  for (const { slot, v } of proposals)',
+      },
+    ],
   },
 ];

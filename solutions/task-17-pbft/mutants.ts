@@ -849,7 +849,7 @@ export const mutants = [
     edits: [{ find: 'voters.includes(replica)', replace: 'voters.join().includes(replica)' }],
   },
   {
-    about: 'orders a request that another client has signed',
+    mistake: 'L17-REQUEST-SIGNER',
     edits: [{ find: 'isSignedBy(message.client, message, ctx)', replace: 'ctx.verify(message)' }],
   },
   {
@@ -906,6 +906,16 @@ export const mutants = [
       {
         find: 'const { view, high } = state;',
         replace: 'if (last) return ctx.send(message.client, last); const { view, high } = state;',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-REQUEST-SIGNER',
+    second: true,
+    edits: [
+      {
+        find: 'isSignedBy(message.client, message, ctx)',
+        replace: '(ctx.verify(message) && !ctx.peers.includes(message.signer))',
       },
     ],
   },

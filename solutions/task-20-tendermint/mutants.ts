@@ -1125,4 +1125,23 @@ export const mutants = [
       },
     ],
   },
+  {
+    mistake: 'L20-ANY-PROPOSAL',
+    edits: [
+      {
+        find: 'if (signer === ctx.proposer(height, round)) roundOf(state, round).proposals',
+        replace: 'roundOf(state, round).proposals',
+      },
+    ],
+  },
+  {
+    mistake: 'L20-ANY-PROPOSAL',
+    second: true,
+    edits: [
+      {
+        find: 'roundOf(state, round).proposals[ctx.idOf(message.value)] ??= message;',
+        replace: 'roundOf(state, state.round).proposals[ctx.idOf(message.value)] ??= message;',
+      },
+    ],
+  },
 ];

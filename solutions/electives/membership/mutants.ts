@@ -257,7 +257,7 @@ export const mutants = [
       },
     ],
   },
-  { about: 'never persists a configuration', step: 3, edits: [{ find: 'void ctx.persist();', replace: '' }] },
+  { mistake: 'MC-NOT-PERSISTED', edits: [{ find: 'void ctx.persist();', replace: '' }] },
   {
     about: 'persists before it appends',
     step: 5,
@@ -344,7 +344,9 @@ export const mutants = [
     ],
   },
   {
-    about: 'does not persist the configuration that adds a server',
+    mistake: 'MC-NOT-PERSISTED',
+    second: true,
+    step: 5,
     edits: [{ find: 'void ctx.persist();', replace: 'if (!changeOf(state)) void ctx.persist();' }],
   },
   {

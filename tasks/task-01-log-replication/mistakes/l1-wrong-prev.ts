@@ -1,4 +1,4 @@
-import type { Evidence, Mistake, WrongRow } from '#mistake';
+import type { Mistake, WrongRow } from '#mistake';
 
 /**
  * Whether, in a failed test case, prevLogIndex and prevLogTerm don't identify the entry before the ones sent. An index
@@ -9,28 +9,21 @@ function hasWrongPreviousEntry({ tags, kind, details: { prevLogIndex } }: WrongR
   return tags.includes('empty-log') && kind === 'prev-index-outside-log' && Number(prevLogIndex) > 0;
 }
 
-/** Whether the call blamed for the failure (`cause`) handled a rejection without lowering nextIndex. */
-function keepsNextIndexAfterRejection({ cause }: Evidence): boolean {
-  const { success } = (cause?.reply ?? {}) as { readonly success?: unknown };
-  const first = cause?.deviations?.[0];
-  return success === false && first?.field === 'nextIndex' && first.changed === false;
-}
-
 export const mistake: Mistake = {
   id: 'L1-WRONG-PREV',
-  title: 'prevLogIndex and prevLogTerm describe the wrong entry, or don’t change after a rejection',
+  title: 'prevLogIndex and prevLogTerm describe the wrong entry',
   symptom:
-    'Healthy followers reject the leader’s messages. Replication never starts, or never recovers after a rejection. Each message repeats the same prevLogIndex, or its prevLogIndex does not fit its entries.',
-  why: 'It is easy to read "previous" as the leader’s last entry, or as the first entry in the message. Or the code builds the message once and resends it unchanged.',
+    'Healthy followers reject the leader’s messages, so replication never starts. A message’s prevLogIndex or prevLogTerm does not fit its entries.',
+  why: 'It is easy to read "previous" as the leader’s last entry, or as the first entry in the message.',
   fix: 'For each message, set prevLogIndex to this peer’s nextIndex − 1, and prevLogTerm to the term of the entry at that index.',
   hints: [
-    'Find the entries of one of your messages in the log. Which entry comes right before the first of them? After a rejection, does your next message have a different prevLogIndex?',
+    'Find the entries of one of your messages in the log. Which entry comes right before the first of them, and what is its term?',
     'prevLogIndex and prevLogTerm describe the entry just before the first entry in the message. The follower rejects the message unless its log has that entry (Raft §5.3; Fig. 2, AppendEntries RPC, arguments).',
-    'Set prevLogIndex to this peer’s nextIndex − 1, and prevLogTerm to the term of that entry (0 at index 0). Send entries from nextIndex on. After a rejection, lower nextIndex before you build the next message.',
+    'Set prevLogIndex to this peer’s nextIndex − 1, and prevLogTerm to the term of that entry (0 at index 0). Send entries from nextIndex on.',
   ],
   source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, arguments)',
   step: 2,
-  affects: ['makeAppendEntries', 'onAppendEntriesReply'],
+  affects: ['makeAppendEntries'],
   signals: [
     {
       kind: 'test',
@@ -38,12 +31,6 @@ export const mistake: Mistake = {
       says: 'prevLogIndex and prevLogTerm do not describe the entry just before the sent entries',
       // A wrong batch limit also sends the wrong entries, but only in the one test case with a long backlog.
       seen: ({ rows }) => rows({}).some(hasWrongPreviousEntry) || rows({ kind: 'wrong-entries' }).length > 1,
-    },
-    {
-      kind: 'test',
-      weight: 3,
-      says: 'a rejection did not lower nextIndex, so the next message has the same prevLogIndex',
-      seen: keepsNextIndexAfterRejection,
     },
     {
       kind: 'test',

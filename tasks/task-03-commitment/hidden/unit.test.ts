@@ -233,11 +233,14 @@ test('commits earlier entries together with an entry from the current term', () 
         'Committing an entry from the current term commits all earlier entries at once, even if there are hundreds of them.',
       ),
       ...smallSituations.filter(({ term }) => term === 4).map(smallRow),
-      commitRow(
-        'the first entry of this term is on two followers, and not yet on the leader’s disk',
-        { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 3, 3) },
-        3,
-        'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
+      tagged(
+        'ahead-of-leader',
+        commitRow(
+          'the first entry of this term is on two followers, and not yet on the leader’s disk',
+          { log: [1, 2, 4], currentTerm: 4, commitIndex: 1, quorum: quorumView(2, 3, 3) },
+          3,
+          'Entry 3 is from the current term and on a majority, so it is committed even though it isn’t on the leader’s disk yet.',
+        ),
       ),
     ],
   }));

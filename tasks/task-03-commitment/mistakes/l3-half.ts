@@ -3,9 +3,15 @@ import type { Evidence, Mistake, WrongRow } from '#mistake';
 /** Returns the last log index stored on each server in a failed test case. */
 const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as readonly number[])];
 
+/** Leaves out the cases whose indices differ in length, which a second bug that sorts them as text would also fail. */
+const failedQuorumRows = ({ rows }: Evidence): readonly WrongRow[] =>
+  rows({ tag: 'quorum-match' }).filter(
+    (row) => new Set(lastIndicesOf(row).map((index) => String(index).length)).size === 1,
+  );
+
 /** Whether every wrong result of `quorumMatch` is the highest index stored on half of an even-sized cluster. */
-function treatsHalfAsMajority({ rows }: Evidence): boolean {
-  const failures = rows({ tag: 'quorum-match' });
+function treatsHalfAsMajority(evidence: Evidence): boolean {
+  const failures = failedQuorumRows(evidence);
   return (
     failures.length > 0 &&
     failures.every((row) => row.value !== undefined && row.value === indexStoredOnHalf(lastIndicesOf(row)))

@@ -43,7 +43,8 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the code fails to commit entries from the current term',
       seen: ({ rows }) =>
-        rows({ test: 'commits earlier entries along with one of its own term' }).some(
+        // Code that checks the term of the leader's last stored entry, instead of the majority's, also fails that case.
+        rows({ test: 'commits earlier entries along with one of its own term', withoutTag: 'ahead-of-leader' }).some(
           ({ value, should }) => Number(value) < Number(should),
         ),
     },

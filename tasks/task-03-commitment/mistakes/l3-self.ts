@@ -5,6 +5,12 @@ const lastIndicesOf = ({ inputs: { held } }: WrongRow): number[] => [...(held as
 const descending = (indices: readonly number[]): number[] => [...indices].sort((a, b) => b - a);
 const majorityOf = (indices: readonly number[]): number => Math.floor(indices.length / 2) + 1;
 
+/** Leaves out the cases whose indices differ in length, which a second bug that sorts them as text would also fail. */
+const failedQuorumRows = ({ rows }: Evidence): readonly WrongRow[] =>
+  rows({ tag: 'quorum-match' }).filter(
+    (row) => new Set(lastIndicesOf(row).map((index) => String(index).length)).size === 1,
+  );
+
 /** Returns the highest index stored on one server fewer than a majority, as if the leader were counted twice. */
 function quorumIndexOneCopyShort(indices: readonly number[]): number {
   return descending(indices)[majorityOf(indices) - 2] ?? 0;
@@ -21,9 +27,9 @@ function quorumIndexWithoutLeader([, ...peers]: readonly number[]): number {
 function matchesFaultyFormula(
   formula: (indices: readonly number[]) => number,
   mustFail: readonly (readonly number[])[],
-  { rows }: Evidence,
+  evidence: Evidence,
 ): boolean {
-  const failures = rows({ tag: 'quorum-match' }).filter((row) => lastIndicesOf(row).length > 1);
+  const failures = failedQuorumRows(evidence).filter((row) => lastIndicesOf(row).length > 1);
   return (
     mustFail.every((indices) => failures.some((row) => lastIndicesOf(row).join() === indices.join())) &&
     failures.every((row) => row.value === formula(lastIndicesOf(row)))

@@ -50,6 +50,7 @@ export function expectReplies(required: readonly ClientReply[], optional: readon
         message: `request ${unexpected[0]} got the reply ${JSON.stringify(unexpected[1])}; expected ${describeExpectedReply(unexpected[0], required, optional)}`,
         details: {
           ok: (unexpected[1] as { readonly ok?: unknown } | undefined)?.ok,
+          error: (unexpected[1] as { readonly error?: unknown } | undefined)?.error,
         },
         wrong: wrongReply(outcomes, replies.indexOf(unexpected), wrongFieldOf(unexpected, required)),
       };

@@ -66,7 +66,7 @@ function heartbeatRow(serverCount: number, withinMs: number): Row {
       return {
         kind: isDelayed ? 'delayed-peers' : 'skipped-peers',
         message: `it sent no AppendEntries to ${missed.join(', ')} within ${withinMs} ms`,
-        details: { keepsSending: reached.length > new Set(reached).size },
+        details: { keepsSending: reached.length > new Set(reached).size, reached: reached.length },
         wrong: {
           ...wrong.missing('send', { type: 'AppendEntries', to: missed[0] }),
           call: withinMs / HEARTBEAT_INTERVAL_MS + 1,

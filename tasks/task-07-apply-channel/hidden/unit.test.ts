@@ -304,6 +304,7 @@ const retryExamples = {
   },
   failed: {
     name: 'a failed request and its retry',
+    tags: ['failed-request'],
     log: [set('x', 1), fromClient('c1', 1, cas('x', 2, 3)), set('x', 2), fromClient('c1', 1, cas('x', 2, 3)), get('x')],
     results: [okNull, anyFailure, okNull, anyFailure, found(2)],
     because: 'A retry of a failed cas returns the original failure, even if the comparison would now succeed.',

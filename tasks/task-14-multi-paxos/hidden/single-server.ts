@@ -54,16 +54,19 @@ export const candidateCrashes = scenario('S1 starts an election that reaches no 
   wait(100),
 ]);
 
-export const leaderCrashes = scenario('S1 is elected, gets a command, and crashes before any peer hears of it', [
-  startElection,
-  until([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 must become the leader', multiPaxosRules.leadership),
-  muteS1,
-  asksFor('S1', write('a')),
-  ...reboot,
-  {
-    do: 'expect',
-    all: [{ node: 'S1', field: 'accepted.1.v.value', is: 'a' }],
-    otherwise: 'The leader must vote for its own proposal, and that vote must survive a crash',
-    rule: multiPaxosRules.acceptance,
-  },
-]);
+export const leaderCrashes: Scenario = {
+  ...scenario('S1 is elected, gets a command, and crashes before any peer hears of it', [
+    startElection,
+    until([{ node: 'S1', field: 'role', is: 'leader' }], 'S1 must become the leader', multiPaxosRules.leadership),
+    muteS1,
+    asksFor('S1', write('a')),
+    ...reboot,
+    {
+      do: 'expect',
+      all: [{ node: 'S1', field: 'accepted.1.v.value', is: 'a' }],
+      otherwise: 'The leader must vote for its own proposal, and that vote must survive a crash',
+      rule: multiPaxosRules.acceptance,
+    },
+  ]),
+  tags: ['leader-crashes'],
+};

@@ -726,20 +726,26 @@ async function takeoverRows(rowOf: (example: TakeoverExample) => ReplicaRow): Pr
       values: [b],
       because: 'Compare ballots numerically: 10 is higher than 2.',
     }),
-    rowOf({
-      name: 'the new leader has accepted a value itself, and S2 reports none',
-      attempt: withOwnVote,
-      votes: {},
-      values: [b],
-      because: 'The leader is part of its own majority, so the values that it accepted count too.',
-    }),
-    rowOf({
-      name: 'the new leader’s own accepted value has a higher ballot than S2’s',
-      attempt: withOwnVote,
-      votes: { S2: [slotVote(1, ballot1, a)] },
-      values: [b],
-      because: 'The leader’s own promise counts like any other.',
-    }),
+    tagged(
+      'own-vote',
+      rowOf({
+        name: 'the new leader has accepted a value itself, and S2 reports none',
+        attempt: withOwnVote,
+        votes: {},
+        values: [b],
+        because: 'The leader is part of its own majority, so the values that it accepted count too.',
+      }),
+    ),
+    tagged(
+      'own-vote',
+      rowOf({
+        name: 'the new leader’s own accepted value has a higher ballot than S2’s',
+        attempt: withOwnVote,
+        votes: { S2: [slotVote(1, ballot1, a)] },
+        values: [b],
+        because: 'The leader’s own promise counts like any other.',
+      }),
+    ),
     rowOf({
       name: 'S2’s accepted value has a higher ballot than the new leader’s own',
       attempt: withOwnVote,
@@ -1484,18 +1490,21 @@ test('executes a request once, even if it is chosen in several slots', async () 
           because: 'Executing the retry would overwrite the other client’s later change.',
         }),
       ),
-      executedRow({
-        name: 'a request that fails is chosen in two slots',
-        calls: [
-          learn(1, write('a', 'c1', 1)),
-          learn(2, swap('b', 'c', 'c2', 1)),
-          learn(3, write('b', 'c1', 2)),
-          learn(4, swap('b', 'c', 'c2', 1)),
-          learn(5, read('c3')),
-        ],
-        results: [ok(), { ok: false }, ok(), { ok: false }, ok('b')],
-        because: 'A retry of a failed request returns the original failure.',
-      }),
+      tagged(
+        'failed-request',
+        executedRow({
+          name: 'a request that fails is chosen in two slots',
+          calls: [
+            learn(1, write('a', 'c1', 1)),
+            learn(2, swap('b', 'c', 'c2', 1)),
+            learn(3, write('b', 'c1', 2)),
+            learn(4, swap('b', 'c', 'c2', 1)),
+            learn(5, read('c3')),
+          ],
+          results: [ok(), { ok: false }, ok(), { ok: false }, ok('b')],
+          because: 'A retry of a failed request returns the original failure.',
+        }),
+      ),
       tagged(
         'duplicate-request',
         executedRow({

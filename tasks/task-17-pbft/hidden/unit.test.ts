@@ -278,13 +278,16 @@ test('assigns a sequence number to each correctly signed client request', () =>
         },
         (outcomes) => checkNoReuse(outcomes) ?? checkNoGaps(outcomes),
       ),
-      assignmentRow(
-        {
-          name: 'a request signed by a different client',
-          calls: [deliverRequest({ ...signedBy('C2', requestA) })],
-          because: 'C1 did not sign this request, so the primary must ignore it.',
-        },
-        [],
+      tagged(
+        'other-signer',
+        assignmentRow(
+          {
+            name: 'a request signed by a different client',
+            calls: [deliverRequest({ ...signedBy('C2', requestA) })],
+            because: 'C1 did not sign this request, so the primary must ignore it.',
+          },
+          [],
+        ),
       ),
       assignmentRow(
         {

@@ -425,14 +425,17 @@ test('proposes in its turn, and prevotes once per round', async () => {
         because: 'A validator must never vote for or decide an invalid value.',
         explains: ['wrong-vote'],
       }),
-      prevotesIn(
-        0,
-        'none',
-      )({
-        name: 'S2 proposes in round 0',
-        calls: [proposed(votesOn('A', 0).proposal('S2'))],
-        because: 'S1 is the proposer of round 0.',
-      }),
+      tagged(
+        'not-the-proposer',
+        prevotesIn(
+          0,
+          'none',
+        )({
+          name: 'S2 proposes in round 0',
+          calls: [proposed(votesOn('A', 0).proposal('S2'))],
+          because: 'S1 is the proposer of round 0.',
+        }),
+      ),
       prevotesIn(
         0,
         'A',
@@ -450,14 +453,17 @@ test('proposes in its turn, and prevotes once per round', async () => {
         calls: [proposed(votesOn('B', 0).proposal('S2')), proposal('A', 0)],
         because: 'Only the proposal of S1 counts, because S1 is the proposer of round 0.',
       }),
-      prevotesIn(
-        0,
-        'A',
-      )({
-        name: 'the proposal for round 1 arrives before the one for round 0',
-        calls: [proposal('B', 1), proposal('A', 0)],
-        because: 'A validator prevotes only on a proposal for its current round.',
-      }),
+      tagged(
+        'other-round-first',
+        prevotesIn(
+          0,
+          'A',
+        )({
+          name: 'the proposal for round 1 arrives before the one for round 0',
+          calls: [proposal('B', 1), proposal('A', 0)],
+          because: 'A validator prevotes only on a proposal for its current round.',
+        }),
+      ),
       prevotesIn(
         0,
         'nil',

@@ -24,5 +24,11 @@ export const mistake: Mistake = {
         rows().length === 0 &&
         tendermint.contradictions.length === 0,
     },
+    {
+      kind: 'test',
+      weight: 0,
+      says: 'a validator does not decide after its restart',
+      seen: ({ failed, broke }) => failed('is the same validator after a restart') && broke('LIVE'),
+    },
   ],
 };
