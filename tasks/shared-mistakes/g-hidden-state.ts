@@ -9,10 +9,10 @@ export const mistake: Mistake = {
   fix: 'Keep the data in the state. If the task supplies the state’s fields and none fits, use state.own. Compare objects by value. Copy an object before you store it in a second field.',
   hints: [
     'Suppose that your file is reloaded between two events, and the state is replaced by a deep copy. Which of your lines would behave differently?',
-    'A server may rely only on its state (Schneider 1990, §2): the persistent part survives a crash, and the rest is lost. Object identity is not part of that state, because disks and networks return copies.',
+    'A server’s behaviour may depend only on its state and its events (Schneider 1990, §1). The persistent part of the state survives a crash, and the rest is lost. Object identity is not part of that state, because disks and networks return copies.',
     'Move the variable into the state: into state.own, if the task supplies the other fields. A pure function must keep nothing between calls. If you have no such variable, look for === or includes on objects, and for an object that two parts of the state share.',
   ],
-  source: 'Schneider 1990, §2',
+  source: 'Schneider 1990, §1',
   step: 1,
   signals: [
     {

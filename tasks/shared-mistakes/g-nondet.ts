@@ -9,10 +9,10 @@ export const mistake: Mistake = {
   fix: 'Use ctx.now(), ctx.random() and ctx.setTimer(), which the harness supplies from the seed.',
   hints: [
     'If this server handled the same events again in the same order, would it behave the same way?',
-    'A node must be deterministic: the same initial state and the same events must give the same final state (Schneider 1990, §2). So a node gets time and randomness only from ctx.',
+    'A node must be deterministic: the same initial state and the same events must give the same final state (Schneider 1990, §1). So a node gets time and randomness only from ctx.',
     'Replace Date and performance with ctx.now(), Math.random with ctx.random(), and setTimeout with ctx.setTimer and a timer name. A pure function gets all its inputs as arguments, and needs no clock.',
   ],
-  source: 'Schneider 1990, §2',
+  source: 'Schneider 1990, §1',
   step: 1,
   signals: [
     {

@@ -32,9 +32,9 @@ export const mistake: Mistake = {
   why: '“Byzantine fault-tolerant” sounds as if the protocol survives anything. It only tolerates up to f faulty replicas, where n ≥ 3f + 1.',
   fix: 'Count all faulty servers. Byzantine faults require n ≥ 3f + 1, and crashes and omissions require n ≥ 2f + 1. Drop a message with a wrong checksum, so that a bit flip becomes an omission.',
   hints: [
-    'How many Byzantine replicas can a cluster of four tolerate? If receivers drop every corrupted message, which class of fault is a bit flip?',
-    'Without signatures, tolerating f Byzantine nodes requires at least 3f + 1 nodes (Lamport, Shostak & Pease 1982, §2). Corruption that a checksum detects is not a Byzantine fault. Chubby uses checksums to detect corrupt disks (Chandra, Griesemer & Redstone 2007, §5.1).',
-    'Count every faulty server, regardless of its fault, and compare n with 3f + 1 or 2f + 1. Before you deliver a message, recompute its checksum. Drop the message if the checksums differ. A checksum stops no other Byzantine behaviour.',
+    'If receivers drop every corrupted message, which class of fault is a bit flip? Which faults remain, and how many faulty servers does your code allow for them?',
+    'Corruption that a checksum detects is not a Byzantine fault, because the receiver treats the message as lost (Chandra, Griesemer & Redstone 2007, §5.1). A server that lies can compute a correct checksum, so lies need more replicas than crashes do (Lamport, Shostak & Pease 1982, §2).',
+    'Before you deliver a message, recompute its checksum, and drop the message if the checksums differ. A checksum stops no other Byzantine behaviour. Where you count faulty servers, count every one, regardless of its fault, and use the bound that the lesson gives for the protocol.',
   ],
   source: 'Lamport, Shostak & Pease 1982, §2; Chandra, Griesemer & Redstone 2007, §5.1',
   step: 6,

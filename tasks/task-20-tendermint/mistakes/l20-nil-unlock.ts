@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Use one version throughout. In the paper’s, a locked validator prevotes another value only after a quorum of prevotes for that value, from the locked round or later. Nil never unlocks.',
   hints: [
     'What does your validator prevote when it is locked on A and B is proposed? If all locked validators do so, what do the others learn from it?',
-    'In Algorithm 1, a lock changes only when the validator locks a value (lines 37 to 39). A locked validator prevotes another value only by the rule in line 28 (Buchman, Kwon & Milosevic 2018).',
+    'Within a height, a lock changes only when the validator locks a value (Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 37 to 39).',
     'Find the place where you set lockedRound back to -1. The rule for nil (Algorithm 1, line 44) doesn’t touch the lock: precommit nil, and keep it.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 28, 44',

@@ -8,8 +8,8 @@ export const mistake: Mistake = {
   fix: 'Save and restore the sessions together with the values, also in a snapshot.',
   hints: [
     'A server applies a request, restarts, and doesn’t apply that entry again. How does it recognize the retry?',
-    'The state machine tracks each client’s latest request and its response (Raft §8), and a snapshot holds the whole state machine (§7).',
-    'Wherever you save the values, as in a snapshot, save the sessions too. Restore both after a restart and when you install a snapshot.',
+    'The state machine tracks each client’s latest request and its response (Raft §8). So the sessions must survive whatever the values survive.',
+    'Wherever you save the values, save the sessions too. Wherever you restore the values, restore both.',
   ],
   source: 'Raft §7, §8',
   step: 4,
