@@ -28,6 +28,8 @@ export interface Variant {
   readonly step?: number | undefined;
   /** Marks a mutant of that step's checkpoint. The last step's is the reference. */
   readonly isInCheckpoint?: boolean;
+  /** Marks a mutant that fails before its mistake's step, where a learner's report doesn't name that mistake. */
+  readonly isEarly?: true;
   /** See `CheckpointEntry.shows`. */
   readonly shows?: readonly RegExp[] | undefined;
   /** Marks a variant that `--brief` leaves out. */

@@ -115,7 +115,9 @@ async function mutantVariants(
     'about' in mutant
       ? { kind: 'slip', about: mutant.about }
       : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
-  const finished = { ...label, design, firstSuite, code: mutated.code };
+  const { step: mistakeStep = 1 } = mistakes.find(({ id }) => id === label.planted?.mistake) ?? {};
+  const isEarly = (mutant.step ?? Infinity) < mistakeStep;
+  const finished = { ...label, design, firstSuite, code: mutated.code, ...(isEarly && { isEarly }) };
   // A course's own file may have mutants of a shipped mistake that only a later step or the course's tests detect.
   // A shared mistake can occur in any step.
   const inherited =

@@ -133,3 +133,13 @@ test('does not name the mistake of a later step', () => {
   const mistakes = [1, 2, 3].map((step) => ({ id: `STEP-${step}`, step, signals }) as Mistake);
   expect(nameMistakes(result, counterexample, { mistakes }).map((one) => one.mistake)).toEqual(['STEP-1', 'STEP-2']);
 });
+
+test('names the planned mistake of the current step, whatever the chain has', () => {
+  const stepped = steppedResult('+ + + -');
+  const { failure = { summary: '' } } = chained({});
+  const result = { ...stepped, tests: stepped.tests.map((one) => (one.failure ? { ...one, failure } : one)) };
+  const counterexample = counterexampleOf(result);
+  if (!counterexample) throw new Error('Nothing fails.');
+  const mistakes = ['TRAP', 'OTHER'].map((id) => ({ ...mistake(id, { first: 3 }), affects: ['first'] }));
+  expect(nameMistakes(result, counterexample, { mistakes }).map((one) => one.mistake)).toEqual(['TRAP']);
+});

@@ -38,7 +38,7 @@ export function nameMistakes(
   const suspects = cause?.isAlone ? [cause] : testsSoFar(result).flatMap(({ failure }) => failure?.cause ?? []);
   const candidates = mistakes
     .filter(({ affects }) => !cause || !affects || suspects.some((suspect) => affects.includes(suspect.function)))
-    .filter((one) => fromAllFailures ?? (isReached(one, result) && isSupported(one, counterexample.failure)));
+    .filter((one) => fromAllFailures ?? mayName(one, result, counterexample.failure));
   const ranked = rankMistakes(candidates, evidenceOf({ ...result, ...(cause && { cause }) }), code);
   if (fromAllFailures) return ranked.slice(0, DIAGNOSES_MAX);
   const { rows } = counterexample.failure;
@@ -54,9 +54,14 @@ export function nameMistakes(
     .slice(0, DIAGNOSES_MAX);
 }
 
-/** The text of a later step's mistake would give that step away. */
-function isReached({ step = 1 }: Mistake, result: TaskResult): boolean {
-  return !hasCheckpoints(result.steps) || step <= (firstOpenStep(result) ?? Infinity);
+function mayName(mistake: Mistake, result: TaskResult, failure: Failure): boolean {
+  const current = hasCheckpoints(result.steps) ? firstOpenStep(result) : undefined;
+  if (current === undefined) return isSupported(mistake, failure);
+  // The text of a later step's mistake would give that step away.
+  if ((mistake.step ?? 1) > current) return false;
+  // A planned mistake is code that isn't there yet, so the chain may miss it. The report needs it to introduce the step.
+  const isPlanned = result.steps?.[current - 1]?.plannedMistakes?.includes(mistake.id) ?? false;
+  return isPlanned || isSupported(mistake, failure);
 }
 
 /** Whether the failure's chain, if it has one, agrees with what the mistake says about the code. */

@@ -50,6 +50,12 @@ test.each([
   expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted }, result)).toMatch(expected);
 });
 
+test('the report need not name a mutant that fails before its mistake’s step', () => {
+  const planted = { mistake: 'BUG', second: false };
+  const variant = { kind: 'mutant', step: 2, isInCheckpoint: true, isEarly: true, planted } as const;
+  expect(problemsOf(variant, steppedResult('+ -'))).toBe('');
+});
+
 test('doing nothing must earn nothing', () => {
   expect(problemsOf({ kind: 'do-nothing' }, steppedResult('- - - -'))).toBe('');
   expect(problemsOf({ kind: 'do-nothing' }, steppedResult('- - - -+'))).toContain('passes “4.2”');

@@ -55,16 +55,19 @@ export function doNothingProblems(name: string, { tests }: TaskResult): readonly
     );
 }
 
-/** In its checkpoint, a mutant fails no earlier step. There and in the reference, the report names its mistake. */
+/**
+ * In its checkpoint, a mutant fails no earlier step. There and in the reference, the report names its mistake, unless
+ * that belongs to a later step.
+ */
 export function ownStepProblems(name: string, { variant, result, reported }: GradedVariant): readonly string[] {
-  const { step, isInCheckpoint, design, planted } = variant;
+  const { step, isInCheckpoint, isEarly, design, planted } = variant;
   const shown = counterexampleOf(reported ?? result);
   if (step === undefined) return [];
   if (isInCheckpoint && shown?.step !== step)
     return [
       `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}.`,
     ];
-  if (!planted || !reported || !(isInCheckpoint || design === 'reference')) return [];
+  if (!planted || !reported || isEarly || !(isInCheckpoint || design === 'reference')) return [];
   const [first] = reported.diagnoses ?? [];
   return first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')
     ? []
