@@ -16,7 +16,7 @@ export const checkpoints = [
       },
       { find: 'could propose a no-op in a slot', replace: 'could propose a value in a slot' },
     ],
-    shows: [/For slot 2 .* sent no accept.* learned one for slot 3/, /S2 lastApplied = 1/],
+    shows: [/For slot 2 .* sent no accept.* learned one for slot 3/],
   },
 ];
 

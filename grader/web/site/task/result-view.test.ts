@@ -102,9 +102,13 @@ test('points to the page instead of commands and files', async () => {
   const advice = adviceFor(result);
   const sequence =
     advice.kind === 'counterexample'
-      ? await hintsFor(result, advice, () => Promise.resolve([]), sitePointers)
+      ? await hintsFor(result, advice, {
+          loadMistakes: () => Promise.resolve([]),
+          loadStepTexts: () => [],
+          pointersFor: sitePointers,
+        })
       : undefined;
   expect(viewOf(result).counterexample?.facts.at(-1)?.text).toContain('(2 more lines, shown under “All tests”)');
-  expect(sequence?.hints[1]).toMatch(/Read the lesson\.$/);
-  expect(sequence?.hints[2]).toMatch(/and grade again\. The output appears under “Printed”\.$/);
+  expect(sequence?.hints[2]).toMatch(/following .*the lesson\.$/);
+  expect(sequence?.hints[1]).toMatch(/and grade again\. The output appears under “Printed”\.$/);
 });
