@@ -4,11 +4,14 @@ import type { Failure } from '../../harness/suite/outcome.ts';
 import type { Action, WrongFact } from '../../harness/trace/wrong-fact.ts';
 import { pathContextOf } from './code-view.ts';
 import { noteOf } from './path-view.ts';
+import { rarityIn, wordsOf } from './shared-words.ts';
 import { clip } from '../../harness/protocol/value-text.ts';
 
 /* Each sentence here either asks, or states what the recorded run shows. None compares the code with the reference. */
 
 const NOTE_LENGTH_MAX = 110;
+/** What the first and the second suspect line have in their favour, beside the words that they share with a mistake. */
+const SUSPECT_BONUSES = [0.3, 0.2];
 const ROLE_REMARKS: Readonly<Record<LineRole, string>> = {
   'uses-undefined': 'Did you expect undefined there?',
   'is-interrupted': 'Does the code after this wait allow for that change?',
@@ -74,6 +77,19 @@ export function suspectLines({ path }: Failure): readonly PathLine[] {
   return (isCauseFirst ? [cause, last] : [last, cause]).filter((line) => line !== undefined);
 }
 
+/** Returns the two lines of the chain that a mistake's texts are most about, the likelier first. */
+export function linesAbout(texts: string, failure: Failure): readonly PathLine[] {
+  const lines = rankedLines(failure.path).filter(({ line }, i, all) => all.findIndex((one) => one.line === line) === i);
+  const [wanted, suspects] = [wordsOf(texts), suspectLines(failure)];
+  const rarity = rarityIn(lines.map(({ text }) => text));
+  const fitOf = (line: PathLine): number => {
+    const words = wordsOf(line.text);
+    const shared = words.reduce((sum, word) => sum + (wanted.includes(word) ? rarity(word) : 0), 0);
+    return shared / Math.sqrt(words.length + 2) + (SUSPECT_BONUSES[suspects.indexOf(line)] ?? 0);
+  };
+  return lines.sort((a, b) => fitOf(b) - fitOf(a)).slice(0, 2);
+}
+
 /** Names a line, with its value and what is odd about it. */
 export function describePlace(line: PathLine, failure: Failure): string {
   return [`Look at ${quoteLine(line, failure)}`, line.role && ROLE_REMARKS[line.role]].filter(Boolean).join(' ');
@@ -81,5 +97,5 @@ export function describePlace(line: PathLine, failure: Failure): string {
 
 export function quoteLine(line: PathLine, failure: Failure): string {
   const note = clip(pathContextOf(failure).rename(noteOf(line)), NOTE_LENGTH_MAX);
-  return `line ${line.line}: ${note}${/[.…]$/.test(note) ? '' : '.'}`;
+  return `line ${line.line}: ${note}${note.endsWith('.') ? '' : '.'}`;
 }

@@ -189,6 +189,17 @@ test('the second hint for a catalogued mistake has the place and the rule', () =
   expect(hints.slice(0, 2)).toEqual(['Why?', 'Start at line 7, in tally. The rule.']);
 });
 
+test("a catalogued mistake's place is the line of the chain that its fix is about", () => {
+  const texts = ['return reply;', 'const term = message.term;', 'state.votedFor = null;'];
+  const [call] = chainOf([9, 'returns'], [3, 'term = 4'], [5, 'votedFor "S1" → null']).excerpt;
+  const lines = call.lines.map((line, i) => ({ ...line, text: texts[i] }));
+  const failure = { summary: '', path: { ...keptVote.path, excerpt: [{ ...call, lines }] } };
+  const result = { ...twoFailures, tests: [{ ...failing('first', 'votes once'), failure }] };
+  const mistake = { id: 'X', hints: ['Why?', 'The rule.', 'Keep votedFor.'] } as unknown as Mistake;
+  const { hints } = hintsForMistake(mistake, { kind: 'mistake', diagnosis: lostVote, others: [] }, result);
+  expect(hints[1]).toMatch(/^Look at line 5: votedFor "S1" → null\. .* The rule\.$/);
+});
+
 test('a separate finding is not offered as an alternative to the named mistake', () => {
   const other = { mistake: 'Y', title: 'it never resets', signs: [], foundIn: 'second' };
   expect(hintsForLostVote('first', [other]).afterLastHint).toEqual([

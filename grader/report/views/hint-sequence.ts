@@ -6,7 +6,7 @@ import { counterexampleOf, type FailedTestResult } from '../../results/counterex
 import type { Cause, Diagnosis, TaskResult, TypeDiagnostic } from '../../results/model.ts';
 import { titleNamed, titleOf } from '../../results/test-title.ts';
 import type { StepText } from '../../study/step-texts.ts';
-import { askAbout, describePlace, quoteLine, suspectLines } from './chain-hints.ts';
+import { askAbout, describePlace, linesAbout, quoteLine, suspectLines } from './chain-hints.ts';
 import { quoteLesson, type LessonQuotes } from './lesson-quotes.ts';
 import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
 import { hintTextsOf, nameOfSlip, slipOf } from './slip-hints.ts';
@@ -106,7 +106,7 @@ export function hintsForMistake(
   const alternatives = describeOtherMistakes(others, result);
   // The report of a planned failure leaves the name to the first hint.
   const first = result.isPlannedFailure ? `Most likely: ${title}. ${question}` : question;
-  const place = placeOfMistake(result, HINT_LENGTH_MAX - rule.length);
+  const place = placeOfMistake(`${title} ${fix} ${mistake.fix}`, result, HINT_LENGTH_MAX - rule.length);
   return {
     id: JSON.stringify([id, counterexampleOf(result)?.name]),
     hints: [first, place === undefined ? rule : `${place} ${rule}`, fix],
@@ -127,9 +127,9 @@ export function hintsForMistake(
   };
 }
 
-function placeOfMistake(result: TaskResult, room: number): string | undefined {
+function placeOfMistake(texts: string, result: TaskResult, room: number): string | undefined {
   const failure = counterexampleOf(result)?.failure;
-  const lines = failure ? suspectLines(failure) : [];
+  const lines = failure ? linesAbout(texts, failure) : [];
   const numbers = lines.map(({ line }) => line).sort((a, b) => a - b);
   const places =
     failure && lines[0]

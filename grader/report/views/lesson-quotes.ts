@@ -4,6 +4,7 @@ import type { FailedTestResult } from '../../results/counterexample.ts';
 import type { TaskResult } from '../../results/model.ts';
 import type { Passage, StepText } from '../../study/step-texts.ts';
 import { titleOf } from '../../results/test-title.ts';
+import { rarityIn, wordsOf } from './shared-words.ts';
 
 /*
  * A lesson is prose, so its parts are matched to a failure by the words and names that they share. Rare ones count most.
@@ -31,8 +32,8 @@ const WEIGHTS = {
   requirement: 1,
 } as const;
 const NEAR_LINES = 3;
-/** A step must fit this many times better if it is not the failing one, and again if its functions are not on the chain. */
-const MARGIN = 2.25;
+/** How many times better a step must fit if it is not the failing one, or if its functions are not on the chain. */
+const MARGINS = { earlier: 2.25, offChain: 1.6 } as const;
 /** A passage that fits less than this share of the best one is left out. */
 const PASSAGE_SHARE_MIN = 0.2;
 const REQUIREMENT_SHARE_MIN = 0.65;
@@ -43,11 +44,6 @@ const REQUIREMENTS_LENGTH_MAX = 260;
 const LEAD_IN_LENGTH_MAX = 80;
 /** What lessons call the actions that a fact names. */
 const ACTION_WORDS: Readonly<Record<string, string>> = { disk: 'persist save', timer: 'timer timeout' };
-const COMMON_WORDS: ReadonlySet<string> = new Set(
-  'the and for its that this with has have must your you are not from than then but state ctx const return code'.split(
-    ' ',
-  ),
-);
 
 export function quoteLesson(
   texts: readonly StepText[],
@@ -62,8 +58,8 @@ export function quoteLesson(
   const query = queryOf(test, result);
   const fitOfStep = ({ step, requirements, passages }: StepText): number =>
     Math.max(0, ...[...requirements, ...passages.map(contextOf)].map((text) => fitOf(text, query))) /
-    (isOnChain(step, test, result) ? 1 : MARGIN) /
-    (step === test.step ? 1 : MARGIN);
+    (isOnChain(step, test, result) ? 1 : MARGINS.offChain) /
+    (step === test.step ? 1 : MARGINS.earlier);
   const [chosen] = texts
     .filter(({ step }) => isInForce(step, test, result))
     .sort((a, b) => fitOfStep(b) - fitOfStep(a));
@@ -115,22 +111,6 @@ function namesIn(fact: WrongFact | undefined): readonly unknown[] {
 
 function withWords(query: Query, text: string, weight: number): Query {
   return new Map([...query, ...wordsOf(text).map((word) => [word, (query.get(word) ?? 0) + weight] as const)]);
-}
-
-/** Lists the stems of a text's words once each. A name such as `nextSlot` counts whole, and by its parts. */
-function wordsOf(text: string): readonly string[] {
-  const names = text.match(/[A-Za-z]{3,}/g) ?? [];
-  const words = [...names, ...names.flatMap((name) => name.split(/(?<=[a-z])(?=[A-Z])/))].map((word) =>
-    word.toLowerCase(),
-  );
-  const kept = words.filter((word) => word.length > 2 && !COMMON_WORDS.has(word));
-  return [...new Set(kept.map((word) => word.replace(/(?<=...)(ing|ed|es|e|s)$/, '')))];
-}
-
-function rarityIn(texts: readonly string[]): (word: string) => number {
-  const counts = new Map<string, number>();
-  for (const word of texts.flatMap(wordsOf)) counts.set(word, (counts.get(word) ?? 0) + 1);
-  return (word) => Math.log(1 + texts.length / (counts.get(word) ?? 1));
 }
 
 function contextOf({ leadIn = '', text }: Passage): string {

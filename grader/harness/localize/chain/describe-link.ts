@@ -39,7 +39,7 @@ export function roleOf(graph: ExecutionGraph, { step, skipped, isFromEarlierEven
   if (skipped) return 'skips';
   if (graph.isInterrupted(step) && note === describeWait(step)) return 'is-interrupted';
   if (isFromEarlierEvent) return 'leaves-value';
-  return step.statement.kind === 'condition' ? 'passes' : undefined;
+  return step.statement.kind === 'condition' && step.isTruthy !== undefined ? 'passes' : undefined;
 }
 
 /** Returns the field of an object literal that the link is about. */
