@@ -61,11 +61,13 @@ test('a lesson without walkthroughs has only requirements', () => {
   expect(first).toMatchObject({ requirements: ['vote once per term', 'save its vote'], passages: [] });
 });
 
-test('every shipped step has requirements that a hint can quote', () => {
+test('every shipped step has requirements that a hint can quote, and claims nothing about the learner’s file', () => {
   const tasks = join(import.meta.dirname, '../../tasks');
   const steps = glob
     .sync('{task-*,electives/*}/README.md', { cwd: tasks })
     .flatMap((file) => stepTextsOf(readFileSync(join(tasks, file), 'utf8')).map((text) => ({ file, ...text })));
   expect(steps.length).toBeGreaterThan(100);
   expect(steps.filter(({ requirements }) => requirements.length === 0)).toEqual([]);
+  const passages = steps.flatMap((step) => step.passages.map(({ text }) => text));
+  expect(passages.filter((text) => /\bYour (current|old) (code|version|`)/.test(text))).toEqual([]);
 });

@@ -17,7 +17,7 @@ const ROLE_REMARKS: Readonly<Record<LineRole, string>> = {
   'is-interrupted': 'Does the code after this wait allow for that change?',
   'skips': 'Is the condition wrong for this case, or one of its values?',
   'passes': 'Should this case get past that check?',
-  'leaves-value': 'Later code depends on that change.',
+  'leaves-value': 'Later code reads that part of the state.',
 };
 const NOUNS: Readonly<Record<Action['kind'], string>> = {
   send: 'message',

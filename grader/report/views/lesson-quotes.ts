@@ -29,11 +29,14 @@ const WEIGHTS = {
   function: 2,
   nearLine: 0.6,
   farLine: 0.4,
-  requirement: 1,
+  requirement: 1.5,
 } as const;
 const NEAR_LINES = 3;
-/** How many times better a step must fit if it is not the failing one, or if its functions are not on the chain. */
-const MARGINS = { earlier: 2.25, offChain: 1.6 } as const;
+/**
+ * How many times better a step must fit if it is not the failing one, or if its functions are not on the chain. In a
+ * run, the faulty function may be one that did nothing.
+ */
+const MARGINS = { earlier: 2.25, offChainInRun: 1.6, offChainInExample: 4 } as const;
 /** A passage that fits less than this share of the best one is left out. */
 const PASSAGE_SHARE_MIN = 0.2;
 const REQUIREMENT_SHARE_MIN = 0.65;
@@ -58,7 +61,7 @@ export function quoteLesson(
   const query = queryOf(test, result);
   const fitOfStep = ({ step, requirements, passages }: StepText): number =>
     Math.max(0, ...[...requirements, ...passages.map(contextOf)].map((text) => fitOf(text, query))) /
-    (isOnChain(step, test, result) ? 1 : MARGINS.offChain) /
+    (isOnChain(step, test, result) ? 1 : MARGINS[test.failure.rows ? 'offChainInExample' : 'offChainInRun']) /
     (step === test.step ? 1 : MARGINS.earlier);
   const [chosen] = texts
     .filter(({ step }) => isInForce(step, test, result))

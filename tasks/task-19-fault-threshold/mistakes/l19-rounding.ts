@@ -50,9 +50,9 @@ export const mistake: Mistake = {
   why: 'It is easy to confuse >= with >, or to round the wrong way. The usual examples, n = 4 and n = 7 with the maximum f, hide the difference.',
   fix: 'A quorum must be larger than half of n + f, so the smallest is floor((n + f) / 2) + 1. Fewer than a third of the replicas may be faulty, so the maximum is floor((n - 1) / 3).',
   hints: [
-    'For n = 5 and f = 1, work out by hand how many replicas two quorums of your smallest size share. And for n = 4?',
+    'Put the value that your code returned into the inequality that it must satisfy. Does it hold strictly, or only with equality?',
     'Two quorums share at least 2Q - n replicas, and that must be *more* than f. So Q must be strictly greater than (n + f) / 2 (Malkhi & Reiter 1998). Likewise, n must be strictly greater than 3f (Pease, Shostak & Lamport 1980).',
-    'Take half of n + f, round it down, and add one. Test it where n + f is even: (5, 1), (7, 1), (8, 2).',
+    'For the least quorum, take half of n + f, round it down, and add one. Test it where n + f is even: (5, 1), (7, 1), (8, 2). For the most faults, divide n - 1 by three, and round down.',
   ],
   source: 'Malkhi & Reiter 1998; Pease, Shostak & Lamport 1980',
   step: 1,

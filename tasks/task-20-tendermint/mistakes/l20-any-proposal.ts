@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Prevote only on a proposal for the current round, signed by that round’s proposer.',
   hints: [
     'Who signed the proposal on which your validator prevotes, and for which round? Which of your lines checks each of those?',
-    'Line 22 applies only to a proposal for the current height and round, from the proposer of that round (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
+    'The paper’s line 22 applies only to a proposal for the current height and round, from the proposer of that round (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
     'Ignore a proposal unless its signer is ctx.proposer for its height and round. Store it under its own round, and prevote only on the one stored for state.round.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 22',

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Set lockedValue and lockedRound when you precommit a value. Reset them only at a new height.',
   hints: [
     'Three validators have precommitted A, and only one of them has received all three precommits. What stops the other two from deciding B in the next round?',
-    'A new round sets only the round and the step (lines 12 and 13). Line 53 resets the lock, at a new height (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
+    'A new round sets only the round and the step (lines 12 and 13). The paper’s line 53 resets the lock, at a new height (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
     'Assign lockedValue and lockedRound in only two places: when you precommit a value, and when a height is decided. Before you prevote a new value, check that lockedRound is -1 or that the value is the locked one.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 12, 38, 53',
