@@ -158,8 +158,8 @@ test('gives a learner starters, grading, hints and replays', async () => {
   writeFileSync(join(out, file), reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
   const graded = await grade('task-03', '--seeds', '1');
   expect(graded.code).toBe(1);
-  expect(graded.out).toContain('Most likely: ');
-  expect((await grade('hint', 'task-03')).out).toContain('?');
+  expect(graded.out).toContain('This failure is planned');
+  expect((await grade('hint', 'task-03')).out).toMatch(/Most likely: [^]*\?/);
   const replayed = await grade(
     'replay',
     'task-03',

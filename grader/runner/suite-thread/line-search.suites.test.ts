@@ -33,7 +33,8 @@ test('shows a wrong comparison in a helper, and gives three different hints abou
   if (advice.kind !== 'counterexample') throw new Error(advice.kind);
   const [question, place, last] = hintsForCounterexample(advice, result).hints;
   expect(question).toMatch(/what this example should return/);
-  expect(place).toMatch(/line 2: 2 \* 1 >= 2 is true/);
+  const quotes = rankedLines(failure?.path).map(({ line, notes }) => `line ${line}: ${notes[0]}.`);
+  expect(quotes.filter((quote) => place.includes(quote))).toHaveLength(2);
   expect(last).toContain('step 1 of the lesson');
 });
 

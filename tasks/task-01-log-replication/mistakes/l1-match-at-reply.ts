@@ -9,7 +9,7 @@ function isTooHigh({ kind, details: { actual, expected } }: WrongRow): boolean {
 
 export const mistake: Mistake = {
   id: 'L1-MATCH-AT-REPLY',
-  title: 'matchIndex is computed from the leader’s log instead of from the request',
+  title: 'matchIndex is not computed from the request that the reply answers',
   symptom:
     'matchIndex is higher than the follower’s last index. An entry appended while the reply was in flight counts as replicated, so the leader may commit it with too few copies.',
   why: 'Without network delay, the leader’s last index and nextIndex give the same result as the request. They differ only when the log grows before the reply arrives, or a reply is duplicated.',

@@ -51,7 +51,7 @@ const TRAITS = {
   },
   dispatches: { adjustment: 2, applies: ({ step }) => dispatches(step.statement) },
   visitsPeers: {
-    adjustment: 2,
+    adjustment: 4,
     applies: ({ step: { statement }, note, skipped }) =>
       !note &&
       !skipped &&
