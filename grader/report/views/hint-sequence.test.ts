@@ -191,8 +191,8 @@ test('the second hint for a catalogued mistake has the place and the rule', () =
 
 test("a catalogued mistake's place is the line of the chain that its fix is about", () => {
   const texts = ['return reply;', 'const term = message.term;', 'state.votedFor = null;'];
-  const [call] = chainOf([9, 'returns'], [3, 'term = 4'], [5, 'votedFor "S1" → null']).excerpt;
-  const lines = call.lines.map((line, i) => ({ ...line, text: texts[i] }));
+  const [call = expect.fail()] = chainOf([9, 'returns'], [3, 'term = 4'], [5, 'votedFor "S1" → null']).excerpt;
+  const lines = call.lines.map((line, i) => ({ ...line, text: texts[i] ?? '' }));
   const failure = { summary: '', path: { ...keptVote.path, excerpt: [{ ...call, lines }] } };
   const result = { ...twoFailures, tests: [{ ...failing('first', 'votes once'), failure }] };
   const mistake = { id: 'X', hints: ['Why?', 'The rule.', 'Keep votedFor.'] } as unknown as Mistake;
