@@ -26,6 +26,16 @@ export const taskArgument = {
   describe: 'Task number, name or folder (default: the last task graded)',
 } as const;
 
+export const tasksArgument = {
+  type: 'string',
+  array: true,
+  default: [] as string[],
+  describe: 'Task numbers, names or folders, or `all`',
+} as const;
+
+/** The tasks of a `grade dev` command. */
+export const devTasksArgument = { ...tasksArgument, defaultDescription: 'all tasks and electives' } as const;
+
 /** The option `--tasks` of the commands that publish an edition. */
 export const publishedTasksOption = {
   type: 'string',

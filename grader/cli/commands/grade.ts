@@ -2,7 +2,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveDocuments } from '../actions/documents.ts';
 import { gradeTasks } from '../actions/grade-tasks.ts';
 import { showMap } from './map.ts';
-import { formatOptions, pageOptions, runOptions } from '../options.ts';
+import { formatOptions, pageOptions, runOptions, tasksArgument } from '../options.ts';
 import type { AddCommand } from '../session.ts';
 
 export const addGrade: AddCommand = (yargs, session, finish) =>
@@ -11,12 +11,7 @@ export const addGrade: AddCommand = (yargs, session, finish) =>
     'Grade tasks, or show your progress if none are given',
     (command) =>
       command
-        .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
-          describe: 'Task numbers, names or folders, or `all`',
-        })
+        .positional('tasks', tasksArgument)
         .options(runOptions)
         .option('details', {
           type: 'boolean',

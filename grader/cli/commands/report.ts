@@ -6,7 +6,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
 import { openPage } from '../actions/open-page.ts';
-import { formatOptions, pageOptions } from '../options.ts';
+import { formatOptions, pageOptions, tasksArgument } from '../options.ts';
 import { hasChanged } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -20,9 +20,7 @@ export const addReport: AddCommand = (yargs, session, finish) =>
     (command) =>
       command
         .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
+          ...tasksArgument,
           describe: 'Task numbers, names or folders (default: all graded tasks; only HTML adds electives)',
         })
         .options(formatOptions)

@@ -7,6 +7,7 @@ import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { askYesNo, type Confirmation } from '../terminal/ask.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
+import { tasksArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
@@ -19,12 +20,7 @@ export const addReset: AddCommand = (yargs, session, finish) =>
     "Restore a task's starter, after backing up your file to .grade/backup",
     (command) =>
       command
-        .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
-          describe: 'Task numbers, names or folders, or `all`',
-        })
+        .positional('tasks', tasksArgument)
         .option('yes', { type: 'boolean', default: false, describe: 'Skip the confirmation' })
         .example([
           ['$0 reset task-03', 'Start this task again'],

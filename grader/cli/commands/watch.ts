@@ -7,7 +7,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveIsolation } from '../actions/isolation.ts';
-import { runOptions, suiteOptions } from '../options.ts';
+import { runOptions, suiteOptions, tasksArgument } from '../options.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { watchTasks } from '../watch/watch-tasks.ts';
 import { suchAs } from '../actions/edition-examples.ts';
@@ -19,9 +19,7 @@ export const addWatch: AddCommand = (yargs, session, finish) =>
     (command) =>
       command
         .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
+          ...tasksArgument,
           describe: 'Number, name or folder of one task (default: your current elective, or the next task)',
         })
         .options({

@@ -13,7 +13,14 @@ import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { createCheckProgress, type CheckProgress } from './dev-check-progress.ts';
 import { checkJson, checkLines, problemLines, type CheckReport, type DiagnosedMutant } from './dev-check-lines.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
-import { JOBS_MAX, requireInteger, runOptions, suiteOptions, type RunArguments } from '../../options.ts';
+import {
+  devTasksArgument,
+  JOBS_MAX,
+  requireInteger,
+  runOptions,
+  suiteOptions,
+  type RunArguments,
+} from '../../options.ts';
 import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
@@ -33,13 +40,7 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
     'Check the suites: correct designs must pass, and mutants must fail with the right diagnosis',
     (command) =>
       command
-        .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
-          defaultDescription: 'all tasks and electives',
-          describe: 'Tasks to check',
-        })
+        .positional('tasks', { ...devTasksArgument, describe: 'Tasks to check' })
         .options(checkOptions)
         .option('host', {
           alias: 'holder',

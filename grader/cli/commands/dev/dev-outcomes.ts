@@ -8,7 +8,7 @@ import type { Task } from '../../../results/model.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
 import { runWithStatus } from '../../actions/run-with-status.ts';
-import { suiteOptions } from '../../options.ts';
+import { devTasksArgument, suiteOptions } from '../../options.ts';
 import type { AddCommand, Session } from '../../session.ts';
 
 /** `grade dev outcomes`: records how each checkpoint fares in the next step, to recognize planned failures. */
@@ -18,13 +18,7 @@ export const addDevOutcomes: AddCommand = (yargs, session, finish) =>
     "Record which of the next step's examples each checkpoint passes and fails",
     (command) =>
       command
-        .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
-          defaultDescription: 'all tasks and electives',
-          describe: 'Task numbers, names or folders, or `all`',
-        })
+        .positional('tasks', devTasksArgument)
         .example([['$0 dev outcomes task-03', 'Record them again after a change to its tests or checkpoints']]),
     async (args) => {
       const tasks = await resolveTasksOrEverything(session, args.tasks.map(String));

@@ -1,6 +1,7 @@
 import { parOf, type PuzzleSolution } from '../../../workbook/puzzle.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
+import { devTasksArgument } from '../../options.ts';
 import type { AddCommand } from '../../session.ts';
 
 /**
@@ -13,13 +14,7 @@ export const addDevPuzzles: AddCommand = (yargs, session, finish) =>
     'Find a short solution for each puzzle that has none',
     (command) =>
       command
-        .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
-          defaultDescription: 'all tasks and electives',
-          describe: 'Task numbers, names or folders, or `all`',
-        })
+        .positional('tasks', devTasksArgument)
         .option('again', {
           type: 'boolean',
           default: false,

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import { loadStarter } from '../../../authoring/starter-of.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { resolveTasksOrEverything } from '../../actions/resolve-tasks.ts';
+import { devTasksArgument } from '../../options.ts';
 import type { AddCommand } from '../../session.ts';
 import { solutionFolder } from '../../../workbook/task-folders.ts';
 
@@ -13,13 +14,7 @@ export const addDevStarters: AddCommand = (yargs, session, finish) =>
     'Regenerate the starters from the contracts, overwriting the files that learners edit',
     (command) =>
       command
-        .positional('tasks', {
-          type: 'string',
-          array: true,
-          default: [] as string[],
-          defaultDescription: 'all tasks and electives',
-          describe: 'Task numbers, names or folders, or `all`',
-        })
+        .positional('tasks', devTasksArgument)
         .option('check', { type: 'boolean', default: false, describe: 'Write nothing; fail if a starter differs' })
         .example([
           ['$0 dev starters task-03', 'Regenerate one starter'],
