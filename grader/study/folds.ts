@@ -54,7 +54,7 @@ function linesOf(lesson: string): string[] {
   return lesson.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 }
 
-function stepNumberOf(heading: string): number | undefined {
+export function stepNumberOf(heading: string): number | undefined {
   const digits = /^Step (\d+)\b/.exec(heading)?.[1];
   return digits === undefined ? undefined : Number(digits);
 }

@@ -1,6 +1,6 @@
 import { inlineText } from '../support/inline-text.ts';
 import { parseMarkdown, tableRows, type Block } from '../support/markdown.ts';
-import { foldsOf, isWalkthrough, withoutFolds } from './folds.ts';
+import { foldsOf, isWalkthrough, stepNumberOf, withoutFolds } from './folds.ts';
 
 /** What a lesson says about one step, in pieces that a hint can quote. */
 export interface StepText {
@@ -26,8 +26,8 @@ export function stepTextsOf(lesson: string): readonly StepText[] {
   const walkthroughs = foldsOf(lesson).filter(isWalkthrough);
   const { blocks } = parseMarkdown(withoutFolds(lesson, () => true));
   return blocks.flatMap(({ token, text }, i) => {
-    const step = Number(token.type === 'heading_open' && /^Step (\d+)\b/.exec(text)?.[1]);
-    if (!(step > 0)) return [];
+    const step = token.type === 'heading_open' ? stepNumberOf(text) : undefined;
+    if (!step) return [];
     const end = blocks.findIndex((block, j) => j > i && block.token.type === 'heading_open');
     const body = walkthroughs.find((fold) => fold.step === step)?.body ?? '';
     return {

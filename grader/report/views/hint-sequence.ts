@@ -77,8 +77,8 @@ export async function hintsFor(
   advice: MistakeAdvice | CounterexampleAdvice,
   { loadMistakes, loadStepTexts, pointersFor }: HintSources,
 ): Promise<HintSequence | undefined> {
-  const forLanguage = hintsForSlip(result) ?? hintsForTypeError(result);
-  if (forLanguage) return forLanguage;
+  const forSlipOrTypeError = hintsForSlip(result) ?? hintsForTypeError(result);
+  if (forSlipOrTypeError) return forSlipOrTypeError;
   if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, loadStepTexts(), pointersFor);
   const mistake = (await loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
   return mistake && hintsForMistake(mistake, advice, result);

@@ -1,10 +1,7 @@
-import { isRecord } from '../../kernel/plain.ts';
-import { actionOf, type Action } from '../../trace/action-of.ts';
-import type { EmittedEffect } from '../../trace/events.ts';
+import type { Action } from '../../trace/action-of.ts';
+import { actionOfDeviation } from '../action-of-deviation.ts';
 import type { Cause, Deviation } from '../findings.ts';
 import type { Execution } from '../path/recording.ts';
-
-const EFFECT_KINDS: readonly unknown[] = ['send', 'reply', 'answer', 'apply', 'decide', 'persist', 'timer'];
 
 /**
  * A cause is described from a trial in which other functions may be the reference's. Removes its sentences about the
@@ -14,11 +11,10 @@ export function confirmCause(cause: Cause, executions: readonly Pick<Execution, 
   const isChanged = ({ field }: Deviation): boolean =>
     executions.some(({ changes }) => changes.some(({ path }) => path[0] === field));
   const isContradicted = (deviation: Deviation): boolean => {
-    const { kind, changed, value } = deviation;
+    const { kind, changed } = deviation;
     if (kind === 'state') return changed === false && isChanged(deviation);
-    if (kind !== 'missing-effect' || !isRecord(value) || !EFFECT_KINDS.includes(value['kind'])) return false;
-    const missing: Action =
-      value['kind'] === 'timer' ? { kind: 'timer', with: {} } : actionOf(value as unknown as EmittedEffect);
+    const missing = kind === 'missing-effect' ? actionOfDeviation(deviation) : undefined;
+    if (!missing) return false;
     return executions.some(({ actions }) => actions.some((action) => isAlike(action, missing)));
   };
   const { deviations = [] } = cause;

@@ -21,6 +21,7 @@ export class ExecutionGraph {
   readonly steps: Step[] = [];
   readonly statements: readonly Statement[];
   readonly #byCall = new Map<number, Step[]>();
+  readonly #interrupted: Step[] = [];
   readonly #changingRoots = new Set<number>();
 
   constructor({ executions, turns }: Recording, statements: readonly Statement[]) {
@@ -34,6 +35,7 @@ export class ExecutionGraph {
         node: turns[execution.turn]?.node,
       };
       this.steps.push(step);
+      if (this.isInterrupted(step)) this.#interrupted.push(step);
       if (step.changes.length > 0) this.#changingRoots.add(step.root);
       if (!this.#byCall.get(step.call)?.push(step)) this.#byCall.set(step.call, [step]);
     }
@@ -41,6 +43,10 @@ export class ExecutionGraph {
 
   stepsOfCall(call: number): readonly Step[] {
     return this.#byCall.get(call) ?? [];
+  }
+
+  nextInCall({ call, index }: Step): Step | undefined {
+    return this.stepsOfCall(call).find((step) => step.index > index);
   }
 
   /** Whether a call by the grader changed the state. */
@@ -119,7 +125,7 @@ export class ExecutionGraph {
 
   /** Returns the last wait before a step, in the same handler, during which another event changed the state. */
   interruptionBefore(step: Step): Step | undefined {
-    return this.steps.findLast((wait) => wait.root === step.root && wait.turn < step.turn && this.isInterrupted(wait));
+    return this.#interrupted.findLast((wait) => wait.root === step.root && wait.turn < step.turn);
   }
 
   /** Whether other code changed the state while a step waited. The state machine's own changes don't count. */

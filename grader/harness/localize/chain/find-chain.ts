@@ -27,7 +27,7 @@ const SECOND_CHAIN = { cause: 0.5, story: 2, reached: 3 } as const;
 export interface ChainLine extends LinkText {
   readonly step: Step;
   /** The first step of the grader's call that led to it. */
-  readonly origin: Step;
+  readonly rootStep: Step;
   /** 0 for the line that bears most directly on the failure. */
   readonly rank: number;
   readonly role: LineRole | undefined;
@@ -36,7 +36,7 @@ export interface ChainLine extends LinkText {
 type PlacedLine = ChainLine & { readonly position: number };
 
 /** All the steps that a failure depends on. */
-export interface Dependences extends Pick<ScoringContext, 'graph' | 'suspect'> {
+export interface Dependences extends Pick<ScoringContext, 'graph' | 'suspectFunction'> {
   /** The link that produced the fact. */
   readonly start: Link;
   /** The cheapest first. */
@@ -59,12 +59,15 @@ export function findDependences(
   const last = starts.filter(({ cost }) => cost <= SECOND_CHAIN.cause);
   const end = Math.max(...last.map(({ step }) => graph.completionOf(step)));
   const links = followLinks(graph, starts, originOf).filter(({ step }) => step.index <= end);
-  return { graph, start, links, end, suspect: leads.find(({ source }) => source !== 'check')?.function };
+  return { graph, start, links, end, suspectFunction: leads.find(({ source }) => source !== 'check')?.function };
 }
 
 /** Returns the few lines that led to a failure, with those of its slip, in the order in which they produced their values. */
-export function chooseLines({ graph, start, links, end, suspect }: Dependences, slip?: Suspect): readonly ChainLine[] {
-  const context = { graph, start: start.step, suspect };
+export function chooseLines(
+  { graph, start, links, end, suspectFunction }: Dependences,
+  slip?: Suspect,
+): readonly ChainLine[] {
+  const context = { graph, start: start.step, suspectFunction };
   const candidates = [...placeLinks(links)]
     .map(([found, link]) => ({
       link,
@@ -84,7 +87,7 @@ export function chooseLines({ graph, start, links, end, suspect }: Dependences, 
         line,
         note,
         step: link.step,
-        origin: graph.rootOf(link.step),
+        rootStep: graph.rootOf(link.step),
         role: roleOf(graph, link),
         rank: lines.length,
         position,
@@ -108,7 +111,7 @@ function withSlip(graph: ExecutionGraph, lines: readonly PlacedLine[], suspect: 
         line,
         note,
         step,
-        origin: graph.rootOf(step),
+        rootStep: graph.rootOf(step),
         role: undefined,
         rank: 0,
         position: graph.completionOf(step),

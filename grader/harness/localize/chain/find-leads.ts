@@ -1,16 +1,12 @@
 import type { Run } from '../../cluster/simulation.ts';
-import { isRecord } from '../../kernel/plain.ts';
-import { actionOf } from '../../trace/action-of.ts';
-import type { EmittedEffect } from '../../trace/events.ts';
-import { wrong, type Action, type WrongFact } from '../../trace/wrong-fact.ts';
+import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
+import { actionOfDeviation } from '../action-of-deviation.ts';
 import type { Deviation, FailureFacts } from '../findings.ts';
 import type { RecordedCase } from '../path/recorded-case.ts';
 import type { Turn } from '../path/recording.ts';
 import { localNameOf } from '../path/statements.ts';
 import type { Lead } from './start-links.ts';
-
-const EFFECT_KINDS: readonly unknown[] = ['send', 'reply', 'answer', 'apply', 'decide', 'persist', 'timer'];
 
 /** Lists where a failure's explanation may start. Of the leads from one source, the first that leads somewhere counts. */
 export function findLeads(
@@ -86,13 +82,12 @@ function withDisk(fact: WrongFact, { trace }: Run): WrongFact {
 }
 
 /** A difference from the reference only selects lines. The reference may do more than is required, so it is never quoted. */
-function factsOf({ kind, field, value }: Deviation): readonly WrongFact[] {
+function factsOf(deviation: Deviation): readonly WrongFact[] {
+  const { kind, field } = deviation;
   if (kind === 'result') return [wrong.result()];
   if (kind === 'state') return field === undefined ? [] : [wrong.state(...field.split('.'))];
-  if (!isRecord(value) || !EFFECT_KINDS.includes(value['kind'])) return [];
-  const action: Action =
-    value['kind'] === 'timer' ? { kind: 'timer', with: {} } : actionOf(value as unknown as EmittedEffect);
-  return [{ kind: kind === 'extra-effect' ? 'action' : 'missing', action }];
+  const action = actionOfDeviation(deviation);
+  return action ? [{ kind: kind === 'extra-effect' ? 'action' : 'missing', action }] : [];
 }
 
 /** Returns the number of the last event that delivers a message of the most common type. */

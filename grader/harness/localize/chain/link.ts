@@ -41,8 +41,9 @@ export const COST = {
   missedAssignment: 2.5,
   /** From a read of a collection to a guard at which an earlier event was ignored. */
   droppedItem: 1.5,
-  /** The start at an early exit that a handler passed before it did the wrong thing. */
-  admission: 2.25,
+  /** The start at an early exit that a handler passed before it did the wrong thing, and for each earlier one. */
+  passedCheck: 2.25,
+  furtherCheck: 0.25,
   /** Added if a guard only skipped a call of a helper, or if a statement left the field unchanged. */
   weakChance: 2,
   /** The start at the second best guard, if something is missing. */

@@ -25,14 +25,14 @@ export function linksOf(graph: ExecutionGraph, link: Link, originOf: OriginOf): 
     const extra = input.isKey || isOccurrence ? COST.indirect : 0;
     return inputLinks(graph, step, input).map((one) => ({ ...one, cost: one.cost + extra }));
   });
-  // A constant, a jump or a pick says nothing itself, so the condition that chose it does.
+  // A constant, a jump or a copied variable says nothing itself, so the condition that chose it does.
   const isChosen =
-    isOccurrence === true || (inputs.length === 0 && kind !== 'definition') || picksVariable(step.statement);
+    isOccurrence === true || (inputs.length === 0 && kind !== 'definition') || copiesVariable(step.statement);
   return [...values, ...controlLinks(graph, link, isChosen)];
 }
 
 /** Whether a statement only assigns one variable to another, as `best = other` does. */
-function picksVariable({ expression }: Statement): boolean {
+function copiesVariable({ expression }: Statement): boolean {
   return expression?.operator === '=' && operandsOf(expression).every(isVariable);
 }
 
@@ -127,7 +127,7 @@ export function stateLinks(
   const writes = graph.writesOf(node, path, before);
   const changesItems = ({ step, change }: StateWrite): boolean =>
     change.path.length > path.length || (change.path.length === path.length && callsMutator(step.statement));
-  // An object that is created again was removed before, which explains more.
+  // `??=` may recreate an object that was removed, so the search goes on to that removal.
   const whole = writes.findIndex(
     (write) => !changesItems(write) && write.step.statement.expression?.operator !== '??=',
   );

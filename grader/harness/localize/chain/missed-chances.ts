@@ -2,7 +2,7 @@ import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
 import { compareKeys } from '../compare-keys.ts';
 import { overlaps, type StatePath } from '../path/state-paths.ts';
-import { inEvaluationOrder, isInRanges, splitCall, type Expression, type Statement } from '../path/statements.ts';
+import { expressionsIn, isInRanges, splitCall, type Statement } from '../path/statements.ts';
 import type { ExecutionGraph, Step } from './execution-graph.ts';
 
 /*
@@ -55,11 +55,9 @@ const CHANCES_MAX = 2;
 const KEY_STEPS_MAX = 12;
 
 export function performs(statement: Statement, action: Action['kind']): boolean {
-  return partsOf(statement).some(({ kind, operator = '' }) => kind === 'call' && METHODS[action].includes(operator));
-}
-
-function partsOf({ expression }: Statement): readonly Expression[] {
-  return expression ? inEvaluationOrder(expression) : [];
+  return expressionsIn(statement).some(
+    ({ kind, operator = '' }) => kind === 'call' && METHODS[action].includes(operator),
+  );
 }
 
 export function goalOfAction({ statements, steps }: ExecutionGraph, { kind, with: identity }: Action): Goal {
@@ -74,7 +72,7 @@ export function goalOfAction({ statements, steps }: ExecutionGraph, { kind, with
   const naming = statements.filter(
     (statement) =>
       type !== undefined &&
-      partsOf(statement).some(
+      expressionsIn(statement).some(
         ({ literal, key }) =>
           literal === type && (key === 'type' || (statement.kind !== 'condition' && reaching.includes(statement))),
       ),
@@ -145,9 +143,9 @@ export function skippedBy(graph: ExecutionGraph, step: Step, statements: readonl
   return statements.find((one) => one !== step.statement && isInRanges(one, ranges));
 }
 
-function hasItems(graph: ExecutionGraph, { call, index, statement }: Step): boolean {
-  const next = graph.stepsOfCall(call).find((step) => step.index > index);
-  return next?.statement.kind === 'item' && next.statement.offset === statement.offset;
+function hasItems(graph: ExecutionGraph, step: Step): boolean {
+  const next = graph.nextInCall(step);
+  return next?.statement.kind === 'item' && next.statement.offset === step.statement.offset;
 }
 
 /** Lists the statements, then those that call their functions, and so on. */

@@ -8,7 +8,7 @@ export interface ScoringContext {
   /** The step that produced the fact. */
   readonly start: Step;
   /** The function that behaves differently from the reference, if that is known. */
-  readonly suspect: string | undefined;
+  readonly suspectFunction: string | undefined;
 }
 
 interface Trait {
@@ -24,8 +24,8 @@ const TRAITS = {
   hasOddValue: { adjustment: -2.5, applies: ({ step }) => (step.oddity ?? step.pitfall) !== undefined },
   isInSuspectFunction: {
     adjustment: -2,
-    applies: ({ step }, { graph, start, suspect }) =>
-      graph.rootFunctionOf(step) === suspect && step.root !== start.root,
+    applies: ({ step }, { graph, start, suspectFunction }) =>
+      graph.rootFunctionOf(step) === suspectFunction && step.root !== start.root,
   },
   isEarlierMissedWrite: {
     adjustment: -2.5,

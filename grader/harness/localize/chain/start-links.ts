@@ -55,17 +55,17 @@ export function startLinks(graph: ExecutionGraph, lead: Lead): readonly Link[] {
   const links = found.filter(({ step }) => step.index > scope.after).sort((a, b) => a.cost - b.cost);
   const [best] = links;
   if (!best) return [];
-  const checks = fact?.kind === 'action' || fact?.kind === 'state' ? admissionLinks(graph, best) : [];
+  const checks = fact?.kind === 'action' || fact?.kind === 'state' ? passedCheckLinks(graph, best) : [];
   return [...links.map((link) => ({ ...link, cost: link.cost - best.cost })), ...checks];
 }
 
 /** Returns the early exits that a handler passed before it acted. A check that the code lacks belongs among them. */
-function admissionLinks(graph: ExecutionGraph, { step, note }: Link): readonly Link[] {
+function passedCheckLinks(graph: ExecutionGraph, { step, note }: Link): readonly Link[] {
   let inHandler = step;
   while (inHandler.caller) inHandler = inHandler.caller;
   return (note === undefined ? [] : graph.guardsOf(inHandler))
     .filter(({ isTruthy, statement }) => isTruthy === false && statement.kind === 'condition')
-    .map((guard, i) => ({ step: guard, cost: COST.admission + i * COST.exit }));
+    .map((guard, i) => ({ step: guard, cost: COST.passedCheck + i * COST.furtherCheck }));
 }
 
 function linksOfFact(graph: ExecutionGraph, fact: WrongFact, scope: Scope): readonly Link[] {
@@ -94,11 +94,11 @@ function linksOfFact(graph: ExecutionGraph, fact: WrongFact, scope: Scope): read
   // A statement that left the field as it was matters only if it had the last chance, and has a value to show.
   const isLastChance = (step: Step): boolean => !write || (step.turn > write.turn && scope.ofTurn.includes(step));
   // After the write, its own call may skip many helpers that could have changed the field again.
-  const isAfterthought = ({ step, isIndirect }: Link): boolean =>
+  const isSkippedAfterWrite = ({ step, isIndirect }: Link): boolean =>
     isIndirect === true && step.root === write?.root && step.index > write.index;
   const relevant = changes
     .filter(({ note, skipped, step }) => note ?? skipped ?? (isLastChance(step) && step.summary))
-    .filter((link) => !isAfterthought(link));
+    .filter((link) => !isSkippedAfterWrite(link));
   // If a later call skipped the write itself, the field is stuck, and its last change matters less.
   const isStuck = ({ step, skipped, isIndirect }: Link): boolean =>
     skipped !== undefined && !isIndirect && step.root !== changes[0]?.step.root;

@@ -56,10 +56,11 @@ function describeDifference(field: string, { path, before, after }: Difference):
 /** A short collection is shown whole. */
 function shouldDescend(before: object, after: object): boolean {
   if (before instanceof Opaque || after instanceof Opaque) return false;
+  if (isRecord(after)) return true;
   const [old = '', current = ''] = [before, after].map((value) => copyText(value, Infinity));
-  // The items of a Map or Set have keys, so one that is added can be told alone.
+  // The items of a Map or Set have keys, so an added item can be described without the others.
   const length = Array.isArray(after) ? current.length : old.length + current.length;
-  return isRecord(after) || (length > VALUE_LENGTH && old.length > 'Map {}'.length);
+  return length > VALUE_LENGTH && old.length > 'Map {}'.length;
 }
 
 /** Describes effects in order. Equal messages to several nodes get the same text. */

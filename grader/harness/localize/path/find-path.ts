@@ -61,8 +61,7 @@ export async function findPath(
       .map((name) => name.slice(1))
       .sort(),
     chain: chainFactsOf(
-      recorded.rerun,
-      statements,
+      dependences.graph,
       chain.map(({ step }) => step),
     ),
   };
@@ -79,12 +78,12 @@ function excerptOf(
   const groups: [ChainLine, ...ChainLine[]][] = [];
   for (const line of chain) {
     const [first] = groups.at(-1) ?? [];
-    if (first?.step.turn === line.step.turn && first.origin.turn === line.origin.turn) groups.at(-1)?.push(line);
+    if (first?.step.turn === line.step.turn && first.rootStep.turn === line.rootStep.turn) groups.at(-1)?.push(line);
     else groups.push([line]);
   }
   return groups.map((lines, i) => ({
     ...headingOf(recorded, lines[0]),
-    functions: [...new Set(lines.map(({ origin }) => origin.statement.function))],
+    functions: [...new Set(lines.map(({ rootStep }) => rootStep.statement.function))],
     ...(i > 0 && { isLaterCall: true }),
     ...(lines === groups.at(-1) && { isDeciding: true }),
     lines: lines.map(({ line, note, rank, role, step: { pitfall } }) => ({
@@ -101,8 +100,8 @@ function excerptOf(
   }));
 }
 
-function headingOf(recorded: RecordedCase, { step, origin }: ChainLine): Omit<CallPath, 'lines'> {
-  const { number } = recorded.headingOf(origin.turn);
+function headingOf(recorded: RecordedCase, { step, rootStep }: ChainLine): Omit<CallPath, 'lines'> {
+  const { number } = recorded.headingOf(rootStep.turn);
   const continues = number === undefined ? {} : { number };
-  return { ...recorded.headingOf(step.turn), ...(origin.turn !== step.turn && { continues }) };
+  return { ...recorded.headingOf(step.turn), ...(rootStep.turn !== step.turn && { continues }) };
 }

@@ -162,6 +162,10 @@ export function inEvaluationOrder(expression: Expression): readonly Expression[]
   return [...operandsOf(expression).flatMap(inEvaluationOrder), expression];
 }
 
+export function expressionsIn({ expression }: Statement): readonly Expression[] {
+  return expression ? inEvaluationOrder(expression) : [];
+}
+
 /** Returns the name by which statements know an export: `termAt` for `log.termAt`. */
 export function localNameOf(exportName: string | undefined): string | undefined {
   return exportName?.split('.').at(-1);

@@ -6,7 +6,7 @@ import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Finds a step that ended a `case`, after which the next case ran too. */
 export function fallThroughsAt(graph: ExecutionGraph, step: Step): readonly Suspect[] {
-  const next = nextOf(graph, step);
+  const next = graph.nextInCall(step);
   return graph.statements.flatMap(({ cases = [], branches }) =>
     cases.flatMap(({ range, detour, nextLine }): Suspect | [] =>
       next &&
@@ -74,8 +74,4 @@ function iterationsAround(graph: ExecutionGraph, step: Step): readonly Iteration
     .flatMap((call) => operandsOf(call).slice(0, 1))
     .map((collection): Iteration => [caller, collection]);
   return [...loops, ...calls, ...iterationsAround(graph, caller)];
-}
-
-function nextOf(graph: ExecutionGraph, { call, index }: Step): Step | undefined {
-  return graph.stepsOfCall(call).find((step) => step.index > index);
 }

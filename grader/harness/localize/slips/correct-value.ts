@@ -18,7 +18,7 @@ const CORRECTIONS = {
   incremented: (value) => Number(value) + 1,
   decremented: (value) => Number(value) - 1,
   numericOrder: (value) => (Array.isArray(value) ? value.sort((a, b) => Number(a) - Number(b)) : value),
-  everyItem: (value) => (Array.isArray(value) ? steadyView(value) : value),
+  everyItem: (value) => (Array.isArray(value) ? copyForIteration(value) : value),
   trueIfPresent: (value) => value === 0 || value === '' || value,
   firstIfPresent: (value, [first]) => first ?? value,
   trueIfUndefined: (value, operands) => operands.includes(undefined) || value,
@@ -54,7 +54,7 @@ export class ValueCorrector {
 }
 
 /** Returns a copy to iterate over. Its `forEach` passes each item's current index in the original. */
-function steadyView(array: readonly unknown[]): readonly unknown[] {
+function copyForIteration(array: readonly unknown[]): readonly unknown[] {
   const items = [...array];
   const forEach = (visit: (item: unknown, index: number, all: readonly unknown[]) => void): void => {
     for (const item of items) visit(item, array.indexOf(item), array);

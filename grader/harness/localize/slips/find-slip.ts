@@ -1,5 +1,5 @@
 import { operandOf, type Step } from '../chain/execution-graph.ts';
-import { chooseLines, type Dependences } from '../chain/find-chain.ts';
+import { chooseLines, type ChainLine, type Dependences } from '../chain/find-chain.ts';
 import type { Lead } from '../chain/start-links.ts';
 import type { Recording } from '../path/recording.ts';
 import { operandsOf } from '../path/statements.ts';
@@ -68,9 +68,11 @@ function listSuspects(dependences: Dependences, { leads, isExample }: SlipSearch
   // An example's trial also proves a dependence that runs through supplied code, where the links end.
   const unlinked = (isExample ? ofCalls : []).flatMap((step) => [...pitfallsIn(step), ...falsyValuesIn(graph, step)]);
   const lost = graph.steps.filter((step) => step.index <= end && isLostEntry(step, dependences)).flatMap(pitfallsIn);
-  const chain = chooseLines(dependences);
+  let chain: readonly ChainLine[] | undefined;
   const isShown = ({ step, slip }: Suspect): boolean =>
-    chain.some((one) => one.line === slip.line && (one.step === step || one.step === step.caller));
+    (chain ??= chooseLines(dependences)).some(
+      (one) => one.line === slip.line && (one.step === step || one.step === step.caller),
+    );
   return [
     ...leads.flatMap((lead) => (lead.source === 'check' ? changesAfterPersist(graph, lead) : [])).filter(isShown),
     ...near.filter((suspect) => suspect.correction ?? isShown(suspect)),

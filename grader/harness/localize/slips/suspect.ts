@@ -1,7 +1,7 @@
 import { clip } from '../../protocol/value-text.ts';
 import type { Step } from '../chain/execution-graph.ts';
 import { sourceOf } from '../path/describe-statement.ts';
-import { inEvaluationOrder, type Expression } from '../path/statements.ts';
+import { expressionsIn, type Expression } from '../path/statements.ts';
 import type { Correction } from './correct-value.ts';
 import type { Slip } from './slip.ts';
 
@@ -22,8 +22,8 @@ export interface Suspect {
   readonly repeats?: Step;
 }
 
-export function expressionsOf({ statement: { expression } }: Step): readonly Expression[] {
-  return expression ? inEvaluationOrder(expression) : [];
+export function expressionsOf({ statement }: Step): readonly Expression[] {
+  return expressionsIn(statement);
 }
 
 export function codeOf(expression: Expression): string {
