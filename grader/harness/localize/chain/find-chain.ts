@@ -53,12 +53,12 @@ export function findDependences(
   originOf: OriginOf,
 ): Dependences | undefined {
   const graph = new ExecutionGraph(recording, statements);
-  const starts = chooseStarts(graph, leads, originOf);
+  const { starts, followed } = chooseStarts(graph, leads, originOf);
   const [start] = starts;
   if (!start) return undefined;
   const last = starts.filter(({ cost }) => cost <= SECOND_CHAIN.cause);
   const end = Math.max(...last.map(({ step }) => graph.completionOf(step)));
-  const links = followLinks(graph, starts, originOf).filter(({ step }) => step.index <= end);
+  const links = (followed ?? followLinks(graph, starts, originOf)).filter(({ step }) => step.index <= end);
   return { graph, start, links, end, suspectFunction: leads.find(({ source }) => source !== 'check')?.function };
 }
 
@@ -133,8 +133,14 @@ function withSlip(graph: ExecutionGraph, lines: readonly PlacedLine[], suspect: 
     .map((one, rank) => ({ ...one, rank }));
 }
 
+interface ChosenStarts {
+  readonly starts: readonly Link[];
+  /** The links from those starts, if choosing them had to follow them. */
+  readonly followed?: readonly Link[];
+}
+
 /** Returns the starts of the most certain lead that has any, and those of a second one that their chain doesn't reach. */
-function chooseStarts(graph: ExecutionGraph, leads: readonly Lead[], originOf: OriginOf): readonly Link[] {
+function chooseStarts(graph: ExecutionGraph, leads: readonly Lead[], originOf: OriginOf): ChosenStarts {
   const startsFrom = (source: Lead['source']): readonly Link[] => {
     for (const lead of leads) {
       const links = lead.source === source ? startLinks(graph, lead) : [];
@@ -145,14 +151,12 @@ function chooseStarts(graph: ExecutionGraph, leads: readonly Lead[], originOf: O
   const [ofCheck, ofCause] = [startsFrom('check'), startsFrom('cause')];
   const second = ofCause.length > 0 ? ofCause : startsFrom('story');
   const [[first], [other]] = [ofCheck, second];
-  if (!first || !other) return first ? ofCheck : other ? second : startsFrom('fallback');
-  const isReached = followLinks(graph, ofCheck, originOf).some(
-    ({ step, cost }) => cost <= SECOND_CHAIN.reached && step.root === other.step.root,
-  );
+  if (!first || !other) return { starts: first ? ofCheck : other ? second : startsFrom('fallback') };
+  const followed = followLinks(graph, ofCheck, originOf);
+  const isReached = followed.some(({ step, cost }) => cost <= SECOND_CHAIN.reached && step.root === other.step.root);
   // After a guard, a later call may be the one that should have tried again.
   const isTooLate = other.step.turn > first.step.turn && !(first.skipped && second === ofCause);
+  if (isReached || isTooLate) return { starts: ofCheck, followed };
   const cost = second === ofCause ? SECOND_CHAIN.cause : SECOND_CHAIN.story;
-  return isReached || isTooLate
-    ? ofCheck
-    : [...ofCheck, ...second.map((link) => ({ ...link, cost: link.cost + cost }))];
+  return { starts: [...ofCheck, ...second.map((link) => ({ ...link, cost: link.cost + cost }))] };
 }
