@@ -68,6 +68,12 @@ export function readLastRun(root: string, task: string): Promise<LastRun | null>
   return read(lastRunFile(root, task), task);
 }
 
+/** Returns the saved results of those tasks that have one. */
+export async function readLastResults(root: string, tasks: readonly Task[]): Promise<readonly TaskResult[]> {
+  const runs = await Promise.all(tasks.map(({ id }) => readLastRun(root, id)));
+  return runs.flatMap((run) => run?.result ?? []);
+}
+
 /** Like `readLastRun`, but for a task with the fuzz test it returns the last failure of `grade fuzz`. */
 export function readLastRunOf(root: string, { id, manifest }: Task): Promise<LastRun | null> {
   return hasFuzzTest(manifest) ? read(fuzzFailureFile(root, id), id) : readLastRun(root, id);

@@ -8,6 +8,8 @@ export interface TaskStatus {
   readonly last: number;
   readonly best: number;
   readonly max: number;
+  /** The step at which the latest grading ended, if it is recorded. */
+  readonly step: number | undefined;
   /** Whether the task has ever earned a point. */
   readonly started: boolean;
   /** Whether the latest grading earned all points. */
@@ -34,6 +36,7 @@ export function taskStatuses(
       max,
       last,
       best,
+      step: stored?.step?.number,
       started: best > 0,
       isDone: last === max,
       isChanged: changed.includes(task.id),

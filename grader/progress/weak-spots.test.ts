@@ -69,12 +69,15 @@ test('keeps a damaged file as a backup', async () => {
 });
 
 test('a mistake that the lesson asks for is no weakness', () => {
-  expect(withDiagnosedMistakes({}, [steppedResult('+ + + -', 'TRAP')], new Date(0))).toEqual({});
+  const records = withDiagnosedMistakes({}, [steppedResult('+ + + -', 'TRAP')], new Date(0));
+  expect(records['task-01-a']?.mistakes).toEqual({});
 });
 
 test('solving a task clears its mistakes, and keeps its quiz answers', () => {
   const quizzed = withQuizOutcome({}, { ...outcome, lesson: 'task-01-a' }, new Date(0));
   const faulty = withDiagnosedMistakes(quizzed, diagnosed, new Date(1));
-  expect(withDiagnosedMistakes(faulty, [steppedResult('+ + . -')], new Date(2))).not.toEqual(quizzed);
-  expect(withDiagnosedMistakes(faulty, [steppedResult('+ + + +')], new Date(2))).toEqual(quizzed);
+  expect(withDiagnosedMistakes(faulty, [steppedResult('+ + . -')], new Date(2))).toBe(faulty);
+  expect(withDiagnosedMistakes(faulty, [steppedResult('+ + + +')], new Date(2))).toEqual({
+    'task-01-a': { ...quizzed['task-01-a'], named: { LIKELY: { step: 1 } } },
+  });
 });

@@ -2,6 +2,8 @@ import * as v from 'valibot';
 import type { TaskResult } from '../results/model.ts';
 import { getOwn, type ByTask } from './task-records.ts';
 import { isSolved } from '../results/is-conclusive.ts';
+import { firstOpenStep } from '../results/current-step.ts';
+import { likelyMistakeId } from '../results/likely-mistake.ts';
 import { hasPlannedMistake } from '../results/planned-failure.ts';
 import { recordOf, typeGuard } from '../support/schema.ts';
 
@@ -28,10 +30,17 @@ export interface QuizAnswer extends Omit<QuizOutcome, 'lesson'> {
 export interface LessonPractice {
   /** The latest quiz answers, oldest first. */
   readonly answers: readonly QuizAnswer[];
-  /** When each mistake was first diagnosed in the learner's code, by its id. */
+  /** When each mistake was first diagnosed in the learner's code, by its id. Solving the task clears them. */
   readonly mistakes: Times;
+  /** Every mistake and slip that a report has called most likely. Unlike `mistakes`, these are kept. */
+  readonly named?: Readonly<Record<string, NamedRecord>>;
   /** When each card was last rated "again". */
   readonly forgotten: Times;
+}
+
+interface NamedRecord {
+  /** The last step in which it was named, if that is known. */
+  readonly step?: number;
 }
 
 export type PracticeRecords = ByTask<LessonPractice>;
@@ -57,8 +66,8 @@ export function withQuizOutcome(records: PracticeRecords, outcome: QuizOutcome, 
 }
 
 /**
- * Adds each result's most likely mistake, unless the lesson planned it, and clears a solved task's mistakes. Returns
- * `records` itself if nothing changes, as when a bug is graded again.
+ * Adds each result's most likely mistake, and clears a solved task's weak spots. A mistake that the lesson planned is no
+ * weak spot. Returns `records` itself if nothing changes, as when a bug is graded again.
  */
 export function withDiagnosedMistakes(
   records: PracticeRecords,
@@ -67,15 +76,44 @@ export function withDiagnosedMistakes(
 ): PracticeRecords {
   let merged = records;
   for (const result of results) {
-    const { task, diagnoses } = result;
-    const practice = practiceOf(merged, task);
-    if (isSolved(result) && Object.keys(practice.mistakes).length > 0)
-      merged = { ...merged, [task]: { ...practice, mistakes: {} } };
-    const mistake = hasPlannedMistake(result) ? undefined : diagnoses?.[0]?.mistake;
-    if (mistake === undefined || Object.hasOwn(practice.mistakes, mistake)) continue;
-    merged = mergePractice(merged, { [task]: { ...NO_PRACTICE, mistakes: { [mistake]: now.toISOString() } } });
+    const practice = practiceOf(merged, result.task);
+    const changed = isSolved(result)
+      ? withoutWeakSpots(practice, result)
+      : withWeakSpot(withNamedMistake(practice, result), result, now);
+    if (changed !== practice) merged = { ...merged, [result.task]: changed };
   }
   return merged;
+}
+
+function withNamedMistake(practice: LessonPractice, result: TaskResult): LessonPractice {
+  const [id, step] = [likelyMistakeId(result), firstOpenStep(result)];
+  const known = id === undefined ? undefined : getOwn(practice.named, id);
+  if (id === undefined || (known && known.step === step)) return practice;
+  return { ...practice, named: { ...practice.named, [id]: step === undefined ? {} : { step } } };
+}
+
+function withWeakSpot(practice: LessonPractice, result: TaskResult, now: Date): LessonPractice {
+  const id = result.diagnoses?.[0]?.mistake;
+  if (
+    id === undefined ||
+    id !== likelyMistakeId(result) ||
+    hasPlannedMistake(result) ||
+    Object.hasOwn(practice.mistakes, id)
+  )
+    return practice;
+  return { ...practice, mistakes: { ...practice.mistakes, [id]: now.toISOString() } };
+}
+
+function withoutWeakSpots(practice: LessonPractice, { steps = [] }: TaskResult): LessonPractice {
+  const ids = Object.keys(practice.mistakes);
+  if (ids.length === 0) return practice;
+  // Earlier versions recorded only `mistakes`, and included those of traps.
+  const unplanned = ids.filter((id) => !steps.some(({ plannedMistakes }) => plannedMistakes?.includes(id)));
+  return {
+    ...practice,
+    mistakes: {},
+    named: { ...Object.fromEntries(unplanned.map((id) => [id, {}])), ...practice.named },
+  };
 }
 
 export function withForgottenCard(records: PracticeRecords, lesson: string, card: string, now: Date): PracticeRecords {
@@ -84,17 +122,20 @@ export function withForgottenCard(records: PracticeRecords, lesson: string, card
 
 /** Merging the same records again changes nothing. */
 export function mergePractice(own: PracticeRecords, added: PracticeRecords): PracticeRecords {
-  const merged = Object.entries(added).map(([lesson, { answers, mistakes, forgotten }]): [string, LessonPractice] => {
-    const known = practiceOf(own, lesson);
-    return [
-      lesson,
-      {
-        answers: latestAnswers([...known.answers, ...answers]),
-        mistakes: mergeTimes(known.mistakes, mistakes, (time, knownTime) => time < knownTime),
-        forgotten: mergeTimes(known.forgotten, forgotten, (time, knownTime) => time > knownTime),
-      },
-    ];
-  });
+  const merged = Object.entries(added).map(
+    ([lesson, { answers, mistakes, named, forgotten }]): [string, LessonPractice] => {
+      const known = practiceOf(own, lesson);
+      return [
+        lesson,
+        {
+          answers: latestAnswers([...known.answers, ...answers]),
+          mistakes: mergeTimes(known.mistakes, mistakes, (time, knownTime) => time < knownTime),
+          ...((named ?? known.named) && { named: { ...named, ...known.named } }),
+          forgotten: mergeTimes(known.forgotten, forgotten, (time, knownTime) => time > knownTime),
+        },
+      ];
+    },
+  );
   return { ...own, ...Object.fromEntries(merged) };
 }
 
@@ -162,5 +203,10 @@ const quizAnswer = v.object({
 });
 
 export const isLessonPractice = typeGuard<LessonPractice>(
-  v.object({ answers: v.array(quizAnswer), mistakes: recordOf(isoTime), forgotten: recordOf(isoTime) }),
+  v.object({
+    answers: v.array(quizAnswer),
+    mistakes: recordOf(isoTime),
+    named: v.exactOptional(recordOf(v.object({ step: v.exactOptional(v.number()) }))),
+    forgotten: recordOf(isoTime),
+  }),
 );

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { loadMistakes } from '../diagnosis/load-mistakes.ts';
-import { TOP_MISTAKES } from '../report/html/page-view.ts';
+import { TOP_MISTAKES } from '../report/html/study-view.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { discover } from '../workbook/discover.ts';

@@ -1,11 +1,12 @@
 import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
-import type { Discovery, Progress } from '../results/model.ts';
+import type { Discovery, Progress, TaskResult } from '../results/model.ts';
 import { findChangedTasks } from '../progress/changed-files.ts';
 import { readProgress } from '../progress/progress.ts';
-import { nextTask, taskStatuses } from '../progress/task-status.ts';
+import { readLastResults } from '../progress/last-run.ts';
+import type { PracticeRecords } from '../progress/weak-spots.ts';
 import { readComparisons, type Comparison } from './comparison.ts';
 import { readGlossary, type GlossaryEntry } from './glossary.ts';
-import { readTaskGoal } from './goal.ts';
+import { readLesson } from './read-lesson.ts';
 import { readAllQuestions, type Question } from './questions.ts';
 import { readHistory } from './read-history.ts';
 import { describeWeakestTopics } from './weakest-topics.ts';
@@ -15,8 +16,10 @@ export interface Workbook extends Discovery {
   readonly progress: Progress;
   /** Ids of the tasks whose file has changed since it was graded. */
   readonly changed: readonly string[];
-  /** The goal of the next task, as Markdown; empty when all tasks are done. */
-  readonly goal: string;
+  readonly lastResults: readonly TaskResult[];
+  readonly practice: PracticeRecords;
+  /** Each task's lesson as Markdown, by its id. */
+  readonly lessons: ReadonlyMap<string, string>;
   readonly questions: readonly Question[];
   readonly comparisons: readonly Comparison[];
   readonly glossary: readonly GlossaryEntry[];
@@ -30,7 +33,9 @@ export const emptyWorkbook: Workbook = {
   broken: [],
   progress: {},
   changed: [],
-  goal: '',
+  lastResults: [],
+  practice: {},
+  lessons: new Map(),
   questions: [],
   comparisons: [],
   glossary: [],
@@ -41,15 +46,27 @@ export const emptyWorkbook: Workbook = {
 /** Reads the workbook, omitting content that fails to load. `grade dev check` reports such problems to authors. */
 export async function readWorkbook(root: string, { tasks, broken }: Discovery): Promise<Workbook> {
   const progress = await readProgress(root);
-  const next = nextTask(taskStatuses(tasks, progress));
-  const [changed, goal, questions, comparisons, glossary, mistakes] = await Promise.all([
+  const [changed, lastResults, history, questions, comparisons, glossary, mistakes] = await Promise.all([
     findChangedTasks(root, tasks, progress),
-    next ? readTaskGoal(next.task) : '',
+    readLastResults(root, tasks),
+    readHistory(root),
     readAllQuestions(root, tasks),
     readComparisons(root),
     readGlossary(root),
     loadMistakes(root).catch(() => []),
   ]);
-  const weakestTopics = describeWeakestTopics(questions, await readHistory(root));
-  return { tasks, broken, progress, changed, goal, questions, comparisons, glossary, mistakes, weakestTopics };
+  return {
+    tasks,
+    broken,
+    progress,
+    changed,
+    lastResults,
+    practice: history.practice,
+    lessons: new Map(tasks.map((task) => [task.id, readLesson(task)])),
+    questions,
+    comparisons,
+    glossary,
+    mistakes,
+    weakestTopics: describeWeakestTopics(questions, history),
+  };
 }

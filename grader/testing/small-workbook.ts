@@ -23,12 +23,14 @@ export const smallWorkbook: Workbook = {
   changed: [],
   weakestTopics: 'Your weakest topic is “Paxos <1>” (a wrong quiz answer).',
   progress: { [first.id]: { best: 20, last: 20 }, [commitment.id]: { best: 5, last: 2 } },
-  goal: '**Goal.** An entry can never be *lost* again.',
+  lastResults: [],
+  practice: { [first.id]: { answers: [], mistakes: {}, named: { 'default-sort': { step: 1 } }, forgotten: {} } },
+  lessons: new Map([[paxos.id, '# Paxos\n\n**Goal.** A value can never be *lost* again.']]),
   questions: [
     {
       lesson: lessonOf(commitment),
       isCore: true,
-      mistakes: [],
+      mistakes: ['L3-OLD-TERM'],
       slug: 'majority',
       question: 'How many of `5` <servers> are a majority?',
       answer:

@@ -4,7 +4,7 @@ import type { ByTask } from '../../progress/task-records.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { Results, RunResult, TaskResult } from '../../results/model.ts';
 import type { Session } from '../session.ts';
-import { readLesson } from './read-walkthrough.ts';
+import { readLesson } from '../../study/read-lesson.ts';
 
 /** Adds `isPlannedFailure`, `reachedStep` and `lessonLine`. Call it before saving the result, because it reads the stored progress. */
 export async function withPlaceInLesson(

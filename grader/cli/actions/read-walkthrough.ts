@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Walkthrough } from '../../report/terminal/hint-lines.ts';
 import { hintedStep } from '../../report/views/hinted-step.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { foldsOf, isWalkthrough, WALKTHROUGH } from '../../study/folds.ts';
+import { readLesson } from '../../study/read-lesson.ts';
 
 /** Returns the walkthrough of the step that the result's hints are about, if the lesson has one. */
 export function readWalkthrough(task: Task, result: TaskResult): Walkthrough | undefined {
@@ -14,12 +13,4 @@ export function readWalkthrough(task: Task, result: TaskResult): Walkthrough | u
   if (!lesson.includes(WALKTHROUGH)) return undefined;
   const fold = foldsOf(lesson).find((one) => isWalkthrough(one) && one.step === step.number);
   return fold && { step, markdown: fold.body };
-}
-
-export function readLesson({ folder }: Task): string {
-  try {
-    return readFileSync(join(folder, 'README.md'), 'utf8');
-  } catch {
-    return '';
-  }
 }

@@ -15,7 +15,7 @@ import { writePlayPages } from './play-pages.ts';
 import { shownPath } from '../terminal/shown-path.ts';
 import { withoutPlaceInLesson } from './place-in-lesson.ts';
 
-type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'weakestTopics'>;
+type Grading = Pick<FormatInput, 'result' | 'seconds' | 'visibleSuites' | 'discovery'>;
 
 /**
  * Writes the requested reports and prints their paths, continuing after a failure. Returns whether all were written.
@@ -48,7 +48,8 @@ function createRenderer(
   graded: Grading,
 ): () => Promise<string | null> {
   return async () => {
-    const submission = classroomSubmission(process.env, new Date());
+    const date = new Date();
+    const submission = classroomSubmission(process.env, date);
     const fileOptions =
       file === null
         ? {}
@@ -64,7 +65,14 @@ function createRenderer(
           };
     const isForLearner = format.name === 'html' || format.name === 'markdown';
     const result = isForLearner ? graded.result : withoutPlaceInLesson(graded.result);
-    return format.write({ ...graded, result, root: session.root, ...fileOptions, ...(submission && { submission }) });
+    return format.write({
+      ...graded,
+      result,
+      root: session.root,
+      date,
+      ...fileOptions,
+      ...(submission && { submission }),
+    });
   };
 }
 

@@ -35,9 +35,13 @@ test('reports the stored results in any format without running tests', async () 
   expect(page()).toContain('0 of 3 tasks done');
   const graded = await grade('1', '2', '--format', 'markdown', '--out', '-');
   expect(graded.code).toBe(1);
-  expect(await grade('report', '--format', 'md', '--out', '-')).toEqual({ code: 0, out: graded.out, err: '' });
+  expect(await grade('report', '1', '2', '--format', 'md', '--out', '-')).toEqual({
+    code: 0,
+    out: graded.out,
+    err: '',
+  });
   expect(await grade('report')).toEqual({ code: 0, out: 'Report: .grade/report.html\n', err: '' });
-  expect(page()).toContain('1 of 2 tests passed, 1 of 2 points.');
+  expect(page()).toContain('1 of 3 tasks done, 1 of 3 points');
 });
 
 test('--html and --markdown write pages that name the weakest topic', async () => {

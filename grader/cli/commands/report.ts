@@ -11,7 +11,6 @@ import { hasChanged } from '../../progress/changed-files.ts';
 import { readProgress } from '../../progress/progress.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { writeDocuments } from '../actions/write-documents.ts';
-import { readWeakestTopics } from '../../study/read-history.ts';
 
 export const addReport: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -50,8 +49,8 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   if (open && page === null) throw new UsageError('--open needs an HTML file. Omit --format, --markdown and --out -.');
   // The HTML report contains the whole workbook, so it needs no results and includes the electives.
   const isWorkbook = selectors.length === 0 && documents.every(({ format }) => format.name === 'html');
-  const { tasks: all } = await session.loadTasks();
-  const defaultTasks = isWorkbook ? all : countedTasks(all);
+  const discovery = await session.loadTasks();
+  const defaultTasks = isWorkbook ? discovery.tasks : countedTasks(discovery.tasks);
   const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : defaultTasks;
   const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
   const graded = stored.flatMap(({ task, last }) => (last ? [withWithheldPoints(last.result, task)] : []));
@@ -68,9 +67,8 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
       );
     if (!last && selectors.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${gradeCommand}`);
   }
-  const weakestTopics = await readWeakestTopics(root, all);
-  if (!(await writeDocuments(session, documents, { result: { tasks: graded }, weakestTopics })))
-    return exitCodes.graderError;
+  const contents = { result: { tasks: graded }, ...(selectors.length === 0 && { discovery }) };
+  if (!(await writeDocuments(session, documents, contents))) return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))
     terminal.note(`No browser could be opened. Open this file in a browser: ${page}`);
   return exitCodes.passed;

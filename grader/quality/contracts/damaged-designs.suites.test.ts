@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { diagnose } from '../../diagnosis/diagnose.ts';
 import { loadMistakes } from '../../diagnosis/load-mistakes.ts';
-import { renderHtmlPage } from '../../report/html/page.ts';
+import { renderReport } from '../../report/html/page.ts';
+import { emptyWorkbook } from '../../study/workbook.ts';
 import { plain } from '../../report/terminal/paint.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
@@ -29,7 +30,7 @@ test.for(tasks.filter(isSelected))('damaged outputs in $id get a verdict and a r
     expect(problem ?? tests.find(({ verdict }) => verdict === 'grader-error'), designs[i]?.name).toBeUndefined();
   const diagnosed = await diagnose(result, { root, mistakes, withCode: false });
   expect(runLines(diagnosed, { root, width: 80, paint: plain }).join()).toContain('points');
-  expect(await renderHtmlPage(diagnosed, root)).toContain('points');
+  expect(await renderReport('html', diagnosed, emptyWorkbook, root)).toContain('points');
 });
 
 test.each([

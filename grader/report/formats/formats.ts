@@ -1,4 +1,5 @@
 import type { Discovery, Results } from '../../results/model.ts';
+import type { PageFormat } from '../html/page.ts';
 import { jsonReport } from '../json.ts';
 import { classroom50, type ClassroomSubmission } from './classroom50.ts';
 import { BYTE_ORDER_MARK, csv } from './csv.ts';
@@ -20,10 +21,10 @@ export interface FormatInput {
   readonly file?: string;
   /** Paths of the interactive `grade play` pages for failing runs, keyed by the test's anchor in the report. */
   readonly playPages?: ReadonlyMap<string, string>;
-  /** The tasks to list in an HTML page. Without them, the page shows only the result. */
+  /** The tasks to list in a page, with the learner's progress. Without them, the page shows only the result. */
   readonly discovery?: Discovery;
-  /** A sentence for the Markdown page. The HTML page reads it with the rest of the workbook. */
-  readonly weakestTopics?: string | null;
+  /** The date that a page shows. */
+  readonly date?: Date;
   /** Duration of the grading, if known. */
   readonly seconds?: number;
   /** Used only by Gradescope: by task id, the suites that students see before grades are published. By default all. */
@@ -52,8 +53,14 @@ export interface Format {
 
 const asEntity = (character: string): string => `&#${character.charCodeAt(0)};`;
 
-/** Loaded lazily, because pages need the compiler and the diagram code. */
-const loadPages = () => import('../html/page.ts');
+/** Pages are loaded lazily, because they need the compiler and the diagram code. */
+async function writePage(format: PageFormat, { result, root, discovery, ...options }: FormatInput): Promise<string> {
+  const [{ renderReport }, { emptyWorkbook, readWorkbook }] = await Promise.all([
+    import('../html/page.ts'),
+    import('../../study/workbook.ts'),
+  ]);
+  return renderReport(format, result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, options);
+}
 
 /** All output formats. To add one, create its module and list it here. */
 export const formats: readonly Format[] = [
@@ -62,16 +69,14 @@ export const formats: readonly Format[] = [
     describe: 'an HTML page',
     extension: '.html',
     kind: 'page',
-    write: async ({ result, root, file, playPages, discovery }) =>
-      (await loadPages()).renderHtmlPage(result, root, file, playPages, discovery),
+    write: (input) => writePage('html', input),
   },
   {
     name: 'markdown',
     describe: 'Markdown, for a job summary',
     extension: '.md',
     kind: 'page',
-    write: async ({ result, root, weakestTopics }) =>
-      (await loadPages()).renderMarkdownPage(result, root, weakestTopics),
+    write: (input) => writePage('markdown', input),
     escapeCharacter: asEntity,
   },
   {

@@ -7,7 +7,8 @@ import { accessibilityProblems, hasBrowser, openPage } from '../../testing/brows
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
-import { renderHtmlPage, renderWorkbook } from './page.ts';
+import { renderReport } from './page.ts';
+import { readWorkbook } from '../../study/workbook.ts';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 
@@ -17,7 +18,13 @@ test.runIf(hasBrowser())(
     const folder = join(scratchFolder(), 'my reports');
     mkdirSync(folder);
     const file = join(folder, 'all.html');
-    const text = await renderHtmlPage(everyOutcome, workbook, file, undefined, await discover(workbook));
+    const text = await renderReport(
+      'html',
+      everyOutcome,
+      await readWorkbook(workbook, await discover(workbook)),
+      workbook,
+      { file },
+    );
     writeFileSync(file, text);
     expect(text.length).toBeLessThan(1_000_000);
 
@@ -26,9 +33,18 @@ test.runIf(hasBrowser())(
     const links = await page.evaluate<string[]>(
       '[...new Set(Array.from(document.links, ({ href }) => href.split("#")[0]))]',
     );
-    expect(links.length).toBeGreaterThan(20);
+    expect(links.length).toBeGreaterThan(1);
     expect(links.filter((link) => !existsSync(fileURLToPath(link)))).toEqual([]);
 
+    const hints = page.locator('.focus .hint > summary');
+    expect(await hints.nth(1).isVisible()).toBe(false);
+    await hints.first().click();
+    expect([await hints.nth(1).isVisible(), await hints.nth(2).isVisible()]).toEqual([true, false]);
+
+    await page.click('.elsewhere a[href^="#task"]');
+    expect(await page.locator('details:target > .task-result').isVisible()).toBe(true);
+
+    await page.click('#questions > summary');
     await page.click('#questions .group > summary');
     const question = page.locator('#questions .entry').first();
     expect(await question.locator('p').first().isVisible()).toBe(false);
@@ -39,14 +55,14 @@ test.runIf(hasBrowser())(
     expect(await page.getByText('What does the FLP result say').isVisible()).toBe(true);
     expect(await question.isVisible()).toBe(false);
     await page.press('nav input', 'Escape');
-    expect(await page.locator('.map').isVisible()).toBe(true);
+    expect(await page.locator('#tasks').isVisible()).toBe(true);
     expect(problems).toEqual([]);
   },
 );
 
 test.runIf(hasBrowser())('passes accessibility checks in light and dark mode with all sections expanded', async () => {
   const file = join(scratchFolder(), 'small.html');
-  writeFileSync(file, await renderWorkbook(everyOutcome, smallWorkbook, workbook));
+  writeFileSync(file, await renderReport('html', everyOutcome, smallWorkbook, workbook));
   const { page, problems } = await openPage(file, { colorScheme: 'light' });
   await page.evaluate('for (const one of document.querySelectorAll("details")) one.open = true');
   expect(await accessibilityProblems(page)).toEqual([]);

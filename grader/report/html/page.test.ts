@@ -5,7 +5,8 @@ import { expect, test } from 'vitest';
 import type { RunResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
-import { renderHtmlPage, renderMarkdownPage, renderWorkbook } from './page.ts';
+import { renderReport } from './page.ts';
+import { emptyWorkbook } from '../../study/workbook.ts';
 import { plain } from '../terminal/paint.ts';
 import { runLines } from '../terminal/run-lines.ts';
 import { screenLines } from '../terminal/screen-lines.ts';
@@ -13,10 +14,10 @@ import { version } from '../../../package.json';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 const css = readFileSync(`${workbook}/templates/report/report.css`, 'utf8');
-const script = readFileSync(`${workbook}/templates/report/find.js`, 'utf8');
+const script = readFileSync(`${workbook}/templates/report/report.js`, 'utf8');
 
-const html = await renderWorkbook(everyOutcome, smallWorkbook, workbook);
-const markdown = await renderMarkdownPage(everyOutcome, workbook);
+const html = await renderReport('html', everyOutcome, smallWorkbook, workbook);
+const markdown = await renderReport('markdown', everyOutcome, smallWorkbook, workbook);
 const terminal = runLines(everyOutcome, { root: workbook, width: 100, paint: plain }).join('\n');
 
 test('matches the golden HTML, Markdown and terminal reports', async () => {
@@ -46,47 +47,59 @@ test('terminal, page and Markdown agree on verdicts and points', () => {
 
   const points = matches(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, (?:\d+ of \d+ points|no score))$/gm);
   expect(points).toHaveLength(5);
-  expect(matches(html, /<h3 id="(task-\d+)">.*?<span class="count">(.*?)<\/span>/g)).toEqual(points);
+  expect(
+    matches(html, /<details id="(task-\d+)">(?:(?!<details id)[^])*?<p class="aside">(\d+ of .*?)<\/p>/g).sort(),
+  ).toEqual(points.toSorted());
   expect(matches(markdown, /^### (task-\d+) .*: (\d.*)$/gm)).toEqual(points);
-
-  const [total] = matches(terminal, /^(\d+ of \d+ points) in 5 tasks/gm);
-  expect(matches(html, /tests passed, (.*)\.<\/p>/g)).toEqual([total]);
-  expect(matches(markdown, /^## .*: (.*)$/gm)).toEqual([total]);
 });
 
-const singleTaskPage = await renderWorkbook(
-  { ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) },
-  smallWorkbook,
-  workbook,
-);
-
-test('shows results before the map for one task, and after it for several', () => {
-  const order = (page: string): string[] =>
-    Array.from(page.matchAll(/<h1 id="([^"]*)">|<(?:ol) class="(tests)"|class="(map)"/g), ([, ...found]) =>
-      found.join(''),
-    );
-  expect(order(singleTaskPage)).toEqual(['task-03', 'tests', 'map']);
-  expect(order(html).slice(0, 3)).toEqual(['tasks-title', 'map', 'tests']);
+test('without a workbook, the terminal, the page and Markdown agree on the total', async () => {
+  const [, total] = /^(\d+ of \d+ points) in 5 tasks/m.exec(terminal) ?? [];
+  expect(await renderReport('html', everyOutcome, emptyWorkbook, workbook)).toContain(`tests passed, ${total}<`);
+  expect(await renderReport('markdown', everyOutcome, emptyWorkbook, workbook)).toContain(
+    `## The Consensus: ${total}\n`,
+  );
 });
 
-test('expands the failure that the terminal shows, and the run to draw, for a single task', () => {
-  const lines = runLines(
-    { ...everyOutcome, tasks: everyOutcome.tasks.slice(0, 1) },
-    { root: workbook, width: 100, paint: plain },
-    screenLines,
-  );
-  const shown = everyOutcome.tasks[0]?.tests.find(({ failure }) => lines.includes(`  Example: ${failure?.during}`));
-  const open = Array.from(
-    singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g),
-    ([, name = '']) => decode(name),
-  );
-  expect(open).toEqual([shown?.name, 'survives Figure 8']);
+const oneFailure = {
+  tasks: everyOutcome.tasks
+    .slice(0, 1)
+    .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') })),
+};
+const singleTaskPage = await renderReport('html', oneFailure, smallWorkbook, workbook);
+
+test('starts with the date, the points, and the failure that the terminal shows', async () => {
+  const result = { ...everyOutcome, ...oneFailure };
+  const screen = runLines(result, { root: workbook, width: 200, paint: plain }, screenLines).join('\n');
+  const [, headline = ''] = /^✗ (.*)$/m.exec(screen) ?? [];
+  const [, mistake = ''] = /Most likely: (.*)$/m.exec(screen) ?? [];
+  expect([headline, mistake]).not.toContain('');
+  for (const format of ['html', 'markdown'] as const) {
+    const page = await renderReport(format, result, smallWorkbook, workbook, { date: new Date(2027, 0, 2) });
+    const [start] = page.split(/id="tasks"|### Tasks/);
+    for (const text of ['2 January 2027', 'of 60 points', headline, mistake, 'npx grade watch task-03'])
+      expect(decode(start ?? '')).toContain(text);
+  }
+});
+
+test('lists each task once, and links to no lesson’s Markdown outside the study material', () => {
+  const [progress = ''] = html.split('id="study"');
+  const rows = Array.from(progress.matchAll(/<details id="(task-\d+)"/g), ([, id]) => id);
+  expect(rows).toEqual([
+    ...new Set(['task-01', 'task-03', 'task-11', ...everyOutcome.tasks.map(({ task }) => task.slice(0, 7))]),
+  ]);
+  expect(progress).not.toMatch(/href="[^#]/);
+});
+
+test('expands the run to draw', () => {
+  const open = singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g);
+  expect(Array.from(open, ([, name]) => name)).toEqual(['survives Figure 8']);
 });
 
 test('shows only results, with no file links, when there is no output path', async () => {
-  const page = await renderHtmlPage(everyOutcome, workbook);
+  const page = await renderReport('html', everyOutcome, emptyWorkbook, workbook);
   expect(page).toContain('survives Figure 8');
-  expect(page).not.toMatch(/class="map"|<nav|href="(?!#)/);
+  expect(page).not.toMatch(/id="study"|<nav|href="(?!#)/);
 });
 
 test('nests each hint inside the previous one and each answer inside its question', () => {
@@ -99,17 +112,12 @@ test('nests each hint inside the previous one and each answer inside its questio
     }
     return open;
   };
-  expect(enclosingSummaries('Who could still win?')).toEqual(['A question to ask yourself']);
-  expect(enclosingSummaries('Copies of the current term count.')).toEqual(['A question to ask yourself', 'The rule']);
-  expect(enclosingSummaries('Ask for the term.')).toEqual([
-    'A question to ask yourself',
-    'The rule',
-    'Why it happens, and the fix',
-  ]);
-  expect(enclosingSummaries('Three, for any two majorities')).toEqual([
-    '<h3>Commitment</h3> <span class="count">1</span>',
+  const hints = ['Hint 1 of 3: a question', 'Hint 2 of 3: the rule', 'Hint 3 of 3: the fix'];
+  expect(enclosingSummaries('Who could still win?')).toEqual(hints.slice(0, 1));
+  expect(enclosingSummaries('Ask for the term.').map((title) => title.replace('the place and ', ''))).toEqual(hints);
+  expect(enclosingSummaries('Three, for any two majorities').at(-1)).toBe(
     'How many of <code>5</code> &lt;servers&gt; are a majority? <span class="note">core</span>',
-  ]);
+  );
 });
 
 test.each([html, singleTaskPage])('the page is well formed and its internal links resolve', (page) => {
@@ -163,8 +171,8 @@ const hostile = [
 ].join('\n');
 
 test('escapes hostile learner text in HTML', async () => {
-  const page = await renderWorkbook(resultWithText(hostile), smallWorkbook, workbook);
-  const harmless = await renderWorkbook(resultWithText('harmless'), smallWorkbook, workbook);
+  const page = await renderReport('html', resultWithText(hostile), smallWorkbook, workbook);
+  const harmless = await renderReport('html', resultWithText('harmless'), smallWorkbook, workbook);
   expect(tagsOf(page).map(({ text }) => text)).toEqual(tagsOf(harmless).map(({ text }) => text));
   expect(page).toContain('{{title}} {{{title}}} {{/each}} &amp;lt;');
   expect(page).toContain('\\u{202e}\\u{2066}');
@@ -172,8 +180,8 @@ test('escapes hostile learner text in HTML', async () => {
 });
 
 test('escapes hostile learner text in Markdown', async () => {
-  const document = await renderMarkdownPage(resultWithText(hostile), workbook);
-  const harmless = await renderMarkdownPage(resultWithText('harmless'), workbook);
+  const document = await renderReport('markdown', resultWithText(hostile), smallWorkbook, workbook);
+  const harmless = await renderReport('markdown', resultWithText('harmless'), smallWorkbook, workbook);
   expect(skeletonOf(document)).toEqual(skeletonOf(harmless));
   expect(document).toContain('{{title}} {{{title}}} {{/each}}');
   expect(document).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202a-\u202e\u2066-\u2069]/);
@@ -269,8 +277,8 @@ test('draws the client history in every format and escapes it in HTML', async ()
   };
   const bar = 'C1  ┝━━read <k> → 1━━┥';
   expect(runLines(result, { root: workbook, width: 100, paint: plain }).join('\n')).toContain(bar);
-  expect(await renderMarkdownPage(result, workbook)).toContain(bar);
-  const page = await renderWorkbook(result, smallWorkbook, workbook);
+  expect(await renderReport('markdown', result, smallWorkbook, workbook)).toContain(bar);
+  const page = await renderReport('html', result, smallWorkbook, workbook);
   expect(page).toContain('C1  ┝━━read &lt;k&gt; → 1━━┥');
   expect(page).toContain('It must be 2 &amp; no less.');
 });
@@ -278,16 +286,16 @@ test('draws the client history in every format and escapes it in HTML', async ()
 test('names the missing action of a cluster run', async () => {
   const cause = { function: 'onVote', missing: 'restart the <election> timer' };
   const tasks = everyOutcome.tasks.slice(0, 1).map((task) => ({ ...task, cause }));
-  expect(await renderWorkbook({ ...everyOutcome, tasks }, smallWorkbook, workbook)).toContain(
+  expect(await renderReport('html', { ...everyOutcome, tasks }, smallWorkbook, workbook)).toContain(
     '<span>Missing:</span> onVote does not restart the &lt;election&gt; timer',
   );
 });
 
 test('the common mistakes start with the most important ones', async () => {
   const mistakes = smallWorkbook.mistakes.flatMap((one) => [one, { ...one, id: 'L9-NEVER', title: 'the log grows' }]);
-  const page = await renderWorkbook(everyOutcome, { ...smallWorkbook, mistakes }, workbook);
-  const summaries = page.slice(page.indexOf('id="mistakes"'), page.indexOf('</main>')).match(/<summary>.*/g) ?? [];
-  expect(summaries.slice(0, 2)).toEqual([
+  const page = await renderReport('html', everyOutcome, { ...smallWorkbook, mistakes }, workbook);
+  const summaries = page.slice(page.indexOf(' id="mistakes"'), page.indexOf('</main>')).match(/<summary>.*/g) ?? [];
+  expect(summaries.slice(1, 3)).toEqual([
     expect.stringContaining('The most important'),
     expect.stringContaining('the log grows'),
   ]);

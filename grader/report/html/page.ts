@@ -1,8 +1,10 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join, relative, sep } from 'node:path';
 import type { HelperDelegate, TemplateDelegate } from 'handlebars';
-import type { Discovery, Results } from '../../results/model.ts';
-import { emptyWorkbook, readWorkbook, type Workbook } from '../../study/workbook.ts';
+import type { Results } from '../../results/model.ts';
+import { emptyWorkbook, type Workbook } from '../../study/workbook.ts';
+import { escapeText } from '../../support/escape.ts';
+import { inlineText } from '../../support/inline-text.ts';
 import { scheduleLines, type FailureView } from '../views/failure-view.ts';
 import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
 import { pageView } from './page-view.ts';
@@ -10,6 +12,7 @@ import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
 import { createProseHelpers } from './prose-html.ts';
 import { TEMPLATE_OPTIONS } from './template-options.ts';
 import type { PathRow } from '../views/path-view.ts';
+import { overviewOf } from '../views/overview.ts';
 import { runView } from '../views/view.ts';
 import { version } from '../../../package.json';
 
@@ -30,31 +33,32 @@ interface Page {
   readonly view: object;
 }
 
-/**
- * Renders results as a standalone document from the workbook's `templates` folder. Given `discovery`, the page also
- * includes the task list and study material. Links are relative to the output path `file`. `playPages` is keyed by test
- * anchor.
- *
- * The view models determine the content; templates only lay it out. A page fetches nothing, and its Content Security
- * Policy allows only the search and trace viewer scripts. Everything else works without them.
- */
-export async function renderHtmlPage(
-  result: Results,
-  root: string,
-  file?: string,
-  playPages?: ReadonlyMap<string, string>,
-  discovery?: Discovery,
-): Promise<string> {
-  return renderWorkbook(result, discovery ? await readWorkbook(root, discovery) : emptyWorkbook, root, file, playPages);
+export interface PageOptions {
+  /** The output path. Links are relative to it. */
+  readonly file?: string | undefined;
+  /** Paths of the interactive pages for failing runs, keyed by test anchor. */
+  readonly playPages?: ReadonlyMap<string, string> | undefined;
+  /** The date to show. A class's feedback has none, so that it is reproducible. */
+  readonly date?: Date | undefined;
 }
 
-export function renderMarkdownPage(
+/**
+ * Renders results as a standalone document from the workbook's `templates` folder. With `emptyWorkbook`, the document
+ * has no progress or study material.
+ *
+ * The view models determine the content; templates only lay it out. An HTML page fetches nothing, and its Content
+ * Security Policy allows only the search and trace viewer scripts. Everything else works without them.
+ */
+export async function renderReport(
+  format: PageFormat,
   result: Results,
+  workbook: Workbook,
   root: string,
-  weakestTopics: string | null = null,
+  options: PageOptions = {},
 ): Promise<string> {
-  const page = markdownPage(result, root);
-  return renderTemplate({ ...page, view: { ...page.view, weakestTopics } }, root);
+  const page = await reportPage(format, result, workbook, root, options);
+  const date = options.date?.toLocaleDateString('en-GB', { dateStyle: 'long' }) ?? '';
+  return renderTemplate({ ...page, view: { ...page.view, date } }, root);
 }
 
 /** Renders the report for one student of a class. */
@@ -64,39 +68,43 @@ export async function renderFeedback(
   root: string,
   addressee: Addressee,
 ): Promise<string> {
-  const page = format === 'markdown' ? markdownPage(result, root) : await htmlPage(result, emptyWorkbook, root);
+  const page = await reportPage(format, result, emptyWorkbook, root, {});
   return renderTemplate({ ...page, view: { ...page.view, addressee, isUngraded: result.tasks.length === 0 } }, root);
 }
 
-export async function renderWorkbook(
+async function reportPage(
+  format: PageFormat,
   result: Results,
   workbook: Workbook,
   root: string,
-  file?: string,
-  playPages?: ReadonlyMap<string, string>,
-): Promise<string> {
-  return renderTemplate(await htmlPage(result, workbook, root, file, playPages), root);
+  options: PageOptions,
+): Promise<Page> {
+  return format === 'markdown' ? markdownPage(result, workbook, root) : htmlPage(result, workbook, root, options);
 }
 
 async function htmlPage(
   result: Results,
   workbook: Workbook,
   root: string,
-  file = join(root, '.grade', 'report.html'),
-  playPages: ReadonlyMap<string, string> = new Map(),
+  { file = join(root, '.grade', 'report.html'), playPages = new Map<string, string>() }: PageOptions,
 ): Promise<Page> {
   const linkTo = (other: string): string => relative(dirname(file), other).split(sep).map(encodeURIComponent).join('/');
   const links = {
     tasks: linkTo(join(root, 'tasks')),
     playPages: new Map([...playPages].map(([anchor, path]) => [anchor, `${linkTo(path)}#${anchor}`])),
   };
-  const script = await readFile(join(root, 'templates', 'report/find.js'), 'utf8');
+  const script = await readFile(join(root, 'templates', 'report/report.js'), 'utf8');
   return {
     template: 'report/report.html.hbs',
     partials: {
       style: 'report/report.css',
-      map: 'report/map.html.hbs',
-      stations: 'report/stations.html.hbs',
+      focus: 'report/focus.html.hbs',
+      taskRow: 'report/task-row.html.hbs',
+      standing: 'report/standing.html.hbs',
+      commands: 'report/commands.html.hbs',
+      ownMistakes: 'report/own-mistakes.html.hbs',
+      study: 'report/study.html.hbs',
+      hint: 'report/hint.html.hbs',
       outcome: 'report/outcome.html.hbs',
       problem: 'report/problem.html.hbs',
       path: 'report/path.html.hbs',
@@ -105,19 +113,17 @@ async function htmlPage(
       diagnoses: 'report/diagnoses.html.hbs',
       tests: 'report/tests.html.hbs',
       scorecard: 'report/scorecard.html.hbs',
-      // The increasingly specific hints for a mistake.
-      ladder: 'report/ladder.html.hbs',
     },
     helpers: { ...createProseHelpers(), run: createDiagramHelper(result) },
     view: {
-      ...pageView(result, workbook, root, links),
+      ...(await pageView(result, workbook, root, links)),
       scripts: [{ text: script, hash: policyHash(script) }],
       viewer: await viewerFor(result, root),
     },
   };
 }
 
-function markdownPage(result: Results, root: string): Page {
+function markdownPage(result: Results, workbook: Workbook, root: string): Page {
   return {
     template: 'report/report.md.hbs',
     partials: {},
@@ -125,12 +131,13 @@ function markdownPage(result: Results, root: string): Page {
     helpers: {
       md: markdownText,
       code: codeSpan,
+      words: (markdown: string) => markdownText(escapeText(inlineText(markdown))),
       fence: fencedBlock,
       path: (rows: readonly PathRow[]) =>
         fencedBlock(rows.map(({ gutter, indent, text, note }) => `${gutter} ${indent}${text}${note && `  ← ${note}`}`)),
       timeline: (failure: FailureView) => fencedBlock(scheduleLines(failure)),
     },
-    view: runView(result, root),
+    view: { ...runView(result, root), overview: overviewOf(result.tasks, workbook, root) },
   };
 }
 

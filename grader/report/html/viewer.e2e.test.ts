@@ -10,7 +10,8 @@ import { encode } from '../../harness/kernel/codec.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
 import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
-import { renderHtmlPage } from './page.ts';
+import { renderReport } from './page.ts';
+import { emptyWorkbook } from '../../study/workbook.ts';
 import { renderReplay } from './replay-page.ts';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
@@ -64,8 +65,10 @@ const laterEvents = Array.from({ length: 60 }, (_, i) => ({ ...exampleRun()[1], 
 const longTrace = encode([...exampleRun(), ...laterEvents]);
 const long = resultOf({ failure: { ...failure, cause, trace: longTrace } });
 
-const report = hasBrowser() ? await writePage(renderHtmlPage(resultOf({ failure }), workbook), 'report.html') : '';
-const withCause = report && (await writePage(renderHtmlPage(long, workbook), 'long.html'));
+const report = hasBrowser()
+  ? await writePage(renderReport('html', resultOf({ failure }), emptyWorkbook, workbook), 'report.html')
+  : '';
+const withCause = report && (await writePage(renderReport('html', long, emptyWorkbook, workbook), 'long.html'));
 
 async function writePage(text: Promise<string>, name: string): Promise<string> {
   const file = join(folder, name);
@@ -90,7 +93,7 @@ function click(page: Page, name: string | RegExp): Promise<void> {
 describe.runIf(report)('the end of a run in a report', () => {
   async function openWith(name: string, drawn: Pick<Failure, 'picture' | 'history'>): ReturnType<typeof openPage> {
     const result = resultOf({ failure: { summary: 'Wrong.', ...drawn } });
-    return openPage(await writePage(renderHtmlPage(result, workbook), name));
+    return openPage(await writePage(renderReport('html', result, emptyWorkbook, workbook), name));
   }
 
   test('is a grid of log entries, whose borders tell them apart', async () => {
@@ -250,7 +253,9 @@ describe.runIf(report)('a run in a report', () => {
     const result = resultOf({ failure, diagram: damaged });
     const [task] = resultOf({ failure, diagram: earlierDiagram }).tasks as [TaskResult];
     const both = { ...result, tasks: [...result.tasks, { ...task, task: 'task-03-commitment' }] };
-    const { page } = await openPage(await writePage(renderHtmlPage(both, workbook), 'earlier.html'));
+    const { page } = await openPage(
+      await writePage(renderReport('html', both, emptyWorkbook, workbook), 'earlier.html'),
+    );
     await page.evaluate('for (const one of document.querySelectorAll("details:has(.viewer)")) one.open = true');
     for (const viewer of await page.locator('.viewer').all()) await viewer.scrollIntoViewIfNeeded();
     await page.locator('.viewer:has-text("diagram is damaged") + details .schedule').waitFor();

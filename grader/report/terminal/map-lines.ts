@@ -8,62 +8,90 @@ import {
   type TaskStatus,
 } from '../../progress/task-status.ts';
 import { formatTasksDone, completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
+import type { Standing } from '../views/standing.ts';
 import { changedLines } from './changed-lines.ts';
 import { electiveLines } from './elective-lines.ts';
-import type { ReportOptions } from './paint.ts';
-import { padTo, widthOf, wrap } from './wrap.ts';
+import type { Paint, ReportOptions } from './paint.ts';
+import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
-/** Lists all tasks and electives with their progress, followed by the recommended next task. */
+/** Lists all tasks and electives with their progress, followed by the recommended next task. `standings` is by task id. */
 export function mapLines(
   { tasks, broken }: Discovery,
   progress: Progress,
   options: ReportOptions,
   changed: readonly string[] = [],
+  standings: ReadonlyMap<string, Standing> = new Map(),
 ): readonly string[] {
   const { paint, width } = options;
   const statuses = taskStatuses(tasks, progress, changed);
   const [rows, electives] = [countedStatuses(statuses), optionalStatuses(statuses)];
+  const taskLines = (row: TaskStatus, peers: readonly TaskStatus[]): readonly string[] => {
+    const standing = standings.get(row.task.id);
+    return [rowLine(row, peers, standing, options), ...(standing ? standingLines(standing, options) : [])];
+  };
   const lines = [
     `${paint.strong('The Consensus')}: ${formatTasksDone(rows, 'task')}, ${formatScore(totalScore(rows))}`,
   ];
   for (const subtrack of new Set(rows.map(({ task }) => task.manifest.subtrack))) {
     lines.push('', paint.strong(subtrack));
     lines.push(
-      ...rows.filter(({ task }) => task.manifest.subtrack === subtrack).map((row) => rowLine(row, rows, options)),
+      ...rows.filter(({ task }) => task.manifest.subtrack === subtrack).flatMap((row) => taskLines(row, rows)),
     );
   }
   if (electives.length > 0)
     lines.push(
       '',
       `${paint.strong('Electives')} (not counted in the total)`,
-      ...electives.map((row) => rowLine(row, electives, options)),
+      ...electives.flatMap((row) => taskLines(row, electives)),
     );
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
   return [
     ...lines,
     '',
-    ...nextLines(rows, options),
+    ...nextLines(rows, standings, options),
     ...electiveLines(statuses, options),
     ...changedLines(changed, options),
   ];
 }
 
-function rowLine(row: TaskStatus, rows: readonly TaskStatus[], { paint }: ReportOptions): string {
+function rowLine(
+  row: TaskStatus,
+  rows: readonly TaskStatus[],
+  standing: Standing | undefined,
+  { paint }: ReportOptions,
+): string {
   const ids = Math.max(...rows.map(({ task }) => shortId(task.id).length));
   const titles = Math.max(...rows.map(({ task }) => widthOf(task.manifest.title)));
-  const mark = row.isChanged
-    ? paint.warn('?')
-    : row.isDone
-      ? paint.good('✓')
-      : row.started
-        ? paint.warn('~')
-        : paint.dim('·');
+  const mark = markOf(row, standing, paint);
   const points = `${String(row.last).padStart(3)} of ${row.max}`;
   return `  ${mark} ${padTo(shortId(row.task.id), ids)}  ${padTo(row.task.manifest.title, titles)}  ${row.isDone ? paint.good(points) : points}${scoreNotes(row)}`;
 }
 
-function nextLines(rows: readonly TaskStatus[], { paint, width }: ReportOptions): readonly string[] {
+function markOf({ isChanged, isDone, started }: TaskStatus, standing: Standing | undefined, paint: Paint): string {
+  if (isChanged) return paint.warn('?');
+  if (isDone) return paint.good('✓');
+  if (standing?.state === 'failing') return paint.bad('✗');
+  return started || (standing && standing.state !== 'not-begun') ? paint.warn('~') : paint.dim('·');
+}
+
+function standingLines(
+  { state, step, mistake, question }: Standing,
+  { paint, width }: ReportOptions,
+): readonly string[] {
+  const indented = (text: string): readonly string[] => (text === '' ? [] : wrapAfter('      ', text, width));
+  return [
+    ...indented(step === '' && state === 'failing' ? 'It fails. Grade it to see why.' : step).map(paint.dim),
+    ...indented(mistake && `Most likely: ${mistake}`),
+    ...indented(question && `A planned failure: ${question}`),
+  ];
+}
+
+function nextLines(
+  rows: readonly TaskStatus[],
+  standings: ReadonlyMap<string, Standing>,
+  { paint, width }: ReportOptions,
+): readonly string[] {
   const next = nextTask(rows);
   if (!next)
     return rows.length === 0
@@ -73,5 +101,6 @@ function nextLines(rows: readonly TaskStatus[], { paint, width }: ReportOptions)
   const text =
     `Next: ${shortId(task.id)} ${task.manifest.title}. Open ${taskFolder(task.id)}/${task.manifest.file} ` +
     `(lesson: README.md beside it), then run: npx grade ${shortId(task.id)}`;
-  return wrap(text, width);
+  const isFailing = standings.get(task.id)?.state === 'failing';
+  return [...wrap(text, width), ...(isFailing ? wrap(`For a hint: npx grade hint ${shortId(task.id)}`, width) : [])];
 }

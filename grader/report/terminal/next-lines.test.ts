@@ -16,6 +16,7 @@ const standing: TaskStatus = {
   last: 7,
   best: 7,
   isChanged: false,
+  step: undefined,
   max: 20,
   started: true,
   isDone: false,

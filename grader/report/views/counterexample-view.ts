@@ -2,7 +2,6 @@ import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import type { RunPicture } from '../../harness/diagram/picture.ts';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import type { ExampleLine, Failure } from '../../harness/suite/outcome.ts';
-import { NEUTRAL_SUMMARY } from '../../harness/suite/unexplained.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
@@ -19,6 +18,7 @@ import { codeView, type CodeView } from './code-view.ts';
 import type { PathView } from './path-view.ts';
 import { wrongRowSentence } from './wrong-row-sentence.ts';
 import { formatList } from '../../support/format-list.ts';
+import { citationOf, hasRowSentence, headlineOf, isWrongRow } from './headline.ts';
 import { historyView } from './history-view.ts';
 import { terminalPointers, type PointersFor } from './pointers.ts';
 import { readableText } from './readable-text.ts';
@@ -92,7 +92,7 @@ export function counterexampleView(
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
     isStory: failure.keyEvents !== undefined,
-    headline: escapeText(rename(readableText(headlineOf(test)))),
+    headline: headlineOf(test),
     setting: escapeText(readableText(settingOf(test))),
     steps,
     rule: escapeText(ruleOf(test)),
@@ -126,31 +126,6 @@ function ruleOf(test: FailedTestResult): string {
 
 function hasChain({ path, wrong }: Failure): boolean {
   return wrong !== undefined && (path?.excerpt.length ?? 0) > 0;
-}
-
-/** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
-export function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
-  return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
-}
-
-function citationOf({ verdict, failure: { rule, purpose } }: FailedTestResult): string | undefined {
-  // An error or an incidental check's failure is no violation of the rule that the test was written for.
-  return rule && verdict === 'fail' && purpose === undefined ? `${rule.name} (${rule.id}, ${rule.source})` : undefined;
-}
-
-/** With a `purpose`, the summary may already say what went wrong, such as that the function never returns a result. */
-function hasRowSentence(test: FailedTestResult): boolean {
-  return isWrongRow(test) && (test.failure.purpose === undefined || test.failure.summary === NEUTRAL_SUMMARY);
-}
-
-function headlineOf(test: FailedTestResult): string {
-  const { violation, summary } = test.failure;
-  if (hasRowSentence(test)) return wrongRowSentence(test.failure).text;
-  if (citationOf(test) === undefined) return summary;
-  // A name from code keeps its case.
-  return violation === undefined
-    ? summary
-    : `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
 }
 
 function settingOf(test: FailedTestResult): string {

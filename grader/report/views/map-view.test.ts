@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { fakeTask } from '../../testing/fake-task.ts';
 import { taskStatuses } from '../../progress/task-status.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
+import { steppedResult } from '../../testing/stepped-result.ts';
 import { mapView } from './map-view.ts';
 
 const tasks = [
@@ -9,31 +10,85 @@ const tasks = [
   fakeTask('task-03-three', { subtrack: 'B', needs: ['task-01-one', 'task-02-two'] }),
   fakeTask('task-04-four', { subtrack: 'B', needs: ['task-01-one', 'task-02-two', 'task-03-three'] }),
 ];
-const tasksAfter = (progress: Readonly<Record<string, number>>) =>
-  mapView(
-    taskStatuses(tasks, Object.fromEntries(Object.entries(progress).map(([id, best]) => [id, { best, last: best }]))),
-  ).subtracks.flatMap(({ stations }) => stations);
+const rowsOf = (view: ReturnType<typeof mapView>) => view.groups.flatMap(({ rows }) => rows);
 
-test('marks a task as done, begun, ready, or waiting for its latest prerequisite', () => {
-  const standings = (progress: Readonly<Record<string, number>>): string[] =>
-    tasksAfter(progress).map(({ state, standing, isNext }) => `${state}: ${standing}${isNext ? ', next' : ''}`);
-  expect(standings({})).toEqual(['ready: ready, next', 'waiting: after 1', 'waiting: after 2', 'waiting: after 3']);
-  expect(standings({ 'task-01-one': 20, 'task-03-three': 5 })).toEqual([
-    'done: 20 of 20',
-    'ready: ready',
-    'begun: 5 of 20, next',
-    'waiting: after 3',
+test('shows a task’s points, or the latest prerequisite that it waits for', () => {
+  const standings = (points: Readonly<Record<string, number>>): string[] => {
+    const progress = Object.fromEntries(Object.entries(points).map(([id, best]) => [id, { best, last: best }]));
+    return rowsOf(mapView(taskStatuses(tasks, progress))).map(
+      (row) => `${row.state}: ${row.points}${row.isNext ? ', next' : ''}`,
+    );
+  };
+  expect(standings({})).toEqual([
+    'not-begun: ready, next',
+    'not-begun: after 1',
+    'not-begun: after 2',
+    'not-begun: after 3',
   ]);
-  expect(standings({ 'task-01-one': 20, 'task-02-two': 20, 'task-03-three': 20, 'task-04-four': 20 }).at(-1)).toBe(
-    'done: 20 of 20',
-  );
-});
-
-test('reserves a row for each subtrack heading', () => {
-  expect(tasksAfter({}).map(({ row }) => row)).toEqual([2, 3, 5, 6]);
+  expect(standings({ 'task-01-one': 20, 'task-03-three': 5 })).toEqual([
+    'solved: 20 of 20',
+    'not-begun: ready',
+    'begun: 5 of 20, next',
+    'not-begun: after 3',
+  ]);
 });
 
 test('does not wait for a task that the edition leaves out', () => {
-  const stations = mapView(taskStatuses(tasks.slice(2), {})).subtracks.flatMap((subtrack) => subtrack.stations);
-  expect(stations.map(({ standing }) => standing)).toEqual(['ready', 'after 3']);
+  expect(rowsOf(mapView(taskStatuses(tasks.slice(2), {}))).map(({ points }) => points)).toEqual(['ready', 'after 3']);
+});
+
+function rowAfter(result: ReturnType<typeof steppedResult>, stored = { last: result.points, step: { number: 1 } }) {
+  const tests = result.tests.map(({ name, suite, points, source, step = 1 }) => ({
+    name,
+    suite,
+    points,
+    source,
+    step,
+  }));
+  const task = fakeTask(result.task, { steps: result.steps ?? [], tests });
+  const [row] = rowsOf(mapView(taskStatuses([task], { [task.id]: { best: stored.last, ...stored } }), [result]));
+  return { ...row, marks: row?.steps.map(({ mark }) => mark || '·').join('') };
+}
+
+test('a failing task has its step, its failure and its mistake, even without a point', () => {
+  expect(rowAfter(steppedResult('- - . -', 'SWAPPED'))).toMatchObject({
+    state: 'failing',
+    points: '0 of 4',
+    marks: '✗···',
+    step: 'Step 1 of 4: Write',
+    failure: 'It is wrong.',
+    mistake: 'SWAPPED',
+  });
+});
+
+test('a planned failure shows its question, and not its mistake', () => {
+  expect(rowAfter({ ...steppedResult('+ + + -', 'TRAP'), isPlannedFailure: true })).toMatchObject({
+    state: 'planned',
+    marks: '✓✓✓·',
+    question: 'Why?',
+    mistake: '',
+  });
+});
+
+test('a stub is no failure, and a graded starter is not begun', () => {
+  expect(rowAfter(steppedResult('+ + . -'))).toMatchObject({ state: 'begun', step: 'Step 3 of 4: Add', failure: '' });
+  expect(rowAfter(steppedResult('. . . .'))).toMatchObject({ state: 'not-begun', step: '', points: 'ready' });
+});
+
+test('a file that does not load is failing, and passes no step', () => {
+  const problem = { kind: 'syntax', message: 'a.ts:3: Expected ")"\nmore' } as const;
+  expect(rowAfter({ ...steppedResult('- - - -'), problem })).toMatchObject({
+    state: 'failing',
+    marks: '····',
+    failure: 'a.ts:3: Expected ")"',
+  });
+});
+
+test('ignores a result whose points an import has replaced', () => {
+  expect(rowAfter(steppedResult('- - . -', 'SWAPPED'), { last: 2, step: { number: 3 } })).toMatchObject({
+    state: 'begun',
+    marks: '✓✓··',
+    step: 'Step 3 of 4: Add',
+    mistake: '',
+  });
 });

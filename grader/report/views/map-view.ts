@@ -1,129 +1,173 @@
-import type { Task } from '../../results/model.ts';
 import {
-  optionalStatuses,
-  countedStatuses,
   changedTasks,
-  unmetPrerequisites,
+  countedStatuses,
+  currentElective,
   nextTask,
+  unmetPrerequisites,
   type TaskStatus,
 } from '../../progress/task-status.ts';
-import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import { isUngraded } from '../../results/is-conclusive.ts';
+import type { Task, TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
+import { formatList } from '../../support/format-list.ts';
+import { percentOf } from '../../support/percent-of.ts';
+import { taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
+import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
+import { headlineOf } from './headline.ts';
 import {
-  electivesNotice,
-  formatTasksDone,
   changedNotice,
   completionText,
+  electivesNotice,
   formatScore,
+  formatTasksDone,
   scoreNotes,
   totalScore,
 } from './progress-text.ts';
-import { taskSubpath } from '../../workbook/task-folders.ts';
-import { formatList } from '../../support/format-list.ts';
-import { percentOf } from '../../support/percent-of.ts';
+import { currentResult, standingOf, standingOfResult, type Standing } from './standing.ts';
 
-/** The view model of the task map: one grid row per task (`stations`). */
+/** The view model of a learner's progress, for the reports and the site's home. */
 export interface MapView {
   /** Such as `7 of 20 tasks done`. */
   readonly tasksDone: string;
   readonly points: string;
   readonly percent: number;
-  readonly subtracks: readonly {
-    readonly title: string;
-    readonly row: number;
-    readonly stations: readonly MapTaskView[];
-  }[];
-  readonly next: MapTaskView | null;
+  readonly groups: readonly TaskGroup[];
+  /** The current elective, or else the suggested task. */
+  readonly next: TaskRow | null;
   /** Shown if there is no next task. */
   readonly completion: string;
   /** A notice about files that have changed since they were graded, or empty. */
   readonly changed: string;
-  /** Ids of the electives, which form the last subtrack. */
-  readonly electives: readonly string[];
   /** A suggestion to start or continue an elective, or empty. */
   readonly electivesNotice: string;
 }
 
-export interface MapTaskView {
+export interface TaskGroup<Row = TaskRow> {
+  /** A subtrack's name. Empty in a list that has only results. */
+  readonly title: string;
+  /** Such as `not counted in the total`, or empty. */
+  readonly note: string;
+  readonly rows: readonly Row[];
+}
+
+export interface TaskRow extends Standing {
+  /** The short id, which is also the row's anchor. */
   readonly id: string;
   /** The task's folder, relative to `tasks`. */
   readonly folder: string;
+  /** The learner's file, relative to the workbook. */
   readonly file: string;
   readonly number: string;
   readonly title: string;
-  readonly row: number;
-  readonly state: 'done' | 'begun' | 'ready' | 'waiting';
-  /** Status text: the points of a started task, `ready`, or the prerequisites that it waits for. */
-  readonly standing: string;
-  readonly percent: number;
+  /** The text equivalent of the row's mark. */
+  readonly status: string;
+  /** The points of a started task, `ready`, or the prerequisites that it waits for. */
+  readonly points: string;
+  /** What went wrong, as a sentence. Empty unless the task is `failing` or `planned`. */
+  readonly failure: string;
   readonly isNext: boolean;
 }
 
-export function mapView(statuses: readonly TaskStatus[]): MapView {
-  const subtrackOf = ({ task }: TaskStatus): string => (isElective(task.id) ? 'Electives' : task.manifest.subtrack);
-  const subtracks = [...new Set(statuses.map(subtrackOf))];
-  const groups = subtracks.map((subtrack) => statuses.filter((status) => subtrackOf(status) === subtrack));
-  // Each subtrack (a group of related tasks) has a row for its name.
-  const rows = new Map(
-    groups.flatMap((group, i) => {
-      const above = groups.slice(0, i).reduce((sum, { length }) => sum + length + 1, 0);
-      return group.map(({ task }, index) => [task.id, above + index + 2] as const);
-    }),
-  );
-  const rowOf = (id: string): number => rows.get(id) ?? 0;
-  const next = nextTask(statuses);
-  const positionTask = (status: TaskStatus): MapTaskView => ({
-    ...mapTaskView(status, statuses),
-    row: rowOf(status.task.id),
+const STATUS_TEXTS: Readonly<Record<Standing['state'], string>> = {
+  'solved': 'passed',
+  'failing': 'failing',
+  'planned': 'at a planned failure',
+  'begun': 'in progress',
+  'not-begun': 'not begun',
+};
+
+/** `results` has the last result of any number of the tasks. */
+export function mapView(statuses: readonly TaskStatus[], results: readonly TaskResult[] = []): MapView {
+  const counted = countedStatuses(statuses);
+  const next = currentElective(statuses) ?? nextTask(statuses);
+  const rowOf = (status: TaskStatus): TaskRow => ({
+    ...taskRow(status, statuses, currentResult(status, results)),
     isNext: status === next,
   });
-  const total = totalScore(countedStatuses(statuses));
-  const changed = changedTasks(statuses);
+  const subtrackOf = ({ task }: TaskStatus): string => (isElective(task.id) ? 'Electives' : task.manifest.subtrack);
+  const total = totalScore(counted);
   return {
-    tasksDone: formatTasksDone(countedStatuses(statuses), 'task'),
+    tasksDone: formatTasksDone(counted, 'task'),
     points: formatScore(total),
     percent: percentOf(total.last, total.max),
-    subtracks: groups.map((group, i) => ({
-      title: escapeText(subtracks[i] ?? ''),
-      row: rowOf(group[0]?.task.id ?? '') - 1,
-      stations: group.map(positionTask),
-    })),
-    next: next && positionTask(next),
+    groups: [...new Set(statuses.map(subtrackOf))].map((subtrack) => {
+      const members = statuses.filter((status) => subtrackOf(status) === subtrack);
+      const isCounted = members.some((status) => counted.includes(status));
+      return {
+        title: escapeText(subtrack),
+        note: isCounted ? '' : 'not counted in the total',
+        rows: members.map(rowOf),
+      };
+    }),
+    next: next && rowOf(next),
     completion: completionText(statuses),
-    changed: changedNotice(changed),
-    electives: optionalStatuses(statuses).map(({ task }) => task.id),
-    electivesNotice: electivesNotice(statuses),
+    changed: changedNotice(changedTasks(statuses)),
+    electivesNotice: currentElective(statuses) ? '' : electivesNotice(statuses),
   };
 }
 
-function mapTaskView(status: TaskStatus, statuses: readonly TaskStatus[]): Omit<MapTaskView, 'row' | 'isNext'> {
-  const { task, last, max, started, isDone } = status;
-  const tasks = statuses.map((other) => other.task);
+/** Builds a row without the learner's progress, as for a reference or a class's submission. */
+export function resultRow(result: TaskResult): TaskRow {
+  const { task, title, file, points, maxPoints } = result;
+  const standing = standingOfResult(result);
+  return {
+    ...describe(task, title, standing, result),
+    file: escapeText(file),
+    points: isUngraded(result) ? 'no score' : `${points} of ${maxPoints}`,
+    isNext: false,
+  };
+}
+
+function taskRow(
+  status: TaskStatus,
+  statuses: readonly TaskStatus[],
+  result: TaskResult | undefined,
+): Omit<TaskRow, 'isNext'> {
+  const { task, last, max, started } = status;
+  const standing = standingOf(status, result);
+  const hasPoints = started || standing.state !== 'not-begun';
+  return {
+    ...describe(task.id, task.manifest.title, standing, result),
+    file: escapeText(`${taskFolder(task.id)}/${task.manifest.file}`),
+    points: (hasPoints ? `${last} of ${max}` : describeReadiness(status, statuses)) + scoreNotes(status),
+  };
+}
+
+function describe(
+  id: string,
+  title: string,
+  standing: Standing,
+  result: TaskResult | undefined,
+): Omit<TaskRow, 'file' | 'points' | 'isNext'> {
+  const hasFailure = standing.state === 'failing' || standing.state === 'planned';
+  return {
+    ...standing,
+    id: shortId(id),
+    folder: taskSubpath(id),
+    number: isElective(id) ? '+' : numberOf(id),
+    title: escapeText(title),
+    status: STATUS_TEXTS[standing.state],
+    failure: result && hasFailure ? failureOf(result) : '',
+  };
+}
+
+function failureOf(result: TaskResult): string {
+  const test = counterexampleOf(result);
+  return test && !result.problem ? headlineOf(test) : escapeText(result.problem?.message.split('\n')[0] ?? '');
+}
+
+function describeReadiness(status: TaskStatus, statuses: readonly TaskStatus[]): string {
+  const tasks = statuses.map(({ task }) => task);
   const missing = unmetPrerequisites(status, statuses);
   const waitsFor = missing.filter((id) => !missing.some((other) => transitivePrerequisites(other, tasks).has(id)));
-  const state = isDone ? 'done' : started ? 'begun' : missing.length > 0 ? 'waiting' : 'ready';
-  return {
-    id: shortId(task.id),
-    folder: taskSubpath(task.id),
-    file: escapeText(task.manifest.file),
-    number: isElective(task.id) ? '+' : numberOf(task.id),
-    title: escapeText(task.manifest.title),
-    state,
-    standing:
-      (state === 'ready'
-        ? 'ready'
-        : state === 'waiting'
-          ? `after ${formatList(waitsFor.map(numberOf))}`
-          : `${last} of ${max}`) + scoreNotes(status),
-    percent: percentOf(last, max),
-  };
+  return missing.length === 0 ? 'ready' : `after ${formatList(waitsFor.map(numberOf))}`;
 }
 
 function numberOf(id: string): string {
   return String(taskNumber(id) ?? id);
 }
 
-/** Returns a task's transitive prerequisites. */
 function transitivePrerequisites(id: string, tasks: readonly Task[], found = new Set<string>()): ReadonlySet<string> {
   for (const need of tasks.find((task) => task.id === id)?.manifest.needs ?? []) {
     if (found.has(need)) continue;

@@ -4,6 +4,7 @@ import type { TaskResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
+import { slipOf } from './slip-hints.ts';
 import { stubRemarkOf } from './stub-remark.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
@@ -27,7 +28,7 @@ export function nextView(result: TaskResult, root: string): NextView | null {
   if (unresolved.every(isNotWritten)) return unwrittenView(result);
   const failed = unresolved.filter((test) => !isNotWritten(test));
   const location = failed.find(({ failure }) => failure?.location)?.failure?.location;
-  const marked = cause?.lines?.[0];
+  const marked = slipOf(result)?.line ?? cause?.lines?.[0];
   const located = marked === undefined || marked === location?.line ? location : undefined;
   const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };

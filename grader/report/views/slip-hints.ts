@@ -1,7 +1,6 @@
 import type { Slip, SlipKind } from '../../harness/localize/slips/slip.ts';
-import { counterexampleOf } from '../../results/counterexample.ts';
+import { explainingSlipOf, hasTypeErrorAsCause } from '../../results/likely-mistake.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
-import { hasPlannedMistake } from '../../results/planned-failure.ts';
 
 /** A slip's name, and its hints: a question, the place, and what to change. */
 type SlipTexts = readonly [name: string, question: string, place: string, change: string];
@@ -146,8 +145,7 @@ const TEXTS: Readonly<Record<SlipKind, (slip: Slip) => SlipTexts>> = {
 
 /** Returns the slip that explains the counterexample. A type error that causes it, or the lesson's own trap, comes first. */
 export function slipOf(result: TaskResult): Slip | undefined {
-  if (hasTypeErrorAsCause(result) || (result.isPlannedFailure && hasPlannedMistake(result))) return undefined;
-  const slip = counterexampleOf(result)?.failure.path?.slip;
+  const slip = explainingSlipOf(result);
   // A stored result may come from another version.
   return slip && Object.hasOwn(TEXTS, slip.kind) ? slip : undefined;
 }
@@ -173,8 +171,4 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
 export function hintTextsOf(slip: Slip): readonly [question: string, place: string, change: string] {
   const [, ...hints] = TEXTS[slip.kind](slip);
   return hints;
-}
-
-function hasTypeErrorAsCause({ typeSlips: [error] = [] }: TaskResult): boolean {
-  return error?.isCause === true;
 }

@@ -1,4 +1,5 @@
 import { UsageError } from '../../support/usage-error.ts';
+import { taskNumber } from '../../workbook/task-id.ts';
 import { correctTypo } from '../words.ts';
 
 export const TOPIC_NAMES = [
@@ -39,6 +40,10 @@ export const PROTOCOL_WORDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const TASK_WORDS = ['1', '2', '3', '5', '6', '8', '10', '11', '12', '13', '14', '17', '19', '20', 'view-change'];
+
+export function hasQuiz(task: string): boolean {
+  return TASK_WORDS.includes(String(taskNumber(task) ?? task));
+}
 
 /** The words that the help and the shell's completion offer. */
 export const OFFERED_WORDS: readonly string[] = [

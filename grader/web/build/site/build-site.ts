@@ -12,7 +12,12 @@ import { linkBetween, NOT_FOUND_PAGE, pageFile } from './site-paths.ts';
 import type { SiteFiles, SiteSource } from './site-source.ts';
 import { renderSiteTemplate } from './site-template.ts';
 
-const HOME_PARTIALS = { standing: 'site/home-standing.html.hbs', stations: 'report/stations.html.hbs' };
+const HOME_PARTIALS = {
+  nextTask: 'site/home-next-task.html.hbs',
+  taskList: 'site/home-task-list.html.hbs',
+  standing: 'report/standing.html.hbs',
+  taskRow: 'report/task-row.html.hbs',
+};
 
 /** Builds every file of the site. The same source always gives the same files. */
 export async function buildSite(source: SiteSource): Promise<SiteFiles> {

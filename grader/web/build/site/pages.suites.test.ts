@@ -204,7 +204,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await home.page.getByRole('link', { name: 'Start task 2' }).waitFor({ timeout: 120_000 });
     await home.page.reload();
     await home.page.getByText('1 of 20 tasks done').waitFor();
-    await home.page.locator('.map .done a').click();
+    await home.page.locator('a.task-row.is-solved').click();
     expect(home.page.url()).toBe(server.url + FIRST_TASK);
     expect(home.problems).toEqual([]);
   });

@@ -1,5 +1,7 @@
-import stations from '../../../../templates/report/stations.html.hbs';
-import standing from '../../../../templates/site/home-standing.html.hbs';
+import standing from '../../../../templates/report/standing.html.hbs';
+import taskRow from '../../../../templates/report/task-row.html.hbs';
+import nextTask from '../../../../templates/site/home-next-task.html.hbs';
+import taskList from '../../../../templates/site/home-task-list.html.hbs';
 import { taskStatuses } from '../../../progress/task-status.ts';
 import { loadBook } from '../assets.ts';
 import { tasksOf } from '../book.ts';
@@ -30,10 +32,20 @@ async function showProgress(): Promise<void> {
   const edited = Object.keys(workspace.sources());
   // The page already shows a newcomer's progress.
   if (edited.length === 0 && Object.keys(workspace.progress()).length === 0) return;
-  const statuses = taskStatuses(tasksOf(await loadBook()), workspace.progress(), workspace.changedTasks());
-  const view = homeView(statuses, edited);
-  replaceContent('standing', standing(view));
-  replaceContent('stations', stations({ ...view, lessonFile: '' }));
+  const tasks = tasksOf(await loadBook());
+  const gradings = await Promise.all(Object.keys(workspace.progress()).map(workspace.lastGrading));
+  const statuses = taskStatuses(tasks, workspace.progress(), workspace.changedTasks());
+  const view = homeView(
+    statuses,
+    edited,
+    gradings.flatMap((grading) => grading?.result ?? []),
+  );
+  const options = { partials: { standing, taskRow } };
+  replaceContent('next-task', nextTask(view, options));
+  replaceContent('tasks', taskList(view, options));
+  // A learner who has begun comes back for the tasks, so they move above the cluster.
+  const list = document.getElementById('tasks');
+  if (view.hasWork && list?.previousElementSibling) list.parentElement?.prepend(list);
 }
 
 /** Keeps the keyboard's focus on the link with the same address. */

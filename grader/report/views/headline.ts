@@ -1,0 +1,37 @@
+import { ValueNames } from '../../harness/diagram/value-names.ts';
+import { NEUTRAL_SUMMARY } from '../../harness/suite/unexplained.ts';
+import type { FailedTestResult } from '../../results/counterexample.ts';
+import { escapeText } from '../../support/escape.ts';
+import { readableText } from './readable-text.ts';
+import { wrongRowSentence } from './wrong-row-sentence.ts';
+
+/** Says what went wrong in a failed test, as one sentence. */
+export function headlineOf(test: FailedTestResult): string {
+  const { rename } = new ValueNames([], test.failure.valueNames);
+  return escapeText(rename(readableText(sentenceOf(test))));
+}
+
+/** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
+export function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
+  return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
+}
+
+export function citationOf({ verdict, failure: { rule, purpose } }: FailedTestResult): string | undefined {
+  // An error or an incidental check's failure is no violation of the rule that the test was written for.
+  return rule && verdict === 'fail' && purpose === undefined ? `${rule.name} (${rule.id}, ${rule.source})` : undefined;
+}
+
+/** With a `purpose`, the summary may already say what went wrong, such as that the function never returns a result. */
+export function hasRowSentence(test: FailedTestResult): boolean {
+  return isWrongRow(test) && (test.failure.purpose === undefined || test.failure.summary === NEUTRAL_SUMMARY);
+}
+
+function sentenceOf(test: FailedTestResult): string {
+  const { violation, summary } = test.failure;
+  if (hasRowSentence(test)) return wrongRowSentence(test.failure).text;
+  if (citationOf(test) === undefined) return summary;
+  // A name from code keeps its case.
+  return violation === undefined
+    ? summary
+    : `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
+}

@@ -1,0 +1,105 @@
+import type { TaskStatus } from '../../progress/task-status.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
+import { hasPassingCode } from '../../results/is-not-written.ts';
+import type { TaskResult } from '../../results/model.ts';
+import { trapQuestionOf } from '../../results/planned-failure.ts';
+import { currentStep, stepProgress, type StepStatus } from '../../results/step-progress.ts';
+import { escapeText } from '../../support/escape.ts';
+import { namedMistakes } from './slip-hints.ts';
+
+/** Where a learner stands in one task. The terminal, the reports and the site's home all show this. */
+export interface Standing {
+  /** A `planned` failure belongs to the lesson. A task is `begun` if it has neither passed nor failed. */
+  readonly state: 'solved' | 'failing' | 'planned' | 'begun' | 'not-begun';
+  readonly steps: readonly StandingStep[];
+  /** Such as `Step 2 of 4: Handle replies`. Empty unless the task is started and unsolved. */
+  readonly step: string;
+  /** The most likely mistake, or empty. */
+  readonly mistake: string;
+  /** What the lesson asks about a planned failure, or empty. */
+  readonly question: string;
+}
+
+export interface StandingStep {
+  readonly number: number;
+  readonly title: string;
+  readonly state: StepState;
+  readonly mark: string;
+  /** The text equivalent of `mark`. */
+  readonly status: string;
+  readonly isCurrent: boolean;
+}
+
+type StepState = 'passed' | 'failing' | 'open';
+
+const STEP_STATES: Readonly<Record<StepStatus, StepState>> = {
+  passed: 'passed',
+  failing: 'failing',
+  untested: 'open',
+  unwritten: 'open',
+};
+
+const STEP_MARKS: Readonly<Record<StepState, Pick<StandingStep, 'mark' | 'status'>>> = {
+  passed: { mark: '✓', status: 'passed' },
+  failing: { mark: '✗', status: 'failing' },
+  open: { mark: '', status: 'still to do' },
+};
+
+/** Returns a task's last result, unless an import or a restored version has replaced its points since. */
+export function currentResult({ task, last }: TaskStatus, results: readonly TaskResult[]): TaskResult | undefined {
+  return results.find((result) => result.task === task.id && isConclusive(result) && result.points === last);
+}
+
+/** Uses the last result if there is one. The stored progress has only the points and the step. */
+export function standingOf(status: TaskStatus, result: TaskResult | undefined): Standing {
+  if (result && !result.problem) return standingOfResult(result);
+  const { task, isDone, last, step = 0 } = status;
+  // Code that doesn't load earns nothing, and keeps the step of an earlier text.
+  const current = isDone ? Infinity : last > 0 ? step : 0;
+  const steps = (task.manifest.steps ?? []).map(({ title }, i) => {
+    const hasPassed = i + 1 < current && task.manifest.tests.some((test) => test.step === i + 1);
+    return standingStep(i + 1, title, hasPassed ? 'passed' : 'open', i + 1 === current);
+  });
+  const state = result ? 'failing' : isDone ? 'solved' : last > 0 ? 'begun' : 'not-begun';
+  return { state, steps, step: headingOf(steps), mistake: '', question: '' };
+}
+
+export function standingOfResult(result: TaskResult): Standing {
+  const state = stateOf(result);
+  const progress = stepProgress(result);
+  const current = state === 'not-begun' || result.problem ? undefined : currentStep(progress);
+  const steps = progress.map(({ number, title, status }) =>
+    standingStep(
+      number,
+      title,
+      number === result.failingLaterStep ? 'failing' : STEP_STATES[status],
+      number === current?.number,
+    ),
+  );
+  const mistake = state === 'failing' ? namedMistakes(result).find(({ foundIn }) => foundIn === undefined) : undefined;
+  return {
+    state,
+    steps,
+    step: headingOf(steps),
+    mistake: escapeText(mistake?.title ?? ''),
+    question: escapeText((state === 'planned' && trapQuestionOf(result)) || ''),
+  };
+}
+
+function stateOf(result: TaskResult): Standing['state'] {
+  if (isSolved(result)) return 'solved';
+  if (result.problem) return 'failing';
+  if (!counterexampleOf(result)) return result.tests.some(hasPassingCode) ? 'begun' : 'not-begun';
+  if (!result.isPlannedFailure) return 'failing';
+  return trapQuestionOf(result) === undefined ? 'begun' : 'planned';
+}
+
+function standingStep(number: number, title: string, state: StepState, isCurrent: boolean): StandingStep {
+  return { number, title: escapeText(title), state, ...STEP_MARKS[state], isCurrent };
+}
+
+function headingOf(steps: readonly StandingStep[]): string {
+  const current = steps.find(({ isCurrent }) => isCurrent);
+  return current ? `Step ${current.number} of ${steps.length}: ${current.title}` : '';
+}
