@@ -13,7 +13,7 @@ import { drawnCounterexample, type DrawnCounterexample } from './picture-view.ts
 export interface OutcomeView extends Omit<TaskView, 'results'> {
   readonly counterexample: DrawnCounterexample | null;
   /**
-   * Failures come first. `isOpen` expands the failing run to draw. `player` links to the run's interactive page, or is
+   * Failures come first. `isOpen` expands the failure that the terminal shows, and the run to draw. `player` links to the run's interactive page, or is
    * empty.
    */
   readonly results: readonly (TestView & { readonly isOpen: boolean; readonly player: string })[];
@@ -38,7 +38,7 @@ export async function outcomeView(
 ): Promise<OutcomeView> {
   const view = taskView(result, root);
   const isOwnTask = workbook.tasks.some(({ id }) => id === result.task);
-  const featured = view.featuredRun && view.results[view.featuredRun.testIndex];
+  const featured = [view.counterexample, view.featuredRun].map((one) => one && view.results[one.testIndex]);
   const followUp =
     isOwnTask && isSolved(result) ? solvedNextView(solvedView(root, result, workbook.questions, workbook.tasks)) : null;
   return {
@@ -47,7 +47,7 @@ export async function outcomeView(
     counterexample: drawnCounterexample(view.counterexample),
     results: failuresFirst(view.results).map((test) => ({
       ...test,
-      isOpen: test === featured,
+      isOpen: featured.includes(test),
       player: playPages.get(test.anchor) ?? '',
     })),
     hint: isOwnTask ? await firstHint(result, workbook) : null,

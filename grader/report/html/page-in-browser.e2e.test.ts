@@ -36,14 +36,6 @@ test.runIf(hasBrowser())(
     expect(links.length).toBeGreaterThan(1);
     expect(links.filter((link) => !existsSync(fileURLToPath(link)))).toEqual([]);
 
-    const hints = page.locator('.focus .hint > summary');
-    expect(await hints.nth(1).isVisible()).toBe(false);
-    await hints.first().click();
-    expect([await hints.nth(1).isVisible(), await hints.nth(2).isVisible()]).toEqual([true, false]);
-
-    await page.click('.elsewhere a[href^="#task"]');
-    expect(await page.locator('details:target > .task-result').isVisible()).toBe(true);
-
     await page.click('#questions > summary');
     await page.click('#questions .group > summary');
     const question = page.locator('#questions .entry').first();
@@ -70,5 +62,23 @@ test.runIf(hasBrowser())('passes accessibility checks in light and dark mode wit
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.setViewportSize({ width: 360, height: 740 });
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
+  expect(problems).toEqual([]);
+});
+
+test.runIf(hasBrowser())('opens one hint at a time, and a link opens its task', async () => {
+  const file = join(scratchFolder(), 'failure.html');
+  const tasks = everyOutcome.tasks
+    .slice(0, 1)
+    .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') }));
+  writeFileSync(file, await renderReport('html', { tasks }, smallWorkbook, workbook));
+  const { page, problems } = await openPage(file);
+  const hints = page.locator('.focus .hint > summary');
+  expect(await hints.nth(1).isVisible()).toBe(false);
+  await hints.first().click();
+  expect([await hints.nth(1).isVisible(), await hints.nth(2).isVisible()]).toEqual([true, false]);
+  const counterexample = page.locator('#task-03 .counterexample');
+  expect(await counterexample.isVisible()).toBe(false);
+  await page.click('.focus a');
+  expect(await counterexample.isVisible()).toBe(true);
   expect(problems).toEqual([]);
 });

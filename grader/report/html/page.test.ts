@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { RunResult } from '../../results/model.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import type { RunResult, TaskResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
 import { renderReport } from './page.ts';
@@ -91,9 +92,12 @@ test('lists each task once, and links to no lesson’s Markdown outside the stud
   expect(progress).not.toMatch(/href="[^#]/);
 });
 
-test('expands the run to draw', () => {
+test('expands the counterexample’s test, and the run to draw', () => {
   const open = singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g);
-  expect(Array.from(open, ([, name]) => name)).toEqual(['survives Figure 8']);
+  expect(Array.from(open, ([, name]) => name)).toEqual([
+    counterexampleOf(oneFailure.tasks[0] as TaskResult)?.name,
+    'survives Figure 8',
+  ]);
 });
 
 test('shows only results, with no file links, when there is no output path', async () => {
