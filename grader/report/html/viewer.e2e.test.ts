@@ -147,6 +147,7 @@ describe.runIf(report)('a run in a report', () => {
     expect(caption).toContain('</script><script>document.title = "owned"</script>');
     expect(await page.title()).not.toBe('owned');
     expect(await page.locator('.viewer img, .viewer script').count()).toBe(0);
+    await page.locator('.viewer').scrollIntoViewIfNeeded();
     // Keys must work without clicking the run first.
     for (const [key, row] of [
       ['Home', 0],
