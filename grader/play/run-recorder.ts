@@ -88,7 +88,7 @@ export class RunRecorder {
     if (error?.event) {
       const trigger = this.names.rename(formatTrigger(error.node, error.event));
       const prints = error.output.map((line) => `  ${error.node} prints: ${line}`);
-      return builder.addRow(at, error.node, 'fails while it handles an event', [trigger, ...prints]);
+      return builder.addFailedStep(at, error.node, error.event, [trigger, ...prints]);
     }
     if (builder.hasOpenRow) return;
     const node = nodeOf(choice) ?? '';

@@ -9,7 +9,7 @@ import type { EntryPlace } from '../trace/checker.ts';
  */
 export interface Diagram {
   readonly nodes: readonly DiagramNode[];
-  /** The terms, ballots, views or rounds, in order of appearance. An era's index determines its colour. */
+  /** The terms, ballots, views or rounds, by index, which determines an era's colour. Unused indexes have empty names. */
   readonly eras: readonly string[];
   /** The letters that stand for long values. */
   readonly aliases?: readonly { readonly name: string; readonly value: string }[];
@@ -78,6 +78,8 @@ export interface DiagramRow {
   readonly lines: readonly string[];
   /** Set if a disk write completed. */
   readonly writes?: true;
+  /** How many completed writes the node handles in this row. Code that awaits a write continues then. */
+  readonly writeCount?: number;
   readonly changes?: readonly NodeChange[];
   /** In a played run, how many steps of the schedule have been taken by the end of this row. */
   readonly stepCount?: number;

@@ -134,3 +134,13 @@ test('labels a scenario’s note as a plan, but not the status of a stopped serv
     { label: 'plan: S1 wins', lines: ['— plan: S1 wins'] },
   ]);
 });
+
+test('gives a term the same era, and so the same colour, whichever term a run starts in', () => {
+  const eraOf = (currentTerm: number): number | undefined => {
+    const begin = run[0] as Extract<TraceEvent, { kind: 'begin' }>;
+    const { moments } = drawRun([{ ...begin, states: { S1: { ...begin.states['S1'], currentTerm } } }]);
+    return moments[0]?.changes?.[0]?.standing?.era;
+  };
+  expect([0, 1, 5].map(eraOf)).toEqual([0, 1, 5]);
+  expect(eraOf(1e9)).toBeLessThan(10);
+});

@@ -6,6 +6,7 @@ import { describeRequest, formatterOf, describeDisk } from '../transcript/descri
 import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
 import {
   isNumberedEvent,
+  isNumberedNodeEvent,
   formatEmittedEffect,
   formatRawChanges,
   formatStep,
@@ -131,6 +132,13 @@ export class DiagramBuilder {
     this.#rows.push({ at, mark: 'other', node: this.#column(node), label, lines: [...lines], rawLines: [] });
   }
 
+  /** Adds a row for an event whose handler failed. The trace leaves that event out. */
+  addFailedStep(at: number, node: string, event: NodeEvent, lines: readonly string[]): void {
+    this.addRow(at, node, 'fails while it handles an event', lines);
+    if (isNumberedNodeEvent(event)) this.#lastRow.number = this.#eventNumber + 1;
+    else if (event.kind === 'durable') this.#lastRow.writeCount = 1;
+  }
+
   /** Adds an arrow from the last row, for a message that could not be described. */
   addArrow({ from, to, label }: { readonly from: string; readonly to: string; readonly label: string }): void {
     const [sender, receiver] = [this.#column(from), this.#column(to)];
@@ -220,6 +228,7 @@ export class DiagramBuilder {
         (trigger.kind === 'durable' && changed.length === 0));
     const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(trigger), this.#labelOf(node, trigger));
     const index = this.#rows.length - 1;
+    if (trigger.kind === 'durable' && row.node === this.#column(node)) row.writeCount = (row.writeCount ?? 0) + 1;
     if (trigger.kind === 'message' || trigger.kind === 'reply') {
       const from = this.messages.recordArrival(trigger, node, index);
       // A message injected by the test scenario has no send event.

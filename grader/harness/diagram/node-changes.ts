@@ -70,7 +70,13 @@ export class NodeChanges {
 
   readonly #eraOf: EraOf = (name) => {
     const known = this.eras.lastIndexOf(name);
-    return known >= 0 ? known : this.eras.push(name) - 1;
+    if (known >= 0) return known;
+    // A name such as `term 2` gets its number as its index, so that it has the same colour in every run.
+    const number = Number(/^\D+ (\d{1,3})$/.exec(name)?.[1] ?? NaN);
+    const index = Number.isNaN(number) || this.eras[number] ? this.eras.length : number;
+    while (this.eras.length < index) this.eras.push('');
+    this.eras[index] = name;
+    return index;
   };
 
   #fieldsWithTallies(node: string): FieldValues {

@@ -176,7 +176,16 @@ function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: Cod
       };
     });
   }
-  const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }) => ({
+  // A completed write has no number. A page can open the path of one only if the chain ends there.
+  const deciding = failure.path?.calls.find(({ isDeciding }) => isDeciding);
+  const write = keyEvents.findLast(
+    ({ number, at, nodes, changed }) =>
+      number === undefined && changed !== undefined && at === deciding?.write?.at && nodes[0] === deciding.node,
+  );
+  const eventPaths = keyEvents.map((event) =>
+    event === write ? (paths.find(({ isDeciding }) => isDeciding) ?? null) : pathOf(event.number),
+  );
+  const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }, i) => ({
     number: number === undefined ? '' : `#${number}`,
     text: escapeText(readableText(sentence)),
     // The chain has the values of an event that it quotes.
@@ -187,8 +196,8 @@ function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: Cod
       .map(readableText)
       .map(escapeText),
     isFaulty: number !== undefined && number === faultyEvent,
-    isCited: pathOf(number)?.isDeciding === true,
-    path: pathOf(number),
+    isCited: eventPaths[i]?.isDeciding === true,
+    path: eventPaths[i] ?? null,
   }));
   const opening = {
     number: '',

@@ -49,17 +49,21 @@ const DEPTH_SHOWN_MAX = 3;
 
 export function pathView(path: CallPath, context: PathContext = {}): PathView {
   const { markedLines = [], isChain = false, hasNumberedCalls = false, rename = (text) => text } = context;
-  const { node, functions, lines, prints = [] } = path;
+  const { node, functions, lines, write, prints = [] } = path;
   const timeOf = (number: number | undefined): string =>
     number === undefined ? '' : node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
-  const time = timeOf(path.number);
+  const time = write ? '' : timeOf(path.number);
+  const timeOfLine = ({ during, isAfterWrite }: PathLine): string => {
+    if (during !== undefined) return `${isAfterWrite ? 'after ' : ''}${timeOf(during)}`;
+    return isAfterWrite ? 'after a write' : write ? `at ${write.at} ms` : time;
+  };
   const occasion = occasionOf(path, time);
   const onNode = node === undefined ? '' : ` on ${node}`;
   const place = `${onNode}${occasion && ` ${occasion}`}`;
   const digits = Math.max(context.digits ?? 2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
-    const { line, lastLine, during, begunIn, repeat, rank = 0 } = one;
+    const { line, lastLine, during, isAfterWrite, begunIn, repeat, rank = 0 } = one;
     const markedLine = markedLines.find((marked) => spansLine(one, marked));
     const isMarked = markedLine !== undefined;
     const previous = lines[i - 1];
@@ -68,7 +72,7 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
       begunIn === undefined || begunIn === previous?.begunIn || begunIn === previous?.during
         ? ''
         : `continued from ${timeOf(begunIn) || 'an earlier call'}`,
-      during === previous?.during ? '' : timeOf(during ?? path.number),
+      during === previous?.during && isAfterWrite === previous?.isAfterWrite ? '' : timeOfLine(one),
       repeat && !repeatsAlike ? `${ordinal(repeat[0])} of ${repeat[1]} times` : '',
       isMarked && markedLine !== line ? `the suspect part is on line ${markedLine}` : '',
     ].filter(Boolean);
@@ -101,8 +105,9 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
 }
 
 /** Says when a call ran. A call of another run has no number that the learner could look up. */
-function occasionOf({ isFromAnotherRun, isLaterCall, continues, node }: CallPath, time: string): string {
+function occasionOf({ isFromAnotherRun, isLaterCall, continues, node, write }: CallPath, time: string): string {
   if (isFromAnotherRun) return isLaterCall ? 'in a later call' : 'when the grader repeated the test';
+  if (write) return `when a write ended at ${write.at} ms`;
   if (time !== '') return `in ${time}`;
   return continues ? 'after a wait' : isLaterCall && node === undefined ? 'in a later call' : '';
 }

@@ -1,4 +1,4 @@
-import type { NodeId } from '../../node/node.ts';
+import type { Milliseconds, NodeId } from '../../node/node.ts';
 import type { Slip } from '../slips/slip.ts';
 
 /** What the submission did in a failure. All values are text for display. */
@@ -33,6 +33,10 @@ export interface ChainFacts {
 export interface CallPath {
   /** The number of the call or event, if it has one. */
   readonly number?: number;
+  /** Set if the lines ran when one of the node's writes ended. `number` is then the node's last event before that. */
+  readonly write?: { readonly at: Milliseconds };
+  /** In a whole path of a run: the first step that it covers, and the last with any lines, as in a `StepRange`. */
+  readonly steps?: readonly [first: number, last: number];
   /** Set in a cluster run. */
   readonly node?: NodeId;
   /** The functions that the grader called. Empty if none of the submission ran. */
@@ -51,6 +55,14 @@ export interface CallPath {
   readonly prints?: readonly string[];
 }
 
+/** A step of a run in which the submission ran. It is counted as in a `StepRange`. */
+export interface ActiveStep {
+  readonly event: number;
+  readonly step: number;
+  /** The functions that the grader called or resumed. */
+  readonly functions: readonly string[];
+}
+
 /** One execution of a line, or of a statement that continues to `lastLine`. Lines count from 1. */
 export interface PathLine {
   readonly line: number;
@@ -67,6 +79,8 @@ export interface PathLine {
   readonly repeat?: readonly [nth: number, of: number];
   /** The number of the call or event in which the line ran, if an `await` lies between that and the path's own. */
   readonly during?: number;
+  /** Set if it ran when a write ended, after that event or else after the path's own. */
+  readonly isAfterWrite?: true;
   /** For a line after an `await`: the number of the earlier call or event that began its function. */
   readonly begunIn?: number;
   /** In an excerpt, 0 for the line that bears most directly on the failure. A short window keeps it longest. */

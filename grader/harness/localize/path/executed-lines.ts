@@ -1,7 +1,7 @@
 import { clip } from '../../protocol/value-text.ts';
 import type { PathLine } from './call-path.ts';
 import { remarkOn } from './find-pitfall.ts';
-import type { Execution, Recording } from './recording.ts';
+import type { Execution, Recording, StepPosition } from './recording.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
 export const TEXT_LENGTH_MAX = 260;
@@ -11,7 +11,7 @@ const CALLBACK_NOTES_MAX = 3;
 /** One execution of a line, which may have several statements, as in `if (isStale) return;`. */
 export interface ExecutedLine
   extends
-    Pick<Execution, 'turn' | 'call' | 'root' | 'depth' | 'nth' | 'times'>,
+    Pick<Execution, 'turn' | 'step' | 'call' | 'root' | 'depth' | 'nth' | 'times'>,
     Pick<Statement, 'kind' | 'line' | 'function'> {
   readonly statements: number[];
   readonly notes: string[];
@@ -20,8 +20,27 @@ export interface ExecutedLine
   remark: string | undefined;
 }
 
+/** Returns the executions as they were at the end of a step: none that began later, and some of them still waiting. */
+export function executionsUntil({ executions }: Recording, { turn, step }: StepPosition): readonly Execution[] {
+  const isLater = (other: StepPosition): boolean => other.turn > turn || (other.turn === turn && other.step > step);
+  const indexes = new Map<number | undefined, number>();
+  return executions.flatMap((execution, i) => {
+    if (isLater(execution)) return [];
+    indexes.set(i, indexes.size);
+    const wait = execution.waits.find(({ end }) => !end || isLater(end));
+    return {
+      ...execution,
+      caller: indexes.get(execution.caller),
+      ...(wait && { notes: wait.notes, pitfall: undefined }),
+    };
+  });
+}
+
 /** Groups a recording's executions by line. A callback that is written inside a statement's lines joins that statement. */
-export function executedLines({ executions }: Recording, { statements }: SourceOutline): readonly ExecutedLine[] {
+export function executedLines(
+  { executions }: Pick<Recording, 'executions'>,
+  { statements }: SourceOutline,
+): readonly ExecutedLine[] {
   const lines: ExecutedLine[] = [];
   const lineOfExecution = new Map<number | undefined, ExecutedLine>();
   const lastOfCall = new Map<number, ExecutedLine>();
@@ -53,13 +72,14 @@ export function executedLines({ executions }: Recording, { statements }: SourceO
 }
 
 function newLine(
-  { turn, call, root, depth, nth, times }: Execution,
+  { turn, step, call, root, depth, nth, times }: Execution,
   statement: Statement,
   caller: ExecutedLine | undefined,
 ): ExecutedLine {
   const { kind, line, lastLine } = statement;
   return {
     turn,
+    step,
     call,
     root,
     depth: caller ? caller.depth + 1 : depth,

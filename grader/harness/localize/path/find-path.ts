@@ -8,6 +8,7 @@ import { chainFactsOf } from './chain-facts.ts';
 import { TEXT_LENGTH_MAX } from './executed-lines.ts';
 import { remarkOn } from './find-pitfall.ts';
 import type { RecordedCase } from './recorded-case.ts';
+import type { StepPosition } from './recording.ts';
 import { localNameOf, type SourceOutline, type Statement } from './statements.ts';
 
 /** Of a longer example, only the last calls and those of the chain get a whole path. */
@@ -40,7 +41,7 @@ export async function findPath(
   const isExample = !recorded.rerun.outcome.run;
   const suspect = await findSlip(dependences, { leads, isExample, passWith: (list) => recorded.passWith(list) });
   const chain = chooseLines(dependences, suspect);
-  const deciding = chain.at(-1)?.step.turn;
+  const deciding = chain.at(-1)?.step;
   if (deciding === undefined) return undefined;
   const reached = recorded.rerun.reached.flatMap((id) => statements[id] ?? []);
   const isIn = (list: readonly Statement[], name: string): boolean =>
@@ -54,7 +55,12 @@ export async function findPath(
     ...(suspect && { slip: suspect.slip }),
     calls: [...new Set([...chain.map(({ step }) => step.turn), ...listed])]
       .sort((a, b) => a - b)
-      .map((turn) => ({ ...recorded.wholePathOf(turn), ...(turn === deciding && { isDeciding: true }) })),
+      .flatMap((turn) =>
+        recorded.pathsOf(turn).map((call) => {
+          const isDeciding = turn === deciding.turn && (call.steps?.[0] ?? 0) === recorded.firstStepOfPath(deciding);
+          return { ...call, ...(isDeciding && { isDeciding }) };
+        }),
+      ),
     uncalled: exports.filter((name) => isIn(statements, name) && !isIn(reached, name)),
     usedFields: [...new Set(names)]
       .filter((name) => /^\.\w+$/.test(name))
@@ -68,7 +74,7 @@ export async function findPath(
   return { path, recorded };
 }
 
-/** Groups the chain's consecutive lines by the turn in which they ran. A slip's name replaces its line's remark. */
+/** Groups the chain's consecutive lines by the call or event in which they ran. A slip's name replaces its line's remark. */
 function excerptOf(
   recorded: RecordedCase,
   chain: readonly ChainLine[],
@@ -78,7 +84,8 @@ function excerptOf(
   const groups: [ChainLine, ...ChainLine[]][] = [];
   for (const line of chain) {
     const [first] = groups.at(-1) ?? [];
-    if (first?.step.turn === line.step.turn && first.rootStep.turn === line.rootStep.turn) groups.at(-1)?.push(line);
+    if (first && isSameEvent(recorded, first.step, line.step) && first.rootStep.turn === line.rootStep.turn)
+      groups.at(-1)?.push(line);
     else groups.push([line]);
   }
   return groups.map((lines, i) => ({
@@ -103,5 +110,12 @@ function excerptOf(
 function headingOf(recorded: RecordedCase, { step, rootStep }: ChainLine): Omit<CallPath, 'lines'> {
   const { number } = recorded.headingOf(rootStep.turn);
   const continues = number === undefined ? {} : { number };
-  return { ...recorded.headingOf(step.turn), ...(rootStep.turn !== step.turn && { continues }) };
+  return {
+    ...recorded.headingOf(step.turn, recorded.firstStepOfPath(step)),
+    ...(!isSameEvent(recorded, rootStep, step) && { continues }),
+  };
+}
+
+function isSameEvent(recorded: RecordedCase, a: StepPosition, b: StepPosition): boolean {
+  return a.turn === b.turn && recorded.firstStepOfPath(a) === recorded.firstStepOfPath(b);
 }

@@ -6,8 +6,8 @@ import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { ValueCorrector } from '../slips/correct-value.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
-import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan } from './recording.ts';
-import { beginRunning, describeExecution, type RunningStatement } from './running-statement.ts';
+import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan, type Turn } from './recording.ts';
+import { beginRunning, describeExecution, describeWait, type RunningStatement } from './running-statement.ts';
 import { safeCopy, type Copy } from './safe-copy.ts';
 import { StatePaths } from './state-paths.ts';
 import { MUTATORS, SET_PATH_HOOKS, type PathHooks, type Statement } from './statements.ts';
@@ -39,6 +39,14 @@ interface OpenTurn {
   /** 0 if the turn is not recorded. */
   readonly repeatsMax: number;
   readonly counts: Map<number, number>;
+  /** The current step, from 0. */
+  step: number;
+  /** The steps in which the submission ran or something was printed. */
+  readonly steps: OpenStep[];
+}
+
+interface OpenStep {
+  readonly step: number;
   readonly entries: Set<number>;
   readonly roots: Set<number>;
   readonly prints: string[];
@@ -113,22 +121,21 @@ class PathRecorder implements StepObserver {
         node,
         repeatsMax,
         counts: new Map(),
-        entries: new Set(),
-        roots: new Set(),
-        prints: [],
+        step: -1,
+        steps: [],
       };
       this.#turns.push(turn);
       this.#lastTurnOfNode.set(node, turn);
     }
     this.#turn = this.#lastTurnOfNode.get(node);
+    if (this.#turn) this.#turn.step++;
     this.#state = state;
     this.#stack = [];
   }
 
   onStepEnd(output: readonly string[]): void {
-    const { repeatsMax = 0, prints = [] } = this.#turn ?? {};
-    if (repeatsMax > 0)
-      prints.push(...output.slice(0, PRINTS_MAX - prints.length).map((line) => clip(line, NOTE_LENGTH_MAX)));
+    if (this.#turn && this.#turn.repeatsMax > 0 && output.length > 0)
+      currentStepOf(this.#turn).prints.push(...output.slice(0, PRINTS_MAX).map((line) => clip(line, NOTE_LENGTH_MAX)));
     this.#turn = undefined;
     this.#stack = [];
   }
@@ -164,10 +171,10 @@ class PathRecorder implements StepObserver {
   }
 
   #push(call: Call): void {
-    if (this.#stack.push(call) > 1) return;
-    this.#turn?.entries.add(call.root.entry);
-    if (this.#turn && this.#turn.repeatsMax > 0 && this.#turn.roots.size < EXECUTIONS_MAX)
-      this.#turn.roots.add(call.root.id);
+    if (this.#stack.push(call) > 1 || !this.#turn) return;
+    const { entries, roots } = currentStepOf(this.#turn);
+    entries.add(call.root.entry);
+    if (this.#turn.repeatsMax > 0 && roots.size < EXECUTIONS_MAX) roots.add(call.root.id);
   }
 
   /** Makes a call the innermost one, after a helper has thrown or an `await` has ended. */
@@ -181,6 +188,8 @@ class PathRecorder implements StepObserver {
     this.#snapshot = running && this.#copyState();
     if (!running) return;
     running.isWaiting = false;
+    const wait = running.waits.at(-1);
+    if (wait && this.#turn) wait.end = { turn: this.#turn.index, step: this.#turn.step };
     if (waiting.state && this.#snapshot && !running.callsHelper)
       running.changesMeanwhile.push(...describeStateChanges(waiting.state, this.#snapshot));
   }
@@ -200,6 +209,7 @@ class PathRecorder implements StepObserver {
     const position = {
       statement,
       turn: turn.index,
+      step: turn.step,
       call: call.id,
       root: call.root.id,
       caller: call.caller,
@@ -226,6 +236,7 @@ class PathRecorder implements StepObserver {
     this.#takeChanges(call);
     call.waiting = { state: this.#snapshot };
     if (call.running) call.running.isWaiting = call.running.hasWaited = true;
+    call.running?.waits.push(describeWait(call.running, this.#statementOf(call)));
     this.#stack.pop();
   }
 
@@ -272,9 +283,7 @@ class PathRecorder implements StepObserver {
   report(): Recording {
     return {
       // The last turn is the call that asks for this report.
-      turns: this.#turns
-        .slice(0, -1)
-        .map(({ node, entries, roots, prints }) => ({ node, entries: [...entries], roots: [...roots], prints })),
+      turns: this.#turns.slice(0, -1).map(closeTurn),
       executions: this.#executions.map((running) => {
         const { position } = running;
         const times = this.#turns[position.turn]?.counts.get(position.statement) ?? 1;
@@ -285,4 +294,25 @@ class PathRecorder implements StepObserver {
       failedCall: this.#failedCall,
     };
   }
+}
+
+function currentStepOf({ step, steps }: OpenTurn): OpenStep {
+  if (steps.at(-1)?.step !== step) steps.push({ step, entries: new Set(), roots: new Set(), prints: [] });
+  return steps.at(-1) as OpenStep;
+}
+
+function closeTurn({ node, steps: open }: OpenTurn): Turn {
+  const steps = open.map(({ step, entries, roots, prints }) => ({
+    step,
+    entries: [...entries],
+    roots: [...roots],
+    prints,
+  }));
+  return {
+    node,
+    entries: [...new Set(steps.flatMap(({ entries }) => entries))],
+    roots: [...new Set(steps.flatMap(({ roots }) => roots))],
+    prints: steps.flatMap(({ prints }) => prints).slice(0, PRINTS_MAX),
+    steps,
+  };
 }

@@ -1,14 +1,15 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
-import type { Run } from '../../cluster/simulation.ts';
+import type { StepRange } from '../../diagram/row-steps.ts';
 import type { NodeId } from '../../node/node.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { Timeline } from '../events/timeline.ts';
 import type { Correction } from '../slips/correct-value.ts';
-import type { CallPath, PathLine } from './call-path.ts';
-import { executedLines, toPathLine, type ExecutedLine } from './executed-lines.ts';
-import { record, type RecordedRerun, type RecordingPlan } from './recording.ts';
+import type { ActiveStep, CallPath, PathLine } from './call-path.ts';
+import { executedLines, executionsUntil, toPathLine, type ExecutedLine } from './executed-lines.ts';
+import { record, type RecordedRerun, type RecordingPlan, type StepPosition } from './recording.ts';
+import { turnsByNode, type RunTurn } from './run-turns.ts';
 import type { SourceOutline } from './statements.ts';
 
 /** The first rerun records this many turns, so that a short case needs no second one. */
@@ -37,6 +38,7 @@ export class RecordedCase {
   readonly #plan: RecordingPlan;
   #timeline: Timeline | undefined;
   readonly #numbers: readonly (number | undefined)[];
+  readonly #runTurns: readonly (RunTurn | undefined)[];
 
   private constructor(
     submission: RecordableSubmission,
@@ -50,10 +52,9 @@ export class RecordedCase {
     this.rerun = rerun;
     this.lines = executedLines(rerun, submission);
     const { run, steps } = rerun.outcome.run ? { run: rerun.outcome.run, steps: [] } : rerun.outcome;
-    const byNode = run && eventNumbersByNode(run);
-    this.#numbers = rerun.turns.map(({ node = '' }, i) =>
-      byNode ? byNode.get(node)?.shift() : steps.length > 0 ? i + 1 : undefined,
-    );
+    const byNode = run && turnsByNode(run);
+    this.#runTurns = rerun.turns.map(({ node = '' }) => byNode?.get(node)?.shift());
+    this.#numbers = this.#runTurns.map((turn, i) => (steps.length > 0 ? i + 1 : turn?.number));
   }
 
   static async open(
@@ -131,74 +132,112 @@ export class RecordedCase {
     return this.rerun.turns[turn]?.node;
   }
 
-  functionsOf(turn: number): readonly string[] {
-    const entries = this.rerun.turns[turn]?.entries ?? [];
+  #functionsOf(entries: readonly number[]): readonly string[] {
     return [...new Set(entries.flatMap((entry) => this.#submission.statements[entry]?.function ?? []))];
   }
 
-  /** Returns the lines of the calls that ran in a turn, with their parts before and after an `await`. */
-  linesOf(turn: number): readonly ExecutedLine[] {
-    const roots = new Set(this.rerun.turns[turn]?.roots);
-    return this.lines.filter(({ root }) => roots.has(root));
+  /** Lists the steps of a run in which the submission ran, from each node's first numbered event. */
+  activeSteps(): readonly ActiveStep[] {
+    return this.rerun.turns.flatMap(({ steps }, turn) => {
+      const event = this.#numbers[turn];
+      return steps.flatMap(({ step, entries }) =>
+        event === undefined || entries.length === 0 ? [] : { event, step, functions: this.#functionsOf(entries) },
+      );
+    });
   }
 
+  /** Returns the lines of the calls that ran in a turn, with their parts before and after an `await`. */
   wholePathOf(turn: number): CallPath {
-    const all = this.linesOf(turn);
+    const { roots = [], prints = [] } = this.rerun.turns[turn] ?? {};
+    return { ...this.headingOf(turn), ...this.#describeCalls(this.lines, roots, prints, { turn, step: 0 }) };
+  }
+
+  /** Returns the lines of the calls that ran in some steps of a turn, as far as they had got by the last one. */
+  pathOfSteps(turn: number, first: number, last: number): CallPath {
+    const steps = (this.rerun.turns[turn]?.steps ?? []).filter(({ step }) => first <= step && step <= last);
+    const lines = executedLines({ executions: executionsUntil(this.rerun, { turn, step: last }) }, this.#submission);
+    const [roots, prints] = [steps.flatMap((one) => one.roots), steps.flatMap((one) => one.prints)];
+    const start = Math.max(first, this.firstStepOfPath({ turn, step: steps[0]?.step ?? first }));
+    return {
+      ...this.headingOf(turn, start),
+      functions: this.#functionsOf(steps.flatMap(({ entries }) => entries)),
+      steps: [start, steps.at(-1)?.step ?? first],
+      ...this.#describeCalls(lines, roots, prints, { turn, step: start }),
+    };
+  }
+
+  /** Returns a turn's paths: that of its event, and one for each write that counts as an event of its own. */
+  pathsOf(turn: number): readonly CallPath[] {
+    if (!this.rerun.outcome.run) return [this.wholePathOf(turn)];
+    const starts = this.#pathStartsOf(turn);
+    return starts
+      .map((first, i) => this.pathOfSteps(turn, first, (starts[i + 1] ?? Infinity) - 1))
+      .filter(({ write, functions }) => !write || functions.length > 0);
+  }
+
+  /** Returns the step that begins the one of `pathsOf` that has this step. */
+  firstStepOfPath({ turn, step }: StepPosition): number {
+    return this.#pathStartsOf(turn).findLast((first) => first <= step) ?? 0;
+  }
+
+  /** A write belongs to the event before it only if it changes no state, and only continues that event's calls. */
+  #pathStartsOf(turn: number): readonly number[] {
+    const rootsAt = (step: number): readonly number[] =>
+      this.rerun.turns[turn]?.steps.find((one) => one.step === step)?.roots ?? [];
+    const starts = [0];
+    for (const [step, { changesState }] of (this.#runTurns[turn]?.steps ?? []).entries()) {
+      const continued = rootsAt(starts.at(-1) ?? 0);
+      if (step > 0 && (changesState || rootsAt(step).some((root) => !continued.includes(root)))) starts.push(step);
+    }
+    return starts;
+  }
+
+  headingOf(turn: number, step = 0): Omit<CallPath, 'lines'> {
+    const [number, node] = [this.#numbers[turn], this.rerun.outcome.run && this.nodeOf(turn)];
+    const write = step > 0 ? this.#runTurns[turn]?.steps[step] : undefined;
+    return {
+      ...(number !== undefined && { number }),
+      ...(write && { write: { at: write.at } }),
+      ...(node !== undefined && { node }),
+      functions: this.#functionsOf(this.rerun.turns[turn]?.entries ?? []),
+    };
+  }
+
+  /** Describes the lines of the calls `roots`, for the path that begins at `start`. */
+  #describeCalls(
+    lines: readonly ExecutedLine[],
+    roots: readonly number[],
+    prints: readonly string[],
+    start: StepPosition,
+  ): Pick<CallPath, 'lines' | 'isShortened' | 'prints'> {
+    const wanted = new Set(roots);
+    const all = lines.filter(({ root }) => wanted.has(root));
     const lastRecorded = new Map(all.map(({ turn, statements, nth }) => [`${turn} ${statements[0]}`, nth]));
     const kept = all.filter(
       ({ turn, statements, nth }) =>
         nth <= REPEATS_AT_EACH_END || nth > (lastRecorded.get(`${turn} ${statements[0]}`) ?? 0) - REPEATS_AT_EACH_END,
     );
-    const own = kept.length > LINES_MAX ? kept.filter((line) => line.turn === turn) : kept;
+    const own = kept.length > LINES_MAX ? kept.filter((line) => line.turn === start.turn) : kept;
     const shown = own.length > LINES_MAX ? [...own.slice(0, LINES_MAX / 2), ...own.slice(-LINES_MAX / 2)] : own;
-    const { prints = [] } = this.rerun.turns[turn] ?? {};
     return {
-      ...this.headingOf(turn),
-      lines: shown.map((line) => this.describe(line, turn)),
+      lines: shown.map((line) => this.describe(line, start.turn, start.step)),
       ...(shown.length < all.length && { isShortened: true }),
       ...(prints.length > 0 && { prints }),
     };
   }
 
-  headingOf(turn: number): Omit<CallPath, 'lines'> {
-    const [number, node] = [this.#numbers[turn], this.rerun.outcome.run && this.nodeOf(turn)];
-    return {
-      ...(number !== undefined && { number }),
-      ...(node !== undefined && { node }),
-      functions: this.functionsOf(turn),
-    };
-  }
-
-  /** Describes a line for the path of `turn`. */
-  describe(line: ExecutedLine, turn: number): PathLine {
-    const during = line.turn === turn ? undefined : this.#numbers[line.turn];
+  /** Describes a line for the path that begins at a step of `turn`. */
+  describe(line: ExecutedLine, turn: number, step = 0): PathLine {
+    const during = line.turn === turn && line.step >= step ? undefined : this.#numbers[line.turn];
     const firstTurn = this.lines.find(({ root, kind }) => root === line.root && kind === 'entry')?.turn ?? turn;
     const begunIn = firstTurn < line.turn && firstTurn !== turn ? this.#numbers[firstTurn] : undefined;
     return {
       ...toPathLine(line, this.#submission.source),
       ...(during !== undefined && { during }),
+      ...(line.step > (during === undefined ? step : 0) && this.rerun.outcome.run && { isAfterWrite: true }),
       ...(begunIn !== undefined && { begunIn }),
     };
   }
-}
-
-/** Lists the event number of each turn of each node. A start has the number of its restart, if any. */
-function eventNumbersByNode({ trace, error }: Run): ReadonlyMap<NodeId, (number | undefined)[]> {
-  const numbers = new Map<NodeId, (number | undefined)[]>();
-  const restarts = new Map<NodeId, number>();
-  const add = (node: NodeId, kind: string, number: number): void => {
-    if (!numbers.has(node)) numbers.set(node, []);
-    if (kind !== 'durable') numbers.get(node)?.push(kind === 'start' ? restarts.get(node) : number);
-  };
-  let count = 0;
-  for (const event of trace.events) {
-    if (isNumberedEvent(event)) count++;
-    if (event.kind === 'restart') restarts.set(event.node, count);
-    if (event.kind === 'step') add(event.node, event.event.kind, count);
-  }
-  // The event whose handler threw is not in the trace.
-  if (error?.event) add(error.node, error.event.kind, count + 1);
-  return numbers;
 }
 
 /** Returns the whole path of one call or event. It has no lines if the submission did not run then. */
@@ -207,4 +246,12 @@ export async function pathAt(recorded: RecordedCase, number: number): Promise<Ca
   return turn === undefined
     ? { number, functions: [], lines: [] }
     : (await recorded.including([turn]))?.wholePathOf(turn);
+}
+
+/** Returns what the submission did in some steps of a run. It has no lines if the submission did not run then. */
+export async function pathIn(recorded: RecordedCase, { event, first, last }: StepRange): Promise<CallPath | undefined> {
+  const turn = recorded.turnNumbered(event);
+  return turn === undefined
+    ? { number: event, functions: [], lines: [] }
+    : (await recorded.including([turn]))?.pathOfSteps(turn, first, last);
 }

@@ -42,12 +42,32 @@ export interface Turn {
   /** For a recorded turn: the ids of those calls, and what they printed. */
   readonly roots: readonly number[];
   readonly prints: readonly string[];
+  /** The same for each of its steps in which the submission ran. */
+  readonly steps: readonly TurnStep[];
+}
+
+export interface TurnStep extends Pick<Turn, 'entries' | 'roots' | 'prints'> {
+  /** 0 for the turn's call or event. */
+  readonly step: number;
+}
+
+/** A step of a turn. */
+export type StepPosition = Pick<Execution, 'turn' | 'step'>;
+
+/** One `await` of an execution. */
+export interface Wait {
+  /** The execution's notes while it waits. */
+  readonly notes: readonly string[];
+  /** When it continues, if it ever does. */
+  readonly end?: StepPosition | undefined;
 }
 
 /** One execution of a statement. A call's statements follow the one that made the call. */
 export interface Execution {
   readonly statement: number;
+  /** The turn, and the step of it, in which it began. */
   readonly turn: number;
+  readonly step: number;
   /** The ids of its own call, and of the grader's call that led to it. */
   readonly call: number;
   readonly root: number;
@@ -59,6 +79,7 @@ export interface Execution {
   readonly times: number;
   /** All its values and actions. */
   readonly notes: readonly string[];
+  readonly waits: readonly Wait[];
   /** Only its result, or the operands that decided a test, and the line on which they stand. */
   readonly summary?: string | undefined;
   readonly summaryLine?: number | undefined;
@@ -159,14 +180,14 @@ export function isRecording(value: unknown, statementCount: number): value is Re
     path: optional(listOf(text)),
     calls: optional(listOf(count)),
   });
+  const calls = { entries: listOf(statement), roots: listOf(count), prints: listOf(text) };
   return shaped({
-    turns: listOf(
-      shaped({ node: optional(text), entries: listOf(statement), roots: listOf(count), prints: listOf(text) }),
-    ),
+    turns: listOf(shaped({ node: optional(text), ...calls, steps: listOf(shaped({ step: count, ...calls })) })),
     executions: listOf(
       shaped({
         statement,
         turn: count,
+        step: count,
         call: count,
         root: count,
         caller: optional(count),
@@ -174,6 +195,7 @@ export function isRecording(value: unknown, statementCount: number): value is Re
         nth: count,
         times: count,
         notes: listOf(text),
+        waits: listOf(shaped({ notes: listOf(text), end: optional(shaped({ turn: count, step: count })) })),
         pitfall: optional(shaped({ kind: pitfallKind, slot: optional(count), value: optional(text) })),
         summary: optional(text),
         summaryLine: optional(count),

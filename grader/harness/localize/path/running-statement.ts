@@ -1,10 +1,11 @@
 import type { Effect } from '../../cluster/hosted-node.ts';
+import type { Mutable } from '../../kernel/mutable.ts';
 import { isObject } from '../../kernel/plain.ts';
 import { clip } from '../../protocol/value-text.ts';
 import { describeEffects } from './describe-actions.ts';
 import { describeStatement, summarizeStatement } from './describe-statement.ts';
 import { findPitfall } from './find-pitfall.ts';
-import { NOTE_LENGTH_MAX, type Execution, type Operand, type StateChange } from './recording.ts';
+import { NOTE_LENGTH_MAX, type Execution, type Operand, type StateChange, type Wait } from './recording.ts';
 import { copyText, type Copy } from './safe-copy.ts';
 import { pathKeyOf } from './state-paths.ts';
 import { inEvaluationOrder, type Statement } from './statements.ts';
@@ -13,11 +14,12 @@ import { inEvaluationOrder, type Statement } from './statements.ts';
 const ACTIONS_MAX = 4;
 const KEPT_MAX = 16;
 const FIELD_LENGTH = 48;
+const ENDLESS_WAIT = 'never gets past this wait';
 
 /** What has been observed of one execution of a statement. */
 export interface RunningStatement {
   readonly index: number;
-  readonly position: Pick<Execution, 'statement' | 'turn' | 'call' | 'root' | 'caller' | 'depth' | 'nth'>;
+  readonly position: Pick<Execution, 'statement' | 'turn' | 'step' | 'call' | 'root' | 'caller' | 'depth' | 'nth'>;
   readonly slots: Map<number, Copy & Pick<Operand, 'path' | 'calls'>>;
   /** The calls that it has made since its last value. */
   readonly openCalls: number[];
@@ -25,6 +27,7 @@ export interface RunningStatement {
   readonly effects: Effect[];
   /** What other code changed while it waited. */
   readonly changesMeanwhile: StateChange[];
+  readonly waits: Mutable<Wait>[];
   result?: Copy;
   /** The collection whose method it calls, and a copy from after that call. */
   liveReceiver?: unknown;
@@ -35,7 +38,22 @@ export interface RunningStatement {
 }
 
 export function beginRunning(index: number, position: RunningStatement['position']): RunningStatement {
-  return { index, position, slots: new Map(), openCalls: [], changes: [], effects: [], changesMeanwhile: [] };
+  return {
+    index,
+    position,
+    slots: new Map(),
+    openCalls: [],
+    changes: [],
+    effects: [],
+    changesMeanwhile: [],
+    waits: [],
+  };
+}
+
+/** Describes a statement that has just reached an `await`. */
+export function describeWait(running: RunningStatement, statement: Statement): Wait {
+  const { notes } = describeExecution(running, statement, 1);
+  return { notes: [...notes.filter((note) => note !== ENDLESS_WAIT), 'waits here'] };
 }
 
 export function describeExecution(running: RunningStatement, statement: Statement, times: number): Execution {
@@ -45,7 +63,7 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   const meanwhile = firstFew(changesMeanwhile).join(', ');
   const error = hasWaited ? 'the wait ends with an error' : 'stops with an error';
   // If a helper waits or throws, the note goes on the helper's line.
-  const ending = result || callsHelper ? undefined : isWaiting ? 'never gets past this wait' : error;
+  const ending = result || callsHelper ? undefined : isWaiting ? ENDLESS_WAIT : error;
   const isUnawaited = hasWaited === true && statement.isInForEach === true;
   const values = describeStatement(statement, running, actions.length > 0);
   const returns = statement.kind === 'return' && result ? values.slice(-1) : [];
@@ -62,6 +80,7 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   return {
     times,
     notes: notes.map(bounded),
+    waits: running.waits,
     pitfall: findPitfall(statement, running),
     summary: (hasThrown ? undefined : ending) ?? (summary && bounded(summary)),
     summaryLine,

@@ -1,0 +1,32 @@
+import type { Run } from '../../cluster/simulation.ts';
+import type { Milliseconds, NodeId } from '../../node/node.ts';
+import { isNumberedEvent } from '../../transcript/transcript.ts';
+
+/** What the trace says about a turn: its event, and then each write that ends before the node's next event. */
+export interface RunTurn {
+  /** A start has the number of its restart, if any. */
+  readonly number: number | undefined;
+  readonly steps: { readonly at: Milliseconds; readonly changesState: boolean }[];
+}
+
+/** Lists each node's turns in order. */
+export function turnsByNode({ trace: { events }, error }: Run): ReadonlyMap<NodeId, RunTurn[]> {
+  const turns = new Map<NodeId, RunTurn[]>();
+  const restarts = new Map<NodeId, number>();
+  const add = (node: NodeId, kind: string, number: number, step: RunTurn['steps'][number]): void => {
+    const own = turns.get(node) ?? [];
+    turns.set(node, own);
+    if (kind === 'durable') own.at(-1)?.steps.push(step);
+    else own.push({ number: kind === 'start' ? restarts.get(node) : number, steps: [step] });
+  };
+  let count = 0;
+  for (const event of events) {
+    if (isNumberedEvent(event)) count++;
+    if (event.kind === 'restart') restarts.set(event.node, count);
+    if (event.kind === 'step')
+      add(event.node, event.event.kind, count, { at: event.at, changesState: event.changed.length > 0 });
+  }
+  // The event whose handler threw is not in the trace.
+  if (error?.event) add(error.node, error.event.kind, count + 1, { at: events.at(-1)?.at ?? 0, changesState: false });
+  return turns;
+}
