@@ -1,6 +1,7 @@
 import * as harness from '../api/harness.ts';
 import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import type { Schedule } from '../harness/cluster/schedule.ts';
+import type { StepRange } from '../harness/diagram/row-steps.ts';
 import { compareWithReference } from '../harness/localize/cause/compare-with-reference.ts';
 import { findCause } from '../harness/localize/cause/find-cause.ts';
 import { repeatRun } from '../harness/localize/cause/repeat-run.ts';
@@ -11,19 +12,17 @@ import type { RunSetup } from '../harness/protocol/stage.ts';
 import type { Cause } from '../harness/suite/outcome.ts';
 import { createTrialHost, RealmCodeHost, type Submission } from '../harness/suite/realm-code-host.ts';
 import { StandInCodeHost } from '../harness/suite/stand-in-code-host.ts';
-import type { CallPath } from '../harness/localize/path/call-path.ts';
-import { pathAt, RecordedCase } from '../harness/localize/path/recorded-case.ts';
+import type { ActiveStep, CallPath } from '../harness/localize/path/call-path.ts';
+import { pathIn, RecordedCase } from '../harness/localize/path/recorded-case.ts';
 import { MonitoredCodeHost } from '../harness/suite/monitored-code-host.ts';
 import { RECORDABLE_MODULE, type EngineSetup } from './play-setup.ts';
 
 /** Functions that evaluate the learner's files, by task id. */
 export type LearnerModules = Readonly<Record<string, (harness: object) => LoadedModule>>;
 
-/** An event of a run, by its number. */
-export interface PathRequest {
+export interface RunToRecord {
   readonly stage?: RunSetup | undefined;
   readonly schedule: Schedule;
-  readonly event: number;
 }
 
 /** The code that the nodes of a played cluster run. */
@@ -46,8 +45,10 @@ export interface PlayCode {
     isFailed: boolean,
     onRun: () => void,
   ): Promise<Cause | null | undefined>;
-  /** Replays a run to record what the learner's code does in one event. `onStep` is called after each step. */
-  findPath(request: PathRequest, onStep: () => void): Promise<CallPath | undefined>;
+  /** Replays a run to record what the learner's code does in some steps. `onStep` is called after each step. */
+  findPath(run: RunToRecord, steps: StepRange, onStep: () => void): Promise<CallPath | undefined>;
+  /** Replays a run to list the steps in which the learner's code runs. Unlike `takeCalls`, it sees a call continue. */
+  findActiveSteps(run: RunToRecord, onStep: () => void): Promise<readonly ActiveStep[] | undefined>;
 }
 
 export function createPlayCode(
@@ -67,6 +68,14 @@ export function createPlayCode(
   // A separate evaluation of the files, so that reruns don't disturb the played cluster.
   const trialHost = createTrialHost(submission);
   const comparisonHost = trialHost && new StandInCodeHost(trialHost, own);
+  const record = async ({ stage, schedule }: RunToRecord, onStep: () => void): Promise<RecordedCase | undefined> => {
+    if (!recordable || !outline) return undefined;
+    const instrumented = submissionOf(setup, { ...learnerModules, [task]: recordable }, references);
+    const pathHost = new RealmCodeHost({ ...instrumented, isInstrumented: true, isOnTrial: own !== undefined });
+    const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, stage)).run);
+    const nodeHost = new MonitoredCodeHost(own ? new StandInCodeHost(pathHost, own) : pathHost, onStep);
+    return RecordedCase.open({ host: pathHost, ...outline }, () => rerun(nodeHost), false);
+  };
   return {
     load: async () => (await host.load(0))?.summary,
     open: (init) => host.openNode(0, init),
@@ -75,15 +84,11 @@ export function createPlayCode(
       recordingHost?.called.clear();
       return called.filter((name) => !standIns.includes(name));
     },
-    findPath: async ({ stage, schedule, event }, onStep) => {
-      if (!recordable || !outline) return undefined;
-      const instrumented = submissionOf(setup, { ...learnerModules, [task]: recordable }, references);
-      const pathHost = new RealmCodeHost({ ...instrumented, isInstrumented: true, isOnTrial: own !== undefined });
-      const rerun = repeatRun(async (open) => (await playManualRun(part, schedule, open, stage)).run);
-      const nodeHost = new MonitoredCodeHost(own ? new StandInCodeHost(pathHost, own) : pathHost, onStep);
-      const recorded = await RecordedCase.open({ host: pathHost, ...outline }, () => rerun(nodeHost), false);
-      return recorded && pathAt(recorded, event);
+    findPath: async (run, steps, onStep) => {
+      const recorded = await record(run, onStep);
+      return recorded && pathIn(recorded, steps);
     },
+    findActiveSteps: async (run, onStep) => (await record(run, onStep))?.activeSteps(),
     findDifference: async (schedule, stage, isFailed, onRun) => {
       if (!comparisonHost || (await comparisonHost.load(0))) return undefined;
       const rerun = repeatRun(async (open) => {

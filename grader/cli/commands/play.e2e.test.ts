@@ -98,6 +98,25 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(problems).toEqual([]);
   });
 
+  test('opens the code at its last event, beside the earlier events, in a pane that can be resized', async () => {
+    write(reference);
+    await grade('play', '5');
+    const { page: tab, problems } = await openPaused({ viewport: { width: 1280, height: 720 } });
+    await choose(tab, 'S1 election', 'S1 disk write', 'S2 Deliver RequestVote', 'S3 Crash');
+    await tab.getByRole('button', { name: 'Show code' }).click();
+    await tab.locator('.path-panel', { hasText: 'What onRequestVote did on S2 in event #2' }).waitFor();
+    await tab.locator('.path-panel .tok-keyword').first().waitFor();
+    expect(await tab.locator('.path-side li:has(.code-symbol)').innerText()).toMatch(/^#1\s[^]*election timer/);
+    const width = async (): Promise<number> => (await tab.locator('.path-panel').boundingBox())?.width ?? 0;
+    const before = await width();
+    await tab.getByRole('separator').press('ArrowLeft');
+    expect(await width()).toBeGreaterThan(before);
+    await tab.keyboard.press('[');
+    await tab.locator('.path-panel', { hasText: 'What startElection did on S1 in event #1' }).waitFor();
+    expect(await accessibilityProblems(tab)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
+
   test('shows what the code prints as text, formatted as in the terminal', async () => {
     const prints =
       'console.count("campaigns"); console.log(new Map([[ctx.id, undefined]])); process.stdout.write("<b>x</b>");';

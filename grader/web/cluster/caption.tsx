@@ -19,7 +19,8 @@ interface CaptionProps {
   readonly describedRow: number;
   readonly timeMs: number;
   readonly isMoving: boolean;
-  readonly showsCalls: boolean;
+  /** The learner's functions that ran in the described row. */
+  readonly calls: readonly string[];
   readonly codeLinks: CodeLinks | undefined;
   /** Shown below the failure that ends the run. */
   readonly afterEnding: ComponentChildren;
@@ -34,12 +35,12 @@ export function Caption({
   describedRow,
   timeMs,
   isMoving,
-  showsCalls,
+  calls,
   codeLinks,
   afterEnding,
 }: CaptionProps): JSX.Element {
   const { moments, ending, fault } = index.diagram;
-  const { calls = [], lines = [], number, at = 0 } = moments[describedRow] ?? {};
+  const { lines = [], number, at = 0 } = moments[describedRow] ?? {};
   const sentence = sentenceOf(index, describedRow);
   const shownEnding = row === index.last ? ending : null;
   const shownFault = fault?.moment === row ? fault : undefined;
@@ -90,8 +91,9 @@ export function Caption({
       ))}
       <div class="cluster-footnote">
         {describedRow !== row && <span class="cluster-age">{Math.floor(timeMs - at)} ms ago</span>}
-        {showsCalls &&
-          calls.slice(0, CALLS_SHOWN_MAX).map((name) => <Call key={name} name={name} codeLinks={codeLinks} />)}
+        {calls.slice(0, CALLS_SHOWN_MAX).map((name) => (
+          <Call key={name} name={name} codeLinks={codeLinks} />
+        ))}
         {!isMoving && describedRow === row && lines.length > 0 && (
           <details>
             <summary>{number === undefined ? 'Details' : `Event ${number}`}</summary>

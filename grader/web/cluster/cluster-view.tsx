@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Caption, type CodeLinks } from './caption.tsx';
+import type { CodeMarks } from './code-marks.ts';
 import { frameAt } from './frame.ts';
 import { gridInputsAt } from '../../harness/diagram/grid-model.ts';
 import { prefersReducedMotion, useChanges } from './hooks.ts';
@@ -28,8 +29,12 @@ export interface ClusterViewProps {
   readonly hasClock?: boolean;
   /** Fetches what can be done to an object at the cursor. Without it, objects can only be inspected. */
   readonly menuOf?: ((selection: Selection) => Promise<SelectionMenu>) | undefined;
-  /** Whether the run's calls are those of the learner's own code. */
-  readonly showsCalls?: boolean;
+  /** Set if the run has the learner's own code. */
+  readonly marks?: CodeMarks | undefined;
+  /** Whether the page shows the code of the row at which the run stands still. */
+  readonly showsCode?: boolean;
+  /** Called when the user goes to the next or the previous of the marks. */
+  readonly onJumpToCode?: () => void;
   readonly codeLinks?: CodeLinks | undefined;
   /** Whether the view takes the keys that are pressed anywhere on the page, and not only within it. */
   readonly ownsPageKeys?: boolean | undefined;
@@ -46,7 +51,7 @@ export interface ClusterViewProps {
 
 /** Shows a run at its cursor: a ring or a timeline, the logs, a sentence about the last event, and the time controls. */
 export function ClusterView(props: ClusterViewProps): JSX.Element {
-  const { playback, label, hasClock = true, menuOf, codeLinks, notice, afterEnding, children } = props;
+  const { playback, label, hasClock = true, menuOf, marks, codeLinks, notice, afterEnding, children } = props;
   useChanges(playback);
   const element = useRef<HTMLDivElement>(null);
   const [tab, setTab] = useState<(typeof TABS)[number]>('Ring');
@@ -73,6 +78,14 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     if (menuOf) select(undefined);
   };
 
+  const jumpToCode = (direction: -1 | 1): void => {
+    const target = marks?.next(playback.cursor.row, direction, playback.firstRow);
+    if (target === undefined) return;
+    closeMenu();
+    playback.goTo(target);
+    props.onJumpToCode?.();
+  };
+
   const handleKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || isReservedKey(event)) return;
     const { key } = event;
@@ -80,6 +93,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
     const node = diagram.nodes.findIndex(({ id }) => id === `S${key}`);
     if (key === 'Escape' && selection) select(undefined);
     else if (node >= 0) select({ kind: 'node', node });
+    else if (marks && (key === '[' || key === ']')) jumpToCode(key === '[' ? -1 : 1);
     else if (timeAction) {
       closeMenu();
       timeAction();
@@ -98,20 +112,22 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
 
   const [fraction, timeMs] = isMotionReduced ? [0, diagram.moments[row]?.at ?? 0] : [cursor.fraction, playback.timeMs];
   const frame = frameAt(index, { row, fraction, timeMs, stepwiseUntil });
-  // After a pause between two events, the sentence stays the one that the viewer was reading.
-  const areEventsTooFastToRead = row >= stepwiseUntil && (playback.isRunning || cursor.fraction > 0);
+  // After a pause between two events, the sentence stays the one that the viewer was reading, unless it must match the code.
+  const areEventsTooFastToRead =
+    row >= stepwiseUntil && (props.showsCode ? isMoving : playback.isRunning || cursor.fraction > 0);
   const describedRow = areEventsTooFastToRead ? rowToDescribe(index, row, timeMs) : row;
   // These parts change only from one row to the next, and the ring changes with each frame.
   const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, ...gridInputsAt(index, row)]);
   const recentEvents = useMemo(
-    () => <RecentEvents index={index} beforeRow={describedRow} />,
-    [index, version, describedRow],
+    () => <RecentEvents index={index} marks={marks} beforeRow={describedRow} />,
+    [index, version, marks?.version, describedRow],
   );
   const timeline = useMemo(
     () => (
       <SequenceTab
         index={index}
         version={version}
+        marks={marks}
         row={row}
         onPick={(picked) => {
           closeMenu();
@@ -120,7 +136,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
         onSelect={select}
       />
     ),
-    [playback, version, row, selection],
+    [playback, version, marks?.version, row, selection],
   );
   return (
     <div ref={element} class="cluster-view" role="group" aria-label={label} tabIndex={-1}>
@@ -164,7 +180,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             describedRow={describedRow}
             timeMs={timeMs}
             isMoving={isMoving}
-            showsCalls={props.showsCalls === true}
+            calls={marks?.functionsAt(describedRow) ?? []}
             codeLinks={codeLinks}
             afterEnding={afterEnding}
           />
@@ -182,7 +198,13 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
           )}
         </div>
         <div class="cluster-controls">
-          <TimeControls playback={playback} hasClock={hasClock} onMove={closeMenu} />
+          <TimeControls
+            playback={playback}
+            hasClock={hasClock}
+            marks={marks}
+            onMove={closeMenu}
+            onJumpToCode={jumpToCode}
+          />
           {children && <div class="cluster-actions">{children}</div>}
         </div>
       </div>

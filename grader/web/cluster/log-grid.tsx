@@ -35,7 +35,7 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
     if (offender) element.scrollLeft = offender.offsetLeft - element.clientWidth / 2;
   }, [hasOffender, lastIndex, places.at(-1), width]);
   return (
-    <div class="log-grid">
+    <div class={`log-grid${hasLeaderMarks(index, grid) ? ' has-marks' : ''}`}>
       <div ref={scroller} class="log-scroller" tabIndex={0} role="group" aria-label={log ? 'Logs' : 'Votes'}>
         <table translate={false}>
           <thead>
@@ -77,6 +77,15 @@ export function LogGrid({ index, row }: { readonly index: DiagramIndex; readonly
       </div>
       <Legend grid={grid} hasOffender={hasOffender} aliases={index.diagram.aliases ?? []} />
     </div>
+  );
+}
+
+/** Whether any leader of the run has marks, so that the grid keeps its height between two leaders. */
+function hasLeaderMarks(index: DiagramIndex, { leader }: Grid): boolean {
+  const { moments } = index.diagram;
+  return (
+    leader !== undefined ||
+    index.milestones.some(({ row }) => index.at(moments[row]?.node ?? -1, row).summary?.peerIndexes)
   );
 }
 

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { CodeSymbol } from './code-symbol.tsx';
 
 /** Explains the ring's symbols and the slider's marks. The grid has its own legend. */
 export function PictureKey(): JSX.Element {
@@ -16,6 +17,10 @@ export function PictureKey(): JSX.Element {
       'A message with entries or a value. Other messages are outlined.',
     ],
     [<span class="ring-message is-dot era-1" />, 'A heartbeat, or any message if there is no room for its name.'],
+    [
+      <CodeSymbol />,
+      'An event in which your code ran. The buttons with this symbol go to the previous or the next one.',
+    ],
     [
       <>
         {mark('election')} {mark('crash')} {mark('links')}

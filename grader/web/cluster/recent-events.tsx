@@ -2,18 +2,22 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { sentenceOf } from '../../harness/diagram/sentence.ts';
+import type { CodeMarks } from './code-marks.ts';
+import { CodeSymbol } from './code-symbol.tsx';
 import { importanceOf } from './importance.ts';
+import { numberOf } from './timeline-rows.tsx';
 
 /** A run can have thousands of events, so the list grows by this many when the reader nears its end. */
 const BATCH_SIZE = 80;
 
 interface RecentEventsProps {
   readonly index: DiagramIndex;
+  readonly marks: CodeMarks | undefined;
   readonly beforeRow: number;
 }
 
 /** Lists the events that mattered before a row, newest first. Only a wide view has room for it. */
-export function RecentEvents({ index, beforeRow }: RecentEventsProps): JSX.Element {
+export function RecentEvents({ index, marks, beforeRow }: RecentEventsProps): JSX.Element {
   const [countMax, setCountMax] = useState(BATCH_SIZE);
   const rows: number[] = [];
   for (let row = beforeRow - 1; row >= 1 && rows.length < countMax; row--)
@@ -32,7 +36,9 @@ export function RecentEvents({ index, beforeRow }: RecentEventsProps): JSX.Eleme
     >
       {rows.map((row) => (
         <li key={row}>
-          <span>{index.diagram.moments[row]?.at} ms</span> {sentenceOf(index, row)}
+          <span class="event-number">{numberOf(index.diagram.moments[row])}</span>{' '}
+          <span class="recent-time">{index.diagram.moments[row]?.at} ms</span>{' '}
+          <span class="event-code">{marks?.has(row) && <CodeSymbol />}</span> <span>{sentenceOf(index, row)}</span>
         </li>
       ))}
     </ol>

@@ -2,6 +2,8 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { eraClass } from '../../report/diagram/era-class.ts';
+import type { CodeMarks } from './code-marks.ts';
+import { CODE_SYMBOL_MEANING, CodeSymbol } from './code-symbol.tsx';
 import { useSize } from './hooks.ts';
 import { usePrinting } from './printing.ts';
 import type { Selection } from './selection.ts';
@@ -22,13 +24,14 @@ export interface SequenceTabProps {
   readonly index: DiagramIndex;
   /** The index's version, which changes whenever the run grows or is replaced. */
   readonly version: number;
+  readonly marks: CodeMarks | undefined;
   readonly row: number;
   readonly onPick: (row: number) => void;
   readonly onSelect: (selection: Selection) => void;
 }
 
 /** Shows a run as a sequence diagram that follows the cursor. Only the rows near the visible ones are drawn. */
-export function SequenceTab({ index, version, row, onPick, onSelect }: SequenceTabProps): JSX.Element {
+export function SequenceTab({ index, version, marks, row, onPick, onSelect }: SequenceTabProps): JSX.Element {
   const { nodes, fault } = index.diagram;
   const [element, scroller] = [useRef<HTMLDivElement>(null), useRef<HTMLDivElement>(null)];
   const { width, height } = useSize(element);
@@ -50,6 +53,7 @@ export function SequenceTab({ index, version, row, onPick, onSelect }: SequenceT
   const model = useMemo(() => timelineAt(index, row, { first, last }), [index, version, row, first, last]);
   const extent = isPrinting ? { first, last } : { first: 0, last: index.last };
   const top = layout.topOf(extent.first);
+  const lastNumber = index.diagram.moments.findLast(({ number }) => number !== undefined)?.number ?? 0;
   return (
     <div
       ref={element}
@@ -58,6 +62,7 @@ export function SequenceTab({ index, version, row, onPick, onSelect }: SequenceT
         '--column': `${layout.column}px`,
         '--row': `${layout.row}px`,
         '--lifelines': `${layout.lifelinesWidth}px`,
+        '--number': `${String(lastNumber).length + 1.5}ch`,
         '--min-width': `${layout.minWidth}px`,
       }}
     >
@@ -72,11 +77,11 @@ export function SequenceTab({ index, version, row, onPick, onSelect }: SequenceT
       >
         <div class="timeline-run" style={{ height: `${layout.topOf(extent.last + 1) - top}px` }}>
           <div class="timeline-drawn" style={{ top: `${layout.topOf(first) - top}px` }}>
-            <TimelineRows index={index} layout={layout} model={model} onPick={onPick} />
+            <TimelineRows index={index} layout={layout} model={model} marks={marks} onPick={onPick} />
             <TimelineGraph index={index} layout={layout} model={model} />
           </div>
         </div>
-        <Legend index={index} first={first} last={last} />
+        <Legend index={index} marks={marks} first={first} last={last} />
       </div>
     </div>
   );
@@ -112,7 +117,7 @@ function Headings({ index, row, onSelect }: Pick<SequenceTabProps, 'index' | 'ro
 }
 
 /** Explains the drawn rows, with the protocol's own words for the roles. */
-function Legend({ index, first, last }: RowRange & { readonly index: DiagramIndex }): JSX.Element {
+function Legend({ index, marks, first, last }: RowRange & Pick<SequenceTabProps, 'index' | 'marks'>): JSX.Element {
   const { nodes, partitions } = index.diagram;
   const hasPartitions = partitions.length > 0;
   const states = nodes.flatMap((_, node) => index.segmentsOf(node, first, last).map(({ nodeState }) => nodeState));
@@ -132,6 +137,11 @@ function Legend({ index, first, last }: RowRange & { readonly index: DiagramInde
   ] as const;
   return (
     <p class="timeline-legend" aria-hidden="true">
+      {marks && (
+        <span>
+          <CodeSymbol /> {CODE_SYMBOL_MEANING}
+        </span>
+      )}
       {items.map(([text, shape]) => (
         <span key={text}>
           <svg width={14} height={12}>

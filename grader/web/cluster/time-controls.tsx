@@ -2,6 +2,8 @@ import type { JSX } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { eraClass } from '../../report/diagram/era-class.ts';
+import type { CodeMarks } from './code-marks.ts';
+import { CodeSymbol } from './code-symbol.tsx';
 import { SPEEDS, type Playback } from './playback.ts';
 import { sentenceOf } from '../../harness/diagram/sentence.ts';
 
@@ -13,6 +15,10 @@ const ICONS = {
   back: 'M3 3h2v10H3zM13 3v10L6 8z',
   forward: 'M11 3h2v10h-2zM3 3l7 5-7 5z',
 };
+const CODE_JUMPS = [
+  { direction: -1, name: 'Previous event in which your code ran', key: '[' },
+  { direction: 1, name: 'Next event in which your code ran', key: ']' },
+] as const;
 
 interface TimeControlsProps {
   readonly playback: Playback;
@@ -20,9 +26,11 @@ interface TimeControlsProps {
   readonly hasClock: boolean;
   /** Called before the user moves the cursor. */
   readonly onMove: () => void;
+  readonly marks: CodeMarks | undefined;
+  readonly onJumpToCode: (direction: -1 | 1) => void;
 }
 
-export function TimeControls({ playback, hasClock, onMove }: TimeControlsProps): JSX.Element {
+export function TimeControls({ playback, hasClock, marks, onMove, onJumpToCode }: TimeControlsProps): JSX.Element {
   const { index, cursor, firstRow, isPaused, isFinished, hasNext, speed, timeMs } = playback;
   const [icon, label] = !isPaused
     ? ([ICONS.pause, 'Pause'] as const)
@@ -36,7 +44,7 @@ export function TimeControls({ playback, hasClock, onMove }: TimeControlsProps):
   const latestMove = useRef(move);
   latestMove.current = move;
   const time = `${Math.floor(timeMs)} ms`;
-  const marks = useMemo(
+  const sliderMarks = useMemo(
     () => <Marks index={index} firstRow={firstRow} onPick={(row) => latestMove.current(() => playback.goTo(row))} />,
     [index, index.version, firstRow],
   );
@@ -70,8 +78,25 @@ export function TimeControls({ playback, hasClock, onMove }: TimeControlsProps):
       >
         <Icon path={ICONS.forward} /> {!hasClock && 'Redo'}
       </button>
+      {marks &&
+        CODE_JUMPS.map(({ direction, name, key }) => (
+          <button
+            key={key}
+            type="button"
+            class="time-jump"
+            aria-label={name}
+            aria-keyshortcuts={key}
+            title={`${name} (${key})`}
+            aria-disabled={marks.next(cursor.row, direction, firstRow) === undefined}
+            onClick={() => onJumpToCode(direction)}
+          >
+            {direction < 0 && '‹'}
+            <CodeSymbol />
+            {direction > 0 && '›'}
+          </button>
+        ))}
       <div class="time-slider">
-        {marks}
+        {sliderMarks}
         <input
           type="range"
           min={firstRow}

@@ -3,10 +3,10 @@ import type { Grid, Point } from './arrow-route.ts';
 
 const COLUMN = { min: 32, max: 64 };
 /** The text's least width, and the widths from which it has room for times and fits on one line. */
-const TEXT_WIDTH = { min: 124, withTimes: 180, oneLine: 325 };
+const TEXT_WIDTH = { min: 150, withTimes: 220, oneLine: 350 };
 const ROW_HEIGHT = { oneLine: 21, twoLines: 36 };
 /** The lifelines take this share of the width, if their limits allow it. */
-const LIFELINES_SHARE = 0.3;
+const LIFELINES_SHARE = 0.25;
 
 /** The rows from `first` to `last`, inclusive. */
 export interface RowRange {

@@ -1,13 +1,16 @@
 import type { JSX } from 'preact';
 import type { DiagramRow } from '../../harness/diagram/diagram.ts';
+import type { CodeMarks } from './code-marks.ts';
+import { CodeSymbol } from './code-symbol.tsx';
 import type { TimelinePartProps } from './timeline-graph.tsx';
 
 interface TimelineRowsProps extends TimelinePartProps {
+  readonly marks: CodeMarks | undefined;
   readonly onPick: (row: number) => void;
 }
 
-/** Lists each row's time, node, event and effect, to the right of the lifelines. */
-export function TimelineRows({ index, layout, model, onPick }: TimelineRowsProps): JSX.Element {
+/** Lists each row's number, time, node, event and effect, to the right of the lifelines. */
+export function TimelineRows({ index, layout, model, marks, onPick }: TimelineRowsProps): JSX.Element {
   const { moments, nodes, fault } = index.diagram;
   return (
     <ol class="timeline-rows" start={model.first} translate={false}>
@@ -24,6 +27,8 @@ export function TimelineRows({ index, layout, model, onPick }: TimelineRowsProps
             onClick={() => onPick(row)}
           >
             <p class="timeline-text" title={`${at} ms: ${[name, label, effect].filter(Boolean).join(' · ')}`}>
+              <span class="event-number">{numberOf(moments[row])}</span>{' '}
+              {marks && <span class="event-code">{marks.has(row) && <CodeSymbol />}</span>}{' '}
               <span class="timeline-time">{showsTime && `${at} ms`}</span>{' '}
               <span class={name === undefined ? 'timeline-event is-remark' : 'timeline-event'}>
                 {name !== undefined && <b>{name}</b>} {label}
@@ -40,4 +45,9 @@ export function TimelineRows({ index, layout, model, onPick }: TimelineRowsProps
       })}
     </ol>
   );
+}
+
+/** Returns the number by which reports name a row's event, such as `#5`, or nothing if it has none. */
+export function numberOf(row: DiagramRow | undefined): string {
+  return row?.number === undefined ? '' : `#${row.number}`;
 }

@@ -1,5 +1,6 @@
 import type { Schedule } from '../../harness/cluster/schedule.ts';
-import type { CallPath } from '../../harness/localize/path/call-path.ts';
+import type { ActiveStep, CallPath } from '../../harness/localize/path/call-path.ts';
+import type { StepRange } from '../../harness/diagram/row-steps.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { Cause } from '../../harness/suite/outcome.ts';
 import type { Workload } from '../../play/autopilot.ts';
@@ -11,7 +12,7 @@ import {
   type RunUpdate,
 } from '../../play/live-run.ts';
 import type { Action } from '../../play/offered-actions.ts';
-import type { PathRequest, PlayCode } from '../../play/play-code.ts';
+import type { PlayCode, RunToRecord } from '../../play/play-code.ts';
 
 export type EngineCommand =
   | { readonly do: 'update' }
@@ -34,8 +35,13 @@ export interface EngineResults {
   readonly label: readonly string[];
 }
 
-/** Recording a path needs a run of its own, so it leaves the worker's run alone. */
-export type EngineRequest = CommandRequest | { readonly path: PathRequest };
+export type EngineRequest = CommandRequest | RecordingRequest;
+
+/** Asks for the path of `steps`, or else for all active steps. It needs a run of its own, and leaves the worker's alone. */
+interface RecordingRequest {
+  readonly record: RunToRecord;
+  readonly steps?: StepRange;
+}
 
 interface CommandRequest {
   /** If set, a new run replaces the worker's. Otherwise its run goes on, so that no step is taken twice. */
@@ -56,7 +62,7 @@ export interface StartedStep {
 export type EngineMessage =
   | 'heartbeat'
   | { readonly started: StartedStep }
-  | { readonly result: EngineResults[keyof EngineResults] | CallPath }
+  | { readonly result: EngineResults[keyof EngineResults] | CallPath | readonly ActiveStep[] }
   | { readonly loadError: string }
   | { readonly internalError: string };
 
@@ -67,7 +73,13 @@ export function serveEngine(part: string, code: PlayCode): void {
 
   const handle = async (request: EngineRequest): Promise<void> => {
     send('heartbeat');
-    if ('path' in request) return send({ result: await code.findPath(request.path, () => send('heartbeat')) });
+    if ('record' in request) {
+      const { record, steps } = request;
+      const onStep = (): void => send('heartbeat');
+      return send({
+        result: await (steps ? code.findPath(record, steps, onStep) : code.findActiveSteps(record, onStep)),
+      });
+    }
     const { setup, replay, workload, command } = request;
     const loadError = await code.load();
     if (loadError !== undefined) return send({ loadError });

@@ -8,14 +8,12 @@ import { Playback, type LiveSource } from '../cluster/playback.ts';
 import type { Selection, SelectionMenu } from '../cluster/selection.ts';
 import type { EngineCommand, EngineResults, StartedStep } from './engine.ts';
 import type { EngineThread } from './engine-thread.ts';
-import type { CallPath } from '../../harness/localize/path/call-path.ts';
-import { requestPath } from './request-path.ts';
+import type { StepRange } from '../../harness/diagram/row-steps.ts';
+import type { ActiveStep, CallPath } from '../../harness/localize/path/call-path.ts';
+import { CodeRecorder, type CodeSource } from './code-recorder.ts';
 
 // The simulator takes a step only when the picture reaches its time, so an action needs no rollback. The past is
 // replayed rather than restored, because suspended handlers can't be copied.
-
-/** An async call continues in the steps after its event. */
-const PATH_STEPS_AHEAD = 100;
 
 type ResultOf<Command extends EngineCommand> = EngineResults[Command['do']];
 
@@ -36,7 +34,7 @@ export interface RunToOpen extends LiveRunSetup {
  * A run that the learner can watch, rewind and change. The page keeps its schedule and its diagram, so looking at the
  * past costs nothing. The worker replays the schedule only to inspect or change the past.
  */
-export class PlaySession implements LiveSource {
+export class PlaySession implements LiveSource, CodeSource {
   readonly playback: Playback = new Playback(new DiagramIndex(), this);
   problem: SessionProblem | undefined;
   /** The faulty call of the failure that ends the run, once it has been found. */
@@ -47,7 +45,7 @@ export class PlaySession implements LiveSource {
   onAction: () => void = () => undefined;
   readonly #engine: EngineThread;
   #sideEngine: EngineThread | undefined;
-  #pathEngine: EngineThread | undefined;
+  #codeRecorder: CodeRecorder | undefined;
   readonly #findsCauses: boolean;
   #setup: LiveRunSetup = { hasClock: true };
   #schedule: ScheduleStep[] = [];
@@ -179,10 +177,20 @@ export class PlaySession implements LiveSource {
     return this.#sendAside({ do: 'compare' }, this.#schedule.slice(0, stepCount));
   }
 
-  /** Returns what the learner's code did in the event with this number. */
-  pathOf(event: number): Promise<CallPath | undefined> {
-    const schedule = this.#schedule.slice(0, this.stepCount + PATH_STEPS_AHEAD);
-    return requestPath((this.#pathEngine ??= this.#engine.fork()), { stage: this.#setup.stage, schedule, event });
+  /** The steps must not lie after the cursor. */
+  pathOf(steps: StepRange): Promise<CallPath | undefined> {
+    return this.#recorder.pathOf(
+      { stage: this.#setup.stage, schedule: this.#schedule.slice(0, this.stepCount) },
+      steps,
+    );
+  }
+
+  activeSteps(): Promise<readonly ActiveStep[] | undefined> {
+    return this.#recorder.activeSteps({ stage: this.#setup.stage, schedule: this.#schedule });
+  }
+
+  get #recorder(): CodeRecorder {
+    return (this.#codeRecorder ??= new CodeRecorder(this.#engine.fork()));
   }
 
   /** Returns the buttons that take `steps` after `before`, which need not be this run's steps. */
@@ -200,7 +208,7 @@ export class PlaySession implements LiveSource {
     this.playback.pause();
     this.#engine.close();
     this.#sideEngine?.close();
-    this.#pathEngine?.close();
+    this.#codeRecorder?.close();
   }
 
   #objectOf(selection: Selection): InspectedObject {

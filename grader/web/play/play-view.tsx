@@ -12,6 +12,7 @@ import { Facts } from '../cluster/values.tsx';
 import type { PlaySession } from './play-session.ts';
 import type { PathView } from '../../report/views/path-view.ts';
 import { PathPanel } from './path-panel.tsx';
+import { useCodeMarks } from './use-code-marks.ts';
 import { useEventPath } from './use-event-path.ts';
 import { QuickActions } from './quick-actions.tsx';
 import { sessionNotice, standstillNotice } from './session-notice.tsx';
@@ -57,12 +58,22 @@ export function PlayView({
   const { index, cursor } = playback;
   const position = `${index.version} ${cursor.row}`;
   const [comparison, setComparison] = useState<{ readonly position: string; readonly text: string }>();
-  const [showsCode, setShowsCode] = useState(false);
-  const path = useEventPath(playback, showsCode ? (event) => session.pathOf(event) : undefined);
+  // While the code is `opening`, the event to show is not known yet.
+  const [code, setCode] = useState<'hidden' | 'opening' | 'shown'>('hidden');
+  const showsCode = code !== 'hidden';
+  const { marks, isPending } = useCodeMarks(playback, runsLearnerCode && session.status ? session : undefined);
+  const path = useEventPath(playback, code === 'shown' ? session : undefined);
+  useEffect(() => {
+    if (code !== 'opening' || (isPending && !playback.isRunning)) return;
+    const { row } = playback.cursor;
+    const marked = marks.next(row + 1, -1, playback.firstRow) ?? marks.next(row, 1, playback.firstRow);
+    if (marked !== undefined && !playback.isRunning) playback.goTo(marked);
+    setCode('shown');
+  }, [code, isPending, playback.isRunning]);
   useEffect(() => onPath?.(path ?? null), [path]);
   const toggleCode = (): void => {
     playback.goTo(cursor.row);
-    setShowsCode(!showsCode);
+    setCode(showsCode ? 'hidden' : 'opening');
   };
   const canCompare = runsLearnerCode && isComparableWithReference === true;
   const compare = async (): Promise<void> => {
@@ -76,6 +87,9 @@ export function PlayView({
   const shownNotice =
     sessionNotice(session) ??
     (comparison?.position === position ? <p>{comparison.text}</p> : notice) ??
+    (code === 'shown' && marks.isComplete && marks.next(-1, 1, 0) === undefined ? (
+      <p>None of your code has run yet. Let the cluster run on, or cause an event that needs it.</p>
+    ) : undefined) ??
     (!isAtEndOfFailure ? (
       standstillNotice(session, runsLearnerCode, linkToElective)
     ) : failed.isStall && isEqual(session.schedule, failed.schedule) ? (
@@ -98,7 +112,9 @@ export function PlayView({
         playback={playback}
         label="Cluster"
         hasClock={hasClock}
-        showsCalls={runsLearnerCode}
+        marks={runsLearnerCode ? marks : undefined}
+        showsCode={showsCode}
+        onJumpToCode={() => setCode('shown')}
         menuOf={session.menuOf}
         keys={{ ...keys, ...(canCompare && { '=': () => void compare() }) }}
         notice={
@@ -115,20 +131,19 @@ export function PlayView({
       >
         {hasClock && <QuickActions session={session} />}
         <p class="play-footer">
-          <span>Click a server, link or message.</span>
-          <button type="button" class="cluster-link" onClick={onStartOver}>
-            Start over
-          </button>
           {runsLearnerCode && (
             <button
               type="button"
-              class="cluster-link"
-              title="The lines of your code that ran in the chosen event"
+              title="The lines that ran in the last event that reached your code"
               onClick={toggleCode}
             >
               {showsCode ? 'Hide code' : 'Show code'}
             </button>
           )}
+          <span>Click a server, link or message.</span>
+          <button type="button" class="cluster-link" onClick={onStartOver}>
+            Start over
+          </button>
           {canCompare && (
             <button
               type="button"
@@ -143,7 +158,7 @@ export function PlayView({
           {children}
         </p>
       </ClusterView>
-      {showsCode && !onPath && <PathPanel path={path} />}
+      {showsCode && !onPath && <PathPanel playback={playback} marks={marks} path={path} />}
     </div>
   );
 }

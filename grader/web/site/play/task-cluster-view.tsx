@@ -8,6 +8,7 @@ import { useChanges } from '../../cluster/hooks.ts';
 import { RecordedRun } from '../../cluster/recorded-run.tsx';
 import { downloadRun, savedRunOf } from '../../play/open-run.ts';
 import { PlayView } from '../../play/play-view.tsx';
+import { useCodeMarks } from '../../play/use-code-marks.ts';
 import { useEventPath } from '../../play/use-event-path.ts';
 import { renderHistory } from '../../viewer/history.ts';
 import { TaskCluster, type LiveCluster, type RecordedFailure, type TaskClusterOptions } from './task-cluster.ts';
@@ -87,7 +88,8 @@ function Failure({
   readonly failure: RecordedFailure;
 }): JSX.Element {
   const { test, playback, replay, source, paths } = failure;
-  const path = useEventPath(playback, (event) => paths.find(event));
+  const path = useEventPath(playback, paths);
+  const { marks, isPending } = useCodeMarks(playback, paths);
   useEffect(() => cluster.options.showPath(path ?? null, source), [path]);
   const schedule = replay?.failed?.[0]?.schedule;
   return (
@@ -105,6 +107,7 @@ function Failure({
           key={playback}
           playback={playback}
           label="Failing run"
+          marks={isPending || marks.isComplete ? marks : undefined}
           onTakeOver={replay && (() => void cluster.takeOver(failure))}
         >
           {cluster.isPlayable && <Link onClick={() => cluster.watchCode()}>New cluster</Link>}

@@ -16,6 +16,7 @@ export function start(references: Parts): void {
     open: (init) => openLive(program, init, []),
     takeCalls: () => [],
     findPath: () => Promise.resolve(undefined),
+    findActiveSteps: () => Promise.resolve(undefined),
     findDifference: () => Promise.resolve(undefined),
   });
 }

@@ -30,7 +30,14 @@ function startEngine(): EngineThread {
   vi.stubGlobal('requestAnimationFrame', (draw: (now: number) => void) => setImmediate(() => draw((now += FRAME_MS))));
   onTestFinished(() => void vi.unstubAllGlobals());
   const nothing = (): Promise<undefined> => Promise.resolve(undefined);
-  serveEngine(RAFT_PART, { open, load: nothing, takeCalls: () => [], findPath: nothing, findDifference: nothing });
+  serveEngine(RAFT_PART, {
+    open,
+    load: nothing,
+    takeCalls: () => [],
+    findPath: nothing,
+    findActiveSteps: nothing,
+    findDifference: nothing,
+  });
   const send = (data: EngineRequest): Promise<EngineMessage> =>
     new Promise((resolve) => {
       respond = resolve;

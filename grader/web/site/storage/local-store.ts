@@ -1,4 +1,4 @@
-import { tryOrNull } from './try-or-null.ts';
+import { tryOrNull } from '../../viewer/try-or-null.ts';
 import type { StorageProblem } from './workspace-types.ts';
 
 /** The format of everything that a site stores in the browser. */

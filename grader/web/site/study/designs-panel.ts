@@ -3,7 +3,7 @@ import { hunksOf, lineDiff, type DiffLine } from '../../../support/line-diff.ts'
 import { plural } from '../../../support/plural.ts';
 import { html } from '../../viewer/elements.ts';
 import { backToTask, keepInUrl, labelledSelect, notice, type AppPage } from './app-page.ts';
-import { highlightLines } from './highlight-lines.ts';
+import { highlightLines } from '../../viewer/highlight-lines.ts';
 import type { Design } from './study-data.ts';
 import { viewSwitch } from './view-switch.ts';
 import { DIFF_SIGNS } from '../../play/diff-signs.ts';

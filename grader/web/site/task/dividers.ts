@@ -1,26 +1,6 @@
-import { html } from '../../viewer/elements.ts';
-import { tryOrNull } from '../storage/try-or-null.ts';
+import { addDivider, type Divider } from '../../viewer/divider.ts';
 
-/*
- * A divider sets the CSS variable `--<name>-size`, a percentage of the window. The style sheets have the default sizes
- * and the limits, and decide which dividers a layout has.
- */
-
-/** For each edge of a pane: the keys that shrink and enlarge it, and the direction in which it grows. */
-const EDGES = {
-  left: { shrinkKey: 'ArrowRight', growKey: 'ArrowLeft', sign: -1 },
-  right: { shrinkKey: 'ArrowLeft', growKey: 'ArrowRight', sign: 1 },
-  top: { shrinkKey: 'ArrowDown', growKey: 'ArrowUp', sign: -1 },
-} as const;
-
-interface Divider {
-  readonly name: string;
-  readonly label: string;
-  readonly paneId: string;
-  readonly edge: keyof typeof EDGES;
-}
-
-const DIVIDERS: readonly Divider[] = [
+const DIVIDERS: readonly (Divider & { readonly paneId: string })[] = [
   { name: 'lesson', label: 'Width of the lesson', paneId: 'content', edge: 'right' },
   // The editor has one width beside one column, and another beside two.
   { name: 'code', label: 'Width of the editor', paneId: 'workbench', edge: 'left' },
@@ -28,69 +8,7 @@ const DIVIDERS: readonly Divider[] = [
   { name: 'requirement', label: 'Height of the requirement', paneId: 'requirement', edge: 'top' },
 ];
 
-const KEY_STEP_PERCENT = 3;
-
 /** Lets the learner resize the panes of a task's page, by pointer or keyboard. The browser remembers the sizes. */
 export function addDividers(): void {
-  for (const divider of DIVIDERS) addDivider(divider);
-}
-
-function addDivider({ name, label, paneId, edge }: Divider): void {
-  const pane = document.getElementById(paneId) as HTMLElement;
-  const { shrinkKey, growKey, sign } = EDGES[edge];
-  const element = html('div', {
-    'id': `${name}-divider`,
-    'class': 'divider',
-    'role': 'separator',
-    'tabindex': 0,
-    'title': 'Drag, or use the arrow keys. Double-click or press Enter to reset.',
-    'aria-label': label,
-    'aria-controls': paneId,
-    'aria-orientation': edge === 'top' ? 'horizontal' : 'vertical',
-  });
-  pane.insertAdjacentElement(edge === 'right' ? 'afterend' : 'beforebegin', element);
-
-  const percentOf = (x: number, y: number): number => 100 * (edge === 'top' ? y / innerHeight : x / innerWidth);
-  const shownSize = (): number => percentOf(pane.offsetWidth, pane.offsetHeight);
-  const resize = rememberedSize(name, pane.parentElement as HTMLElement);
-  new ResizeObserver(() => element.setAttribute('aria-valuenow', shownSize().toFixed(0))).observe(pane);
-
-  let dragStart = { size: 0, x: 0, y: 0 };
-  element.addEventListener('pointerdown', (event) => {
-    if (event.button !== 0) return;
-    // A drag must not select text, or take the focus from the editor.
-    event.preventDefault();
-    dragStart = { size: shownSize(), x: event.x, y: event.y };
-    element.setPointerCapture(event.pointerId);
-  });
-  element.addEventListener('pointermove', ({ pointerId, x, y }) => {
-    if (element.hasPointerCapture(pointerId))
-      resize(dragStart.size + sign * percentOf(x - dragStart.x, y - dragStart.y));
-  });
-  element.addEventListener('dblclick', () => resize(null));
-  element.addEventListener('keydown', (event) => {
-    const size = {
-      [shrinkKey]: shownSize() - KEY_STEP_PERCENT,
-      [growKey]: shownSize() + KEY_STEP_PERCENT,
-      Home: 0,
-      End: 100,
-      Enter: null,
-    }[event.key];
-    if (size === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
-    event.preventDefault();
-    resize(size);
-  });
-}
-
-/** Applies the stored size, and returns the function that changes it. Null stands for the default size. */
-function rememberedSize(name: string, { style }: HTMLElement): (percent: number | null) => void {
-  const key = `consensus-pane:${name}`;
-  const variable = `--${name}-size`;
-  const stored = Number.parseFloat(tryOrNull(() => localStorage.getItem(key)) ?? '');
-  if (Number.isFinite(stored)) style.setProperty(variable, String(stored));
-  return (percent) => {
-    const text = percent?.toFixed(2) ?? null;
-    style.setProperty(variable, text);
-    tryOrNull(() => (text === null ? localStorage.removeItem(key) : localStorage.setItem(key, text)));
-  };
+  for (const divider of DIVIDERS) addDivider(document.getElementById(divider.paneId) as HTMLElement, divider);
 }

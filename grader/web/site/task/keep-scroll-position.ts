@@ -1,4 +1,4 @@
-import { tryOrNull } from '../storage/try-or-null.ts';
+import { tryOrNull } from '../../viewer/try-or-null.ts';
 
 /** Restores an element's scroll position after a reload or the Back button, as browsers do only for the whole page. */
 export function keepScrollPosition(element: HTMLElement): void {

@@ -1,6 +1,6 @@
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
-import { html } from '../../viewer/elements.ts';
+import { html } from './elements.ts';
 
 /** Returns the nodes of each line of TypeScript, with classes such as `tok-keyword`. */
 export function highlightLines(text: string): readonly (readonly (string | Node)[])[] {
