@@ -121,9 +121,14 @@ test('fits the report and hints to the window, and shows the rest with m', async
   press('h');
   await waitForText(/boom[^]*hint 1 of 3[^]*The next hint: key h/);
   expectFit(12);
+  resize({ columns: 200, rows: 8 });
   press('l');
-  await waitForText(/^The Consensus/);
+  await waitForText(/^The Consensus[^]*task-01[^]*Page 1 of 2/);
+  expect(screen().split('\n').length).toBeLessThanOrEqual(8);
+  press('m');
+  await waitForText(/^The Consensus[^]*Page 2 of 2/);
   resize({ columns: 90, rows: 40 });
+  await waitForText(/^The Consensus[^]*q quit\n$/);
   press('m');
   await waitForText(/Test: part[^]*hint 1 of 3/);
   expect(screen()).not.toContain('Key m');

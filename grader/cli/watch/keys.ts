@@ -53,10 +53,10 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     });
     return null;
   },
-  l: async ({ session }, { show }) => {
+  l: async ({ session }, { task, screen }) => {
     const lines: string[] = [];
     await showMap(captureOutput(session, lines));
-    show(lines);
+    await screen.showList({ title: lines.slice(0, 1), body: lines.slice(1), currentTask: task.id });
     return null;
   },
   c: gradeAll,
@@ -100,7 +100,10 @@ async function goToNextTask(
   return null;
 }
 
-async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }: WatchSession): Promise<WatchOutcome> {
+async function gradeAll(
+  { session, watchOptions, inbox }: WatchContext,
+  { task, screen }: WatchSession,
+): Promise<WatchOutcome> {
   const { root, toolkit, terminal } = session;
   const tasks = countedTasks((await session.loadTasks()).tasks);
   const { options, limits, host } = watchOptions;
@@ -121,7 +124,8 @@ async function gradeAll({ session, watchOptions, inbox }: WatchContext, { show }
   terminal.status(null);
   if (result.interrupted) return null;
   const withDiagnoses = await addDiagnoses(session, result);
-  show(overviewLines(withDiagnoses, reportOptions(root, terminal)));
+  const body = overviewLines(withDiagnoses, reportOptions(root, terminal));
+  await screen.showList({ title: [], body, currentTask: task.id });
   await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
   return null;
 }

@@ -1,5 +1,6 @@
 import { blankLine, linesOf, paragraphBlocks, type Block } from '../../report/terminal/blocks.ts';
-import { pagesOf } from '../../report/terminal/pages.ts';
+import { pagesOf, type WindowSize } from '../../report/terminal/pages.ts';
+import { listPages } from '../../report/terminal/watch-lines.ts';
 import type { WatchContext } from './watch-context.ts';
 
 /** The output of a key, such as a hint. It is formatted again when the window is resized. */
@@ -11,14 +12,23 @@ export interface KeyResponse {
   readonly isQuestion?: true;
 }
 
+export interface TaskList {
+  /** Repeated on each page. */
+  readonly title: readonly string[];
+  readonly body: readonly string[];
+  readonly currentTask: string;
+}
+
 /** Draws watch mode's report so that it fits the window. */
 export interface WatchScreen {
   readonly showReport: (report: () => Promise<readonly Block[]>, response?: KeyResponse) => Promise<void>;
   /** Shows the report with this response below it, in place of any earlier one. */
   readonly respond: (response: KeyResponse) => Promise<void>;
-  /** Shows the next page of the report, or its first page again. */
+  /** Shows a list of tasks in place of the report, from the page with the current task. */
+  readonly showList: (list: TaskList) => Promise<void>;
+  /** Shows the next page of the report or list. After the last one, shows the report's first page. */
   readonly turnPage: () => Promise<void>;
-  /** Fits the report to the window's new size, unless other output has replaced it. */
+  /** Fits the report or list to the window's new size, unless other output has replaced it. */
   readonly onResize: () => Promise<void>;
   /** Clears the screen for other output. */
   readonly clear: () => void;
@@ -39,10 +49,30 @@ export function createWatchScreen(
 ): WatchScreen {
   let report = (): Promise<readonly Block[]> => Promise.resolve([]);
   let response: KeyResponse | undefined;
+  let list: TaskList | undefined;
   /** Null while the screen shows something else. */
   let page: number | null = null;
 
+  const show = (pages: readonly (readonly string[])[], wanted: number): void => {
+    page = wanted % pages.length;
+    terminal.clear();
+    terminal.print(pages[page] ?? []);
+  };
+
+  // The cursor takes the last row.
+  const pageSize = (): WindowSize | undefined =>
+    hasKeys && terminal.size ? { ...terminal.size, rows: terminal.size.rows - 1 } : undefined;
+
+  const drawList = async (shown: TaskList, wanted: number): Promise<void> => {
+    const size = pageSize() ?? { columns: Infinity, rows: Infinity };
+    const pages = listPages({ ...shown, footer: keyHelp() }, shown.currentTask, size, terminal.paint);
+    if (wanted >= pages.length) return draw(0);
+    list = shown;
+    show(pages, wanted);
+  };
+
   const draw = async (wanted: number): Promise<void> => {
+    list = undefined;
     const offersKeys = hasKeys && !response?.isQuestion;
     const blocks: readonly Block[] = [
       ...(await report()),
@@ -51,14 +81,11 @@ export function createWatchScreen(
         : []),
       ...(offersKeys ? [blankLine(), { kind: 'keys', section: 'the keys', lines: keyHelp() } as const] : []),
     ];
-    const { size, paint } = terminal;
-    // The cursor takes the last row.
-    const pages =
-      hasKeys && size ? pagesOf(blocks, { ...size, rows: size.rows - 1 }, paint, offersKeys) : [linesOf(blocks)];
-    page = wanted % pages.length;
-    terminal.clear();
-    terminal.print(pages[page] ?? []);
+    const size = pageSize();
+    show(size ? pagesOf(blocks, size, terminal.paint, offersKeys) : [linesOf(blocks)], wanted);
   };
+
+  const redraw = (wanted: number): Promise<void> => (list ? drawList(list, wanted) : draw(wanted));
 
   return {
     showReport: (newReport, newResponse) => {
@@ -69,9 +96,10 @@ export function createWatchScreen(
       response = newResponse;
       return draw(0);
     },
-    turnPage: () => draw(page === null ? 0 : page + 1),
+    showList: (newList) => drawList(newList, 0),
+    turnPage: () => (page === null ? draw(0) : redraw(page + 1)),
     onResize: async () => {
-      if (page !== null) await draw(0);
+      if (page !== null) await redraw(0);
     },
     clear: () => {
       page = null;

@@ -97,7 +97,7 @@ function laterPages(
 }
 
 /** Splits a block only if it is taller than a page. */
-function paginate(blocks: readonly Block[], size: WindowSize): readonly (readonly string[])[] {
+export function paginate(blocks: readonly Block[], size: WindowSize): readonly (readonly string[])[] {
   const pieces = blocks.flatMap(({ lines }) =>
     rowsOf(lines, size) <= size.rows ? [lines] : lines.map((line) => [line]),
   );

@@ -1,8 +1,8 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
 import { plain } from './paint.ts';
-import { debugLines, watchFooterLines, keyLines, triggerLine, newPassLines } from './watch-lines.ts';
+import { debugLines, watchFooterLines, keyLines, listPages, triggerLine, newPassLines } from './watch-lines.ts';
 
 const options = { root: '/w', width: 100, paint: plain };
 const [commitment, , , , election] = everyOutcome.tasks as [TaskResult, TaskResult, TaskResult, TaskResult, TaskResult];
@@ -85,7 +85,10 @@ test('notes killed processes and polling in the footer', () => {
 });
 
 test('suggests the debug command only when a test fails', () => {
-  expect(debugLines(commitment, '/w').at(-1)).toBe('  npx grade debug task-03');
+  expect(debugLines(commitment, '/w')).toEqual([
+    expect.stringMatching(/^To stop in a debugger .*:$/),
+    '  npx grade debug task-03',
+  ]);
   expect(debugLines(election, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
 });
 
@@ -105,4 +108,24 @@ test('lists only relevant keys and never wraps within an entry', () => {
     'n next  i interview  s designs  l list  c check all  r rerun  q quit',
   ]);
   expect(debugLines(unwritten, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
+});
+
+describe('a list of tasks', () => {
+  const rowsFrom = (first: number) => Array.from({ length: 10 }, (_, i) => `  · task-${first + i}  A title`);
+  const body = ['', 'Raft', ...rowsFrom(10), '', 'Paxos', ...rowsFrom(20), '', 'Next: task-25 A title'];
+  const pagesIn = (rows: number, task: string) =>
+    listPages({ title: ['Title'], body, footer: ['q quit'] }, task, { columns: 80, rows }, plain);
+
+  test('is one page if it fits', () => {
+    expect(pagesIn(29, 'task-25-a')).toEqual([['Title', ...body, '', 'q quit']]);
+  });
+
+  test.each([6, 14, 23, 28])('starts at the current task in %i rows, and loses no line', (rows) => {
+    for (const task of ['task-10', 'task-25']) {
+      const pages = pagesIn(rows, `${task}-a`);
+      expect(pages[0]).toEqual(expect.arrayContaining(['Title', `  · ${task}  A title`, 'q quit']));
+      expect(pages.filter(({ length }) => length > rows)).toEqual([]);
+      expect(pages.flat()).toEqual(expect.arrayContaining(body.filter(Boolean)));
+    }
+  });
 });

@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
@@ -6,7 +7,9 @@ import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../res
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
-import type { ReportOptions } from './paint.ts';
+import { paragraphBlocks } from './blocks.ts';
+import { paginate, rowsOf, type WindowSize } from './pages.ts';
+import type { Paint, ReportOptions } from './paint.ts';
 import { runView } from '../views/view.ts';
 import { withheldPointsText } from '../views/withheld-text.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
@@ -175,6 +178,36 @@ function hasNoFailure(result: TaskResult): boolean {
   return !result.problem && testsSoFar(result).every((test) => test.verdict === 'pass' || isNotWritten(test));
 }
 
+/**
+ * Splits a list of tasks into pages, unless it fits the window. Each page has the list's `title` and the `footer`. The
+ * page with the current task comes first.
+ */
+export function listPages(
+  { title, body, footer }: Readonly<Record<'title' | 'body' | 'footer', readonly string[]>>,
+  currentTask: string,
+  size: WindowSize,
+  paint: Paint,
+): readonly (readonly string[])[] {
+  const whole = [...title, ...body, '', ...footer];
+  if (rowsOf(whole, size) <= size.rows) return [whole];
+  const rows = size.rows - rowsOf([...title, ...footer], size) - 1;
+  const pages = paginate(paragraphBlocks(body, 'paragraph', 'the list'), { ...size, rows })
+    .map((lines) => lines.slice(lines.findIndex(Boolean), lines.findLastIndex(Boolean) + 1))
+    .filter((lines) => lines.length > 0);
+  // A task's row has its mark and then its id.
+  const isCurrent = (line: string): boolean =>
+    stripVTControlCharacters(line).trim().split(/ +/)[1] === shortId(currentTask);
+  const first = Math.max(
+    0,
+    pages.findIndex((lines) => lines.some(isCurrent)),
+  );
+  return [...pages.slice(first), ...pages.slice(0, first)].map((lines, i) => {
+    const place = `Page ${((first + i) % pages.length) + 1} of ${pages.length}.`;
+    const next = i + 1 < pages.length ? 'Key m shows more.' : 'Key m goes back.';
+    return [...title, ...lines, ...footer, paint.warn(`${place} ${next}`)];
+  });
+}
+
 /** Formats one summary line per task. */
 export function overviewLines(result: RunResult, { root, width, paint }: ReportOptions): readonly string[] {
   const { title, tasks, graderError } = runView(result, root);
@@ -193,13 +226,15 @@ export function overviewLines(result: RunResult, { root, width, paint }: ReportO
   ];
 }
 
+const INVESTIGATIONS = { debug: 'To stop in a debugger before the failure', replay: 'To see the failing run again' };
+
 /** Suggests a command for investigating the failure: `debug` if available, otherwise `replay`. */
 export function debugLines(result: TaskResult, root: string): readonly string[] {
   const commands = nextView(result, root)?.commands ?? [];
-  const found = ['debug', 'replay']
-    .map((word) => commands.find(({ command }) => command.startsWith(`npx grade ${word} `)))
-    .find((one) => one !== undefined);
-  if (found) return [`${found.does}:`, `  ${found.command}`];
+  for (const [word, purpose] of Object.entries(INVESTIGATIONS)) {
+    const found = commands.find(({ command }) => command.startsWith(`npx grade ${word} `));
+    if (found) return [`${purpose}, run this in another terminal:`, `  ${found.command}`];
+  }
   if (hasNoFailure(result)) return ['No test fails, so there is nothing to debug.'];
   return [`No failure has a seed to replay. For a hint: npx grade hint ${shortId(result.task)}`];
 }
