@@ -7,6 +7,7 @@ const kindsByImportance = [
   'other-mark',
   'trigger',
   'picture',
+  'path-of-run',
   'middle-event',
   'paragraph',
   'outer-event',

@@ -42,7 +42,7 @@ export function counterexampleBlocks(
     ...pictureBlocks(view, layout),
     ...factBlocks(view, width),
     ...beforeCode,
-    ...codeBlocks(view, layout),
+    ...codeBlocks(view, layout).map((block) => (view.isStory ? belowEvents(block) : block)),
     ...(afterCode.some(({ lines }) => lines.length > 0) || view.rule !== '' || !isExample ? [blankLine()] : []),
     ...afterCode,
     ...(isExample ? [] : [{ ...setting, lines: setting.lines.map(paint.dim) }]),
@@ -53,6 +53,11 @@ export function counterexampleBlocks(
     },
   ];
   return blocks.filter(({ kind }, i) => kind !== 'spacing' || blocks[i - 1]?.kind !== 'spacing');
+}
+
+/** A run's code makes no sense without its events, so all but its key lines are hidden before them. */
+function belowEvents(block: Block): Block {
+  return block.kind === 'path' && !block.isHeading ? { ...block, kind: 'path-of-run' } : block;
 }
 
 export function codeBlocks({ file, excerpt, frame, bestMark }: CodeView, layout: Layout): readonly Block[] {

@@ -176,6 +176,22 @@ describe('with a path', () => {
     expect(text).not.toMatch(/Rule:|rank7/);
   });
 
+  test('a short window keeps the events of a run before the least relevant lines', () => {
+    const keyEvents = [1, 2, 3, 4, 5].map((number) => ({
+      number,
+      at: 0,
+      nodes: ['S1'],
+      text: `vote ${number}`,
+      more: [],
+    }));
+    const onNode = [{ ...deciding, node: 'S1' }];
+    const failure = { ...run, summary: 'Two leaders.', keyEvents, path: { ...path, excerpt: onNode, calls: onNode } };
+    const view = taskView({ ...task, tests: [{ ...failing('run', failure), step: 1 }] }, options.root);
+    const [page] = pagesOf(screenBlocks(view, { ...options, width: 120 }, true), { columns: 120, rows: 14 }, plain);
+    expect(page?.join('\n')).toMatch(/vote 1[^]*vote 2[^]*vote 3[^]*vote 4[^]*vote 5[^]*rank0[^]*rank1/);
+    expect(page?.join('\n')).not.toContain('rank7');
+  });
+
   test('a short window keeps the deciding event of a run, even if its details don’t fit', () => {
     const more = Array.from({ length: 6 }, (_, i) => `effect ${i}`);
     const keyEvents = [1, 2, 3].map((number) => ({ number, at: 0, nodes: ['S1'], text: `vote ${number}`, more }));
