@@ -134,6 +134,29 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
+  test('a whole path shows one call, and the failure’s value on its own line', async () => {
+    const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
+    const pathOf = (...rows: readonly (readonly [line: number, lastLine: number, note: string])[]) =>
+      pathView({
+        functions: ['make'],
+        lines: rows.map(([line, lastLine, note]) => ({ line, lastLine, depth: 0, text: '', notes: [note] })),
+      });
+    const wholePath = pathOf([1, 1, 'n = 0'], [2, 2, 'returns'], [1, 1, 'n = 4'], [3, 5, 'returns {term: 0}']);
+    await call(
+      page,
+      'editor.setSource',
+      'function make(n) {\n  if (!n) return;\n  return {\n    term: at(n),\n  };\n}',
+    );
+    await call(page, 'editor.showChain', { parts: [pathOf([4, 4, 'term is 0'])], wholePath });
+    await page.getByRole('button', { name: 'Whole path' }).click();
+    await textsOf(page, '.cm-path-note').toEqual(['← n = 4', '← term is 0', '← returns {term: 0}']);
+    await textsOf(page, '.cm-chain-end').toEqual(['    term: at(n),← term is 0']);
+    await page.getByLabel('Part of the path').selectOption('Part 1 of 2');
+    await textsOf(page, '.cm-path-note').toEqual(['← n = 0', '← returns']);
+    expect(await accessibilityProblems(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
+
   test('the editor works by keyboard before TypeScript loads', async () => {
     const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
     await call(page, 'editor.setSource', HANDLER);

@@ -1,9 +1,10 @@
 import { history, undo } from '@codemirror/commands';
-import { EditorState } from '@codemirror/state';
+import { javascript } from '@codemirror/lang-javascript';
+import { EditorState, type StateEffect } from '@codemirror/state';
 import { describe, expect, test } from 'vitest';
 import { pathView } from '../../../report/views/path-view.ts';
 import { replaceSource } from './replace-source.ts';
-import { setPath } from './shown-values.ts';
+import { chainEndInPath, setChain, setPartIndex, setPath, shownRows, shownValues } from './shown-values.ts';
 import { lineMarks, setSuspectLines, shownMarks, suspectLines } from './suspect-lines.ts';
 
 describe('the mark of line 2', () => {
@@ -36,6 +37,38 @@ test('a mark leaves out its values only while a path shows those of its statemen
   const messagesOf = (shown: EditorState) => shownMarks(shown).map(({ message }) => message);
   expect(messagesOf(state)).toEqual(['Suspect.', 'term is 4']);
   expect(messagesOf(state.update({ effects: setPath.of(null) }).state)).toEqual(['term is 4', 'term is 4']);
+});
+
+describe('a path in which a function is called three times', () => {
+  const doc = 'function apply(n) {\n  for (const one of n)\n    reply(one);\n}\nfunction stop() {\n}';
+  const pathOf = (lines: readonly number[], note: string) =>
+    pathView({
+      functions: [],
+      lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: '', notes: [note] })),
+    });
+  const calls = [
+    [1, 2, 4],
+    [1, 2, 3, 2, 3, 4],
+    [1, 2, 4, 5, 6],
+  ];
+  const chain = { parts: [pathOf([3], 'replies')], wholePath: pathOf(calls.flat(), 'n = 1') };
+  const start = EditorState.create({ doc, extensions: [javascript(), shownValues] });
+  const valuesWith = (note: string, ...more: readonly StateEffect<number>[]) =>
+    start
+      .update({ effects: [setChain.of(chain), setPath.of(pathOf(calls.flat(), note)), ...more] })
+      .state.field(shownValues);
+  const linesOf = (rows: readonly { line: number }[]) => rows.map(({ line }) => line);
+
+  test('shows one call at a time, first the one in which the chain ends', () => {
+    expect(valuesWith('n = 1').pathParts.map(linesOf)).toEqual(calls);
+    expect(linesOf(shownRows(valuesWith('n = 1')))).toEqual(calls[1]);
+    expect(linesOf(shownRows(valuesWith('n = 1', setPartIndex.of(2))))).toEqual(calls[2]);
+  });
+
+  test('stresses no line if its values are not those of the failure', () => {
+    expect(chainEndInPath(valuesWith('n = 1'))?.line).toBe(3);
+    expect(chainEndInPath(valuesWith('n = 2'))).toBeUndefined();
+  });
 });
 
 describe('replacing the source', () => {

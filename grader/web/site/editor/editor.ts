@@ -48,7 +48,7 @@ export interface Editor {
   readonly markLines: (marks: readonly LineMark[]) => void;
   /** Shows the lines that led to a failure, with their values, until the next edit. Scrolls to the last one. */
   readonly showChain: (chain: Chain | null) => void;
-  /** Shows the lines that ran instead, with their values, until the next edit. Scrolls to their middle. */
+  /** Shows the lines that ran instead, with their values, until the next edit. Scrolls to them. */
   readonly showPath: (path: PathView | null) => void;
   /** Puts the cursor on a line, scrolls to it and focuses the editor. */
   readonly goToLine: (line: number) => void;
