@@ -72,6 +72,20 @@ test('gives the editor every part of the chain, and the whole path of the last',
   expect(viewOf(failingWith({ summary: 'Wrong.' })).chain).toBeNull();
 });
 
+test('a planned failure shows the same chain in the editor and the summary, but no suspect line or mistake', () => {
+  const lines = [{ line: 4, lastLine: 4, depth: 0, text: 'step();', notes: ['n = 1'] }];
+  const path = { excerpt: [{ functions: ['quorumMatch'], lines }], calls: [], uncalled: [], usedFields: [] };
+  const frame = { marks: [{ line: 4, function: 'quorumMatch', notes: [] }], source: [{ line: 4, text: 'step();' }] };
+  const result: TaskResult = {
+    ...failingWith({ summary: 'Wrong.', path, frame }),
+    diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
+  };
+  expect(viewOf(result)).toMatchObject({ marks: [{ line: 4 }], mistake: 'it forgets' });
+  const { chain, counterexample, marks, mistake } = viewOf({ ...result, isPlannedFailure: true });
+  expect(chain?.parts).toMatchObject([{ rows: [{ line: 4, note: 'n = 1', isMarked: false }] }]);
+  expect([counterexample?.excerpt, marks, mistake]).toEqual([chain?.parts, [], '']);
+});
+
 test('marks the line of a load problem', () => {
   const problem = { kind: 'syntax', message: 'Unexpected "}".', line: 3 } as const;
   expect(viewOf({ ...unloadable, problem }).marks).toEqual([{ line: 3, message: problem.message }]);
