@@ -2,13 +2,12 @@ import { render } from 'preact';
 import { prefersReducedMotion } from '../../cluster/hooks.ts';
 import { EngineThread } from '../../play/engine-thread.ts';
 import { PlaySession } from '../../play/play-session.ts';
-import { PlayView } from '../../play/play-view.tsx';
 import { startSteps } from '../scenes/raft-cluster.ts';
+import { HomeCluster } from './home-cluster.tsx';
 
 const SERVER_COUNT = 5;
 /** By this simulated time, a leader has committed a few entries. */
 const OPENING_MS = 400;
-const REFERENCE = { runsLearnerCode: false };
 
 /** Fills `container` with a running cluster of the reference Raft. Throws if it can't. */
 export async function showHomeCluster(container: Element, engineScript: string): Promise<void> {
@@ -30,5 +29,5 @@ export async function showHomeCluster(container: Element, engineScript: string):
     if (session.status?.limitReached && playback.isRunning && !playback.hasNext) void start();
   });
   container.replaceChildren();
-  render(<PlayView session={session} setup={REFERENCE} onStartOver={() => void start()} />, container);
+  render(<HomeCluster session={session} onStartOver={() => void start()} />, container);
 }
