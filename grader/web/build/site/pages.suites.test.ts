@@ -75,6 +75,12 @@ describe.runIf(hasBrowser())('in a browser', () => {
     const { page, problems } = await openSitePage(server);
     const leader = page.locator('.ring-node.is-leads b');
     const oldLeader = await leader.innerText();
+    const cluster = page.locator('#home-cluster');
+    expect(await cluster.innerText()).toMatch(/^The leader copies/);
+    expect(await cluster.innerText()).not.toMatch(/Arrowheads|thinks|commitIndex/);
+    const controls = cluster.locator(':is(button, select, input):not(.ring-area *):visible');
+    expect((await controls.allInnerTexts()).join()).toMatch(/^ ?Pause,Crash the leader,Repair,More controls$/);
+    await page.getByRole('button', { name: 'More controls' }).click();
     await page.getByLabel('Speed').selectOption('4');
     await page.getByRole('button', { name: 'Crash the leader' }).click();
     await leader.filter({ hasNotText: oldLeader }).waitFor();
@@ -113,6 +119,16 @@ describe.runIf(hasBrowser())('in a browser', () => {
 
   test('the home page loads at most 200 KB for its cluster', async () => {
     expect(await homeClusterBytes(await sharedBrowser(), server.url)).toBeLessThanOrEqual(200_000);
+  });
+
+  test.each([660, 1366])('a comparison keeps its column headings in view at a width of %i', async (width) => {
+    const path = 'comparisons/raft-multi-paxos-viewstamped-replication/';
+    const { page } = await openSitePage(server, path, { viewport: { width, height: 500 } });
+    await page.locator('tbody tr').last().scrollIntoViewIfNeeded();
+    const header = await page.locator('.site-header').boundingBox();
+    const heading = await page.getByRole('columnheader', { name: 'Multi-Paxos' }).boundingBox();
+    expect(heading?.y).toBeCloseTo(header ? Math.max(0, header.y + header.height) : NaN, 0);
+    expect(await page.evaluate<number>('document.documentElement.scrollWidth')).toBeLessThanOrEqual(width);
   });
 
   test('no lesson or reference is wider than a phone', async () => {
