@@ -22,3 +22,14 @@ test.for<[Partial<CallPath>, string, string]>([
   expect(pathView(path, { isChain: true }).title).toBe(inChain);
   expect(pathView(path).title).toBe(alone);
 });
+
+test('the event of a line without values is named with the next value', () => {
+  const lines = [{ during: 3, notes: [] }, { during: 3, notes: ['term = 2'] }, { notes: [] }, { notes: ['returns 1'] }];
+  const { rows } = pathView({
+    node: 'S1',
+    number: 5,
+    functions: ['onElected'],
+    lines: lines.map((one, i) => ({ ...one, line: i + 1, lastLine: i + 1, depth: 0, text: '' })),
+  });
+  expect(rows.map(({ note }) => note)).toEqual(['', '(event #3) term = 2', '', '(event #5) returns 1']);
+});

@@ -60,13 +60,16 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
   const occasion = occasionOf(path, time);
   const onNode = node === undefined ? '' : ` on ${node}`;
   const place = `${onNode}${occasion && ` ${occasion}`}`;
+  const isAnnotated = (one: PathLine): boolean =>
+    noteOf(one) !== '' || markedLines.some((line) => spansLine(one, line));
   const digits = Math.max(context.digits ?? 2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
     const { line, lastLine, during, isAfterWrite, begunIn, repeat, rank = 0 } = one;
     const markedLine = markedLines.find((marked) => spansLine(one, marked));
     const isMarked = markedLine !== undefined;
-    const previous = lines[i - 1];
+    // A line without values leaves it to the next one to say when they ran.
+    const previous = lines.slice(0, i).findLast(isAnnotated);
     const repeatsAlike = previous?.depth === one.depth && previous.repeat?.join() === repeat?.join();
     const when = [
       begunIn === undefined || begunIn === previous?.begunIn || begunIn === previous?.during
@@ -82,7 +85,9 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
       gutter: `${isMarked ? '>' : ' '} ${String(line).padStart(digits)} |`,
       indent: '  '.repeat(Math.min(depths.indexOf(one.depth), DEPTH_SHOWN_MAX)),
       text: escapeText(one.text.replaceAll('\t', ' ')),
-      note: escapeText(`${when.length > 0 ? `(${when.join(', ')}) ` : ''}${rename(noteOf(one))}`.trimEnd()),
+      note: escapeText(
+        `${when.length > 0 && isAnnotated(one) ? `(${when.join(', ')}) ` : ''}${rename(noteOf(one))}`.trimEnd(),
+      ),
       isMarked,
       isStressed: isChain && path.isDeciding === true && i === lines.length - 1,
       rank,

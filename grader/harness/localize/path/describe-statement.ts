@@ -53,9 +53,8 @@ class StatementDescriber {
     this.#values = values;
   }
 
-  describe({ kind, expression, variables = [], function: name }: Statement, hasActed: boolean): readonly string[] {
+  describe({ kind, expression, variables = [] }: Statement, hasActed: boolean): readonly string[] {
     const { result, callsHelper, hasWaited } = this.#values;
-    if (kind === 'end') return [`${name} returns nothing`];
     if (kind === 'entry' || kind === 'item') {
       const items: readonly unknown[] = Array.isArray(result?.value) ? result.value : [];
       return items.flatMap((item, i) =>
@@ -123,11 +122,20 @@ class StatementDescriber {
     return decidingOperands(expression, isTruthy, true).flatMap((operand) => this.#decidingTests(operand));
   }
 
-  /** A comparison with a constant is told by its other side: `state.role is "leader"`. */
   #describeTest(test: Expression): string | undefined {
+    return this.#describeEquality(test) ?? this.#ownFact(test, true);
+  }
+
+  /** Names the operands where their values alone would say nothing, as in `null === null`: `state.votedFor is null`. */
+  #describeEquality(test: Expression): string | undefined {
     const [left, right] = operandsOf(test);
-    const isEquality = test.kind === 'comparison' && /^[!=]=/.test(test.operator ?? '');
-    return (isEquality && left && right?.kind === 'constant' && this.#ownFact(left, true)) || this.#ownFact(test, true);
+    if (test.kind !== 'comparison' || !/^[!=]=/.test(test.operator ?? '') || !left || !right) return undefined;
+    if (right.kind === 'constant') return this.#ownFact(left, true);
+    if (left.kind === 'constant') return this.#ownFact(right, true);
+    const [a, b] = [this.#copyOf(left), this.#copyOf(right)];
+    return a && b && a.value === b.value && (a.value === null || a.value === undefined)
+      ? `${this.#expand(left)} and ${this.#expand(right)} are both ${String(a.value)}`
+      : undefined;
   }
 
   /** Finds a field or item that was undefined, and that is then ordered, computed with or replaced by a default. */
@@ -176,7 +184,9 @@ class StatementDescriber {
         ? facts.filter((fact) => fact !== this.#ownFact(operand, decides))
         : facts;
     });
-    const own = this.#ownFact(expression, isTested || (includesVariables && this.#fits(expression, OPERAND_LENGTH)));
+    const own =
+      this.#describeEquality(expression) ??
+      this.#ownFact(expression, isTested || (includesVariables && this.#fits(expression, OPERAND_LENGTH)));
     return own === undefined ? inner : [...inner, own];
   }
 

@@ -38,7 +38,7 @@ async function record(body: string, state: object = {}, helpers = '') {
 test.each([
   [
     'if (state.term > 3 || state.log[2]?.term === 1) return;',
-    '2 > 3 is false; state.log[2] is undefined; undefined === 1 is false',
+    '2 > 3 is false; state.log[2] is undefined; state.log[2]?.term is undefined',
   ],
   ['if (state.term < 3 || state.log[2]) return;', '2 < 3 is true; returns'],
   [
@@ -51,12 +51,21 @@ test.each([
   ],
   [
     'return state.votes.some((id) => id === "S3");',
-    'in the callback: "S1" === "S3" is false; ["S1"].some(…) is false; returns false',
+    'in the callback: id is "S1"; ["S1"].some(…) is false; returns false',
   ],
+  ['if (state.votes.length !== 0) return;', 'state.votes is ["S1"]; returns'],
+  ['const isFirst = 1 === state.term;', 'state.term is 2; isFirst = false'],
+  ['if (state.vote === undefined) return;', 'state.vote is undefined; returns'],
+  ['if (state.vote === state.leader) return;', 'state.vote and state.leader are both undefined; returns'],
   ['await ctx.slow();', 'while it waits: term 2 → 9'],
   ['return state.log[0].term;', 'state.log is []; state.log[0] is undefined; stops with an error'],
 ])('describes %s', async (body, note) => {
   expect((await record(body, { term: 2, log: [], votes: ['S1'] })).notes).toEqual([note]);
+});
+
+test('a closing brace has no note', async () => {
+  const { recording, outline } = await record('state.term = 1;');
+  expect(executedLines(recording, outline).at(-1)).toMatchObject({ kind: 'end', notes: [] });
 });
 
 test('shows the result of a sort without its comparisons, which depend on the engine', async () => {
