@@ -135,7 +135,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
 
   test('shows a chosen event’s path in the editor, until the next edit', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
-    await grade(page, edited('  void ctx.persist();\n}', `  if (ctx.id === '${MARKUP}') return;\n}`));
+    await grade(page, edited('  void ctx.persist();\n}', `  if (ctx.id === '${MARKUP}'.trim()) return;\n}`));
     await page.locator('.path-link[title*=onClientCommand]').first().click();
     await page.locator('.cm-path-line', { hasText: 'ctx.log.append' }).waitFor();
     expect((await page.locator('.cm-path-note').allInnerTexts()).join()).toMatch(/log \[.*\] → \[[^]*<img src=x/);
