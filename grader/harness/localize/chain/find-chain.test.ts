@@ -263,3 +263,27 @@ test("shows the checks that a handler passed before its helper's wrong write", a
   const chain = await chainOf(source, { round: 0 }, [['onTimeout', { round: 0 }]], wrong.state('round'));
   expect(chain[0]).toBe('1:8 0 !== 0 is false');
 });
+
+test('shows the result of the helper that differs from the reference, however far it is from the fact', async () => {
+  const source = `export function isNewer(n) {
+    return n >= 1;
+  }
+  export function vote(state, n) {
+    const a = isNewer(n);
+    const b = a && n > 0;
+    const c = b && n < 9;
+    const d = c && n < 8;
+    if (d) state.vote = n;
+  }
+  export function lead(state) {
+    state.role = 'leader';
+  }`;
+  const calls: Call[] = [
+    ['vote', 2],
+    ['lead', null],
+  ];
+  const cause = { source: 'cause', fact: wrong.state('vote'), turn: 0, function: 'isNewer' } as const;
+  expect(await chainOf(source, { vote: 0, role: '' }, calls, wrong.state('role'), [cause])).toContain(
+    '1:2 2 >= 1 is true',
+  );
+});

@@ -56,7 +56,17 @@ export function startLinks(graph: ExecutionGraph, lead: Lead): readonly Link[] {
   const [best] = links;
   if (!best) return [];
   const checks = fact?.kind === 'action' || fact?.kind === 'state' ? passedCheckLinks(graph, best) : [];
-  return [...links.map((link) => ({ ...link, cost: link.cost - best.cost })), ...checks];
+  const answer = fact && lead.source === 'cause' ? helperResultLinks(scope, lead.function, best.step) : [];
+  return [...links.map((link) => ({ ...link, cost: link.cost - best.cost })), ...answer, ...checks];
+}
+
+/** Returns the last result of a suspect helper before a step. Guards and variables may put it too far away to be shown. */
+function helperResultLinks({ ofTurn }: Scope, suspect: string | undefined, before: Step): readonly Link[] {
+  const step = ofTurn.findLast(
+    ({ statement, depth, index, summary }) =>
+      statement.kind === 'return' && statement.function === suspect && depth > 0 && index < before.index && summary,
+  );
+  return step ? [{ step, cost: 0 }] : [];
 }
 
 /** Returns the early exits that a handler passed before it acted. A check that the code lacks belongs among them. */
