@@ -98,3 +98,18 @@ test('the last quiz asks only about tasks that the route has opened', () => {
   const isOpened = (task: string): boolean => new RegExp(`\\[task ${task}\\b`).test(route);
   expect(selectVariants(selectTopics(words), []).filter(({ subjects }) => !subjects.some(isOpened))).toEqual([]);
 });
+
+test('the three-day version reaches Paxos and Byzantine faults, and its days meet every core card', () => {
+  const sections = splitSections(route);
+  const plan =
+    sections.find(({ heading }) => heading.includes('three days'))?.body.match(/^\d\. .*(?:\n  .*)*/gm) ?? [];
+  expect(plan).toHaveLength(3);
+  const days = [...plan.join().matchAll(/\[day (\d+)\]/g)].map(([, day]) => `Day ${day}:`);
+  const taken = sections.filter(({ heading }) => days.some((day) => heading.startsWith(day)));
+  expect(taken.map(({ heading }) => heading).join()).toMatch(/Paxos.*Byzantine/);
+  // The first day has a drill of its own, and takes none from days 3 and 4.
+  const drills = taken.slice(2).flatMap(({ body }) => body.match(/\*\*Explain.*(?:\n  .*)*/g) ?? []);
+  const commands = [...plan, ...drills].join().matchAll(/`npx grade interview (.*?)`/g);
+  const met = [...commands].flatMap(([, topic = '']) => cardsOf(topic));
+  expect(questions.filter((card) => card.isCore && !met.includes(card))).toEqual([]);
+});
