@@ -1,5 +1,6 @@
 import { getOwn } from '../progress/task-records.ts';
 import { practiceOf, type PracticeRecords } from '../progress/weak-spots.ts';
+import { explainsMistake } from './explains-mistake.ts';
 import type { Question } from './questions.ts';
 import type { Review } from './review.ts';
 
@@ -25,7 +26,9 @@ export function forwardReason(question: Question, { reviewOf, practice }: StudyH
   const diagnoses = question.mistakes.flatMap((mistake) =>
     Object.entries(practice).flatMap(([task, { mistakes }]): ForwardReason[] => {
       const at = getOwn(mistakes, mistake);
-      return at === undefined ? [] : [{ kind: 'mistake', at, task, mistake }];
+      return at === undefined || !explainsMistake(question, mistake, task)
+        ? []
+        : [{ kind: 'mistake', at, task, mistake }];
     }),
   );
   const [latest] = [...wrongAnswers, ...diagnoses].sort((a, b) => Date.parse(b.at) - Date.parse(a.at));

@@ -8,6 +8,7 @@ import { fakeTask } from '../testing/fake-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { discover } from '../workbook/discover.ts';
 import { NEW_QUESTIONS_MAX } from './drill-queue.ts';
+import { forwardReason } from './history.ts';
 import { coreFirst, isDue } from './next-question.ts';
 import { readAllQuestions, readQuestions } from './questions.ts';
 import { readReviews } from './review-store.ts';
@@ -80,6 +81,23 @@ test('questions name only existing mistakes, the most important ones among them'
   const existing = new Set((await loadMistakes(root)).map(({ id }) => id));
   expect(named.filter((id) => !existing.has(id))).toEqual([]);
   expect(TOP_MISTAKES.filter((id) => !named.includes(id))).toEqual([]);
+});
+
+test.each([
+  ['G-TOCTOU', /^task-(0|10)|membership|whole-raft/, ['task-06-live-commitment']],
+  ['G-TOCTOU', /^task-1[1-4]/, ['task-11-paxos-prepare']],
+  ['G-STALE-AWAIT', /^task-(1[1-46-9]|20)/, []],
+])('%s in the tasks %s brings forward the cards of %j', async (mistake, ids, lessons) => {
+  const { tasks } = await discover(root);
+  const questions = await readAllQuestions(root, tasks);
+  for (const { id } of tasks.filter((task) => ids.test(task.id))) {
+    const practice = { [id]: { answers: [], forgotten: {}, mistakes: { [mistake]: new Date(0).toISOString() } } };
+    const forward = questions.filter((one) => forwardReason(one, { practice, reviewOf: () => undefined }));
+    expect(
+      forward.map(({ lesson }) => lesson.id),
+      id,
+    ).toEqual(lessons);
+  }
 });
 
 test('the card on the top five mistakes names their tasks in the order of the report', async () => {

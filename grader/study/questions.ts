@@ -1,7 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
-import { lessonOf, PRODUCTION_LESSON, type Lesson } from './lesson.ts';
+import { isSharedMistake } from './explains-mistake.ts';
+import { lessonOf, listLessons, PRODUCTION_LESSON, type Lesson } from './lesson.ts';
 import { splitSections } from './sections.ts';
 
 /** An interview question from a lesson's `interview.md`. */
@@ -16,6 +17,8 @@ export interface Question {
   readonly isCore: boolean;
   /** The ids in its `<!-- mistakes: … -->` comment. Diagnosing one of them brings the question forward. */
   readonly mistakes: readonly string[];
+  /** If it lists a shared mistake: the tasks that have a topic in common with its lesson. */
+  readonly relatedTasks?: readonly string[];
 }
 
 const ID_COMMENT = /^<!--\s*id:\s*(\S+?)\s*-->/m;
@@ -26,7 +29,13 @@ const TOPICS_COMMENT = /^<!--\s*topics:([^>]*)-->/m;
 
 /** Reads the tasks' questions in order. A task without an `interview.md` has none. */
 export async function readQuestions(tasks: readonly Task[]): Promise<readonly Question[]> {
-  return (await Promise.all(tasks.map((task) => readLessonQuestions(lessonOf(task), task.folder)))).flat();
+  const pages = await Promise.all(tasks.map((task) => readLessonQuestions(lessonOf(task), task.folder)));
+  const lessons = listLessons(pages.flat(), tasks);
+  return pages.flat().map((question) => {
+    if (!question.mistakes.some(isSharedMistake)) return question;
+    const related = lessons.filter(({ topics }) => topics.some((topic) => question.lesson.topics.includes(topic)));
+    return { ...question, relatedTasks: related.map(({ id }) => id) };
+  });
 }
 
 /** Reads the tasks' questions, and then those of the production lesson, if the workbook has it. */

@@ -2,6 +2,7 @@ import { getOwn } from '../progress/task-records.ts';
 import { openWrongAnswers, practiceOf } from '../progress/weak-spots.ts';
 import { escapeText } from '../support/escape.ts';
 import { formatList } from '../support/format-list.ts';
+import { explainsMistake } from './explains-mistake.ts';
 import { isReviewedSince, type StudyHistory } from './history.ts';
 import { listLessons, type Lesson } from './lesson.ts';
 import type { Question } from './questions.ts';
@@ -47,7 +48,7 @@ function weaknessOf(lesson: Lesson, questions: readonly Question[], history: Stu
   const mistakes = Object.entries(practiceOf(history.practice, lesson.id).mistakes).filter(([mistake, at]) => {
     // Records from earlier versions include the mistakes of traps.
     if (lesson.plannedMistakes.includes(mistake)) return false;
-    const related = questions.filter((one) => one.mistakes.includes(mistake));
+    const related = questions.filter((one) => explainsMistake(one, mistake, lesson.id));
     // Any of the lesson's questions clears a mistake that has none of its own.
     return !(related.length > 0 ? related : own).some(
       (one) => isRecalledSince(one, at, history) || hasRightAnswerSince(one, at, history),
