@@ -4,7 +4,7 @@ import { TOPICS } from '../study/quiz/quiz-topics.ts';
 import type { Quiz } from '../study/quiz/quiz.ts';
 import { documentOf } from './json-study.ts';
 import { figureLines } from './terminal/quiz-figure-lines.ts';
-import { quizCommand, settingParagraphs } from './views/quiz-texts.ts';
+import { assumptionBlocks, quizCommand, settingBlocks, type SettingBlock } from './views/quiz-texts.ts';
 
 const QUIZ_HEADING = '# Consensus quiz';
 const FIGURE_WIDTH = 80;
@@ -12,11 +12,16 @@ const FIGURE_WIDTH = 80;
 /** Formats the questions as Markdown. The seed is left out, because it gives the key away. */
 export function quizSheet(quiz: Quiz): string {
   return formatDocument([QUIZ_HEADING], quiz, (question) => [
-    ...settingParagraphs(question),
+    ...settingBlocks(question).map(blockMarkdown),
     ...question.figures.map((figure) => ['```text', ...figureLines(figure, FIGURE_WIDTH), '```'].join('\n')),
     `**${question.prompt}** ${describeForm(question.form)}`,
     'Answer: ____________________',
   ]);
+}
+
+function blockMarkdown(block: SettingBlock): string {
+  if (block.kind === 'list') return block.items.map((item) => `- ${item}`).join('\n');
+  return block.kind === 'emphasized' ? `> **${block.text}**` : block.text;
 }
 
 export function quizKey(quiz: Quiz): string {
@@ -48,17 +53,21 @@ function formatDocument(
 }
 
 export function quizJson(quiz: Quiz): string {
-  const questions = [...quiz.questions()].map(
-    ({ topic, setting, assumptions, figures, prompt, form, key, witnesses, study }) => ({
+  const questions = [...quiz.questions()].map((question) => {
+    const { topic, setting, figures, prompt, form, key, witnesses, study } = question;
+    const assumptions = assumptionBlocks(question).flatMap((block) =>
+      block.kind === 'list' ? block.items : block.text,
+    );
+    return {
       topic,
-      setting: setting.concat(assumptions ?? []),
+      setting: [...setting, ...assumptions],
       figures,
       prompt,
       form,
       key,
       witnesses: witnesses.map(({ option, text, events }) => ({ option, text, events })),
       study,
-    }),
-  );
+    };
+  });
   return documentOf('quiz', { seed: quiz.seed, topics: quiz.topics, questions });
 }

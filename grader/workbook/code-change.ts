@@ -7,8 +7,10 @@ export interface CodeChange {
   readonly task: string;
   /** The protocol's common name, such as `Raft`. */
   readonly protocol: string;
-  /** The change in plain words, with every assumption that the answer needs. */
+  /** The change in plain words. */
   readonly description: string;
+  /** What the answer assumes about the cluster. A hand-out from an earlier version has this in `description`. */
+  readonly assumptions?: string;
   /** `liveness` means that safety still holds. */
   readonly breaks: 'safety' | 'liveness' | 'nothing';
   readonly explanation: string;

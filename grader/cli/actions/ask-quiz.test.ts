@@ -73,3 +73,8 @@ test.for([40, 80])('every kind of question fits %i columns', async (width) => {
   expect(isInterrupted).toBe(false);
   expect(lines.filter(({ length }) => length > width)).toEqual([]);
 });
+
+test('marks each line of the change', async () => {
+  const quiz = createQuiz({ topics: ['changes'], seed: 10_000_000_001, count: 1 }, changes);
+  expect((await play([], { quiz, width: 20 })).text).toMatch(/\n\n {2}│ Votes are not\n {2}│ saved\.\n\n/);
+});

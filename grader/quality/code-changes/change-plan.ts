@@ -18,7 +18,7 @@ export interface ChangePlan<ProtocolScript extends Script = Script> extends Pick
 
 export interface Catalogue<ProtocolScript extends Script = Script> {
   readonly protocol: string;
-  /** Ends every description, so that the assumptions don't hint at the answer. */
+  /** Follows every description, so that the assumptions don't hint at the answer. */
   readonly assumptions: (servers: number) => string;
   /** Its checkers are only the end-to-end safety properties: violating an internal invariant proves no harm. */
   readonly setup: LessonSetup;

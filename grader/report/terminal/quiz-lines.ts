@@ -2,12 +2,13 @@ import { describeForm, type Feedback } from '../../study/quiz/answer.ts';
 import { TOPICS } from '../../study/quiz/quiz-topics.ts';
 import type { NumberedQuestion } from '../../study/quiz/question.ts';
 import { range } from '../../study/quiz/sampling.ts';
-import { settingParagraphs } from '../views/quiz-texts.ts';
+import { settingBlocks, type SettingBlock } from '../views/quiz-texts.ts';
 import type { ReportOptions } from './paint.ts';
 import { figureLines } from './quiz-figure-lines.ts';
-import { readingWidth, wrapAfter } from './wrap.ts';
+import { readingWidth, wrap, wrapAfter } from './wrap.ts';
 
 const INDENT = '  ';
+const QUOTE_MARGIN = `${INDENT}│ `;
 
 export function quizParagraph(text: string, { width }: ReportOptions, marker = ''): readonly string[] {
   return wrapAfter(INDENT + marker, text, readingWidth(width));
@@ -22,13 +23,20 @@ export function quizQuestionLines(
   const { paint, width } = options;
   return separated([
     wrapAfter(`${number} of ${count}: `, TOPICS[topic].title, width).map(paint.strong),
-    ...settingParagraphs(question).map((text) => quizParagraph(text, options)),
+    ...settingBlocks(question).map((block) => blockLines(block, options)),
     sideBySide(
       figures.map((figure) => figureLines(figure, width - INDENT.length)),
       width,
     ),
     [...quizParagraph(prompt, options).map(paint.strong), ...quizParagraph(describeForm(form), options).map(paint.dim)],
   ]);
+}
+
+function blockLines(block: SettingBlock, options: ReportOptions): readonly string[] {
+  if (block.kind === 'list') return block.items.flatMap((item) => quizParagraph(item, options, '- '));
+  if (block.kind === 'paragraph') return quizParagraph(block.text, options);
+  const lines = wrap(block.text, readingWidth(options.width) - QUOTE_MARGIN.length);
+  return lines.map((line) => QUOTE_MARGIN + options.paint.strong(line));
 }
 
 export function feedbackLines(

@@ -12,10 +12,27 @@ export function olderQuizNotice({ seed, currentSeed }: Quiz): string | null {
   return `Seed ${seed} selects an older, smaller set of questions. For the current set, use seed ${currentSeed}.`;
 }
 
-/** Returns the paragraphs above a question's figures, without repeating an earlier question's assumptions. */
-export function settingParagraphs({ setting, assumptions, assumptionsFrom }: NumberedQuestion): readonly string[] {
-  if (assumptions === undefined) return setting;
-  return [...setting, assumptionsFrom === undefined ? assumptions : sameAssumptions(assumptionsFrom)];
+export type SettingBlock =
+  | { readonly kind: 'paragraph' | 'emphasized'; readonly text: string }
+  | { readonly kind: 'list'; readonly items: readonly string[] };
+
+/** Returns the text above a question's figures, without repeating an earlier question's assumptions. */
+export function settingBlocks(question: NumberedQuestion): readonly SettingBlock[] {
+  const { assumptionsFrom } = question;
+  if (assumptionsFrom === undefined) return [...situationBlocks(question), ...assumptionBlocks(question)];
+  return [...situationBlocks(question), { kind: 'paragraph', text: sameAssumptions(assumptionsFrom) }];
+}
+
+export function situationBlocks({ setting, emphasized }: NumberedQuestion): readonly SettingBlock[] {
+  return setting.map((text, i) => ({ kind: i === emphasized ? 'emphasized' : 'paragraph', text }));
+}
+
+export function assumptionBlocks({ assumptions, definitions }: NumberedQuestion): readonly SettingBlock[] {
+  const items = definitions?.map(({ option, meaning }) => `${option}: ${meaning}`);
+  return [
+    ...(assumptions === undefined ? [] : [{ kind: 'paragraph', text: assumptions } as const]),
+    ...(items ? [{ kind: 'list', items } as const] : []),
+  ];
 }
 
 export function sameAssumptions(number: number): string {

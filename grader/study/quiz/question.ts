@@ -6,8 +6,12 @@ import type { Log, RaftScript } from './raft/model.ts';
 export interface QuizQuestion {
   /** The situation, in paragraphs. With `assumptions`, it has everything that the key needs. */
   readonly setting: readonly string[];
+  /** The index of a paragraph of `setting` that is set apart, because the question is about it. */
+  readonly emphasized?: number;
   /** A last paragraph that other questions share, and that a quiz need show only once. */
   readonly assumptions?: string;
+  /** What each option means. It is shown and left out together with `assumptions`. */
+  readonly definitions?: readonly { readonly option: string; readonly meaning: string }[];
   readonly figures: readonly Figure[];
   readonly prompt: string;
   readonly form: AnswerForm;

@@ -90,6 +90,12 @@ test('a sheet states shared assumptions once', () => {
   ]);
 });
 
+test('a sheet sets the change apart from its assumptions, and lists what the answers mean', () => {
+  const sheet = quizSheet(createQuiz({ topics: ['changes'], seed: SEED }, changes.slice(0, 1)));
+  expect(sheet).toMatch(/this change:\n\n> \*\*A leader commits .* is from\.\*\*\n\nAssume 3 servers/);
+  expect(sheet).toMatch(/\n- safety: .*\n- liveness: .*\n- nothing: /);
+});
+
 test('a wrong answer names the lesson of the rule that it overlooks', () => {
   for (const question of sampleQuestions('logs', 30))
     for (const { option = '', text } of question.witnesses.filter(({ script }) => !script))

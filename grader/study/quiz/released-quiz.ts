@@ -29,6 +29,9 @@ const ALIASES: Readonly<Record<ReleasedTopic, readonly string[]>> = {
 const TRAP_SHARE = 0.7;
 const TRAP_ATTEMPTS = 30;
 
+const CHANGE_ASSUMPTIONS =
+  'Messages can be lost, delayed, duplicated and reordered, and servers can crash and restart with their disks. Answer "safety" if something wrong can happen, such as a lost commit or two decisions. Otherwise, answer "liveness" if the cluster can stay stuck although the network has recovered and enough servers for the original protocol are running, and "nothing" if it is at worst slower.';
+
 type Draw = (random: Random) => QuizQuestion;
 
 const QUORUM_DRAWS: readonly Draw[] = [
@@ -52,7 +55,7 @@ const SOURCES: Readonly<Record<ReleasedTopic, (random: Random, changes: readonly
     return preferTraps(random, () => paxosQuestion(random, questionAbout));
   },
   changes: (random, changes) => {
-    const remaining = shuffled(changes, random).map(changeQuestion);
+    const remaining = shuffled(changes, random).map(releasedChangeQuestion);
     return () => remaining.pop();
   },
   quorums: (random) => {
@@ -88,6 +91,12 @@ export function* releasedQuestions(
       yield { number: asked.size, topic, ...question };
     }
   }
+}
+
+function releasedChangeQuestion(change: CodeChange): QuizQuestion {
+  const { emphasized: _emphasized, definitions: _definitions, setting, ...question } = changeQuestion(change);
+  const opening = `An implementation of ${change.protocol} is changed in one way, and otherwise follows its paper.`;
+  return { ...question, setting: [setting.with(0, opening).join(' ')], assumptions: CHANGE_ASSUMPTIONS };
 }
 
 /** Usually prefers a question that one randomly chosen misconception gets wrong. */

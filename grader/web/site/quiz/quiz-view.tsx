@@ -1,6 +1,13 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { describeScore, sameAssumptions, spoilerWarning } from '../../../report/views/quiz-texts.ts';
+import {
+  assumptionBlocks,
+  describeScore,
+  sameAssumptions,
+  situationBlocks,
+  spoilerWarning,
+  type SettingBlock,
+} from '../../../report/views/quiz-texts.ts';
 import { PRODUCTION_LESSON } from '../../../study/lesson.ts';
 import { checkAnswer } from '../../../study/quiz/answer.ts';
 import type { Answer, NumberedQuestion } from '../../../study/quiz/question.ts';
@@ -70,7 +77,7 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
       </section>
     );
 
-  const { topic, setting, assumptions, assumptionsFrom, figures, study } = question;
+  const { topic, assumptionsFrom, figures, study } = question;
   const change = changes.find(({ name }) => name === question.change);
   const isSolved = solvedTaskIds(page).has(study.lesson);
   const feedback = answer === undefined ? undefined : checkAnswer(question, answer);
@@ -87,15 +94,13 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
           {number} of {quiz.count}
         </span>
       </h2>
-      {setting.map((text) => (
-        <p>{text}</p>
-      ))}
+      {situationBlocks(question).map(renderBlock)}
       {assumptionsFrom === undefined ? (
-        assumptions && <p>{assumptions}</p>
+        assumptionBlocks(question).map(renderBlock)
       ) : (
         <details>
           <summary>{sameAssumptions(assumptionsFrom)}</summary>
-          <p>{assumptions}</p>
+          {assumptionBlocks(question).map(renderBlock)}
         </details>
       )}
       {figures.length > 0 && (
@@ -126,6 +131,18 @@ export function QuizView({ page, quiz, changes, onNewQuiz }: QuizViewProps): JSX
         </div>
       )}
     </section>
+  );
+}
+
+function renderBlock(block: SettingBlock): JSX.Element {
+  if (block.kind !== 'list')
+    return <p class={block.kind === 'emphasized' ? 'quiz-subject' : undefined}>{block.text}</p>;
+  return (
+    <ul class="quiz-definitions">
+      {block.items.map((item) => (
+        <li>{item}</li>
+      ))}
+    </ul>
   );
 }
 
