@@ -1,5 +1,6 @@
 import type { Comparison } from './comparison.ts';
 import { createSearch } from './search/create-search.ts';
+import { isQuestion, subjectOf } from './search/is-question.ts';
 import type { GlossaryNames } from './search/search-entry.ts';
 import { correctTypo, isJoiningWord, keyOf, wordsOf } from './words.ts';
 
@@ -9,7 +10,7 @@ export function searchComparisons(
   comparisons: readonly Comparison[],
   glossary: GlossaryNames = [],
 ): readonly Comparison[] | string {
-  const named = comparisons.filter(({ name, title }) => [name, title].map(keyOf).includes(keyOf(topic)));
+  const named = comparisons.filter((comparison) => isNamed(comparison, topic));
   if (named.length > 0) return named;
   const query = wordsOf(topic)
     .filter((word) => !isJoiningWord(word))
@@ -25,6 +26,18 @@ export function searchComparisons(
   const suggestion = correctTypo(topic, names);
   const hint = suggestion === null ? '`npx grade compare` lists them all.' : `Did you mean \`${suggestion}\`?`;
   return `There is no comparison about \`${topic}\`. ${hint}`;
+}
+
+/** Whether the topic is a sentence that merely shares words with the comparisons that it found. */
+export function isComparisonGuess(topic: string, found: readonly Comparison[]): boolean {
+  const isPartOfTitle = ({ title }: Comparison): boolean => keyOf(title).includes(keyOf(topic));
+  return (
+    isQuestion(subjectOf(topic)) && !found.some((comparison) => isNamed(comparison, topic) || isPartOfTitle(comparison))
+  );
+}
+
+function isNamed({ name, title }: Comparison, topic: string): boolean {
+  return [name, title].map(keyOf).includes(keyOf(topic));
 }
 
 function subjectsOf({ name, title, columns }: Comparison): string {

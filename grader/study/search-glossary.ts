@@ -1,16 +1,30 @@
 import type { Rule } from '../harness/trace/checker.ts';
 import { entryNames, type Concept } from './glossary.ts';
 import { createSearch } from './search/create-search.ts';
+import { isQuestion, subjectOf } from './search/is-question.ts';
 import { correctTypo, keyOf, wordsOf } from './words.ts';
+
+const CONJUNCTION = / (?:and|or|vs\.?|versus) /i;
 
 /** Finds the concepts that the query names, as `safety and liveness` names two. Returns a message if there is none. */
 export function searchGlossary(query: string, concepts: readonly Concept[]): readonly Concept[] | string {
-  const subject = query.replace(/^(what (is|are) (an? |the )?)?(difference between )?/i, '');
+  const subject = subjectOf(query);
   const whole = findNamed(subject, concepts);
   if (whole.length > 0) return whole;
-  const parts = subject.split(/ (?:and|or|vs\.?|versus) /i).map((part) => findNamed(part, concepts));
+  const parts = subject.split(CONJUNCTION).map((part) => findNamed(part, concepts));
   if (parts.every(({ length }) => length > 0)) return unique(parts.flat());
   return notFoundMessage(query, concepts);
+}
+
+/** Whether the query is a sentence that merely shares words with the names of the concepts that it found. */
+export function isGlossaryGuess(query: string, found: readonly Concept[]): boolean {
+  const parts = subjectOf(query).split(CONJUNCTION);
+  const names = found.flatMap((concept) => [
+    concept.term,
+    ...entryNames(concept),
+    ...concept.rules.flatMap(citationsOf),
+  ]);
+  return parts.some((part) => isQuestion(part) && !names.some((name) => keyOf(name).includes(keyOf(part))));
 }
 
 /** Finds concepts by a name, or by the id or name of a rule. A whole name wins over part of one. */

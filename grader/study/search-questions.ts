@@ -56,6 +56,15 @@ export function searchQuestions<Q extends Question>(
   return `${notFound} ${suggestion === null ? advice : `Did you mean \`${suggestion}\`?`}`;
 }
 
+/** Whether the topic only selects tasks, or starts or ends with `core` or a range. Elsewhere those are part of a question. */
+export function hasFilter(topic: string): boolean {
+  const words = topic.toLowerCase().match(/[^\s,]+/g) ?? [];
+  return (
+    words.every((word) => TASK_NUMBER.test(word) || word === 'task' || isJoiningWord(word)) ||
+    [words[0], words.at(-1)].some((word = '') => word === CORE || RANGE.test(word))
+  );
+}
+
 /** Returns a message if the range is malformed or has no task. It may have gaps, because courses leave tasks out. */
 function checkRange(range: string, tasks: readonly Task[]): string | null {
   const bounds = boundsOf(range);

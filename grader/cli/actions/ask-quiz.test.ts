@@ -74,7 +74,7 @@ test.for([40, 80])('every kind of question fits %i columns', async (width) => {
   expect(lines.filter(({ length }) => length > width)).toEqual([]);
 });
 
-test('marks each line of the change', async () => {
+test('sets the change apart', async () => {
   const quiz = createQuiz({ topics: ['changes'], seed: 10_000_000_001, count: 1 }, changes);
-  expect((await play([], { quiz, width: 20 })).text).toMatch(/\n\n {2}│ Votes are not\n {2}│ saved\.\n\n/);
+  expect((await play([], { quiz })).text).toMatch(/\n\n {2}│ Votes are not saved\.\n\n/);
 });

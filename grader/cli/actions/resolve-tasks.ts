@@ -21,7 +21,7 @@ export async function resolveTasks(session: Session, selectors: readonly string[
     const message = (absent.length > 0 ? absent : unknown).join('\n');
     if (!selectors.some((word) => /^mistakes?$/i.test(word))) throw new UsageError(message);
     // Imported lazily, so that gradings don't load the search.
-    const { withClosestAnswers } = await import('./closest-answers.ts');
+    const { withClosestAnswers } = await import('./look-up.ts');
     throw new UsageError(await withClosestAnswers(session, 'common mistakes', message));
   }
   if (chosen.length === 0) throw new UsageError('There are no tasks in this workbook yet.');

@@ -38,9 +38,19 @@ test('suggests a correction for a mistyped topic', async () => {
   expect(err).toContain('Did you mean `pbft`?');
 });
 
-test('names the interview card that compares what no table does', async () => {
+test('answers with the interview card that compares what no table does', async () => {
   book.write('tasks/task-12-accept/interview.md', '## How does Paxos differ from 2PC?\n\nIt never blocks.\n');
-  expect((await grade('compare', '2pc', 'vs', 'paxos')).err).toMatch(
-    /from 2PC\?.*\n +npx grade interview how-does-paxos-differ-from-2pc\n/,
+  const { code, out, err } = await grade('compare', '2pc', 'vs', 'paxos');
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  expect(out).toMatch(
+    /^The best.*\n\n1\. .*from 2PC\?.*\n +It never blocks\.\n +npx grade interview how-does-paxos-differ-from-2pc\n/,
   );
+  expect((await grade('compare', '2pc', 'vs', 'paxos', '--json')).code).toBe(2);
+});
+
+test('a question gets several answers, even if only one table has its words', async () => {
+  const { out } = await grade('compare', 'should I do paxos?');
+  expect(out).toContain('npx grade compare raft-paxos');
+  expect(out).toContain('npx grade interview how-does-paxos');
+  expect((await grade('compare', 'what is the difference between raft and paxos')).out).toMatch(/^Raft, Paxos\n/);
 });

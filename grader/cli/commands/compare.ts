@@ -1,5 +1,5 @@
 import { readComparisons } from '../../study/comparison.ts';
-import { searchComparisons } from '../../study/search-comparisons.ts';
+import { isComparisonGuess, searchComparisons } from '../../study/search-comparisons.ts';
 import { comparisonLines, comparisonListLines } from '../../report/terminal/comparison-lines.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { jsonComparisons } from '../../report/json-study.ts';
@@ -7,7 +7,7 @@ import { UsageError } from '../../support/usage-error.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import { readGlossaryNames } from '../../study/glossary.ts';
-import { withClosestAnswers } from '../actions/closest-answers.ts';
+import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
 
 export const addCompare: AddCommand = (yargs, session, finish) =>
   yargs.command(
@@ -38,6 +38,10 @@ async function compare(session: Session, topic: string, json: boolean): Promise<
   const comparisons = await readComparisons(root);
   if (comparisons.length === 0) throw new UsageError('There are no comparisons in this workbook yet.');
   const found = topic === '' ? comparisons : searchComparisons(topic, comparisons, await readGlossaryNames(root));
+  if (!json && (typeof found === 'string' || isComparisonGuess(topic, found))) {
+    await lookUp(session, { query: topic, notFound: typeof found === 'string' ? found : undefined, reveals: true });
+    return;
+  }
   if (typeof found === 'string') throw new UsageError(await withClosestAnswers(session, topic, found));
   const [only, ...others] = found;
   if (json) terminal.printRaw(jsonComparisons(found));

@@ -47,3 +47,21 @@ test('finds a rule by its id or name, and shows its name and source', async () =
   );
   expect((await grade('concepts', 'leader', 'completeness')).out).toBe(out);
 });
+
+test('a question gets three answers, and a name that reads like one gets its entry', async () => {
+  book.write(
+    'tasks/glossary.md',
+    '## at-most-once\n\nNo retry.\n\n## random timeout\n\nIt breaks ties.\n\n## timer\n\nIt fires after a timeout.\n\n## seed\n\nIt fixes random choices.\n',
+  );
+  const { code, out } = await grade('concepts', 'why are timeouts random');
+  expect(code).toBe(0);
+  expect(out.match(/^\d\. .*/gm)).toHaveLength(3);
+  expect(out).toContain('1. random timeout (glossary)\n   It breaks ties.');
+  expect((await grade('concepts', 'at most once vs seed')).out).toMatch(/^at-most-once\n[^]*\nseed\n/);
+});
+
+test('a question that matches only in part fails, after the matches', async () => {
+  const { code, out, err } = await grade('concepts', 'how do I plant tomato seeds in winter');
+  expect({ code, out }).toEqual({ code: 2, out: '' });
+  expect(err).toMatch(/^These match only in part:\n\n1\. seed[^]*\nThere is no concept/);
+});

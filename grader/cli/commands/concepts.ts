@@ -1,10 +1,10 @@
 import { readGlossary, withRules } from '../../study/glossary.ts';
-import { searchGlossary } from '../../study/search-glossary.ts';
+import { isGlossaryGuess, searchGlossary } from '../../study/search-glossary.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { glossaryLines, glossaryListLines } from '../../report/terminal/glossary-lines.ts';
 import { jsonConcepts } from '../../report/json-study.ts';
 import { UsageError } from '../../support/usage-error.ts';
-import { withClosestAnswers } from '../actions/closest-answers.ts';
+import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
 import type { AddCommand, Session } from '../session.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 
@@ -25,7 +25,7 @@ export const addConcepts: AddCommand = (yargs, session, finish) =>
           ['$0 concepts', 'List all terms'],
           ['$0 concepts matchIndex', 'Show the definition, its source and the tasks that use it'],
           ['$0 concepts LC', 'Explain a rule that a report cites'],
-          ['$0 concepts why are timeouts random', 'Search the lessons, cards and tables'],
+          ['$0 concepts why are timeouts random', 'Show the three best answers to a question'],
         ]),
     async (args) => {
       await explain(session, args.word.map(String).join(' '), args.json);
@@ -42,6 +42,10 @@ async function explain(session: Session, word: string, json: boolean): Promise<v
   if (glossary.length === 0)
     throw new UsageError('This workbook has no glossary: tasks/glossary.md is missing, or empty.');
   const found = word === '' ? glossary : searchGlossary(word, glossary);
+  if (!json && (typeof found === 'string' || isGlossaryGuess(word, found))) {
+    await lookUp(session, { query: word, notFound: typeof found === 'string' ? found : undefined, reveals: true });
+    return;
+  }
   if (typeof found === 'string') throw new UsageError(await withClosestAnswers(session, word, found));
   if (json) terminal.printRaw(jsonConcepts(found));
   else terminal.print(word === '' ? glossaryListLines(found, options) : glossaryLines(found, options));

@@ -123,14 +123,26 @@ test('lists the production lesson, and marks core questions and those brought fo
   });
 });
 
-test('a look-up without an answer points to the lesson, and quotes no fold', async () => {
+test('a question that no card answers points to the lesson, and quotes no fold', async () => {
   book.write(
     'tasks/task-10-store/README.md',
     '# Store\n\n## Gossip\n\nRumours spread.\n\n<details>\n<summary>Why this fails</summary>\n\nRumours are secret.\n\n</details>\n',
   );
-  const { code, err } = await grade('interview', 'what is a rumour?');
-  expect(code).toBe(2);
-  expect(err).toContain('  Gossip (Store)\n    Rumours spread.\n    tasks/task-10-store/README.md:3\n');
+  const { code, out } = await grade('interview', 'what is a rumour?');
+  expect(code).toBe(0);
+  expect(out).toContain('1. Gossip (Store)\n   Rumours spread.\n   tasks/task-10-store/README.md:3\n');
+});
+
+test('a question gets answers of any kind, which --list only names', async () => {
+  book.write('tasks/glossary.md', '## log\n\nIt keeps each committed entry.\n');
+  const question = 'when is my entry committed';
+  const { code, out } = await grade('interview', question);
+  expect(code).toBe(0);
+  expect(out).toMatch(/1\. When is an entry committed.*\n +When a majority has it\.[^]*2\. log \(glossary\)/);
+  const listed = (await grade('interview', question, '--list')).out;
+  expect(listed).toContain('2. log (glossary)');
+  expect(listed).not.toContain('majority');
+  expect((await grade('interview', '1-3', question, '--list')).out).toMatch(/^\d questions?: /);
 });
 
 test('`grade mistakes` names a command that selects the card', async () => {

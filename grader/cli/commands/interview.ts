@@ -5,7 +5,7 @@ import { writeReview } from '../../study/review-store.ts';
 import { readGlossaryNames } from '../../study/glossary.ts';
 import { planDrill, type DrillPlan } from '../../study/plan-drill.ts';
 import type { CardSelection } from '../../study/search/find-cards.ts';
-import { searchQuestions } from '../../study/search-questions.ts';
+import { hasFilter, searchQuestions } from '../../study/search-questions.ts';
 import { readAllQuestions, type Question } from '../../study/questions.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { jsonQuestions } from '../../report/json-study.ts';
@@ -13,7 +13,7 @@ import { questionListLines } from '../../report/terminal/question-lines.ts';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { selectTasks } from '../../workbook/select.ts';
-import { withClosestAnswers } from '../actions/closest-answers.ts';
+import { lookUp, withClosestAnswers } from '../actions/look-up.ts';
 import { drill, type DrillContext } from '../actions/drill.ts';
 import { openPrompt } from '../terminal/prompt.ts';
 import type { AddCommand, Session } from '../session.ts';
@@ -50,7 +50,7 @@ export const addInterview: AddCommand = (yargs, session, finish) =>
         .epilogue(
           'Weak spots come from wrong quiz answers and from mistakes in your code. Right answers clear them, and ' +
             'solving a task clears its mistakes. A session has up to ten new questions, core ones first.\n\n' +
-            'Filters combine, as in `core 1-5`. A search by words first asks up to three best matches, due or not. ' +
+            'Filters combine, as in `core 1-5`. A question lists its three best answers, and asks the cards among them, due or not. ' +
             'A broad topic, such as `raft`, follows the schedule.',
         )
         .example([
@@ -74,7 +74,17 @@ interface InterviewArguments {
 async function interview(session: Session, { topic, list, all, shuffle, json }: InterviewArguments): Promise<ExitCode> {
   const { root, terminal } = session;
   const options = reportOptions(root, terminal);
-  const chosen = await resolveQuestions(session, topic);
+  let chosen = await resolveQuestions(session, topic);
+  const isFreeText = !hasFilter(topic) && (typeof chosen === 'string' || chosen.isGuess === true);
+  if (isFreeText && !json) {
+    const notFound = typeof chosen === 'string' ? chosen : undefined;
+    const cards = await lookUp(session, { query: topic, notFound, reveals: !list && !terminal.canAsk });
+    if (list || !terminal.canAsk || cards.length === 0) return exitCodes.passed;
+    terminal.print(['']);
+    chosen = { questions: cards, best: cards };
+  }
+  if (typeof chosen === 'string')
+    throw new UsageError(isFreeText ? await withClosestAnswers(session, topic, chosen) : chosen);
   const history = await readHistory(root);
   const plan = planDrill(chosen, history, { asksAll: all, shuffleSeed: shuffle ? randomInt(2 ** 32) : undefined });
   const { questions } = shuffle ? plan : chosen;
@@ -119,7 +129,8 @@ export async function runDrill(
   );
 }
 
-async function resolveQuestions(session: Session, topic: string): Promise<CardSelection<Question>> {
+/** Returns a message if no card matches. */
+async function resolveQuestions(session: Session, topic: string): Promise<CardSelection<Question> | string> {
   const { root, cwd, loadTasks } = session;
   const { tasks } = await loadTasks();
   const questions = await readAllQuestions(root, tasks);
@@ -129,15 +140,13 @@ async function resolveQuestions(session: Session, topic: string): Promise<CardSe
   const resolvePath = (word: string): string =>
     /^\.|[/\\]/.test(word) ? (selectTasks([word], ids, { root, cwd }).ids[0] ?? word) : word;
   const resolved = topic.split(' ').map(resolvePath).join(' ');
-  const chosen = searchQuestions(
+  return searchQuestions(
     resolved,
     tasks,
     questions,
     '`npx grade interview --list` shows them all.',
     await readGlossaryNames(root),
   );
-  if (typeof chosen === 'string') throw new UsageError(await withClosestAnswers(session, topic, chosen));
-  return chosen;
 }
 
 /** Returns a function that saves a rating and prints each distinct warning only once. */

@@ -1,22 +1,44 @@
 import { basename } from 'node:path';
+import type { BestAnswers } from '../../study/search/best-answers.ts';
 import type { SearchHit } from '../../study/search/create-search.ts';
 import { excerptOf } from '../../study/search/excerpt.ts';
 import type { BookEntry } from '../../study/search/search-entry.ts';
 import { wordsOf } from '../../study/words.ts';
 import { escapeText } from '../../support/escape.ts';
+import type { ReportOptions } from './paint.ts';
+import { proseLines } from './prose-lines.ts';
 import { firstLines, readingWidth, wrapAfter } from './wrap.ts';
 
 const EXCERPT_LINES_MAX = 2;
-const INDENT = '    ';
+const INDENT = '   ';
+const KIND_NAMES = { card: 'interview card', term: 'glossary', comparison: 'comparison', section: 'lesson' };
 
-/** Formats a search result, and the command or file that shows it. */
-export function searchHitLines(hit: SearchHit<BookEntry>, terminalWidth: number): readonly string[] {
-  const { title, place } = hit.entry;
-  const width = readingWidth(terminalWidth);
+/** Lists the answers, each with the command or file that shows it. `bestText` is the first one's whole text, in Markdown. */
+export function bestAnswersLines(
+  { answers, section, isClose }: BestAnswers,
+  options: ReportOptions,
+  bestText?: string,
+): readonly string[] {
+  const blocks = [
+    ...answers.map((hit, i) => hitLines(hit, `${i + 1}. `, options, i === 0 ? bestText : undefined)),
+    ...(section ? [hitLines(section, 'See also: ', options)] : []),
+  ];
+  if (blocks.length === 0) return [];
+  const heading = isClose ? 'The best matches in the workbook:' : 'These match only in part:';
+  return [heading, ...blocks.flatMap((lines) => ['', ...lines])];
+}
+
+function hitLines(hit: SearchHit<BookEntry>, marker: string, options: ReportOptions, text?: string): readonly string[] {
+  const { title, place, kind } = hit.entry;
+  const width = readingWidth(options.width);
   const excerpt = firstLines(escapeText(excerptOf(hit)), width - INDENT.length, EXCERPT_LINES_MAX);
+  const label = kind === 'section' && place ? place : KIND_NAMES[kind];
   return [
-    ...wrapAfter('  ', escapeText(place ? `${title} (${place})` : title), width),
-    ...[...excerpt, escapeText(pointerTo(hit.entry))].filter((line) => line !== '').map((line) => INDENT + line),
+    ...wrapAfter(marker, escapeText(`${title} (${label})`), width).map(options.paint.strong),
+    ...(text === undefined
+      ? excerpt.filter((line) => line !== '').map((line) => INDENT + line)
+      : proseLines(text, options, INDENT)),
+    INDENT + options.paint.dim(escapeText(pointerTo(hit.entry))),
   ];
 }
 

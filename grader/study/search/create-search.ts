@@ -1,5 +1,5 @@
 import { sum } from '../../support/sum.ts';
-import { keyOf } from '../words.ts';
+import { keyOf, wordsOf } from '../words.ts';
 import { parseQuery, type Keyword, type Expansion } from './parse-query.ts';
 import { PhraseIndex } from './phrase-index.ts';
 import type { GlossaryNames, SearchEntry } from './search-entry.ts';
@@ -31,6 +31,8 @@ const VAGUE_WEIGHT = 0.4;
 const PAIR_WEIGHT = 0.3;
 /** For a title that says no more than the query. */
 const TITLE_BONUS = 0.4;
+/** The start of a title names its entry only if it has this many words. */
+const TITLE_START_WORDS_MIN = 5;
 const LEVEL_WEIGHTS = { overview: 1.15, detail: 0.8 };
 
 interface Match extends Expansion {
@@ -123,6 +125,7 @@ function hitOf<Entry extends SearchEntry>(
 /** Ranks the entries that the query names first, because a common word such as “term” gives its definition a low score. */
 function createNameRanking(query: string, keywords: readonly Keyword[]): (entry: SearchEntry) => number {
   const key = keyOf(query);
+  const isLong = wordsOf(query).length >= TITLE_START_WORDS_MIN;
   const subject = keywords
     .flatMap(({ term, expansions }) => expansions.find(({ kind }) => kind === 'correction')?.phrase ?? term)
     .join();
@@ -133,6 +136,7 @@ function createNameRanking(query: string, keywords: readonly Keyword[]): (entry:
       keys.includes(key) && keyOf(title).includes(key),
       keys.includes(key),
       keyOf(title) === key,
+      isLong && keyOf(title).startsWith(key),
       subjects[0] === subject,
       subjects.includes(subject),
     ];

@@ -23,7 +23,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'Can an isolated leader on the smaller, minority side accept writes?',
   ],
   'a-leader-is-deposed-with-requests-in-hand-what-does-it-tell-the-clients': [
-    'What happens to pending requests if the leader fails in the middle of a write?',
+    'What happens to pending requests if the leader is replaced?',
   ],
   'a-new-leader-takes-over-which-slots-does-it-have-to-look-after-and-what-does-it-propose-there': [
     'How does a new Multi-Paxos leader take over unfinished work?',
@@ -39,6 +39,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'at-least-once': ['What if the leader crashes after committing but before replying, or the reply is lost?'],
   'backup-and-restore': ['Does replication protect against deleting data by accident?'],
   'ballot': ["What corresponds to Raft's term in Paxos?"],
+  'can-a-follower-serve-reads': ['Is it safe to read from a replica, or from any node?'],
   'can-two-servers-lead-at-the-same-time-in-raft': [
     'Can two nodes both think that they are in charge?',
     'What does the old leader do when it comes back?',
@@ -69,6 +70,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   'election-timeout': ['How does a follower know or notice that the leader is dead?'],
   'epaxos': ['Is there a consensus protocol without a leader?'],
+  'etcd-and-zookeeper': ['Should I use ZooKeeper or etcd?'],
   'fencing-token': ['How does storage refuse a zombie, a former lock holder that still writes?'],
   'finality': ["How does Bitcoin's mining differ from voting?", 'Can a block be reverted?'],
   'heartbeat': ['Why does an idle leader keep sending empty messages?', 'How does it show that it is alive?'],
@@ -102,6 +104,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'What stops a server that is behind, or is missing data, from winning an election and becoming leader?',
     'Can a failover lose committed writes?',
   ],
+  'how-does-spanner-use-truetime': ['What is commit wait, or external consistency?'],
   'how-many-replies-does-a-client-wait-for-and-why-not-2f-1': [
     'How can a client trust a result, if some answers are lies?',
   ],
@@ -123,6 +126,9 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   'leader-append-only': ['Does a leader ever delete or overwrite entries in its own log?'],
   'leader-change': ['How long is the cluster unavailable after it loses its leader?'],
   'leader-changes-and-slow-disks': ['Why does my cluster keep electing new leaders, again and again, under load?'],
+  'leader-crashes-in-the-middle-of-a-write': [
+    'Is an entry lost if the leader dies before it is replicated or committed, halfway through?',
+  ],
   'leadercommit': ['How do followers find out, or learn, that an entry is committed?'],
   'lease': ['Does Raft depend on synchronized clocks?', 'What if a clock is wrong, out of sync or jumps?'],
   'linearizability': ['What does it mean to behave like a single copy, where every read sees the latest write?'],
@@ -201,6 +207,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
   ],
   'view-change': ["How do PBFT's replicas replace or get rid of a bad, faulty or silent primary?"],
   'walk-me-through-a-write-in-raft': [
+    'How does log replication work?',
     'What happens, step by step, when a client writes a key?',
     'How is a request copied to the followers, from start to finish?',
   ],

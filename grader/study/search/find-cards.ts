@@ -1,21 +1,27 @@
 import type { Question } from '../questions.ts';
-import { keyOf } from '../words.ts';
+import { keyOf, wordsOf } from '../words.ts';
+import { ANSWERS_MAX } from './best-answers.ts';
 import { cardEntry } from './card-entry.ts';
 import { createSearch } from './create-search.ts';
+import { isQuestion } from './is-question.ts';
 import type { GlossaryNames } from './search-entry.ts';
 
-const BEST_CARDS_MAX = 3;
+/** For the best cards of a topic. */
 const TOP_SCORE_SHARE_MIN = 0.65;
 /** For a card that lacks some of the words. */
 const COVERAGE_MIN = 0.65;
 /** A topic with more cards, such as `raft`, is a subject to study and has no best answer. */
 const NARROW_TOPIC_CARDS_MAX = 20;
+/** More words describe a question, unless they are a lesson's topic. */
+const TOPIC_WORDS_MAX = 2;
 
 export interface CardSelection<Q extends Question> {
   /** Starts with `best`. The others are in the workbook's order. */
   readonly questions: readonly Q[];
   /** The best answers to a search by words. They are asked whether or not they are due. */
   readonly best: readonly Q[];
+  /** Set if the words name neither a card nor a topic. The learner must then be shown all of `best`. */
+  readonly isGuess?: boolean;
 }
 
 /** Finds the card with this id or question, or else the closest cards and all that have every word. */
@@ -25,7 +31,7 @@ export function findCards<Q extends Question>(
   glossary: GlossaryNames,
 ): CardSelection<Q> {
   const key = keyOf(query);
-  const named = cards.filter(({ slug, question }) => slug === query || keyOf(question) === key);
+  const named = cards.filter(({ slug, question }) => [slug, question].map(keyOf).includes(key));
   if (named.length > 0) return { questions: named, best: named };
   const hits = createSearch(
     cards.map((card) => ({ card, ...cardEntry(card) })),
@@ -35,9 +41,11 @@ export function findCards<Q extends Question>(
   const isTopic = cards.some(({ lesson }) => lesson.topics.map(keyOf).includes(key));
   if (isTopic && complete.length > NARROW_TOPIC_CARDS_MAX) return { questions: complete, best: [] };
   const close = hits.filter(({ hasAllWords, coverage }) => hasAllWords || coverage >= COVERAGE_MIN);
-  const best = close
-    .filter(({ score }) => score >= TOP_SCORE_SHARE_MIN * (close[0]?.score ?? 0))
-    .slice(0, BEST_CARDS_MAX)
-    .map(({ entry }) => entry.card);
-  return { questions: [...new Set([...best, ...complete])], best };
+  const isKeywords = isTopic || (!isQuestion(query) && wordsOf(query).length <= TOPIC_WORDS_MAX);
+  const isGuess = close.length > 0 && !(isKeywords && complete.length > 0);
+  const candidates = isGuess
+    ? hits
+    : close.filter(({ score }) => score >= TOP_SCORE_SHARE_MIN * (close[0]?.score ?? 0));
+  const best = candidates.slice(0, ANSWERS_MAX).map(({ entry }) => entry.card);
+  return { questions: [...new Set([...best, ...complete])], best, isGuess };
 }

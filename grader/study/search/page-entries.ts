@@ -17,14 +17,15 @@ const DETAIL_HEADING = /^(?:Step \d|Day \d|(?:Steps|Details|Go further|Sources|M
 export function pageEntries(file: string, markdown: string): readonly BookEntry[] {
   const sections = outlineOf(markdown);
   const terms = file === GLOSSARY ? parseGlossary(markdown) : [];
-  const kind = file.startsWith('tasks/comparisons/') ? 'comparison' : 'section';
   return sections
     .flatMap((section): readonly BookEntry[] => {
       const { heading, anchor, line } = section;
       const place = anchor === '' ? '' : (sections[0]?.heading ?? '');
+      const kind = anchor === '' && file.startsWith('tasks/comparisons/') ? 'comparison' : 'section';
       const base: BookEntry = { kind, file, anchor, line, title: heading, place };
       const term = terms.find((one) => one.term === heading);
       if (term) return [{ ...proseEntry(section, base), kind: 'term', names: [...entryNames(term), ...term.ruleIds] }];
+      if (kind === 'comparison') return [comparisonEntry(section, base), ...foldEntries(section, base)];
       return [proseEntry(section, base), ...foldEntries(section, base), ...memberEntries(section, base)];
     })
     .filter(({ text, answer }) => text || answer);
@@ -40,6 +41,12 @@ function proseEntry({ heading, anchor, blocks, folds }: OutlineSection, base: Bo
     askedAs: everydayQuestionsOf(anchor),
     level: levelOf(base.file, heading),
   };
+}
+
+/** A table's column headings say what it compares, so they count more than its cells. */
+function comparisonEntry(section: OutlineSection, base: BookEntry): BookEntry {
+  const columns = section.blocks.find(({ cells }) => cells.length > 1)?.cells ?? [];
+  return { ...proseEntry(section, base), askedAs: `What is the difference between ${columns.join(', ')}?` };
 }
 
 function levelOf(file: string, heading: string): BookEntry['level'] {

@@ -6,7 +6,9 @@ import { isStopWord, stemOf } from './terms.ts';
 /** In a longer query, a word that exists is taken to be finished. */
 const UNFINISHED_QUERY_WORDS_MAX = 2;
 /** Without these, “how does Paxos work” and “what is the point of terms” ask for a definition. */
-const QUESTION_FRAME = /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain) \w+|(?<=^how .*) works?\W*$/gi;
+const QUESTION_FRAME = /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain) \w+|(?<=\bhow .*) works?\W*$/gi;
+/** Asks for an explanation of any subject. As keywords, these rare words would outweigh the subject. */
+const REQUEST = /\b(?:\w+ (?:me|us)|walk) ?through\b|\bdescribe\b|\bgive (?:me|us)\b/gi;
 
 /** A word of the query that carries meaning. */
 export interface Keyword {
@@ -23,7 +25,7 @@ export interface Expansion {
 }
 
 export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly Synonym[]): readonly Keyword[] {
-  const words = wordsOf(query.replaceAll(QUESTION_FRAME, ' '));
+  const words = wordsOf(query.replaceAll(REQUEST, ' ').replaceAll(QUESTION_FRAME, ' '));
   const isKnown = ({ phrase }: Expansion): boolean => index.find(phrase).size > 0;
   return words.flatMap((word, position) => {
     if (isStopWord(word)) return [];

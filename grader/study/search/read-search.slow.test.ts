@@ -6,7 +6,9 @@ import { readGlossaryNames } from '../glossary.ts';
 import { readAllQuestions } from '../questions.ts';
 import { searchComparisons } from '../search-comparisons.ts';
 import { searchQuestions } from '../search-questions.ts';
+import { bestAnswers } from './best-answers.ts';
 import { EVERYDAY_QUESTIONS } from './everyday-questions.ts';
+import { findCards } from './find-cards.ts';
 import { readSearch } from './read-search.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -31,6 +33,33 @@ test.each([
       .slice(0, 3)
       .map(({ entry }) => entry.title),
   ).toContainEqual(expect.stringMatching(title));
+});
+
+test.each([
+  ['walk me through how raft elects a leader', /leader election/],
+  ['take us through a view change', /^view change$/],
+  ['the leader died while my write was in flight', /middle of a write/],
+  ['may I send reads to followers', /follower (serve )?read/],
+  ['why does spanner need atomic clocks', /TrueTime/],
+  ['etcd or zookeeper', /etcd differ from ZooKeeper/],
+  ['ctx.persist', /^ctx\.persist/],
+])('“%s” has its answer first', (query, title) => {
+  expect(bestAnswers(search(query)).answers[0]?.entry.title).toMatch(title);
+});
+
+test('a comparison is found by its columns', () => {
+  const { answers } = bestAnswers(search('how is raft different from pbft'));
+  expect(answers.map(({ entry }) => entry.file)).toContain('tasks/comparisons/crash-byzantine.md');
+});
+
+test('a question selects three cards, and a card’s id or question only that card', () => {
+  expect(searchQuestions('how does raft elect its leader', tasks, cards, '', glossary)).toMatchObject({
+    isGuess: true,
+    best: { length: 3 },
+  });
+  for (const card of cards)
+    for (const name of [card.slug, card.question])
+      expect(findCards(name, cards, glossary), name).toEqual({ questions: [card], best: [card] });
 });
 
 test('every everyday question belongs to an entry', () => {

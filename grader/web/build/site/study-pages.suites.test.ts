@@ -133,6 +133,8 @@ describe.runIf(hasBrowser())('the quiz, interview and solution pages', () => {
     expect(await page.locator('.question-counts').textContent()).toMatch(/^10 questions/);
     await page.locator('#app').getByLabel('Search').fill('hartbeat');
     expect(await page.locator('#app .notice').textContent()).toContain('Did you mean “heartbeat');
+    await page.locator('#app').getByLabel('Search').fill('when is an entry committed');
+    expect(await page.locator('.best-cards a').count()).toBe(3);
     await page.locator('#app').getByLabel('Search').fill('odd size');
     await page.getByRole('button', { name: 'Browse all' }).click();
     await page.reload();

@@ -12,7 +12,7 @@ import { DrillPanel, type ReviewStore } from '../study/drill-panel.ts';
 import { historyOf } from '../study/load-history.ts';
 import { loadQuestions, type SiteQuestion } from '../study/load-questions.ts';
 import { QuestionFilter } from '../study/question-filter.ts';
-import { renderQuestionList } from '../study/question-list.ts';
+import { renderBestCards, renderQuestionList } from '../study/question-list.ts';
 import { viewSwitch } from '../study/view-switch.ts';
 
 const VIEWS = [
@@ -51,7 +51,8 @@ startPage(async ({ app, tasks, workspace, query }) => {
         ? new DrillPanel(planDrill(found, store.history(), filter.drillOptions()), store)
         : undefined;
     if (typeof found === 'string') content.replaceChildren(notice(found));
-    else content.replaceChildren(...(drill ? [drill.element] : renderQuestionList(chosen, store.history())));
+    else if (!drill) content.replaceChildren(...renderQuestionList(chosen, store.history()));
+    else content.replaceChildren(...(found.isGuess ? [renderBestCards(found.best)] : []), drill.element);
     showCounts();
   }
 

@@ -26,3 +26,18 @@ export function renderQuestionList(questions: readonly SiteQuestion[], history: 
     html('section', { class: 'question-group' }, [html('h2', {}, lessonTitle(lesson)), ...members.map(renderEntry)]),
   );
 }
+
+/** Names the cards that a question in free words has found. Each links to a drill of its own. */
+export function renderBestCards(cards: readonly SiteQuestion[]): HTMLElement {
+  const items = cards.map(({ slug, questionHtml }) =>
+    html('li', {}, [withMarkup(html('a', { href: `?search=${encodeURIComponent(slug)}` }), questionHtml)]),
+  );
+  return html('div', { class: 'best-cards' }, [
+    html(
+      'p',
+      { class: 'aside' },
+      'The cards that match best. The search at the top of the page also covers the glossary and the comparisons.',
+    ),
+    html('ol', {}, items),
+  ]);
+}

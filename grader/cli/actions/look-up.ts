@@ -1,0 +1,54 @@
+import { plain } from '../../report/terminal/paint.ts';
+import { bestAnswersLines } from '../../report/terminal/search-lines.ts';
+import { readGlossary } from '../../study/glossary.ts';
+import { readAllQuestions, type Question } from '../../study/questions.ts';
+import { bestAnswers, type BestAnswers } from '../../study/search/best-answers.ts';
+import { cardEntry } from '../../study/search/card-entry.ts';
+import { readSearch } from '../../study/search/read-search.ts';
+import type { BookEntry } from '../../study/search/search-entry.ts';
+import { UsageError } from '../../support/usage-error.ts';
+import type { Session } from '../session.ts';
+import { reportOptions } from '../terminal/terminal.ts';
+
+interface LookUp {
+  readonly query: string;
+  /** The command's message if its own search found nothing. The look-up then fails unless it has a close answer. */
+  readonly notFound: string | undefined;
+  /** Whether to print the best answer's whole text. */
+  readonly reveals: boolean;
+}
+
+/** Prints the best answers of any kind to a query in free words. Returns the cards among them. */
+export async function lookUp(session: Session, { query, notFound, reveals }: LookUp): Promise<readonly Question[]> {
+  const { root, terminal, loadTasks } = session;
+  const found = await findAnswers(session, query);
+  if (notFound !== undefined && !found.isClose) throw new UsageError(afterAnswers(session, found, notFound));
+  const questions = await readAllQuestions(root, (await loadTasks()).tasks);
+  const cardOf = ({ file, anchor }: BookEntry): Question | undefined =>
+    questions.find((one) => one.slug === anchor && cardEntry(one).file === file);
+  const textOf = async (entry: BookEntry): Promise<string | undefined> =>
+    entry.kind === 'term'
+      ? (await readGlossary(root)).find(({ term }) => term === entry.title)?.text
+      : cardOf(entry)?.answer;
+  const [best] = found.answers;
+  const text = reveals && best ? await textOf(best.entry) : undefined;
+  terminal.print(bestAnswersLines(found, reportOptions(root, terminal), text));
+  return found.answers.flatMap(({ entry }) => cardOf(entry) ?? []);
+}
+
+/** Returns an error message, after the closest matches if there are any. */
+export async function withClosestAnswers(session: Session, query: string, message: string): Promise<string> {
+  return afterAnswers(session, await findAnswers(session, query), message);
+}
+
+async function findAnswers({ root, loadTasks }: Session, query: string): Promise<BestAnswers> {
+  // As a word, a number would match unrelated text.
+  if (!/\p{L}/u.test(query)) return bestAnswers([]);
+  const search = await readSearch(root, (await loadTasks()).tasks);
+  return bestAnswers(search(query));
+}
+
+function afterAnswers({ root, terminal }: Session, found: BestAnswers, message: string): string {
+  const lines = bestAnswersLines(found, { ...reportOptions(root, terminal), paint: plain });
+  return [...lines, ...(lines.length > 0 ? [''] : []), message].join('\n');
+}
