@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Task } from '../results/model.ts';
-import { isSharedMistake } from './explains-mistake.ts';
+import { isSharedMistake, type MistakeLinks } from './explains-mistake.ts';
 import { lessonOf, listLessons, PRODUCTION_LESSON, type Lesson } from './lesson.ts';
 import { splitSections } from './sections.ts';
 
 /** An interview question from a lesson's `interview.md`. */
-export interface Question {
+export interface Question extends MistakeLinks {
   readonly lesson: Lesson;
   /** The key of its review schedule: the id in the question's `<!-- id: … -->` comment, or else its hyphenated text. */
   readonly slug: string;
@@ -15,10 +15,6 @@ export interface Question {
   readonly answer: string;
   /** Set by a `<!-- core -->` comment. */
   readonly isCore: boolean;
-  /** The ids in its `<!-- mistakes: … -->` comment. Diagnosing one of them brings the question forward. */
-  readonly mistakes: readonly string[];
-  /** If it lists a shared mistake: the tasks that have a topic in common with its lesson. */
-  readonly relatedTasks?: readonly string[];
 }
 
 const ID_COMMENT = /^<!--\s*id:\s*(\S+?)\s*-->/m;
