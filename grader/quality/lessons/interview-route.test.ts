@@ -107,9 +107,8 @@ test('the three-day version reaches Paxos and Byzantine faults, and its days mee
   const days = [...plan.join().matchAll(/\[day (\d+)\]/g)].map(([, day]) => `Day ${day}:`);
   const taken = sections.filter(({ heading }) => days.some((day) => heading.startsWith(day)));
   expect(taken.map(({ heading }) => heading).join()).toMatch(/Paxos.*Byzantine/);
-  // The first day has a drill of its own, and takes none from days 3 and 4.
-  const drills = taken.slice(2).flatMap(({ body }) => body.match(/\*\*Explain.*(?:\n  .*)*/g) ?? []);
-  const commands = [...plan, ...drills].join().matchAll(/`npx grade interview (.*?)`/g);
+  const drills = taken.flatMap(({ body }) => body.match(/\*\*Explain.*(?:\n  .*)*/g) ?? []);
+  const commands = drills.join().matchAll(/`npx grade interview (.*?)`/g);
   const met = [...commands].flatMap(([, topic = '']) => cardsOf(topic));
   expect(questions.filter((card) => card.isCore && !met.includes(card))).toEqual([]);
 });
