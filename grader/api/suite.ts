@@ -44,6 +44,7 @@ export {
   type Dimension,
 } from '../harness/suite/fuzz/space.ts';
 export { idleRuns } from '../harness/suite/fuzz/idle-runs.ts';
+export { outlastingRuns } from '../harness/suite/fuzz/outlasting-runs.ts';
 
 // Rows and their checks
 export { canonicalText, isEqual } from '../harness/kernel/plain.ts';

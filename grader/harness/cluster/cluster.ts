@@ -69,6 +69,8 @@ export class Cluster implements FleetEnvironment {
   /** Manual timers that have been set and are withheld from the queue. */
   readonly #manualTimers: { readonly afterMs: Milliseconds; readonly pending: PendingEvent }[] = [];
   #areTimersAutomatic = false;
+  #isWithheld: ((pending: PendingEvent) => boolean) | undefined;
+  readonly #withheld: PendingEvent[] = [];
 
   constructor(options: ClusterOptions, hostedNodes: readonly HostedNode[]) {
     this.#options = options;
@@ -131,7 +133,9 @@ export class Cluster implements FleetEnvironment {
       return this.#recordNetworkEvent('cut', pending.envelope);
     if (pending.kind === 'envelope' && this.admits?.(pending.envelope) === false)
       return this.#recordNetworkEvent('held', pending.envelope);
-    this.fleet.handle(pending);
+    if (!this.#isWithheld?.(pending)) return this.fleet.handle(pending);
+    this.#withheld.push(pending);
+    if (pending.kind === 'envelope') this.#recordNetworkEvent('held', pending.envelope);
   }
 
   // The `FleetEnvironment` implementation: `post` sends a message and `plan` schedules an event.
@@ -196,6 +200,12 @@ export class Cluster implements FleetEnvironment {
     const envelopes = this.#network.release(from);
     if (order === 'newest-first') envelopes.reverse();
     for (const envelope of envelopes) this.#queue.push(this.#now, { kind: 'envelope', envelope });
+  }
+
+  /** Lets the events that were withheld so far happen, and withholds those that `selects` from now on. */
+  withhold(selects: ((pending: PendingEvent) => boolean) | undefined): void {
+    this.#isWithheld = selects;
+    for (const pending of this.#withheld.splice(0)) this.#queue.push(this.#now, pending);
   }
 
   /** Cuts exactly these links and restores all others. */

@@ -119,7 +119,12 @@ export type Effect =
  * their step.
  */
 export function isImmediateTimer(timer: string): boolean {
-  return timer.startsWith('work ') || timer.startsWith('soon ');
+  return isExecution(timer) || timer.startsWith('soon ');
+}
+
+/** Whether the timer ends a call of the state machine. */
+export function isExecution(timer: string): boolean {
+  return timer.startsWith('work ');
 }
 
 /** Whether the timer implements `ctx.work()` or `ctx.after()`. */
@@ -129,7 +134,7 @@ export function isSleep(timer: string): boolean {
 
 /** Describes the call that set this timer. The harness also uses timers to implement waits. */
 export function describeTimer(timer: string): string {
-  if (timer.startsWith('work ')) return 'calls the state machine';
+  if (isExecution(timer)) return 'calls the state machine';
   return isSleep(timer) ? 'starts a wait' : 'sets a timer';
 }
 

@@ -3,7 +3,7 @@ import type { Milliseconds, NodeId } from '../node/node.ts';
 import type { Rule, Violation } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { ScriptStep } from './script-step.ts';
-import type { Envelope } from './fleet-environment.ts';
+import type { Envelope, PendingEvent } from './fleet-environment.ts';
 
 /** A read-only view of a run in progress. */
 export interface ObservedRun {
@@ -29,6 +29,8 @@ export type Reaction =
   | ({ readonly do: 'fail'; readonly rule: Rule } & Violation)
   /** Asks `admits` about each arriving message from now on, and withholds those that it refuses. */
   | { readonly do: 'filter'; readonly admits: ((envelope: Envelope) => boolean) | undefined }
+  /** Releases the events that were withheld so far. From now on, those that `selects` wait when they are due. */
+  | { readonly do: 'withhold'; readonly selects: ((pending: PendingEvent) => boolean) | undefined }
   /** Delivers a message that `admits` has seen. */
   | { readonly do: 'deliver'; readonly envelope: Envelope }
   /** Makes the network reliable, and disks and state machines fast. */

@@ -257,6 +257,8 @@ class Simulation {
       case 'filter':
         this.#cluster.admits = reaction.admits;
         return;
+      case 'withhold':
+        return this.#cluster.withhold(reaction.selects);
       case 'deliver':
         this.#cluster.fleet.handle({ kind: 'envelope', envelope: reaction.envelope });
         return this.#cluster.fleet.settle();

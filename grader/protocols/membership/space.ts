@@ -2,7 +2,7 @@ import { serversOf } from '../../harness/cluster/circumstances.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import type { ConfigurationSpace, Level } from '../../harness/suite/fuzz/space.ts';
 import { put } from '../raft/script.ts';
-import { raftSpace } from '../raft/space.ts';
+import { raftRounds, raftSpace, reportOfRaft } from '../raft/space.ts';
 import { membershipInvariants } from './rules.ts';
 import { addServer, foundedBy, removeServer } from './script.ts';
 
@@ -17,6 +17,8 @@ function requestMix(...kinds: readonly ((server: string) => object)[]): Level {
 export const membershipSpace: ConfigurationSpace = {
   servers: [2, 3, 4, 4, 5, 5, 6],
   faults: raftSpace.faults,
+  reportOf: reportOfRaft,
+  rounds: raftRounds,
   base: { checkers: membershipInvariants, settleWithinMs: 30_000, mustAnswer: true, forMs: 2000 },
   dimensions: {
     ...commonDimensions,

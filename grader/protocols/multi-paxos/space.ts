@@ -2,9 +2,10 @@ import { serversOf } from '../../harness/cluster/circumstances.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
+import type { Refusal } from '../raft/messages.ts';
 import { raftSpace } from '../raft/space.ts';
 import type { Command } from '../raft/state.ts';
-import { multiPaxosCheckerNames } from './rules.ts';
+import { multiPaxosCheckerNames, multiPaxosRules } from './rules.ts';
 import { read, roundOf, swap, write } from './script.ts';
 import type { ReplicaState } from './state.ts';
 import { parseBallot } from '../paxos/ballots.ts';
@@ -19,6 +20,11 @@ function requestOf(client: number): { readonly command: Command } {
   return { command: [write(value, id), read(id), swap(value, client, id)][client % 3] as Command };
 }
 
+function isResult(reply: unknown): boolean {
+  const { error } = (reply ?? {}) as Partial<Refusal>;
+  return error !== 'not-leader' && error !== 'unknown';
+}
+
 /** The clusters in which Multi-Paxos must work. */
 export const multiPaxosSpace: ConfigurationSpace = {
   servers: [2, 3, 3, 3, 3, 4, 5, 5, 7],
@@ -28,6 +34,12 @@ export const multiPaxosSpace: ConfigurationSpace = {
     isLeader: role === 'leader',
     lastApplied,
   }),
+  rounds: {
+    name: 'ballot',
+    endedBy: 'partition',
+    holds: ['write', 'incoming', 'outgoing', 'timer'],
+    retries: { isResult, rule: multiPaxosRules.progress },
+  },
   base: {
     checkers: multiPaxosCheckerNames,
     settleWithinMs: 30_000,

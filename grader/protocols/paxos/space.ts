@@ -2,6 +2,8 @@ import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { propose } from './script.ts';
+import { parseBallot } from './ballots.ts';
+import type { AcceptorState } from './state.ts';
 
 const { links, disks, length, faultRate } = commonDimensions;
 
@@ -10,6 +12,12 @@ export const paxosSpace: ConfigurationSpace = {
   servers: [1, 2, 3, 3, 3, 4, 5, 5, 6, 11],
   // Partitions only separate servers, and acceptors don't talk to each other.
   faults: ['crash', 'reboot', 'power-cut', 'client-crash', 'pause', 'random-links', 'slow-disk', 'retry'],
+  reportOf: ({ promised, acceptedN }: Partial<AcceptorState>) => ({
+    term: parseBallot(promised)?.[0] ?? 0,
+    isLeader: false,
+    lastApplied: parseBallot(acceptedN)?.[0] ?? 0,
+  }),
+  rounds: { name: 'ballot', endedBy: 'retry', holds: ['write', 'incoming', 'outgoing'] },
   base: {
     checkers: ['BALLOT-UNIQUE', 'PAXOS-DUR', 'PROMISE-MONO', 'ONE-VALUE', 'P2C', 'AGREE'],
     // Without nacks, a proposer needs one attempt for each round that it is behind.

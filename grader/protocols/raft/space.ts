@@ -1,8 +1,20 @@
+import type { Rounds } from '../../harness/cluster/search/outlast.ts';
+import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { put } from './script.ts';
 import type { RaftState } from './state.ts';
+
+export const raftRounds: Rounds = {
+  name: 'term',
+  endedBy: 'partition',
+  holds: ['write', 'incoming', 'outgoing', 'timer'],
+};
+
+export function reportOfRaft({ currentTerm = 0, role, lastApplied = 0 }: Partial<RaftState>): ServerReport {
+  return { term: currentTerm, isLeader: role === 'leader', lastApplied };
+}
 
 /** The clusters in which Raft must work. Each task adds its checkers. */
 export const raftSpace: ConfigurationSpace = {
@@ -21,11 +33,8 @@ export const raftSpace: ConfigurationSpace = {
     'slow-disk',
     'election',
   ],
-  reportOf: ({ currentTerm = 0, role, lastApplied = 0 }: Partial<RaftState>) => ({
-    term: currentTerm,
-    isLeader: role === 'leader',
-    lastApplied,
-  }),
+  reportOf: reportOfRaft,
+  rounds: raftRounds,
   base: { settleWithinMs: 20_000 },
   dimensions: {
     ...commonDimensions,

@@ -7,7 +7,7 @@ import type { ConfigurationSpace, Level, Settings } from '../../harness/suite/fu
 import { restart, wait } from '../../harness/suite/script.ts';
 import { drawAdversaries, drawFaulty } from '../pbft/adversaries.ts';
 import { startWith } from './script.ts';
-import type { TendermintConfig } from './state.ts';
+import type { TendermintConfig, ValidatorState } from './state.ts';
 
 /** Generous, because a solution chooses its own timeouts. */
 const SETTLE_MS_PER_HEIGHT = 20_000;
@@ -16,6 +16,8 @@ const SETTLE_MS_PER_HEIGHT = 20_000;
 export const tendermintSpace: ConfigurationSpace = {
   servers: [2, 3, 4, 4, 4, 4, 4, 5, 6, 7],
   faults: ['pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'random-links', 'slow-disk'],
+  reportOf: ({ height = 1 }: Partial<ValidatorState>) => ({ term: height, isLeader: false, lastApplied: height - 1 }),
+  rounds: { name: 'height', endedBy: 'decision', holds: ['write', 'incoming', 'outgoing', 'timer'] },
   base: { checkers: ['TM-NO-EQUIV', 'LOCK', 'QUORUM', 'TM-AGREE'], stabilizes: true },
   dimensions: {
     links: {

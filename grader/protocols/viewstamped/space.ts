@@ -2,6 +2,8 @@ import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import type { ConfigurationSpace } from '../../harness/suite/fuzz/space.ts';
 import { put } from '../raft/script.ts';
 import { vrInvariants } from './rules.ts';
+import { isActivePrimary } from './normal-operation.ts';
+import type { Replica } from './state.ts';
 
 const { disks: _disks, ...dimensions } = commonDimensions;
 
@@ -9,6 +11,11 @@ const { disks: _disks, ...dimensions } = commonDimensions;
 export const vrSpace: ConfigurationSpace = {
   servers: [3, 3, 3, 5, 5, 7],
   faults: ['crash', 'reboot', 'pause', 'split', 'isolate', 'one-way', 'bridge', 'flapping', 'random-links'],
+  reportOf: (state, server) => {
+    const replica = state as unknown as Replica;
+    return { term: replica.view, isLeader: isActivePrimary(replica, server), lastApplied: replica.executed };
+  },
+  rounds: { name: 'view', endedBy: 'partition', holds: ['incoming', 'outgoing', 'timer'] },
   base: {
     checkers: vrInvariants,
     command: (count) => put(`x${count}`),

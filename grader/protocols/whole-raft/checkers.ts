@@ -12,6 +12,7 @@ import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
 import type { Index, Term } from '../raft/state.ts';
 import { committed, committedOnDisk } from './commit-checkers.ts';
 import { formatValue } from './presentation/format-value.ts';
+import { storedEntries } from './stored-entries.ts';
 import { wrongStatus, type WholeRaftTypes } from './trace-types.ts';
 
 const ruleOf = ({ id, name, source }: Rule): Rule => ({ id, name, source });
@@ -185,5 +186,6 @@ export const wholeRaftCheckers = {
   'REPORTED-ORDER': appliedInOrder,
   'REPORTED-COMMIT': committed,
   'REPORTED-DISKS': committedOnDisk,
+  'REPORTED-STORED': storedEntries,
   'SAME-RESULT': sameResults,
 } as const;

@@ -10,6 +10,8 @@ import type { Index, Term } from '../raft/state.ts';
 import { requestIn } from './presentation/applies.ts';
 import type { WholeRaftTypes } from './trace-types.ts';
 
+export const COMMITMENT = { id: 'COMMIT', name: 'Commitment', source: 'Raft §5.3, Fig. 2' } as const;
+
 interface Leadership {
   readonly leader: NodeId;
   readonly term: Term;
@@ -106,9 +108,7 @@ function findEndedTerm({ servers }: Memory, arrival: Arrival, node: NodeId, inde
 
 function commitChecker(activities: readonly Activity[]) {
   return defineChecker<WholeRaftTypes, Memory>({
-    id: 'COMMIT',
-    name: 'Commitment',
-    source: 'Raft §5.3, Fig. 2',
+    ...COMMITMENT,
     initial: { servers: {}, arrivals: {}, arrivalCount: 0, newestLeadership: null, highestApplied: 0 },
     onBegin(memory, { states }) {
       const servers = Object.keys(states).filter((node) => !isClient(node));

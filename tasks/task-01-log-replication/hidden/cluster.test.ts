@@ -7,6 +7,7 @@ import {
   inOrder,
   logOf,
   note,
+  outlastingRuns,
   overtakenByTerm,
   put,
   raftRules,
@@ -455,4 +456,5 @@ test('replicates despite message loss, duplication, delays and pauses', async ()
   await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
   await sample(leaderCalls, 16);
   await simulateAll(idleRuns(space));
+  await simulateAll(outlastingRuns(space));
 });

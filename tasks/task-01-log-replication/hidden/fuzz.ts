@@ -216,4 +216,4 @@ export const space: ConfigurationSpace = {
   },
 };
 
-export const targets: readonly FuzzTarget[] = [leaderCalls, swarm(space, { converges: true })];
+export const targets: readonly FuzzTarget[] = [leaderCalls, swarm(space, { converges: true, outlasts: true })];

@@ -7,6 +7,7 @@ import {
   inOrder,
   logOf,
   note,
+  outlastingRuns,
   put,
   raftRules,
   sample,
@@ -517,4 +518,5 @@ test('keeps logs consistent through crashes and partitions', async () => {
   );
   await sample(receiverCalls, 50);
   await simulateAll(idleRuns(space));
+  await simulateAll(outlastingRuns(space));
 });

@@ -179,4 +179,4 @@ export const receiverCalls: FuzzTarget = property({ rule: raftRules.receiver, ro
 
 export const space: ConfigurationSpace = raftCoreSpace(['DUR', 'TERM-DUR', 'MATCH-SOUND', 'REPLIES']);
 
-export const targets: readonly FuzzTarget[] = [receiverCalls, swarm(space, { converges: true })];
+export const targets: readonly FuzzTarget[] = [receiverCalls, swarm(space, { converges: true, outlasts: true })];

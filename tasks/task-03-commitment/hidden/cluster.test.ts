@@ -2,6 +2,7 @@ import {
   idleRuns,
   inOrder,
   logOf,
+  outlastingRuns,
   raftRules,
   sample,
   simulate,
@@ -217,4 +218,5 @@ test('keeps committed entries through crashes and partitions', async () => {
   });
   await sample(commits, 250);
   await simulateAll(idleRuns(space));
+  await simulateAll(outlastingRuns(space));
 });

@@ -93,4 +93,4 @@ export const commits: FuzzTarget = property({ rule: raftRules.commitment, row: c
 
 export const space: ConfigurationSpace = raftCoreSpace([]);
 
-export const targets: readonly FuzzTarget[] = [quorums, commits, swarm(space, { converges: true })];
+export const targets: readonly FuzzTarget[] = [quorums, commits, swarm(space, { converges: true, outlasts: true })];

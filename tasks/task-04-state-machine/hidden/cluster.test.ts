@@ -4,6 +4,7 @@ import {
   idleRuns,
   inOrder,
   note,
+  outlastingRuns,
   raftRules,
   sample,
   simulate,
@@ -288,4 +289,5 @@ test('keeps all stores identical through crashes and partitions', async () => {
   await sample(manyKeys, 1);
   await simulateAll(idleRuns(space));
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
+  await simulateAll(outlastingRuns(space));
 });

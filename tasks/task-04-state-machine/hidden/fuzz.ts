@@ -241,6 +241,7 @@ const core: ConfigurationSpace = raftCoreSpace(['REPLIES', 'APPLY-ORDER', 'RESUL
 export const space: ConfigurationSpace = {
   ...core,
   faults: [...core.faults, 'slow-machine'],
+  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing', 'timer'] },
   dimensions: {
     ...core.dimensions,
     machines: {
@@ -276,5 +277,5 @@ export const targets: readonly FuzzTarget[] = [
   manyKeys,
   committedLogs,
   backlogs,
-  { ...swarm(space, { converges: true }), weight: 3 },
+  { ...swarm(space, { converges: true, outlasts: true }), weight: 3 },
 ];

@@ -4,6 +4,7 @@ import {
   inOrder,
   logOf,
   note,
+  outlastingRuns,
   overtakenByTerm,
   put,
   raftRules,
@@ -630,4 +631,5 @@ test('recovers from crashes and repeated partitions without data loss', async ()
   await checkTimers((all) => all.slice(0, 1));
   await sample(electionCalls, 25);
   await simulateAll(idleRuns(space));
+  await simulateAll(outlastingRuns(space));
 });

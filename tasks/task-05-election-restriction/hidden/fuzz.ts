@@ -102,5 +102,5 @@ export const targets: readonly FuzzTarget[] = [
   electionCalls,
   logComparisons,
   timers,
-  swarm(space, { converges: true }),
+  swarm(space, { converges: true, outlasts: true }),
 ];

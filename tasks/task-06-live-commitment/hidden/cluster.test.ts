@@ -5,6 +5,7 @@ import {
   inOrder,
   logOf,
   note,
+  outlastingRuns,
   plainProblem,
   put,
   raftRules,
@@ -843,4 +844,5 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
   );
   await simulate(simulationOf(space, { servers: 7, levels: ['rare requests'] }));
   await simulateAll(idleRuns(space));
+  await simulateAll(outlastingRuns(space));
 });

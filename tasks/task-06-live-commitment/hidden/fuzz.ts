@@ -193,7 +193,7 @@ export const oneReplyEach = property({ rule: raftRules.answers, row: leadershipR
 export const noEarlyReply = property({ rule: raftRules.answers, row: proposalsRow, weight: 1 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, searches: true }), weight: 3 },
+  { ...swarm(space, { converges: true, searches: true, outlasts: true }), weight: 3 },
   timelyCommits,
   oneReplyEach,
   noEarlyReply,

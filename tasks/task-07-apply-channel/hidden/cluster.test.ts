@@ -4,6 +4,7 @@ import {
   idleRuns,
   inOrder,
   note,
+  outlastingRuns,
   raftRules,
   sample,
   simulate,
@@ -563,4 +564,5 @@ test('keeps state and sessions identical through crashes and partitions', async 
   );
   await simulateAll(idleRuns(space));
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow state machines'] }));
+  await simulateAll(outlastingRuns(space));
 });

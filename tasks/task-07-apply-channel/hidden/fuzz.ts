@@ -46,6 +46,7 @@ const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL
 export const space: ConfigurationSpace = {
   ...raftSpace,
   faults: [...raftSpace.faults, 'slow-machine'],
+  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing', 'timer'] },
   base: { ...raftSpace.base, checkers, mustAnswer: true },
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
 };
@@ -297,7 +298,7 @@ export const randomSnapshot: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true }), weight: 8 },
+  { ...swarm(space, { converges: true, outlasts: true }), weight: 8 },
   timelyCommits,
   randomCommits,
   randomBacklog,

@@ -5,6 +5,7 @@ import {
   inOrder,
   logOf,
   note,
+  outlastingRuns,
   put,
   raftRules,
   sample,
@@ -449,4 +450,5 @@ test('keeps commits and reads correct through crashes and partitions', async () 
   await simulate(simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['slow disks'] }));
   await sample(leadershipsTarget, 20);
   await simulateAll(idleRuns(space));
+  await simulateAll(outlastingRuns(space));
 });

@@ -205,4 +205,4 @@ function leadershipsRow(random: Random): Row {
 
 export const leadershipsTarget = property({ rule: raftRules.firstEntry, row: leadershipsRow });
 
-export const targets: readonly FuzzTarget[] = [swarm(space, { converges: true }), leadershipsTarget];
+export const targets: readonly FuzzTarget[] = [swarm(space, { converges: true, outlasts: true }), leadershipsTarget];

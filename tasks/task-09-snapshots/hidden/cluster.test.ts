@@ -4,6 +4,7 @@ import {
   idleRuns,
   inOrder,
   note,
+  outlastingRuns,
   overtakenByTerm,
   put,
   raftRules,
@@ -568,4 +569,5 @@ test('does not execute a retried request again after a snapshot', async () => {
     seeds: 10,
   });
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['slow disks'] }));
+  await simulateAll(outlastingRuns(space));
 });

@@ -36,6 +36,7 @@ const checkers = [
 export const space: ConfigurationSpace = {
   ...raftSpace,
   faults: [...raftSpace.faults, 'slow-machine'],
+  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing', 'timer'] },
   // Enough requests for a server to miss a snapshot during one fault.
   base: { ...raftSpace.base, checkers, mustAnswer: true, everyMs: 30 },
   dimensions: { ...raftSpace.dimensions, ...sessionDimensions },
@@ -61,7 +62,7 @@ export const anyReceiver = transferTarget(receiverRow, 4);
 export const anyReply = transferTarget(lateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, searches: true, compacts: true }), weight: 2 },
+  { ...swarm(space, { converges: true, searches: true, compacts: true, outlasts: true }), weight: 2 },
   anyLogAccess,
   anyTrim,
   anyCompaction,

@@ -6,6 +6,7 @@ import {
   inOrder,
   logOf,
   note,
+  outlastingRuns,
   raftRules,
   release,
   simulate,
@@ -990,4 +991,5 @@ test('stays linearizable despite crashes, partitions and message loss', async ()
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));
   await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));
+  await simulateAll(outlastingRuns(space));
 });

@@ -71,6 +71,7 @@ export const space: ConfigurationSpace = {
   ...raftSpace,
   // Leases rely on election timers that never fire early.
   faults: [...raftSpace.faults.filter((kind) => kind !== 'election'), 'slow-machine'],
+  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing'] },
   base: { ...raftSpace.base, checkers, mustAnswer: true, forMs: 2000, faultEveryMs: 500 },
   dimensions: {
     ...commonDimensions,
@@ -245,7 +246,7 @@ export const anyOutcome = property({ rule: raftRules.replies, row: outcomeRow })
 export const anyOperation = property({ rule: raftRules.specification, row: registerRow, weight: 100 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true }), weight: 8 },
+  { ...swarm(space, { converges: true, outlasts: true }), weight: 8 },
   anyFailover,
   anyUpdates,
   anyOutcome,

@@ -6,6 +6,7 @@ import {
   learns,
   note,
   onlyHears,
+  outlastingRuns,
   paxosSpace,
   propose,
   release,
@@ -579,4 +580,5 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
       levels: ['slow disks', 'constant faults', 'competing requests', 'edge values'],
     }),
   );
+  await simulateAll(outlastingRuns(paxosSpace));
 });

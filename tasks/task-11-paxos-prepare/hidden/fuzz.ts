@@ -171,7 +171,7 @@ export const proposerTarget: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(paxosSpace), weight: 5 },
+  { ...swarm(paxosSpace, { outlasts: true }), weight: 5 },
   ballotTarget(anyRound),
   acceptorTarget,
   proposerTarget,

@@ -279,6 +279,6 @@ export const learnerTarget = (formats: readonly BallotFormat[]): FuzzTarget => (
 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(paxosSpace), weight: 4 },
+  { ...swarm(paxosSpace, { outlasts: true }), weight: 4 },
   ...[valueChoiceTarget, acceptorTarget, learnerTarget].map((target) => target([...ballotFormats, zeroBasedFormat])),
 ];

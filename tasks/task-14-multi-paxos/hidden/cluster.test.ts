@@ -10,6 +10,7 @@ import {
   multiPaxosSpace,
   noop,
   note,
+  outlastingRuns,
   read,
   release,
   replicasWithin,
@@ -695,4 +696,5 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   );
   await simulateAll(idleRuns(multiPaxosSpace));
   await runScenarios([burstWhileCutOff], 1);
+  await simulateAll(outlastingRuns(multiPaxosSpace));
 });

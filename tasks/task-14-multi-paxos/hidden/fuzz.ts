@@ -207,7 +207,7 @@ export const leaderTarget: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(multiPaxosSpace, { converges: true, searches: true }), weight: 4 },
+  { ...swarm(multiPaxosSpace, { converges: true, searches: true, outlasts: true }), weight: 4 },
   acceptorTarget,
   executionTarget([...ordinaryClients, ['a', 'b', '1', '01']], 0),
   leaderTarget,

@@ -2,6 +2,7 @@ import {
   hold,
   inOrder,
   note,
+  outlastingRuns,
   release,
   sample,
   say,
@@ -95,6 +96,7 @@ test('decides several heights in a row despite faulty validators', async () => {
   await simulate(simulationOf(tendermintSpace, { servers: 3, levels: ['a second turn for the first proposer'] }));
   await sample(validatorInputs, 10);
   await runScenarios(misleadingValidRounds, 2);
+  await simulateAll(outlastingRuns(tendermintSpace, { servers: 4 }));
 });
 
 /** Builds a scenario in which messages may be lost or delayed arbitrarily until the network stabilises. */

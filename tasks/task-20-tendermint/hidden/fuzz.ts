@@ -225,4 +225,4 @@ export const restarts = property({
   weight: 1,
 });
 
-export const targets: readonly FuzzTarget[] = [swarm(tendermintSpace), validatorInputs, restarts];
+export const targets: readonly FuzzTarget[] = [swarm(tendermintSpace, { outlasts: true }), validatorInputs, restarts];

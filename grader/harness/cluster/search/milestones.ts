@@ -41,7 +41,7 @@ export class MilestoneReader {
       return ['commit'];
     }
     if (event.kind !== 'step' || event.event.kind === 'start') return [];
-    const [before, after] = [this.#reportOf(event.before), this.#reportOf(event.after)];
+    const [before, after] = [this.#reportOf(event.before, event.node), this.#reportOf(event.after, event.node)];
     const kinds: Milestone['kind'][] = ['step'];
     if (after.term > before.term) kinds.push('term');
     if (after.isLeader && !before.isLeader) kinds.push('leader');

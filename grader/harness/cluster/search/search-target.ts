@@ -21,7 +21,7 @@ export interface SearchTarget {
   readonly compacts?: boolean;
   /** Makes the run a single phase of this kind, which is cheap enough for many seeds. `disk` needs `crashes` and `submit`. */
   readonly focus?: 'vote' | 'disk' | 'lost-election' | 'rivals';
-  readonly reportOf: (state: StateCopy) => ServerReport;
+  readonly reportOf: (state: StateCopy, server: NodeId) => ServerReport;
   /** Gives a server some requests. Absent if the cluster takes none. */
   readonly submit?: (server: NodeId, random: Random) => Iterable<Reaction>;
   /** Asks a server for a read whose result is checked. */

@@ -57,7 +57,7 @@ export class SteeredCluster {
 
   reportOf(server: NodeId): ServerReport {
     const state = this.#run.state(server);
-    return state ? this.#target.reportOf(state) : { term: 0, isLeader: false, lastApplied: 0 };
+    return state ? this.#target.reportOf(state, server) : { term: 0, isLeader: false, lastApplied: 0 };
   }
 
   /** If the server's latest event is an effect, returns its kind. */

@@ -8,6 +8,7 @@ import { GeneratedCase, type FuzzTarget } from './generated-case.ts';
 import { drawIdleConfiguration } from './idle-runs.ts';
 import { drawConfiguration, simulationOf, type ConfigurationSpace } from './space.ts';
 import { decodeSeed } from '../seed-version.ts';
+import { drawOutlastingRun } from './outlasting-runs.ts';
 import { drawSearch } from './search-runs.ts';
 
 /*
@@ -41,17 +42,23 @@ interface SwarmOptions {
   readonly converges?: boolean;
   /** Follows each run with a search by phases. The space needs `reportOf`, and leaders that apply requests. */
   readonly searches?: boolean;
+  /** Follows each run with one that holds events across a change of round. The space needs `rounds` and `reportOf`. */
+  readonly outlasts?: boolean;
   /** Whether servers take snapshots, which changes the search's phases. */
   readonly compacts?: boolean;
 }
 
 /** Creates `swarm`, which makes a fuzz target that simulates configurations of a space. */
 export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
-  return (space: ConfigurationSpace, { converges, searches, compacts = false }: SwarmOptions = {}): FuzzTarget => ({
+  return (
+    space: ConfigurationSpace,
+    { converges, searches, outlasts, compacts = false }: SwarmOptions = {},
+  ): FuzzTarget => ({
     weight: 1,
     check: (random) => simulate(simulationOf(space, drawConfiguration(space, random))),
     ...(converges && { followUp: (random) => simulate(simulationOf(space, drawIdleConfiguration(space, random))) }),
     ...(searches && { search: (random) => simulate(drawSearch(space, compacts, random)) }),
+    ...(outlasts && { outlasting: (random) => simulate(drawOutlastingRun(space, random)) }),
   });
 }
 
@@ -72,7 +79,7 @@ export function defineFuzz(session: Session) {
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
     const checkSeed = async (seed: number): Promise<void> => {
       const target = randomFor(seed, 'fuzz target').pick(weighted);
-      for (const check of [target.check, target.followUp ?? [], target.search ?? []].flat()) {
+      for (const check of [target.check, target.followUp ?? [], target.search ?? [], target.outlasting ?? []].flat()) {
         const generated = new GeneratedCase(session, { ...target, check }, seed);
         await generated.check();
         if (options.tell === 'whole') await generated.rerun();

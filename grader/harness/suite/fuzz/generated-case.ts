@@ -21,6 +21,8 @@ export interface FuzzTarget {
   readonly followUp?: FuzzTarget['check'];
   /** Likewise checks a third case, with a search by phases. */
   readonly search?: FuzzTarget['check'];
+  /** Likewise checks a fourth case, in which events outlast their round. */
+  readonly outlasting?: FuzzTarget['check'];
 }
 
 /** The budget for shrinking a case, in calls of the submission and in attempts per unit of the target's weight. */

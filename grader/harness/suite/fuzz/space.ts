@@ -4,6 +4,7 @@ import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import type { Simulated } from '../simulate.ts';
 import { drawSubset } from './generators.ts';
+import type { Rounds } from '../../cluster/search/outlast.ts';
 import type { SearchTarget } from '../../cluster/search/search-target.ts';
 
 /** The fields of a scenario, flattened so that each can be overridden separately. */
@@ -31,8 +32,10 @@ export interface ConfigurationSpace {
   readonly faults: readonly FaultKind[];
   readonly base: Partial<Omit<Settings, 'servers' | 'faults'>>;
   readonly dimensions: Readonly<Record<string, Dimension>>;
-  /** Needed for a search by phases. */
+  /** Needed for a search by phases, and with `rounds`. */
   readonly reportOf?: SearchTarget['reportOf'];
+  /** Needed to hold events across a change of term, ballot, view or height. */
+  readonly rounds?: Rounds;
 }
 
 /** A point in a space. The run's seed determines the schedule within it. */

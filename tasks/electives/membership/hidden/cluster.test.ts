@@ -10,6 +10,7 @@ import {
   membershipRules,
   membershipSpace,
   note,
+  outlastingRuns,
   put,
   removeServer,
   restart,
@@ -256,4 +257,5 @@ test('stays correct under random membership changes and faults', async () => {
     await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 4 });
   await simulateAll(idleRuns(membershipSpace, { servers: 4 }));
   await sample(anyChanges, 12);
+  await simulateAll(outlastingRuns(membershipSpace, { servers: 4 }));
 });

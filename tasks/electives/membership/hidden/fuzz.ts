@@ -77,7 +77,7 @@ export const anyVote = property({ rule: membershipRules.disruption, row: drawVot
 export const anyChanges = property({ rule: membershipRules.oneChange, row: drawHistory, weight: 4 });
 
 export const targets: readonly FuzzTarget[] = [
-  swarm(membershipSpace, { converges: true }),
+  swarm(membershipSpace, { converges: true, outlasts: true }),
   anyLog,
   anySnapshot,
   anyQuorum,

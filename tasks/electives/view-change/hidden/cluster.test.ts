@@ -5,6 +5,7 @@ import {
   inOrder,
   invokes,
   note,
+  outlastingRuns,
   putOp,
   say,
   simulate,
@@ -200,4 +201,5 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
       ...mustComplete,
     },
   });
+  await simulateAll(outlastingRuns(viewChangeSpace, { servers: 4 }));
 });

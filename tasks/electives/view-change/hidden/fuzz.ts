@@ -122,7 +122,7 @@ export const anyTimedMoves = property({
 });
 
 export const targets: readonly FuzzTarget[] = [
-  swarm(viewChangeSpace),
+  swarm(viewChangeSpace, { outlasts: true }),
   anyReport,
   anyViewChange,
   anyPlan,

@@ -3,6 +3,7 @@ import {
   crash,
   idleRuns,
   inOrder,
+  outlastingRuns,
   restart,
   simulate,
   simulateAll,
@@ -111,4 +112,5 @@ const configurations: readonly Configuration[] = [
 test('stays correct under random crashes and partitions', async () => {
   for (const configuration of configurations) await simulate({ ...simulationOf(vrSpace, configuration), seeds: 6 });
   await simulateAll(idleRuns(vrSpace));
+  await simulateAll(outlastingRuns(vrSpace));
 });

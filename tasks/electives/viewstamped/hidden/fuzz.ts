@@ -96,7 +96,7 @@ export const anyRecovery = ({ step = LAST_STEP } = {}): FuzzTarget =>
   });
 
 export const targets: readonly FuzzTarget[] = [
-  swarm(vrSpace, { converges: true }),
+  swarm(vrSpace, { converges: true, outlasts: true }),
   anyBackup(),
   anyPrimary(),
   anyRecovery(),

@@ -23,10 +23,14 @@ function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(electionSpace), search: searchesOf('elections', 'replication', 'crashes') },
   {
-    ...swarm(requestSpace),
+    ...swarm(requestSpace, { outlasts: true }),
     weight: 2,
     followUp: checkMajorities,
     search: searchesOf('replication', 'crashes', 'retries'),
   },
-  { ...swarm(snapshotSpace, { converges: true }), weight: 2, search: searchesOf('crashes', 'snapshots') },
+  {
+    ...swarm(snapshotSpace, { converges: true, outlasts: true }),
+    weight: 2,
+    search: searchesOf('crashes', 'snapshots'),
+  },
 ];

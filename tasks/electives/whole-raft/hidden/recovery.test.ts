@@ -1,4 +1,4 @@
-import { connect, idleRuns, note, simulateAll, test, wait, type Scenario } from '#harness/suite';
+import { connect, idleRuns, note, outlastingRuns, simulateAll, test, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { keptVotes } from './kept-votes.ts';
 import { changingMajorities } from './majorities.ts';
@@ -150,4 +150,5 @@ test('applies the same entries everywhere under crashes and partitions', async (
   await runSearches('crashes', [3], 20);
   await runFocusedSearch('crashes', 'disk', 16);
   await runSearches('crashes', [5], 6);
+  await simulateAll({ ...outlastingRuns(recoverySpace), seeds: 4 });
 });

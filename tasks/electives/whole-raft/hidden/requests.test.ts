@@ -1,4 +1,15 @@
-import { connect, heal, hold, note, release, test, wait, type Scenario } from '#harness/suite';
+import {
+  connect,
+  heal,
+  hold,
+  note,
+  outlastingRuns,
+  release,
+  simulateAll,
+  test,
+  wait,
+  type Scenario,
+} from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { lostReplies } from './retries.ts';
 import {
@@ -232,4 +243,5 @@ test('stays linearizable with retries under crashes and partitions', async () =>
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
   ]);
   await runSearches('retries', [3], 6);
+  await simulateAll(outlastingRuns(requestSpace));
 });

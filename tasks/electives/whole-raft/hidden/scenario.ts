@@ -22,7 +22,9 @@ export const checkers = [
   'LIN',
 ] as const;
 /** From step 3 on, a committed entry must also be on disk. */
-export const checkersWithDisks = checkers.map((name) => (name === 'REPORTED-COMMIT' ? 'REPORTED-DISKS' : name));
+export const checkersWithDisks = checkers.flatMap((name) =>
+  name === 'REPORTED-COMMIT' ? (['REPORTED-DISKS', 'REPORTED-STORED'] as const) : name,
+);
 
 export const read = (key = 'x'): KvOperation => ({ type: 'read', key });
 export const write = (value: number | string, key = 'x'): KvOperation => ({ type: 'write', key, value });

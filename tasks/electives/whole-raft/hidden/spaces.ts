@@ -1,9 +1,10 @@
 /** The generated configurations of each step. A step's space asks for nothing that a later step adds. */
-import { commonDimensions, heal, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
-import type { KvOperation } from '#tasks/electives/whole-raft';
+import { commonDimensions, heal, raftRules, raftSpace, type ConfigurationSpace, type Dimension } from '#harness/suite';
+import type { KvOperation, KvReply } from '#tasks/electives/whole-raft';
 import { driven } from './driver.ts';
 import { interruptLeaders, rebootSenders, type NemesisOptions } from './nemesis.ts';
 import { cas, checkers, checkersWithDisks, clientsWith, finalPhase, largeValue, read, write } from './scenario.ts';
+import { statusIn } from './stalls.ts';
 
 const { links, disks, clocks, length, faultRate, load } = commonDimensions;
 
@@ -61,9 +62,19 @@ const values: Dimension = {
   'three values': { command: operations((count) => Math.floor(count / 2) % 3) },
 };
 
+const rounds: NonNullable<ConfigurationSpace['rounds']> = {
+  name: 'term',
+  endedBy: 'partition',
+  // No timer is held, because a design may count its ticks for a lease.
+  holds: ['write', 'incoming', 'outgoing'],
+  directRequest: (count) => ({ ...write(count, 'z'), clientId: `D${count}`, seq: 1 }),
+};
+
 export const replicationSpace: ConfigurationSpace = {
   servers: raftSpace.servers,
   faults: faultsWithoutCrashes,
+  reportOf: statusIn,
+  rounds,
   base: { checkers, ...finalPhase, ...clientsWith(3, { retries: false }) },
   dimensions: {
     links,
@@ -92,6 +103,10 @@ export const recoverySpace: ConfigurationSpace = {
 
 export const requestSpace: ConfigurationSpace = {
   ...recoverySpace,
+  rounds: {
+    ...rounds,
+    retries: { isResult: (reply) => (reply as KvReply).type === 'write_ok', rule: raftRules.progress },
+  },
   dimensions: {
     ...recoverySpace.dimensions,
     clients: {
