@@ -518,6 +518,7 @@ entryPoints:
     - oddKeys
     - onlyHears
     - orderOf
+    - outlastingRuns
     - overtakenByTerm
     - paxosEventText
     - paxosHistory

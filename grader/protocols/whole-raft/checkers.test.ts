@@ -140,6 +140,26 @@ describe('a commit', () => {
     expect(violationOf('REPORTED-DISKS', ...events, writes('S3'), commits)).toBeUndefined();
   });
 
+  const stores = (node: string, ...log: unknown[]) => ({ kind: 'written', node, disk: { log } });
+  const replaced = { request: { ...request, clientId: 'C2' } };
+
+  test('needs the request itself in those writes', () => {
+    const events = [stores('S1', { request }), stores('S2', { request }), stores('S3', replaced)];
+    expect(violationOf('REPORTED-STORED', ...events, commits)).toBe(tooEarly);
+    expect(violationOf('REPORTED-STORED', ...events, stores('S3', { request }), commits)).toBeUndefined();
+  });
+
+  test('counts a server whose snapshot has replaced the request since', () => {
+    const events = [stores('S2', { request }), stores('S3', { request }), stores('S3')];
+    expect(violationOf('REPORTED-STORED', ...events, commits)).toBeUndefined();
+  });
+
+  test('is not judged by the disks of a design that encodes its log', () => {
+    const encoded = ['S2', 'S3'].map((node) => stores(node, JSON.stringify(request)));
+    const leader = [steps('S1', { isLeader: true }), stores('S1', { waiting: request })];
+    expect(violationOf('REPORTED-STORED', ...leader, ...encoded, commits)).toBeUndefined();
+  });
+
   test('may follow the next election only if its request came before that', () => {
     expect(violationOf('REPORTED-COMMIT', arrives, second, third, leads('S4', 2), commits)).toBeUndefined();
     expect(violationOf('REPORTED-COMMIT', leads('S4', 2), arrives, second, third, commits)).toContain(

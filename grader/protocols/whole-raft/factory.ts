@@ -45,6 +45,9 @@ export const wholeRaftFactory: NodeFactory = defineFactory<WholeRaftParts>({
     clients: 2,
     requests: nextOperations,
     // A learner may play before step 3, which adds the disk.
-    checkers: [...Object.keys(wholeRaftCheckers).filter((name) => name !== 'REPORTED-DISKS'), 'LIN'],
+    checkers: [
+      ...Object.keys(wholeRaftCheckers).filter((name) => name !== 'REPORTED-DISKS' && name !== 'REPORTED-STORED'),
+      'LIN',
+    ],
   }),
 });

@@ -1270,4 +1270,16 @@ export const mutants = [
       { find: 'PER_MESSAGE = 64', replace: 'PER_MESSAGE = 100' },
     ],
   },
+  {
+    about: 'saves new entries only if they make its log longer, so replacing entries stay in memory',
+    step: 3,
+    edits: [
+      { find: 'if (firstNew >= 0) {', replace: 'const lengthBefore = state.log.length;\nif (firstNew >= 0) {' },
+      {
+        find: 'state.log.push(...entries.slice(firstNew)); void ctx.persist();',
+        replace:
+          'state.log.push(...entries.slice(firstNew));\nif (state.log.length > lengthBefore) void ctx.persist();',
+      },
+    ],
+  },
 ];

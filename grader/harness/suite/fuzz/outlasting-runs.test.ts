@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { raftSpace } from '../../../protocols/raft/space.ts';
+import { raftView } from '../../../protocols/raft/view.ts';
+import { raftNode } from '../../../testing/harness/reference-parts.ts';
+import { openWith } from '../../../testing/harness/small-cluster.ts';
+import type { Rounds } from '../../cluster/search/outlast.ts';
+import { runScenario } from '../../cluster/simulation.ts';
+import type { TraceEvent } from '../../trace/events.ts';
+import { outlastingRuns } from './outlasting-runs.ts';
+
+const SEEDS = [1, 2, 3, 4, 5, 6];
+
+function runsWith(overrides: Partial<Rounds>, seeds = SEEDS) {
+  const { scenarios } = outlastingRuns({ ...raftSpace, rounds: { ...(raftSpace.rounds as Rounds), ...overrides } });
+  const options = { open: openWith(raftNode()), protocol: raftView, checkers: [] };
+  return Promise.all(scenarios.flatMap((scenario) => seeds.map((seed) => runScenario({ ...options, scenario, seed }))));
+}
+
+const isElection = (event: TraceEvent) =>
+  event.kind === 'step' && event.after['role'] === 'leader' && event.before['role'] !== 'leader';
+const leadersIn = (events: readonly TraceEvent[]) =>
+  events.flatMap((event) => (event.kind === 'step' && isElection(event) ? event.node : []));
+
+test('a held write ends after another server has been elected, and the cluster recovers', async () => {
+  const runs = await runsWith({ holds: ['write'] });
+  const hasOutlasted = (events: readonly TraceEvent[]) =>
+    events.some((start, i) => {
+      if (start.kind !== 'leave' || start.departure.kind !== 'persist') return false;
+      const end = events.findIndex((event, j) => j > i && event.kind === 'written' && event.node === start.node);
+      return end > 0 && events[end]!.at - start.at > 25 && events.slice(i, end).some(isElection);
+    });
+  expect(runs.filter(({ trace }) => hasOutlasted(trace.events)).length).toBeGreaterThanOrEqual(SEEDS.length / 2);
+  expect(runs.flatMap(({ broken, error }) => broken ?? error ?? [])).toEqual([]);
+});
+
+test('with an odd seed, the first leader leads again, usually after another', async () => {
+  const leaders = (await runsWith({ holds: ['incoming'] }, [1, 3, 5])).map(({ trace }) => leadersIn(trace.events));
+  for (const [first, ...later] of leaders) expect(later).toContain(first);
+  expect(leaders.filter(([first, second]) => first !== second).length).toBeGreaterThan(1);
+});
+
+test('a request that never gets a result fails the run', async () => {
+  const rule = { id: 'RETRY', name: 'Retries', source: 'a test' };
+  const [run] = await runsWith({ holds: ['outgoing'], retries: { isResult: () => false, rule } }, [2]);
+  expect(run?.broken).toMatchObject({
+    rule,
+    violation: { summary: expect.stringContaining('kept retrying') as string },
+  });
+});
