@@ -4,6 +4,7 @@ import type { TaskStatus } from '../../progress/task-status.ts';
 import { practiceOf } from '../../progress/weak-spots.ts';
 import { likelyMistakeId } from '../../results/likely-mistake.ts';
 import type { TaskResult } from '../../results/model.ts';
+import { explainsMistake } from '../../study/explains-mistake.ts';
 import { lessonOf } from '../../study/lesson.ts';
 import type { Question } from '../../study/questions.ts';
 import { hasQuiz } from '../../study/quiz/quiz-topics.ts';
@@ -101,7 +102,7 @@ function textsOf(id: string, { mistakes }: Sources): readonly [title: string, ru
 }
 
 function practiceFor(id: string, task: string, questions: readonly Question[]): Pick<OwnMistake, 'card' | 'command'> {
-  const cards = questions.filter(({ mistakes }) => mistakes.includes(id));
+  const cards = questions.filter((question) => explainsMistake(question, id, task));
   const card = cards.find(({ lesson }) => lesson.id === task) ?? cards[0];
   const drill = (lesson: string): string => `npx grade interview ${shortId(lesson)}`;
   if (card) return { card: { anchor: cardAnchor(card), question: card.question }, command: drill(card.lesson.id) };
