@@ -1136,4 +1136,38 @@ export function makeAppendEntries(`,
     second: true,
     edits: [{ find: '[peer, nextIndex]', replace: '[peer, nextIndex - 1]' }],
   },
+  {
+    about: 'raises nextIndex by only one after a success',
+    step: 4,
+    edits: [
+      {
+        find: 'Math.max(nextIndex, state.matchIndex[from] + 1)',
+        replace: 'Math.min(nextIndex, state.matchIndex[from]) + 1',
+      },
+    ],
+    checkpointEdits: [
+      { find: 'state.matchIndex[from] + 1', replace: 'Math.min(nextIndex, state.matchIndex[from]) + 1' },
+    ],
+  },
+  {
+    about: 'resets matchIndex after a rejection',
+    step: 4,
+    edits: [
+      {
+        find: 'if (reply.success) {',
+        replace: 'if (!reply.success) state.matchIndex[from] = 0;\n  if (reply.success) {',
+      },
+    ],
+  },
+  {
+    about: 'appends a command after an await, although it has stepped down meanwhile',
+    step: 3,
+    edits: [
+      {
+        find: 'export function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): void {',
+        replace:
+          'export async function onClientCommand(state: RaftState, message: ClientCommand, ctx: RaftContext): Promise<void> {\n  await ctx.persist();',
+      },
+    ],
+  },
 ];

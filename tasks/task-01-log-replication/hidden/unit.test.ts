@@ -409,6 +409,29 @@ test("appends a client's command with the leader's current term", () =>
         checks: [wellFormed],
         because: 'Every AppendEntries must match the leader’s state and log, as a heartbeat does.',
       }),
+      {
+        ...row({
+          name: 'a command arrives, and S1 stops being the leader right afterwards',
+          log: logOf(1),
+          term: 2,
+          calls: [
+            { ...clientPut('x'), mayWait: true, timers: 0, defersWrites: true },
+            // A dummy call, which changes the state and lets a waiting `onClientCommand` continue.
+            {
+              call: 'parts.machine.newMachine',
+              sets: { role: 'follower', currentTerm: 3, votedFor: null, log: logOf(1, 3) },
+            },
+          ],
+          checks: [appended(logOf(1, 3), 3)],
+          because:
+            'Only a leader creates entries. If your code waits before appending, check afterwards that this server still leads the same term.',
+        }),
+        shown: [
+          'S1 leads term 2, with the log [1]',
+          'onClientCommand',
+          'before any write or timer finishes, S1 becomes a follower in term 3, with the log [1 3]',
+        ],
+      },
     ],
   }));
 
@@ -730,6 +753,31 @@ const hints: readonly (readonly [letter: string, hint: Partial<AppendEntriesRepl
   ['f', { conflictTerm: 3, conflictIndex: 7 }],
 ];
 
+/** S2 starts with an empty log, rejects the probe at index 1, and then accepts entry 1. */
+const emptyFollowerCatchesUp: readonly Call[] = [
+  heartbeat,
+  heartbeat,
+  replyTo(appendEntries(2, logOf(1), 1), false),
+  heartbeat,
+  replyTo(appendEntries(2, logOf(1), 0, logOf(1)), true),
+];
+
+const nextIsAboveMatch: Check = (outcomes) => {
+  const match = finalMatchIndex(outcomes);
+  const next = finalNextIndex(outcomes) ?? match + 1;
+  return next > match
+    ? undefined
+    : {
+        kind: 'next-not-above-match',
+        message: `nextIndex[S2] is ${next}, but it must be greater than matchIndex[S2], which is ${match}`,
+        details: {
+          next,
+          match,
+        },
+        wrong: wrong.state('nextIndex', 'S2'),
+      };
+};
+
 test('advances after a success and goes back after a rejection', () =>
   table({
     rule: raftRules.replication,
@@ -813,6 +861,29 @@ test('advances after a success and goes back after a rejection', () =>
           'A rejection in the current term must lower prevLogIndex, even if S2 rejected the same index in an earlier term.',
       }),
       ...backlogRows,
+      row({
+        name: 'S2 rejects two messages, and then accepts both entries at once',
+        log: logOf(1, 1),
+        term: 2,
+        calls: [
+          heartbeat,
+          replyTo(appendEntries(2, logOf(1, 1), 2), false),
+          heartbeat,
+          replyTo(appendEntries(2, logOf(1, 1), 1, logOf(1, 1).slice(1)), false),
+          heartbeat,
+          replyTo(appendEntries(2, logOf(1, 1), 0, logOf(1, 1)), true),
+        ],
+        checks: [nextIsAboveMatch],
+        because: 'One success can confirm several entries. nextIndex must move past all of them.',
+      }),
+      row({
+        name: 'a rejection arrives after S2 has confirmed entry 1',
+        log: logOf(1),
+        term: 2,
+        calls: [...emptyFollowerCatchesUp, replyTo(appendEntries(2, logOf(1), 1), false)],
+        checks: [matchIndexStays()],
+        because: 'A rejection does not take back what S2 has confirmed, so it must not change matchIndex.',
+      }),
     ],
   }));
 
@@ -885,31 +956,6 @@ test('sets matchIndex from the request that succeeded', () =>
       ),
     ],
   }));
-
-/** S2 starts with an empty log, rejects the probe at index 1, and then accepts entry 1. */
-const emptyFollowerCatchesUp: readonly Call[] = [
-  heartbeat,
-  heartbeat,
-  replyTo(appendEntries(2, logOf(1), 1), false),
-  heartbeat,
-  replyTo(appendEntries(2, logOf(1), 0, logOf(1)), true),
-];
-
-const nextIsAboveMatch: Check = (outcomes) => {
-  const match = finalMatchIndex(outcomes);
-  const next = finalNextIndex(outcomes) ?? match + 1;
-  return next > match
-    ? undefined
-    : {
-        kind: 'next-not-above-match',
-        message: `nextIndex[S2] is ${next}, but it must be greater than matchIndex[S2], which is ${match}`,
-        details: {
-          next,
-          match,
-        },
-        wrong: wrong.state('nextIndex', 'S2'),
-      };
-};
 
 test('keeps its progress when a reply is late or duplicated', () =>
   table({
