@@ -445,4 +445,22 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'persists the log before it appends the no-op',
+    step: 1,
+    edits: [
+      { find: 'void ctx.persist();', replace: '' },
+      { find: 'ctx.log.append(state,', replace: 'void ctx.persist();\n  ctx.log.append(state,' },
+    ],
+  },
+  {
+    about: 'serves no reads while any entry is uncommitted',
+    step: 3,
+    edits: [
+      {
+        find: "return state.role === 'leader'",
+        replace: "return state.commitIndex === ctx.log.lastIndex(state) && state.role === 'leader'",
+      },
+    ],
+  },
 ];

@@ -1,4 +1,17 @@
-import { logOf, plainProblem, raftRules, table, tagged, test, wrong, type Row } from '#harness/suite';
+import {
+  allHoldEntry1,
+  logOf,
+  plainProblem,
+  raftRules,
+  simulate,
+  stepsWithin,
+  table,
+  tagged,
+  test,
+  wrong,
+  type Row,
+  type Scenario,
+} from '#harness/suite';
 import type { RaftState, Term } from '#tasks/task-08-no-op';
 import { appendedEntries, appendsNoop, appendsOneEntry, both, noopOf, persistsState, type Log } from './judges.ts';
 
@@ -43,8 +56,24 @@ function winRow(name: string, term: Term, log: Log, because: string, overrides: 
   };
 }
 
-test("appends and persists one entry with the leader's current term", () =>
-  table({
+const { elect, until } = stepsWithin(1500);
+
+/** A row shows that the code persists, but not what. A single server commits only what is on its own disk. */
+const noopReachesDisk: Scenario = {
+  ...allHoldEntry1(['S1']),
+  name: 'a cluster of one; S1 wins term 2, and no client sends a command',
+  script: [
+    ...elect('S1', 2),
+    until(
+      [{ node: 'S1', field: 'commitIndex', atLeast: 2 }],
+      'S1 must append its no-op and then persist the log: an entry can be committed only once it is on disk',
+      rule,
+    ),
+  ],
+};
+
+test("appends and persists one entry with the leader's current term", async () => {
+  await table({
     rule,
     rows: [
       winRow(
@@ -122,7 +151,9 @@ test("appends and persists one entry with the leader's current term", () =>
         explains: ['no-entry'],
       },
     ],
-  }));
+  });
+  await simulate({ scenario: noopReachesDisk, checkers: ['MAJORITY'], seeds: 1 });
+});
 
 test('appends a no-op that changes no key and opens no session', () =>
   table({
@@ -436,6 +467,13 @@ test('serves reads only as the leader', () =>
           false,
           'Only a leader may serve reads, and a new server is a follower.',
         ),
+      ),
+      readAfterWinRow(
+        'the leader has committed its no-op, and a client’s command is not committed yet',
+        newLeaderState(3, logOf(1, 2)),
+        { log: [...logOf(1, 2), noopOf(3), ...logOf(3)], commitIndex: 3, lastApplied: 3 },
+        true,
+        'This server is the leader, so it serves the read. A read need not wait for a command that is still in progress.',
       ),
     ],
   }));
