@@ -354,6 +354,7 @@ export const mutants = [
     mistake: 'L4-REENTRANT',
     design: 'single-drain',
     second: true,
+    step: 4,
     edits: [
       {
         find: `  state.own['isDraining'] = true;

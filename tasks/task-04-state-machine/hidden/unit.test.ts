@@ -933,6 +933,23 @@ function repeatedRoundsRow(count: number): Row {
   };
 }
 
+/** Builds a row whose second call starts while the first is suspended, if the code awaits anything. */
+function overlappingCallsRow(): Row {
+  const row = growingLogRow({
+    name: 'the log grows, and applyCommitted is called again without delay',
+    steps: threePuts,
+    commits: [2, 3, 3],
+    because:
+      'If your code awaits, the node may call applyCommitted again in the meantime. The two calls together must apply each entry once, in order.',
+  });
+  return {
+    ...row,
+    calls: row.calls.map((call, i): Call =>
+      i === 0 ? { ...call, mayWait: true, timers: 0, defersWrites: true } : { ...call, thenMs: 1000 },
+    ),
+  };
+}
+
 test('applies and reports each entry once, and sends no replies', async () => {
   await table({
     rule: raftRules.applying,
@@ -983,4 +1000,5 @@ test('applies and reports each entry once, and sends no replies', async () => {
       ),
     ],
   });
+  await table({ rule: raftRules.applying, rows: [tagged('overlapping-calls', overlappingCallsRow())] });
 });

@@ -2,7 +2,10 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Whether the code is correct as long as calls don't overlap. `rows` returns the failed unit test cases. */
 const isCorrectWithoutOverlap = ({ rows, applies, broke, found }: Evidence): boolean =>
-  rows().length === 0 && applies.every(({ isCommitted }) => isCommitted) && !broke('REPLIES') && !found('G-NONDET');
+  rows({ withoutTag: 'overlapping-calls' }).length === 0 &&
+  applies.every(({ isCommitted }) => isCommitted) &&
+  !broke('REPLIES') &&
+  !found('G-NONDET');
 
 /**
  * Whether two apply loops appear to have overlapped. The slower one passes the state machine an entry that is already
@@ -24,9 +27,16 @@ export const mistake: Mistake = {
     'Use a flag in state.own: return immediately if it is set, and otherwise set it before the first await. Reread commitIndex in each iteration, and clear the flag at the end. Or put the whole loop inside ctx.runExclusive, and read lastApplied only there.',
   ],
   source: 'Raft Fig. 2 (rules for all servers)',
-  step: 4,
+  step: 2,
   affects: ['applyCommitted'],
   signals: [
+    {
+      kind: 'test',
+      weight: 3,
+      says: 'the entries are applied correctly, except when two calls overlap',
+      seen: ({ rows }) =>
+        rows({ tag: 'overlapping-calls' }).length > 0 && rows({ withoutTag: 'overlapping-calls' }).length === 0,
+    },
     {
       kind: 'test',
       weight: 3,
@@ -36,7 +46,7 @@ export const mistake: Mistake = {
     {
       kind: 'trace',
       weight: 3,
-      says: 'a server applied an entry twice without a restart, although the unit tests pass',
+      says: 'a server applied an entry twice without a restart, although single calls are correct',
       seen: (evidence) => isCorrectWithoutOverlap(evidence) && evidence.applies.some(({ isAgain }) => isAgain),
     },
     {
