@@ -388,6 +388,7 @@ export const mutants = [
   },
   {
     mistake: 'L6-STALE-AWAIT',
+    step: 3,
     edits: [
       {
         find: `  replicate(state, ctx, parts);
@@ -1174,6 +1175,91 @@ export function onReplicated(): void {`,
         find: "for (const { request } of state.waiting) ctx.reply({ ok: false, error: 'unknown' }, request);",
         replace:
           "for (const { index, request } of state.waiting)\n    ctx.reply({ ok: false, error: index > state.commitIndex ? 'not-leader' : 'unknown' }, request);",
+      },
+    ],
+  },
+  {
+    about: 'gives a waiter the term that the client sent',
+    step: 2,
+    edits: [{ find: 'term: state.currentTerm, request', replace: 'term: message.term ?? state.currentTerm, request' }],
+  },
+  {
+    about: 'commits after its own write only if it has no followers',
+    step: 3,
+    design: 'told-at-once',
+    edits: [
+      {
+        find: 'export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {\n  advanceCommit(state, ctx, parts);',
+        replace: `export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {
+  if (ctx.peers.length === 0) advanceCommit(state, ctx, parts);`,
+      },
+    ],
+  },
+  {
+    about: 'commits after its own write, but does not apply the entries',
+    step: 3,
+    design: 'heartbeat-only',
+    edits: [
+      {
+        find: 'if (replyHandled instanceof Promise) return replyHandled.then(() => onDurable(state, ctx, parts));\n  onDurable(state, ctx, parts);',
+        replace:
+          'return Promise.resolve(replyHandled).then(() => {\n    onDurable(state, ctx, parts);\n    void parts.channel.onCommitAdvanced(state, ctx, parts);\n  });',
+      },
+      {
+        find: 'nextCommitIndex(commitView(state, ctx));\n    void parts.channel.onCommitAdvanced(state, ctx, parts);',
+        replace: 'nextCommitIndex(commitView(state, ctx));',
+      },
+    ],
+  },
+  {
+    about: 'sends the missing entries after a reply that made it step down',
+    step: 3,
+    edits: [
+      {
+        find: "if (state.role !== 'leader') return;\n  if ((state.nextIndex[from] ?? 0) < previousNextIndex)",
+        replace:
+          'if (previousNextIndex <= ctx.log.lastIndex(state) && state.matchIndex[from] !== ctx.log.lastIndex(state))',
+      },
+    ],
+  },
+  {
+    about: 'sends heartbeats after a write, although it has stepped down meanwhile',
+    step: 3,
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) sendNext(state, peer, ctx, parts);',
+        replace: 'void ctx.persist().then(() => ctx.peers.forEach((peer) => sendNext(state, peer, ctx, parts)));',
+      },
+    ],
+  },
+  {
+    about: 'computes commitIndex after a reply, and stores it after an await',
+    step: 3,
+    edits: [
+      {
+        find: 'sendNext(state, from, ctx, parts);\n  advanceCommit(state, ctx, parts);',
+        replace: `sendNext(state, from, ctx, parts);
+  const commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
+  if (commitIndex <= state.commitIndex) return;
+  await ctx.persist();
+  state.commitIndex = commitIndex;
+  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
+      },
+    ],
+  },
+  {
+    about: 'computes commitIndex after its own write, and stores it after an await',
+    step: 3,
+    edits: [
+      {
+        find: 'export function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): void {\n  advanceCommit(state, ctx, parts);',
+        replace: `export async function onDurable(state: RaftState, ctx: RaftContext, parts: WholeParts): Promise<void> {
+  if (state.role !== 'leader') return;
+  const commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx));
+  if (commitIndex <= state.commitIndex) return;
+  await ctx.persist();
+  state.commitIndex = commitIndex;
+  void parts.channel.onCommitAdvanced(state, ctx, parts);`,
       },
     ],
   },

@@ -26,6 +26,7 @@ import {
 } from '#harness/suite';
 import { otherEntryRows } from './applied-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
+import { stepDownRows } from './step-down-rows.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -210,6 +211,49 @@ const twoServers: Scenario = {
   ],
 };
 
+/** If the leader sends before it writes, no reply follows that write, so only the write can trigger the commit. */
+const majorityOnOwnWrite: Scenario = {
+  ...threeServers,
+  name: 'S3 is down, and S1’s disk is slow; S2 confirms entry 2, and then S1 is isolated',
+  network: { delayMsMin: 1, delayMsMax: 1 },
+  script: [
+    { do: 'crash', node: 'S3' },
+    ...elect('S1', 2),
+    wait(60),
+    { do: 'slow-disk', node: 'S1', byMs: 80 },
+    ask('S1', 'x'),
+    until(
+      [{ node: 'S1', field: 'matchIndex.S2', is: 2 }],
+      'S1 must replicate entry 2 to S2, and raise matchIndex[S2] to 2',
+    ),
+    wait(5),
+    connect(['S1'], ['S2']),
+    until(
+      committed('S1', 2),
+      'S1 must commit entry 2 without further replies, once it is on the disks of S1 and S2',
+      raftRules.commitLatency,
+    ),
+    until(
+      [{ node: 'S1', field: 'lastApplied', is: 2 }],
+      'S1 must apply entry 2 once it is committed',
+      raftRules.answers,
+    ),
+  ],
+};
+
+const oneServerApplies: Scenario = {
+  ...oneServer,
+  name: 'a cluster of one server commits and applies a command',
+  script: [
+    ...(oneServer.script ?? []),
+    until(
+      [{ node: 'S1', field: 'lastApplied', is: 2 }],
+      'S1 must apply entry 2 once it is committed',
+      raftRules.answers,
+    ),
+  ],
+};
+
 test('commits an entry when a majority has stored it, and not before', async () => {
   for (const scenario of [
     oneServer,
@@ -221,7 +265,10 @@ test('commits an entry when a majority has stored it, and not before', async () 
   ])
     await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
   await simulate({ scenario: twoServers, checkers: safetyCheckers, seeds: 1 });
-  await table({ rule: raftRules.commitment, rows: [await writesAsFollowerInStep3()] });
+  const hasStep4 = await isOnSteppedDownWritten();
+  await table({ rule: raftRules.commitment, rows: [hasStep4 ? writesAsFollower : writesAsFollowerBeforeStep4] });
+  await simulateAll({ scenarios: [majorityOnOwnWrite, oneServerApplies], checkers: safetyCheckers, seeds: 1 });
+  await table({ rule: raftRules.terms, rows: stepDownRows(hasStep4 ? 'onSteppedDown' : 'onDurable') });
 });
 
 /**
@@ -657,12 +704,17 @@ const writesAsFollower: Row = {
     'S2, S3 and S4 confirmed entry 3 of term 2. Those confirmations don’t count for entry 3 of term 5. Only the current leader, S5, can commit the new entry.',
 };
 
-/** Calls step 4's `onSteppedDown` only if it is written. A solution may rely on it to stop committing. */
-async function writesAsFollowerInStep3(): Promise<Row> {
+const writesAsFollowerBeforeStep4: Row = {
+  ...writesAsFollower,
+  calls: [...writesAsFollower.calls.slice(0, 1), { ...writesAsFollower.calls[1], call: 'onDurable' }],
+};
+
+/** Step 3 calls step 4's `onSteppedDown` only if it is written. A solution may rely on it to stop committing. */
+async function isOnSteppedDownWritten(): Promise<boolean> {
   const { state = {}, calls } = writesAsFollower;
   return results({ rule: raftRules.commitment, state, calls: calls.slice(0, 2) }).then(
-    () => writesAsFollower,
-    () => ({ ...writesAsFollower, calls: [...calls.slice(0, 1), { ...calls[1], call: 'onDurable' }] }),
+    () => true,
+    () => false,
   );
 }
 

@@ -126,13 +126,19 @@ const hasEntriesAndWaiters =
     return undefined;
   };
 
-function proposalRow(name: string, commands: readonly Command[], timing: Partial<Call> = {}): Row {
+function proposalRow(name: string, commands: readonly Command[], overrides: Partial<Call> = {}): Row {
   return {
     name,
     ...idleLeader(peersOf(3)),
     calls: [
       heartbeat(0),
-      ...commands.map((command): Call => ({ call: 'propose', with: { command }, mayWait: true, atMs: 0, ...timing })),
+      ...commands.map((command): Call => ({
+        call: 'propose',
+        with: { command },
+        mayWait: true,
+        atMs: 0,
+        ...overrides,
+      })),
       heartbeat(1),
       heartbeat(2),
     ],
@@ -153,4 +159,9 @@ export const proposalRows: readonly Row[] = [
       defersWrites: true,
     }),
   ),
+  {
+    ...proposalRow('a client’s message has an old term', [put('x')], { with: { command: put('x'), term: TERM - 1 } }),
+    because:
+      'A waiter has the term of its entry, which is the leader’s currentTerm. Ignore a term that the client sends.',
+  },
 ];
