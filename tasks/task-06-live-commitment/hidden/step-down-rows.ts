@@ -1,6 +1,7 @@
 // The rows of step 3 in which the leader steps down in the middle of a call.
 
 import { logOf, put, wrong, type Call, type Row } from '#harness/suite';
+import type { AppendEntries } from '#tasks/task-06-live-commitment';
 import type { Check } from './judges.ts';
 
 const NEW_TERM = 3;
@@ -44,7 +45,11 @@ const replyOfS2 = (term: number, success: boolean): Call => ({
 const sendsNothingInNewTerm: Check = (outcomes) => {
   for (const [i, { effects }] of outcomes.entries())
     for (const effect of effects)
-      if (effect.kind === 'send' && effect.message.type === 'AppendEntries' && effect.message['term'] === NEW_TERM)
+      if (
+        effect.kind === 'send' &&
+        effect.message.type === 'AppendEntries' &&
+        (effect.message as AppendEntries).term === NEW_TERM
+      )
         return {
           kind: 'sent-as-follower',
           message: `it sent ${effect.to} an AppendEntries of term ${NEW_TERM}, although it is a follower`,
