@@ -1268,4 +1268,25 @@ export const mutants = [
     second: true,
     edits: [{ find: 'state.currentTerm += 1;', replace: "if (state.role !== 'candidate') state.currentTerm += 1;" }],
   },
+  {
+    about: 'grants a stale request from the candidate that has its vote',
+    step: 1,
+    edits: [
+      {
+        find: 'message.term === state.currentTerm;',
+        replace: 'message.term === state.currentTerm || state.votedFor === message.candidateId;',
+      },
+    ],
+  },
+  {
+    about: 'does not ask the previous leader for its vote',
+    step: 3,
+    edits: [
+      { find: 'state.currentTerm += 1;', replace: 'const oldLeader = state.leaderId;\n  state.currentTerm += 1;' },
+      {
+        find: 'for (const peer of ctx.peers) {',
+        replace: 'for (const peer of ctx.peers) {\n    if (peer === oldLeader) continue;',
+      },
+    ],
+  },
 ];

@@ -497,6 +497,17 @@ const oneVoteRows: readonly Row[] = [
       because: 'A vote from an earlier term does not carry over, and S1’s log is now too short to get one.',
     }),
   ),
+  tagged(
+    'old-term-request',
+    row({
+      name: 'this server voted for S1 in term 5, and S1’s request from term 4 arrives late',
+      initialState: { currentTerm: 5, votedFor: 'S1', log: commonLog },
+      message: voteRequest('S1', 4, commonLog),
+      voteGranted: false,
+      leaves: { currentTerm: 5, votedFor: 'S1' },
+      because: 'The vote for S1 belongs to term 5. Term 4 is stale, so this server must reject the request.',
+    }),
+  ),
 ];
 
 /** Whether step 1's comparison of lengths and step 5's comparison agree on these logs, in both directions. */
@@ -950,6 +961,7 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
         because:
           'In a cluster of one, the candidate’s own vote is a majority. It must become leader without waiting for a reply.',
       },
+      ...(hasPreVote ? [] : [candidacyRow('a follower of S3 times out', followerOfS3, ['S2', 'S3'])]),
     ],
   });
   if (!hasPreVote) await simulate({ scenario: candidateCrashes, checkers: ['DUR'], seeds: 1 });
