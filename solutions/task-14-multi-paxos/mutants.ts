@@ -894,4 +894,115 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'awaits a write in onBallot between comparing and raising promised',
+    step: 2,
+    edits: [
+      { find: 'onBallot(state, n, ctx); state.accepted', replace: 'raisePromise(state, n, ctx); state.accepted' },
+      {
+        find: 'onBallot(state, n, ctx); void ctx.persist();',
+        replace: 'raisePromise(state, n, ctx); void ctx.persist();',
+      },
+      {
+        find: 'export function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): void {',
+        replace: `export async function onBallot(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): Promise<void> {
+  if (state.promised === null || ctx.compare(n, state.promised) > 0) {
+    await ctx.persist();
+    state.promised = n;
+  }
+  raisePromise(state, n, ctx);
+}
+
+function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): void {`,
+      },
+    ],
+  },
+  {
+    about: 'collects its votes, and awaits a write before it promises',
+    step: 2,
+    edits: [
+      { find: 'export function onPrepare(', replace: 'export async function onPrepare(' },
+      { find: '): PromiseSlots | Nack {', replace: '): Promise<PromiseSlots | Nack> {' },
+      {
+        find: 'onBallot(state, n, ctx); void ctx.persist();',
+        replace:
+          'const accepted = votesFrom(state, fromSlot, toSlot); await ctx.persist(); onBallot(state, n, ctx); void ctx.persist();',
+      },
+      { find: 'accepted: votesFrom(state, fromSlot, toSlot) }', replace: 'accepted }' },
+    ],
+  },
+  {
+    about: 'advances nextSlot only after awaiting the write of its vote',
+    step: 4,
+    edits: [
+      {
+        find: 'export function propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): void {',
+        replace:
+          'export async function propose(state: ReplicaState, command: Command, ctx: MultiPaxosContext): Promise<void> {',
+      },
+      {
+        find: 'startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        replace:
+          'startPhase2(state, [{ slot: state.nextSlot, v: command }], ctx); await ctx.persist(); state.nextSlot++;',
+      },
+    ],
+  },
+  {
+    about: 'awaits a write between reading and updating the voters of a slot',
+    step: 5,
+    edits: [
+      { find: 'export function onAccepted(', replace: 'export async function onAccepted(' },
+      {
+        find: 'From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext, ): void {',
+        replace: 'From<AcceptSlot, AcceptedSlot>, ctx: MultiPaxosContext): Promise<void> {',
+      },
+      { find: 'const previousWatermark =', replace: 'await ctx.persist(); const previousWatermark =' },
+    ],
+  },
+  {
+    about: 'awaits a write in onDecide between comparing and raising promised',
+    step: 5,
+    edits: [
+      {
+        find: 'export function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): void {',
+        replace: `export async function onDecide(state: ReplicaState, message: Decide, ctx: MultiPaxosContext): Promise<void> {
+  if (state.promised === null || ctx.compare(message.n, state.promised) > 0) {
+    await ctx.persist();
+    state.promised = message.n;
+  }`,
+      },
+    ],
+  },
+  {
+    about: 'resends a newer leader’s value under the ballot that it read before an await',
+    step: 6,
+    edits: [
+      {
+        find: 'export function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): void {',
+        replace: `export async function onHeartbeat(state: ReplicaState, ctx: MultiPaxosContext): Promise<void> {
+  const n = state.ballot;
+  if (n === null) return;
+  await ctx.persist();`,
+      },
+      { find: 'n: vote.n, slot, v: vote.v', replace: 'n, slot, v: vote.v' },
+    ],
+  },
+  {
+    about: 'drops the retries of a request in progress, even after another value took its slot',
+    step: 7,
+    edits: [
+      {
+        find: 'startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);',
+        replace: `const mark = JSON.stringify([command.clientId, command.seq]);
+  if (command.seq !== undefined && state.own[mark]) return;
+  state.own[mark] = true;
+  startPhase2(state, [{ slot: state.nextSlot++, v: command }], ctx);`,
+      },
+      {
+        find: 'ctx.apply(state.lastApplied, command, result);',
+        replace:
+          'delete state.own[JSON.stringify([command.clientId, command.seq])]; ctx.apply(state.lastApplied, command, result);',
+      },
+    ],
+  },
 ];

@@ -522,6 +522,32 @@ test('reports its vote in every slot that the prepare covers', async () => {
     ],
   });
   await sample(acceptorTarget, 8);
+  await table<ReplicaState>({
+    rule: multiPaxosRules.promiseAll,
+    rows: [
+      {
+        ...threeServerDefaults,
+        name: 'a prepare and an accept request with a lower ballot arrive at once',
+        calls: [overlapping(prepare(ballot2)), accept(ballot1, 1, a)],
+        check: (outcomes) => {
+          const omitsVote = outcomes
+            .flatMap(({ effects }) => effects)
+            .some(
+              (effect) =>
+                effect.kind === 'answer' && (effect.reply as Partial<PromiseSlots> | undefined)?.accepted?.length === 0,
+            );
+          return omitsVote && outcomes.at(-1)?.state.accepted[1]
+            ? plainProblem(
+                'it voted in slot 1 under the lower ballot, but its promise reports no vote',
+                wrong.state('accepted', 1),
+              )
+            : undefined;
+        },
+        because:
+          'The acceptor must either report the vote or reject the request, even if the request arrives during an await.',
+      },
+    ],
+  });
 });
 
 // Proposals of a new leader.
@@ -770,6 +796,21 @@ async function takeoverRows(rowOf: (example: TakeoverExample) => ReplicaRow): Pr
   ];
 }
 
+/** Fails if two accept requests have the same ballot and slot, but different values. */
+function checkOneValuePerSlot(outcomes: Parameters<Check>[0], blamedField: keyof AcceptSlot): CheckResult {
+  const sent = acceptsOf(outcomes);
+  for (const request of sent) {
+    const { n, slot, v } = request.message;
+    const first = sent.find(({ message }) => message.slot === slot && isEqual(message.n, n))?.message.v;
+    if (!isEqual(first, v))
+      return plainProblem(
+        `it has proposed both ${canonicalText(first)} and ${canonicalText(v)} in slot ${slot} under ballot ${ballotText(n)}`,
+        wrong.effect(request, blamedField, outcomes),
+      );
+  }
+  return undefined;
+}
+
 test("proposes the highest reported ballot's value in each open slot", async () => {
   await table({ rule: multiPaxosRules.slotChoice, rows: await takeoverRows(firstProposalsRow) });
   const attempt = await startBallot(highPromise);
@@ -824,6 +865,18 @@ test("proposes the highest reported ballot's value in each open slot", async () 
     ],
   });
   await simulate({ scenario: leaderCrashes, checkers: ['SLOT-ONE-VALUE'], seeds: 1 });
+  await table<ReplicaState>({
+    rule: multiPaxosRules.phase1Once,
+    rows: [
+      {
+        ...setupOf(attempt),
+        name: 'two commands arrive at once',
+        calls: [...electionCalls(attempt), overlapping(propose(a)), propose(b)],
+        check: (outcomes) => checkOneValuePerSlot(outcomes, 'slot'),
+        because: 'Each command needs its own slot, even if it arrives during an await for the previous command.',
+      },
+    ],
+  });
 });
 
 const heartbeats = (count: number): readonly Call[] =>
@@ -1325,6 +1378,16 @@ function seenBallotRows(tag: string, event: string, n: Ballot, callWith: (n: Bal
   }));
 }
 
+/** Builds a row in which a prepare for a higher ballot interrupts `call`. */
+const overtakenByPrepareRow = (name: string, call: Call): ReplicaRow => ({
+  ...threeServerDefaults,
+  name,
+  self: 'S2',
+  calls: [overlapping(call), prepare(highBallot)],
+  leaves: { promised: highBallot },
+  because: 'The server must keep the higher promise. state.promised may rise during an await, and must never fall.',
+});
+
 test('keeps one vote per slot, and steps down for a higher ballot', async () => {
   await table<ReplicaState>({
     rule: multiPaxosRules.acceptance,
@@ -1411,6 +1474,10 @@ test('keeps one vote per slot, and steps down for a higher ballot', async () => 
     seeds: 1,
   });
   await sample(executionTarget(ordinaryClients, 1), 8);
+  await table({
+    rule: multiPaxosRules.acceptance,
+    rows: [overtakenByPrepareRow('the server sees a ballot, and a higher prepare arrives at once', seeBallot(ballot2))],
+  });
 });
 
 // Executing.
@@ -1893,6 +1960,31 @@ test('learns a value only when a majority accepts it under one ballot', async ()
   await checkLearning([]);
   await table({ rule: multiPaxosRules.slotChoice, rows: await takeoverRows(takeoverRow) });
   await table({ rule: multiPaxosRules.phase1Once, rows: await skipPhase1Rows() });
+  const attempt = await startBallot({}, fiveServers);
+  await table<ReplicaState>({
+    rule: multiPaxosRules.underItsBallot,
+    rows: [
+      {
+        ...setupOf(attempt),
+        name: 'the votes of two of the four peers arrive at once',
+        calls: [
+          ...electionCalls(attempt),
+          propose(a),
+          overlapping(accepted('S2', attempt.n, 1, a)),
+          accepted('S3', attempt.n, 1, a),
+        ],
+        check: learnsExactly(1, a),
+        because:
+          'Both votes count, even if one arrives during an await. With the leader’s own vote, they make a majority.',
+      },
+    ],
+  });
+  const [decide] = await decisionsOf(await startBallot(), [], [a]);
+  if (!decide) return;
+  await table({
+    rule: multiPaxosRules.acceptance,
+    rows: [overtakenByPrepareRow('a decide message and a higher prepare arrive at once', deliverDecide(decide))],
+  });
 });
 
 test('resends and announces only safe values with a heartbeat', async () => {
@@ -1945,6 +2037,13 @@ test('resends and announces only safe values with a heartbeat', async () => {
           return undefined;
         },
         because: 'A resent accept request has the same ballot, slot and value as the first.',
+      },
+      {
+        ...setupOf(firstAttempt),
+        name: 'during a heartbeat, a newer leader’s accept request arrives for the slot of a pending proposal',
+        calls: [...electionCalls(firstAttempt), propose(a), overlapping(heartbeat), accept(highBallot, 1, b)],
+        check: (outcomes) => checkOneValuePerSlot(outcomes, 'v'),
+        because: 'A slot must not get two values under one ballot. state.accepted may change during an await.',
       },
     ],
   });
