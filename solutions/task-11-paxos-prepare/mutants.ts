@@ -785,4 +785,39 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'awaits a write between storing a promise and counting the promises',
+    step: 4,
+    edits: [
+      { find: 'export function onPromise(', replace: 'export async function onPromise(' },
+      { find: '): readonly Promised[] | undefined {', replace: '): Promise<readonly Promised[] | undefined> {' },
+      { find: 'const collected =', replace: 'await ctx.persist(); const collected =' },
+    ],
+  },
+  {
+    about: 'after a nack, retries only when a majority has rejected its ballot',
+    step: 5,
+    edits: [
+      { find: 'state.promises = {};', replace: "state.promises = {}; state.own['rejecters'] = [];" },
+      { find: '{ reply }: From<Prepare | Accept, Nack>', replace: '{ from, reply }: From<Prepare | Accept, Nack>' },
+      {
+        find: 'if (state.lastBallot !== null && compareBallots(reply.promised, state.lastBallot) <= 0) return;',
+        replace: '',
+      },
+      {
+        find: 'state.lastBallot = reply.promised; scheduleRetry(ctx);',
+        replace: `if (state.lastBallot === null || compareBallots(reply.promised, state.lastBallot) > 0) state.lastBallot = reply.promised;
+  if (state.ballot === null || compareBallots(reply.n, state.ballot) !== 0) return;
+  const rejecters = new Set(state.own['rejecters'] as string[]).add(from);
+  state.own['rejecters'] = [...rejecters];
+  if (rejecters.size > ctx.peers.length / 2) scheduleRetry(ctx);
+  else ctx.cancelTimer('retry');`,
+      },
+    ],
+  },
+  {
+    about: 'sends every prepare to the same bare majority',
+    step: 5,
+    edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, (ctx.peers.length >> 1) + 1))' }],
+  },
 ];

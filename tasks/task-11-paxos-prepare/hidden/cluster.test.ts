@@ -509,6 +509,17 @@ const acceptRequestsLost = scripted(
   { situations: [inOrder('an accept request was lost', { what: 'cut', from: 'C1', message: 'accept' })] },
 );
 
+/** Neither the promises nor the nacks for C1's first ballot make a majority. */
+const splitReplies = scripted('S1 is down, and only S2 has promised C2’s ballot; C2 crashes, and then C1 proposes', [
+  { do: 'crash', node: 'S1' },
+  connectProposers({ C1: threeAcceptors, C2: ['S2'] }),
+  asks('C2', 'b'),
+  wait(50),
+  { do: 'crash', node: 'C2' },
+  asks('C1', 'a'),
+  learns('C1', 'a'),
+]);
+
 test('retries until a majority promises, and never replaces a chosen value', () =>
   runWithoutDurability([
     duplicatePromise,
@@ -521,6 +532,7 @@ test('retries until a majority promises, and never replaces a chosen value', () 
     initiallyIsolated,
     acceptRequestsLost,
     competitorCrashed,
+    splitReplies,
   ]));
 
 const singleProposer = scripted('C1 is the only proposer', [asks('C1', 'a'), learns('C1', 'a')]);

@@ -847,6 +847,28 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
       ),
     ),
     ...reportedValueRows,
+    ...[['S1', 'S2'], threeAcceptors].map((senders): ProposerRow => ({
+      ...atC1,
+      name: `the promises of ${senders.length} of 3 acceptors arrive at once`,
+      tags: senders.length > 2 ? ['in-phase-2'] : [],
+      state: { proposal },
+      calls: [
+        startFirst,
+        ...senders.map((from) => (from === senders.at(-1) ? promise(from, b1) : overlapping(promise(from, b1)))),
+      ],
+      check: (outcomes) => {
+        const starts = outcomes
+          .flatMap(({ effects }) => effects)
+          .filter((effect) => effect.kind === 'answer' && Array.isArray(effect.reply));
+        return starts.length > 1
+          ? plainProblem(
+              `it started phase 2 of ${ballotText(b1)} ${starts.length} times; expected once`,
+              wrong.result(),
+            )
+          : undefined;
+      },
+      because: 'Only one call may return the promises, even if another promise arrives during an await.',
+    })),
   ];
   await table({ rule: paxosRules.majorityPromised, rows });
 });
