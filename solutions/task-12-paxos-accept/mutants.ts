@@ -602,4 +602,16 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'awaits a write between checking and setting chosen',
+    step: 4,
+    edits: [
+      { find: 'export function onAccepted(', replace: 'export async function onAccepted(' },
+      {
+        find: 'readonly v: Plain }, ctx: PaxosContext, ): void {',
+        replace: 'readonly v: Plain }, ctx: PaxosContext): Promise<void> {',
+      },
+      { find: 'state.chosen = { v };', replace: 'await ctx.persist(); state.chosen = { v };' },
+    ],
+  },
 ];

@@ -653,6 +653,8 @@ interface LearningExample {
   readonly name: string;
   readonly servers?: readonly NodeId[];
   readonly votes: readonly Vote[];
+  /** Each vote arrives while the call for the previous vote awaits. */
+  readonly areOverlapping?: true;
   /** Null if no value may be learned. */
   readonly chosen: { readonly v: Plain } | null;
   readonly because: string;
@@ -674,7 +676,14 @@ function startAcceptCalls(votes: readonly Vote[], servers: readonly NodeId[]): r
   }));
 }
 
-function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: LearningExample): ProposerRow {
+function votesRow({
+  name,
+  servers = threeAcceptors,
+  votes,
+  areOverlapping,
+  chosen,
+  because,
+}: LearningExample): ProposerRow {
   return {
     name,
     self: 'C1',
@@ -682,7 +691,12 @@ function votesRow({ name, servers = threeAcceptors, votes, chosen, because }: Le
     state: { proposal: { v: 'own' } },
     calls: [
       ...startAcceptCalls(votes, servers),
-      ...votes.map(([from, n, v]): Call => ({ call: 'onAccepted', with: { from, n, v }, mayWait: true })),
+      ...votes.map(([from, n, v], i): Call => ({
+        call: 'onAccepted',
+        with: { from, n, v },
+        mayWait: true,
+        ...(areOverlapping && i < votes.length - 1 && { defersWrites: true, timers: 0 }),
+      })),
     ],
     leaves: { chosen },
     check: (outcomes) => {
@@ -884,6 +898,13 @@ test('announces any value once, when a majority has voted for it', () => {
         }),
       })),
     ),
+    votesRow({
+      name: 'the votes of all three acceptors arrive at once',
+      votes: threeAcceptors.map((from) => [from, ballot1, 'v']),
+      areOverlapping: true,
+      chosen: { v: 'v' },
+      because: 'The value must be announced exactly once, even if another vote arrives during an await.',
+    }),
   ];
   return table({ rule: majorityRule, rows });
 });
