@@ -828,4 +828,14 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    about: 'replies "unknown" to a client whose command failed',
+    step: 2,
+    edits: [{ find: 'term === entry.term ?', replace: 'term === entry.term && result.ok ?' }],
+  },
+  {
+    about: 'keeps the waiter of a replaced entry after replying to it',
+    step: 2,
+    edits: [{ find: 'waiter.index !== index', replace: 'waiter.index !== index || waiter.term !== entry.term' }],
+  },
 ];

@@ -141,6 +141,19 @@ export function expectReplies(required: readonly ExpectedReply[], optional: read
   };
 }
 
+/** Forbids the reply "unknown", for a row in which the outcome of every request is known. */
+export const repliesNoUnknown: Check = (outcomes) => {
+  const replies = clientReplies(outcomes);
+  const unknown = replies.find(([, reply]) => matchesExpected(reply, unknownOutcome));
+  return (
+    unknown &&
+    plainProblem(
+      `request ${unknown[0]} got the reply ${canonicalText(unknown[1])}; expected the result of its entry`,
+      wrongEffect(outcomes, 'answer', replies.indexOf(unknown), 'error'),
+    )
+  );
+};
+
 /** Requires each request either to have a reply or to be in `state.waiting`. */
 export const dropsNoRequest =
   (requests: readonly number[]): Check =>

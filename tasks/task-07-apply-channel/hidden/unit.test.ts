@@ -27,6 +27,7 @@ import {
   matchesExpected,
   anyFailure,
   removesAnswered,
+  repliesNoUnknown,
   unknownOutcome,
   type ExpectedResult,
   type Check,
@@ -713,6 +714,26 @@ test('sends each waiting client the result of its own entry', () =>
         calls: [commitTo(1)],
         check: allOf(expectReplies([]), dropsNoRequest([102])),
         because: 'The client waits for entry 2, so it must not get the result of entry 1, even though the terms match.',
+      },
+      {
+        name: 'a client’s command fails in the state machine',
+        state: {
+          currentTerm: 2,
+          role: 'leader',
+          log: logOf([set('x', 'a'), cas('x', 'b', 'c')]),
+          waiting: [waiter(2, 2, 102)],
+        },
+        calls: [commitTo(2)],
+        check: allOf(expectReplies([[102, anyFailure]]), repliesNoUnknown),
+        because:
+          'A failure is a result too, so the client must get it. "unknown" would mean that the command may have taken effect.',
+      },
+      {
+        name: 'a client’s entry was overwritten, and state.waiting is checked after the new entry is applied',
+        state: { currentTerm: 3, role: 'follower', log: logOf([set('x', 'a')], 3), waiting: [waiter(1, 2, 101)] },
+        calls: [commitTo(1)],
+        check: allOf(expectReplies([], [[101, anyFailure]]), removesAnswered),
+        because: 'A client that gets "unknown" must leave state.waiting too, or it could get a second reply.',
       },
     ],
   }));
