@@ -560,4 +560,25 @@ export const mutants = [
       { find: 'return isMajority(acceptors, senders);', replace: 'return 2 * senders.length > acceptors.length;' },
     ],
   },
+  {
+    about: 'counts promises for higher ballots towards a proposal',
+    step: 3,
+    edits: [
+      {
+        find: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n === n)",
+        replace: "indicesWhere(earlier, (event) => event.type === 'promise' && event.n >= n)",
+      },
+    ],
+  },
+  {
+    about: 'skips a step to a known key before checking its events',
+    step: 5,
+    edits: [
+      {
+        find: 'const path = [...visit.path, event];',
+        replace:
+          'const path = [...visit.path, event]; if (seen.has(keyOf([state, new Set(history.map(keyOf))]))) continue;',
+      },
+    ],
+  },
 ];

@@ -610,6 +610,19 @@ test('detects a proposal that is not justified by a majority of promises', async
     }),
   ]);
   await sample(checkTraceTarget(['own value', 'own value', 'too few promises']), 24);
+  await checkHistories([
+    unsafeProposalRow({
+      name: '"a" is chosen, and ballot 2 proposes "b", but the promises were for ballot 3',
+      events: [
+        ...openBallot(1, 'a', 'S1', 'S2'),
+        ...votes(1, 'a', 'S1', 'S2'),
+        promise('S2', 3),
+        promise('S3', 3),
+        accept(2, 'b'),
+      ],
+      because: 'Only the promises for a proposal’s own ballot count, and no acceptor has promised ballot 2.',
+    }),
+  ]);
 });
 
 test('tells unusual histories from those that break a rule', async () => {
