@@ -554,4 +554,17 @@ export const mutants = [
     design: 'slow-disks',
     edits: [{ find: '[...seeds, highest + 1', replace: '[...seeds.slice(1), highest + 1' }],
   },
+  {
+    about: 'doesn’t count an entry as uncommitted if it was submitted in the steady phase',
+    step: 4,
+    design: 'without-helpers',
+    edits: [
+      {
+        find: 'askedIn(beforeCrash).length - committedIn(beforeCrash).length',
+        replace: `askedIn(beforeCrash.slice(beforeCrash.findIndex(({ kind }) => kind === 'deafened'))).filter(
+      ({ entry }) => !beforeCrash.some((event) => event.kind === 'answered' && event.ok && event.entry === entry),
+    ).length`,
+      },
+    ],
+  },
 ];

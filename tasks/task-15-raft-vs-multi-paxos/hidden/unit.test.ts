@@ -1113,6 +1113,26 @@ test('measures a leader change until the first new entry is committed', async ()
         because: 'The ballot 0 is an attempt too. Only `undefined` means that a message is none.',
         explains: ['change.electionsTried'],
       }),
+      metricsRow({
+        name: 'Raft, with an entry that is submitted in the steady phase, and is still not committed at the crash',
+        trace: traceOf('raft', [
+          ...raftStartup,
+          ...oneEntry,
+          clientRequest(2, 198),
+          ...at(199, append(1, 2, [entry(1, 2)])),
+          ...at(200, deafened),
+          clientRequest(3, 200),
+          ...at(201, append(1, 2, [entry(1, 2), entry(1, 3)])),
+          ...at(300, crashed),
+          ...raftElection,
+          ...catchUpMessages,
+          ...raftNewEntry,
+        ]),
+        metrics: changeMetrics,
+        because:
+          'Entries 2 and 3 both count as uncommitted. It doesn’t matter how long before the crash they were submitted.',
+        explains: ['change.uncommitted'],
+      }),
     ],
   });
 });
