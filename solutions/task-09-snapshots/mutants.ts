@@ -1032,4 +1032,52 @@ export const mutants = [
       },
     ],
   },
+  {
+    'about': 'reads the log before a write in compact, and so loses the entries appended meanwhile',
+    'step': 3,
+    'edits': [
+      { 'find': 'export function compact(', 'replace': 'export async function compact(' },
+      {
+        'find': 'ctx: RaftContext): void {\n  if (state.lastApplied -',
+        'replace':
+          "ctx: RaftContext): Promise<void> {\n  if (state.own['isCompacting'] === true) return;\n  if (state.lastApplied -",
+      },
+      {
+        'find': '  saveSnapshot(state, takeSnapshot(state, ctx), ctx);',
+        'replace':
+          "  const snapshot = takeSnapshot(state, ctx);\n  const entries = state.log;\n  state.own['isCompacting'] = true;\n  await ctx.persist();\n  state.own['isCompacting'] = false;\n  state.log = entries;\n  saveSnapshot(state, snapshot, ctx);",
+      },
+    ],
+  },
+  {
+    'about': 'reads matchIndex before a write, and so lowers it afterwards',
+    'step': 5,
+    'edits': [
+      { 'find': 'export function onInstallSnapshotReply(', 'replace': 'export async function onInstallSnapshotReply(' },
+      { 'find': '  ctx: RaftContext,\n): void {', 'replace': '  ctx: RaftContext,\n): Promise<void> {' },
+      {
+        'find': '  state.matchIndex[from] = Math.max(state.matchIndex[from] ?? 0,',
+        'replace':
+          '  const matchIndex = state.matchIndex[from] ?? 0;\n  await ctx.persist();\n  state.matchIndex[from] = Math.max(matchIndex,',
+      },
+    ],
+  },
+  {
+    'about': 'never empties its log when it installs a snapshot',
+    'step': 6,
+    'edits': [
+      { 'find': 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];', 'replace': '' },
+    ],
+    'checkpointEdits': [{ 'find': 'state.log = [];', 'replace': '' }],
+  },
+  {
+    'about': 'keeps the entries after a conflicting entry of a higher term than the snapshot’s',
+    'step': 7,
+    'edits': [
+      {
+        'find': 'ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm',
+        'replace': '(ctx.log.termAt(state, lastIncludedIndex) ?? 0) < lastIncludedTerm',
+      },
+    ],
+  },
 ];

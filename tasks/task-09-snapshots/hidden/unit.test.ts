@@ -706,6 +706,18 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
         because:
           'The log and the snapshot are persistent state. Without a write, a restart would bring back the old log.',
       },
+      {
+        name: 'entry 25 is appended before any write of compact has finished',
+        state: stateAfterApplying(24),
+        calls: [
+          { call: 'compact', mayWait: true, defersWrites: true },
+          { call: 'log.append', args: entries(25, 25), mayWait: true },
+          ...compactTwice,
+        ],
+        check: allOf(hasValidSnapshot(history), logEndsAt(history, 25)),
+        because:
+          'Entry 25 is not applied yet, so it must stay in the log. Other handlers run during an await, so read the log again afterwards.',
+      },
     ],
   });
   await table({ rule: raftRules.logWithOffset, rows: [termAfterCompactRow] });
@@ -1165,6 +1177,13 @@ test("installs a snapshot unless the leader's term is stale", async () => {
         because:
           'A term never decreases. Other messages are handled during an await, so compare the terms and adopt the higher one together.',
       },
+      installRow({
+        name: 'a snapshot reaches a server with a longer log, whose entries from 21 on were never committed',
+        receiverState: stateAfterApplying(2, { log: logOf(...Array<Term>(26).fill(1)) }),
+        checks: installedChecks,
+        because:
+          'This server’s entry 24 has term 1, but the snapshot’s has term 3. Entries 25 and 26 follow the wrong entry, so the log must be emptied.',
+      }),
     ],
   });
   await sample(anyReply, 2);
@@ -1270,6 +1289,14 @@ test('keeps entries and state that are newer than a received snapshot', async ()
         checks: [appliedUpTo(history, 24), commitIndexIs(24), logEndsAt(history, 24)],
         because: 'Another server has won term 4, so the candidate must become a follower, whatever the snapshot holds.',
       }),
+      installRow({
+        name: 'the log has a conflicting entry at index 24, with a higher term than the snapshot’s',
+        receiverState: stateAfterApplying(2, { currentTerm: 4, log: logOf(...terms(23), 4, 4, 4) }),
+        term: 5,
+        checks: installedChecks,
+        because:
+          'This server’s entry 24 has term 4, but the committed one has term 3. Any other term is a conflict, so the server must discard its whole log.',
+      }),
     ],
   });
   await sample(anyReceiver, 8);
@@ -1336,6 +1363,21 @@ const replyRow = (
   leaves,
   because,
 });
+
+/** Another handler raises matchIndex while any write that the reply starts is unfinished. */
+function overtakenReplyRow(reply: InstallSnapshotReply): Row {
+  const row = duringLastWrite(
+    replyRow(
+      'the reply arrives; before any write for it has finished, the peer acknowledges entry 26',
+      leaderState(),
+      reply,
+      { matchIndex: { S2: 26, S3: 26 } },
+      'matchIndex never decreases. Other handlers run during an await, so read and change it together.',
+    ),
+  );
+  const sets = { matchIndex: { S2: 26, S3: 26 }, nextIndex: { S2: 27, S3: 27 } };
+  return { ...row, calls: [...row.calls, { call: 'compact', sets, mayWait: true }] };
+}
 
 const acceptedRow = (name: string, leader: Partial<RaftState>, reply: InstallSnapshotReply, because: string): Row => ({
   name,
@@ -1434,6 +1476,7 @@ test('updates matchIndex and the term from InstallSnapshot replies', async () =>
         { role: 'follower', currentTerm: 3, matchIndex: { S2: 0, S3: 26 } },
         'Only a leader updates matchIndex.',
       ),
+      overtakenReplyRow(acknowledgement),
     ],
   });
 });
