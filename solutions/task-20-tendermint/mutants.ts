@@ -1144,4 +1144,89 @@ export const mutants = [
       },
     ],
   },
+  {
+    'about': 'lets S1 propose in every round',
+    'step': 1,
+    'edits': [{ 'find': 'ctx.proposer(height, round) !== ctx.id', 'replace': "ctx.id !== 'S1'" }],
+  },
+  {
+    'about': 'never prevotes for its own proposal',
+    'step': 1,
+    'edits': [
+      {
+        'find': 'if (signer === ctx.proposer(height, round))',
+        'replace': 'if (signer !== ctx.id && signer === ctx.proposer(height, round))',
+      },
+    ],
+  },
+  {
+    'about': 'awaits a write between checking its step and prevoting on a proposal',
+    'step': 1,
+    'edits': [
+      {
+        'find':
+          'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
+        'replace':
+          "export async function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  const id = ctx.idOf(message.value);\n  if (state.step === 'propose' && roundOf(state, state.round).proposals[id]) {\n    await ctx.persist();\n    vote(state, 'prevote', ctx.isValid(message.value) ? id : null, ctx);\n  }\n",
+      },
+    ],
+  },
+  {
+    'about': 'awaits the write of its lock, and then precommits at whichever height it has reached',
+    'step': 2,
+    'edits': [
+      {
+        'find':
+          'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
+        'replace':
+          "export async function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  const { proposals, prevotes } = roundOf(state, state.round);\n  for (const [id, { value }] of Object.entries(proposals)) {\n    if (state.step !== 'prevote' || !isQuorum(prevotes[id], ctx) || !ctx.isValid(value)) continue;\n    state.lockedValue = value;\n    state.lockedRound = state.round;\n    await ctx.persist();\n    vote(state, 'precommit', id, ctx);\n    break;\n  }\n",
+      },
+    ],
+  },
+  {
+    'about': 'awaits a write between finding a quorum of precommits and deciding',
+    'step': 2,
+    'edits': [
+      {
+        'find':
+          'export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n',
+        'replace':
+          'export async function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): Promise<void> {\n  store(state, message, ctx);\n  const { proposals, precommits } = roundOf(state, message.round);\n  for (const [id, { value }] of Object.entries(proposals)) {\n    if (!isQuorum(precommits[id], ctx) || !ctx.isValid(value)) continue;\n    await ctx.persist();\n    ctx.commit(value);\n    startNextHeight(state, ctx);\n    break;\n  }\n',
+      },
+    ],
+  },
+  {
+    'about': 'awaits a write between checking its step and prevoting nil',
+    'step': 3,
+    'edits': [
+      {
+        'find':
+          'export function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): void {',
+        'replace':
+          'export async function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): Promise<void> {',
+      },
+      {
+        'find': "if (step === 'propose' && state.step === 'propose') vote(state, 'prevote', null, ctx);",
+        'replace':
+          "if (step === 'propose' && state.step === 'propose') {\n    await ctx.persist();\n    vote(state, 'prevote', null, ctx);\n  }",
+      },
+    ],
+  },
+  {
+    'about': 'awaits a write between checking its step and precommitting nil',
+    'step': 3,
+    'edits': [
+      {
+        'find':
+          'export function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): void {',
+        'replace':
+          'export async function onTimeout(state: ValidatorState, { step, height, round }: Timeout, ctx: TendermintContext): Promise<void> {',
+      },
+      {
+        'find': "state.step === 'prevote') vote(state, 'precommit', null, ctx);",
+        'replace':
+          "state.step === 'prevote') {\n    await ctx.persist();\n    vote(state, 'precommit', null, ctx);\n  }",
+      },
+    ],
+  },
 ];

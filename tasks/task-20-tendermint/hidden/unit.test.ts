@@ -5,6 +5,7 @@ import {
   isEqual,
   isSignedBy,
   plainProblem,
+  results,
   table,
   tagged,
   tendermintRules,
@@ -64,6 +65,10 @@ const prevotes = (value: Plain, round: number, ...validators: readonly NodeId[])
   validators.map((id) => prevoted(votesOn(value, round).prevote(id)));
 const precommits = (value: Plain, round: number, ...validators: readonly NodeId[]): readonly Call[] =>
   validators.map((id) => precommitted(votesOn(value, round).precommit(id)));
+
+/** Leaves the writes of the calls unfinished until the next call has started. */
+const withSlowWrite = (...calls: readonly Call[]): readonly Call[] =>
+  calls.map((call) => ({ ...call, mayWait: true, defersWrites: true }));
 
 const [idOfA, idOfB, idOfC] = ['A', 'B', 'C'].map((value) => votesOn(value, 0).id) as [string, string, string];
 
@@ -387,6 +392,35 @@ test('proposes its validValue again, with its validRound', () =>
 
 // Prevoting.
 
+const ownProposalRow = prevotesIn(
+  0,
+  'its own value',
+)({
+  name: 'S1 starts round 0, in which it is the proposer',
+  self: 'S1',
+  calls: [],
+  because:
+    'The proposer prevotes too. It doesn’t receive its own proposal, so it must use that proposal when it sends it.',
+});
+
+/**
+ * A proposer may put off its prevote until another message arrives, because the others respond to its proposal. In
+ * step 1, `onPrevote` may not be written yet, so a proposal is tried too.
+ */
+async function prevotesForOwnProposal(): Promise<boolean> {
+  for (const call of [proposal('B', 1), ...prevotes(valueOfS1, 0, 'S2')]) {
+    const outcomes = await results<ValidatorState>({
+      rule: tendermintRules.prevoting,
+      self: 'S1',
+      servers: validatorIds(4),
+      state: {},
+      calls: [started, call],
+    }).catch(() => []);
+    if (isEqual(votesIn(outcomes, 'S1', 'prevote', 0), ['its own value'])) return true;
+  }
+  return false;
+}
+
 test('proposes in its turn, and prevotes once per round', async () => {
   await table({
     rule: tendermintRules.proposing,
@@ -402,6 +436,13 @@ test('proposes in its turn, and prevotes once per round', async () => {
         self: 'S2',
         calls: [],
         because: 'S1 is the proposer of round 0.',
+      }),
+      proposes(0, 'block 2 of S2, round 0', -1, {
+        name: 'S2 starts round 0 of height 2',
+        self: 'S2',
+        state: { ...twoHeights, height: 2 },
+        calls: [],
+        because: 'The validators take turns. Here ctx.proposer(2, 0) is S2, so S2 must propose ctx.getValue().',
       }),
     ],
   });
@@ -489,8 +530,20 @@ test('proposes in its turn, and prevotes once per round', async () => {
           because: 'state.step names the validator’s last vote in this round.',
         },
       ),
+      prevotesIn(
+        0,
+        'A',
+        'B',
+      )({
+        name: 'a second proposal arrives before any write for the first has finished',
+        calls: [withSlowWrite(proposal('A', 0)), proposal('B', 0)],
+        because:
+          'A validator prevotes only once per round. Other handlers run during an await, so check and change state.step together.',
+        explains: ['wrong-vote'],
+      }),
     ],
   });
+  if (!(await prevotesForOwnProposal())) await table({ rule: tendermintRules.prevoting, rows: [ownProposalRow] });
 });
 
 const nilPrevotesKeepLockRow: ValidatorRow = tagged(
@@ -1074,6 +1127,29 @@ const persistsBeforeDecidingRow = validatorRow(
       : undefined,
 );
 
+const decidesDuringWriteRow = validatorRow(
+  {
+    name: 'a prevote completes a quorum; before any write for it has finished, the last precommit arrives',
+    state: twoHeights,
+    calls: [
+      proposal('A', 0),
+      precommits('A', 0, 'S1', 'S2'),
+      prevotes('A', 0, 'S1'),
+      withSlowWrite(...prevotes('A', 0, 'S2')),
+      precommits('A', 0, 'S3'),
+    ],
+    because:
+      'The prevotes of height 1 don’t count at height 2. Other handlers run during an await, so check the height again afterwards.',
+  },
+  (outcomes) => {
+    const early = sentBy(outcomes, 'S4', 'precommit', 0).find(({ message }) => message.height === 2);
+    return (
+      early &&
+      plainProblem('it precommits at height 2, where nobody has prevoted yet', wrong.effect(early, undefined, outcomes))
+    );
+  },
+);
+
 test('decides a value after a quorum of precommits in one round', async () => {
   await table({
     rule: tendermintRules.deciding,
@@ -1158,6 +1234,19 @@ test('decides a value after a quorum of precommits in one round', async () => {
             'The validator must decide height 1, and prevote at height 2. The votes of height 1 don’t count there.',
         },
       ),
+      decides('A', {
+        name: 'a precommit completes a quorum; before any write for it has finished, another one arrives',
+        state: twoHeights,
+        calls: [
+          locks('A', 0),
+          precommits('A', 0, 'S1'),
+          withSlowWrite(...precommits('A', 0, 'S2')),
+          precommits('A', 0, 'S3'),
+        ],
+        because:
+          'These precommits decide only height 1. Other handlers run during an await, so check the height again afterwards.',
+        explains: ['wrong-decision'],
+      }),
     ],
   });
   await table({
@@ -1176,6 +1265,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
     rule: tendermintRules.keeping,
     rows: [persistsDecisionRow, persistsBeforeDecidingRow],
   });
+  await table({ rule: tendermintRules.locking, rows: [decidesDuringWriteRow] });
 });
 
 test('proposes, votes and decides after timeouts and in later rounds', async () => {
@@ -1616,6 +1706,34 @@ test('ignores stale timeouts from an earlier step, round or height', () =>
             : `after the timeout it is at height ${height}, round ${round}, step ${step}${hasPrevoted ? ', and sent a prevote' : ''}; expected height 2, round 0, step propose, and no prevote`;
         },
       ),
+      prevotesIn(
+        0,
+        'nil',
+        'A',
+      )({
+        name: 'the propose timeout fires; before any write for it has finished, the proposal arrives',
+        calls: [withSlowWrite(timedOut('propose', 0)), proposal('A', 0)],
+        because:
+          'A validator prevotes only once per round. Other handlers run during an await, so check and change state.step together.',
+        explains: ['wrong-vote'],
+      }),
+      precommitsIn(
+        0,
+        'nil',
+        'A',
+      )({
+        name: 'the prevote timeout fires; before any write for it has finished, a prevote completes a quorum for A',
+        calls: [
+          proposal('A', 0),
+          prevotes('A', 0, 'S1'),
+          prevotes(null, 0, 'S2'),
+          withSlowWrite(timedOut('prevote', 0)),
+          prevotes('A', 0, 'S3'),
+        ],
+        because:
+          'A validator precommits only once per round. Other handlers run during an await, so check and change state.step together.',
+        explains: ['wrong-vote'],
+      }),
     ],
   }));
 
