@@ -716,4 +716,32 @@ export const mutants = [
       },
     ],
   },
+  {
+    'about': 'reuses its seq after an operation without a result',
+    'step': 4,
+    'edits': [
+      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
+      { 'find': 'state.leaderId = server;', 'replace': 'state.leaderId = server;\n      state.seq = request.seq;' },
+    ],
+    'checkpointEdits': [
+      { 'find': 'seq: ++state.seq', 'replace': 'seq: state.seq + 1' },
+      {
+        'find': "  if (reply && wasExecuted(reply)) return { type: 'ok', result: reply };",
+        'replace':
+          "  if (reply && wasExecuted(reply)) {\n    state.seq = request.seq;\n    return { type: 'ok', result: reply };\n  }",
+      },
+    ],
+  },
+  {
+    'about': 'refuses reads while any follower is behind',
+    'step': 6,
+    'edits': [
+      { 'find': '_state: RaftState,', 'replace': 'state: RaftState,' },
+      {
+        'find': 'await ctx.propose(request, commandOf(request));',
+        'replace':
+          "const isAnyBehind = ctx.peers.some((peer) => (state.matchIndex[peer] ?? 0) < state.commitIndex);\n  if (request.type === 'read' && state.role === 'leader' && isAnyBehind) return { type: 'error', code: NOT_LEADER };\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+  },
 ];

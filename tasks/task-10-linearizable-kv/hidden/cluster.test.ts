@@ -24,6 +24,7 @@ import {
   leaseScenarios,
   outdatedConfirmation,
   readsAfterRestart,
+  readWithBareMajority,
   rejectedConfirmation,
   requestInMinority,
   simulateDirectly,
@@ -52,6 +53,7 @@ import {
   resultLostThenRejected,
   resultLostThenSilence,
   twoResultsAtOnce,
+  writeAfterLostResult,
 } from './retries.ts';
 import { cas, read, write } from './rows.ts';
 
@@ -331,6 +333,7 @@ test('confirms its leadership with a majority before it serves a read', async ()
     readsAfterRestart,
     outdatedConfirmation(0, { isRetried: true }),
   );
+  await simulateDirectly(readWithBareMajority);
 });
 
 // Clock drift.
@@ -810,6 +813,7 @@ test('reports an operation as unknown when no reply arrives', async () => {
   for (const scenario of [allRepliesLost(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
     await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
   await simulate({ scenario: resultLostThenSilence, checkers: clientCheckers, seeds: 1 });
+  await simulate({ scenario: writeAfterLostResult, checkers: clientCheckers, seeds: 1 });
 });
 
 // Progress.

@@ -6,11 +6,13 @@ import {
   inOrder,
   logOf,
   note,
+  raftRules,
   release,
   restart,
   simulateAll,
   stepsWithin,
   wait,
+  wrong,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
@@ -129,6 +131,42 @@ export const requestInMinority = (server: NodeId, operation: KvOperation): Scena
     yield* call(run, 'C2', 'S3', readX);
   },
 });
+
+/** Leaves a solution several seconds to batch reads, or to notice that S3 is down. */
+const READS_MAX = 8;
+
+export const readWithBareMajority: Scenario = {
+  ...ledByS1(),
+  name: 'S3 crashes and misses a write; the leader can still reach S2, and gets a read',
+  situations: [
+    inOrder(
+      'S1 got a read after a write without S3',
+      crashes('S3'),
+      successFor('C2', newWrite),
+      receives('S1', 'C1', readX),
+    ),
+  ],
+  *reactions(run) {
+    yield* initialize(run);
+    yield crash('S3');
+    yield* call(run, 'C2', 'S1', newWrite);
+    for (let i = 0; i < READS_MAX; i++) {
+      yield* waitFor(run, successFor('C1'), REPLY_MS, request(run, 'C1', 'S1', readX));
+      if (run.events.some(successFor('C1'))) return;
+    }
+    // A write that fails too has another cause.
+    if (run.events.some(successFor('C2', newWrite)))
+      yield {
+        do: 'fail',
+        rule: raftRules.commitLatency,
+        summary: 'S1 must answer a read with its value, because S1 and S2 are a majority',
+        got: `${READS_MAX} reads without a value`,
+        expected: 'read_ok with 1',
+        nodes: ['S1', 'C1'],
+        wrong: wrong.missing('reply', { type: 'read_ok' }),
+      };
+  },
+};
 
 // Confirmations.
 

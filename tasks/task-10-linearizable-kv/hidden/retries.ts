@@ -254,6 +254,30 @@ export const resultLostThenSilence: Scenario = {
   },
 };
 
+export const writeAfterLostResult: Scenario = {
+  ...ledByS1,
+  name: 'the result of a write is lost; the client then writes another value, and reads it',
+  situations: [
+    inOrder(
+      'C1 wrote and read again after its result was lost',
+      successFor('C1', write('x', 1)),
+      undelivered('C1'),
+      successFor('C1', write('x', 2)),
+      successFor('C1', read('x')),
+    ),
+  ],
+  *reactions(run) {
+    yield* loseResult(run, write('x', 1));
+    yield* finish(run, 'C1');
+    yield heal;
+    yield* finish(run, 'C1');
+    // Without this read, the first write could seem to take effect after the second.
+    yield* complete(run, 'C2', read('x'));
+    yield* complete(run, 'C1', write('x', 2));
+    yield* complete(run, 'C1', read('x'));
+  },
+};
+
 /** Far more operations than the few in which a client must find the leader. */
 const FAILOVER_OPERATIONS = 15;
 
