@@ -487,4 +487,14 @@ export const mutants = [
     design: 'timed',
     edits: [{ find: 'if (conflict)', replace: "if (conflict && !observations.some(({ kind }) => kind === 'late'))" }],
   },
+  {
+    'about': 'names a missed message that a restart excuses as the witness of an omission',
+    'step': 1,
+    'edits': [
+      {
+        'find': 'return [firstMissed, position];',
+        'replace': "return [observations.findIndex((other) => other.kind === 'missed'), position];",
+      },
+    ],
+  },
 ];

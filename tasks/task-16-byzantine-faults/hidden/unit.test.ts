@@ -36,6 +36,30 @@ const garbled = (to: string, message = 'a heartbeat'): Observation => ({ kind: '
 const unheard = (by: string): Observation => ({ kind: 'unheard', by });
 const accused = (by: string, place: string, value: string): Observation => ({ kind: 'accused', by, place, value });
 
+/** `classRow` judges a witness apart from the other observations, so it can't see that a restart excuses part of it. */
+function excusedWitnessRow(): Row {
+  const row = classRow({
+    name: 'the node misses one message before its restart, and skips another after it',
+    is: 'omission',
+    seen: [missed(), restarted, missed('S3'), sent()],
+    because: 'The restart excuses the first missed message, so only the second one proves an omission.',
+  });
+  return {
+    ...row,
+    check: (outcomes) => {
+      const problem = row.check?.(outcomes);
+      if (problem !== undefined) return problem;
+      const { witness } = outcomes.at(-1)?.result as { readonly witness: readonly number[] };
+      return witness.includes(2)
+        ? undefined
+        : plainProblem(
+            `its witness [${witness.join(', ')}] lacks position 2, the message missed after the restart`,
+            wrong.result('witness'),
+          );
+    },
+  };
+}
+
 test('classifies silence as a crash and skipped messages as an omission', () =>
   table({
     rule: faultsRules.weakest,
@@ -101,6 +125,7 @@ test('classifies silence as a crash and skipped messages as an omission', () =>
         seen: [missed(), restarted, sent(), missed('S3'), sent()],
         because: 'A crash doesn’t explain the message that the node skipped after its restart.',
       }),
+      excusedWitnessRow(),
     ],
   }));
 
