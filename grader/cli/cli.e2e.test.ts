@@ -87,7 +87,7 @@ test('writes reports to .grade or to the given path', async () => {
   );
   expect({ code, err }).toEqual({ code: 1, err: '' });
   expect(out).toContain('Report: ../.grade/report.html\nReport: out/new.md\n');
-  expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('1 of 2 tests passed, 1 of 2 points.');
+  expect(readFileSync(join(book.root, '.grade/report.html'), 'utf8')).toContain('1 of 5 tasks done');
   expect(readFileSync(join(book.root, 'tasks/out/new.md'), 'utf8')).toContain('## The Consensus: 1 of 2 points');
   rmSync(join(book.root, 'tasks/out'), { recursive: true });
 });

@@ -58,8 +58,8 @@ test('the page links to an elective’s folder', async () => {
   book.write('tasks/glossary.md', '## Majority\n\nMore than half.\n\n- Tasks: [extra](electives/extra/README.md)\n');
   await grade('extra', '--html');
   const page = read('.grade/report.html');
-  expect(page).toContain('0 of 1 task done<br>0 of 20 points');
-  expect(page).toContain(`Tasks: <a href="../${FOLDER}/README.md">Extra</a>`);
+  expect(page).toContain('0 of 1 task done, 0 of 20 points');
+  expect(page).toContain('Tasks: <a href="#extra">Extra</a>');
   expect(page).not.toContain('tasks/extra');
 });
 

@@ -195,7 +195,8 @@ describe.runIf(hasBrowser())('the play page', () => {
     // The HTML report links to the same run.
     expect(await grade('report', '5')).toMatchObject({ code: 0 });
     await tab.goto(pathToFileURL(join(root, '.grade/report.html')).href);
-    await tab.locator('details[open] a', { hasText: 'Play this run' }).click();
+    await tab.click('.focus a');
+    await tab.locator('.tests details[open] a', { hasText: 'Play this run' }).click();
     await tab.locator('.cluster-notice', { hasText: 'failed in your last grading' }).waitFor();
     expect(await readTraceHash(tab)).toBe(hash);
 
