@@ -27,7 +27,7 @@ test('a held write ends after another server has been elected, and the cluster r
     events.some((start, i) => {
       if (start.kind !== 'leave' || start.departure.kind !== 'persist') return false;
       const end = events.findIndex((event, j) => j > i && event.kind === 'written' && event.node === start.node);
-      return end > 0 && events[end]!.at - start.at > 25 && events.slice(i, end).some(isElection);
+      return (events[end]?.at ?? 0) - start.at > 25 && events.slice(i, end).some(isElection);
     });
   expect(runs.filter(({ trace }) => hasOutlasted(trace.events)).length).toBeGreaterThanOrEqual(SEEDS.length / 2);
   expect(runs.flatMap(({ broken, error }) => broken ?? error ?? [])).toEqual([]);
