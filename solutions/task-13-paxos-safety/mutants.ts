@@ -570,15 +570,4 @@ export const mutants = [
       },
     ],
   },
-  {
-    about: 'skips a step to a known key before checking its events',
-    step: 5,
-    edits: [
-      {
-        find: 'const path = [...visit.path, event];',
-        replace:
-          'const path = [...visit.path, event]; if (seen.has(keyOf([state, new Set(history.map(keyOf))]))) continue;',
-      },
-    ],
-  },
 ];

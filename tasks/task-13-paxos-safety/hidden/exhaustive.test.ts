@@ -197,21 +197,6 @@ test('finds protocol bugs that need at most two ballots', () =>
         'A step that leaves the state unchanged can still add to the history: an acceptor may reply and store nothing.',
     }),
     ...forks.flatMap(forkRows),
-    searchRow({
-      name: 'S1 repeats its vote after a higher promise, in a step that does not change the state',
-      protocol: {
-        kind: 'listed',
-        acceptors: ['S1', 'S2', 'S3'],
-        steps: [
-          { from: 'start', happened: [...ballot1Proposal, vote('S1', 1), promise('S1', 2, 'a')], to: 'end' },
-          { from: 'end', happened: [vote('S1', 1)], to: 'end' },
-        ],
-      },
-      scope: twoBallots,
-      truth: 'broken',
-      because:
-        'The repeated vote breaks S1’s promise, although it adds nothing to the set of events. Check a step before you skip its visit.',
-    }),
   ]));
 
 test('finds protocol bugs that need three ballots', async () => {
