@@ -38,7 +38,10 @@ test('a finished step is good news until the next is begun, and a trap is a ques
 
   const answer = 'duplicate requests are not detected';
   const trap = await gradeSource(step2, '--markdown', '--html');
-  const [page = ''] = read('.grade/report.html').split('id="mistakes"');
+  // The first hint names the mistake, and is closed.
+  const [page = ''] = read('.grade/report.html')
+    .replaceAll(/<details class="hint">[^]*?<\/details>/g, '')
+    .split('id="mistakes"');
   for (const text of [trap, read('.grade/report.md'), page]) {
     expect(text).toMatch(/This failure is planned[^]*What must a server remember/);
     expect(text).not.toContain(answer);
