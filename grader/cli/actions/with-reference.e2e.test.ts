@@ -35,7 +35,7 @@ test('grades the reference, and leaves the files, points and last result as they
   expect((await grade('3', '--reference', '--html', 'failure.html')).code).toBe(1);
   book.write(REFERENCE, correct);
   expect(readFiles()).toEqual(before);
-  expect(readFileSync(join(book.root, 'failure.html'), 'utf8')).toContain('Commitment (reference)');
+  expect(readFileSync(join(book.root, 'failure.html'), 'utf8')).toContain('Reference solutions</h1>');
 });
 
 test('a run that the reference fails counts, and the printed command replays it', async () => {
