@@ -1,5 +1,5 @@
 // Vitest runs this before each test file.
-import { afterAll } from 'vitest';
+import { afterAll, vi } from 'vitest';
 import { runCleanups } from './cleanup.ts';
 
 // Errors in explanations are thrown instead of hidden, also in child processes.
@@ -17,6 +17,8 @@ const worker = globalThis as { exitOfLastFile?: PropertyDescriptor | undefined }
 if (worker.exitOfLastFile) Object.defineProperty(process, 'exit', worker.exitOfLastFile);
 
 afterAll(async () => {
+  // Vitest restores variables only before a test, which is too late for the top level of the next file.
+  vi.unstubAllEnvs();
   worker.exitOfLastFile = Object.getOwnPropertyDescriptor(process, 'exit');
   await runCleanups();
 });
