@@ -93,7 +93,7 @@ interface Manifest {
 }
 
 /** The packages that only `grade site` needs. */
-const SITE_PACKAGE = /^(?:@codemirror\/.*|@lezer\/.*|comlink|esbuild-wasm|idb|pathe|sirv)$/;
+const SITE_PACKAGE = /^(?:@codemirror\/.*|comlink|esbuild-wasm|idb|pathe|sirv)$/;
 
 /**
  * Leaves out the site's packages. Keeps only the compiler and type definitions as development tools, because the

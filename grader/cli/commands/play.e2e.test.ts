@@ -105,7 +105,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     await choose(tab, 'S1 election', 'S1 disk write', 'S2 Deliver RequestVote', 'S3 Crash');
     await tab.getByRole('button', { name: 'Show code' }).click();
     await tab.locator('.path-panel', { hasText: 'What onRequestVote did on S2 in event #2' }).waitFor();
-    await tab.locator('.path-panel code').first().waitFor();
+    await tab.locator('.path-panel .tok-keyword').first().waitFor();
     expect(await tab.locator('.path-side li:has(.code-symbol)').innerText()).toMatch(/^#1\s[^]*election timer/);
     const width = async (): Promise<number> => (await tab.locator('.path-panel').boundingBox())?.width ?? 0;
     const before = await width();

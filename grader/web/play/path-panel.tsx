@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PathView } from '../../report/views/path-view.ts';
 import type { Playback } from '../cluster/playback.ts';
 import { RecentEvents } from '../cluster/recent-events.tsx';
 import type { CodeMarks } from '../cluster/code-marks.ts';
 import { addDivider } from '../viewer/divider.ts';
+
+type Highlight = (text: string) => readonly (readonly (string | Node)[])[];
 
 interface PathPanelProps {
   readonly playback: Playback;
@@ -16,7 +18,10 @@ interface PathPanelProps {
 export function PathPanel({ playback, marks, path }: PathPanelProps): JSX.Element {
   const { index, cursor, isMoving } = playback;
   const side = useRef<HTMLDivElement>(null);
+  const [highlighter, setHighlighter] = useState<{ readonly highlightLines: Highlight }>();
   useEffect(() => {
+    // The parser is large. Without it, the code has no colours.
+    import('../viewer/highlight-lines.ts').then(setHighlighter, () => undefined);
     const divider =
       side.current && addDivider(side.current, { name: 'path', label: 'Width of the code', edge: 'left' });
     return () => divider?.remove();
@@ -29,7 +34,8 @@ export function PathPanel({ playback, marks, path }: PathPanelProps): JSX.Elemen
         </p>
         {path?.rows.map(({ gutter, indent, text, note }) => (
           <div translate={false}>
-            <code>{`${gutter.slice(2)} ${indent}${text}`}</code> {note !== '' && <span>← {note}</span>}
+            <Code prefix={`${gutter.slice(2)} ${indent}`} text={text} highlight={highlighter?.highlightLines} />{' '}
+            {note !== '' && <span>← {note}</span>}
           </div>
         ))}
         {path?.isShortened && <p>The middle of this long path is left out.</p>}
@@ -37,4 +43,19 @@ export function PathPanel({ playback, marks, path }: PathPanelProps): JSX.Elemen
       {!isMoving && <RecentEvents index={index} marks={marks} beforeRow={cursor.row} />}
     </div>
   );
+}
+
+interface CodeProps {
+  readonly prefix: string;
+  readonly text: string;
+  readonly highlight: Highlight | undefined;
+}
+
+function Code({ prefix, text, highlight }: CodeProps): JSX.Element {
+  const element = useRef<HTMLElement>(null);
+  useLayoutEffect(
+    () => element.current?.replaceChildren(prefix, ...(highlight?.(text).flat() ?? [text])),
+    [prefix, text, highlight],
+  );
+  return <code ref={element} />;
 }

@@ -1,6 +1,9 @@
-import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
+import { parser } from '@lezer/javascript';
 import { html } from './elements.ts';
+
+// A hand-out uses this for `grade play`, and doesn't install CodeMirror.
+const typescriptParser = parser.configure({ dialect: 'ts' });
 
 /** Returns the nodes of each line of TypeScript, with classes such as `tok-keyword`. */
 export function highlightLines(text: string): readonly (readonly (string | Node)[])[] {
@@ -8,7 +11,7 @@ export function highlightLines(text: string): readonly (readonly (string | Node)
   const lines: (string | Node)[][] = [[]];
   highlightCode(
     code,
-    typescriptLanguage.parser.parse(code),
+    typescriptParser.parse(code),
     classHighlighter,
     (token, classes) => lines.at(-1)?.push(classes === '' ? token : html('span', { class: classes }, token)),
     () => lines.push([]),
