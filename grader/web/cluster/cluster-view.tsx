@@ -17,8 +17,10 @@ import type { Selection, SelectionMenu } from './selection.ts';
 import { SequenceTab } from './sequence-tab.tsx';
 import { TimeControls } from './time-controls.tsx';
 import { rowToDescribe } from './importance.ts';
+import { addDivider, type Divider } from '../viewer/divider.ts';
 
 const EMPTY_MENU: SelectionMenu = { commands: [], details: [] };
+const DETAILS_DIVIDER: Divider = { name: 'details', label: 'Height of the logs and the explanation', edge: 'top' };
 const TABS = ['Ring', 'Timeline', 'Key'] as const;
 
 export interface ClusterViewProps {
@@ -38,6 +40,8 @@ export interface ClusterViewProps {
   readonly codeLinks?: CodeLinks | undefined;
   /** Whether the view takes the keys that are pressed anywhere on the page, and not only within it. */
   readonly ownsPageKeys?: boolean | undefined;
+  /** Whether a divider resizes the picture. Only one view of a page may have it. */
+  readonly hasDivider?: boolean;
   readonly client?: OutsideClient | undefined;
   /** Further actions by key. */
   readonly keys?: Readonly<Record<string, () => void>>;
@@ -72,6 +76,12 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
       playback.pause();
     };
   }, [playback]);
+
+  const details = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const divider = props.hasDivider && details.current ? addDivider(details.current, DETAILS_DIVIDER) : undefined;
+    return () => divider?.remove();
+  }, [props.hasDivider]);
 
   // A menu's actions are valid only at the event for which they were fetched.
   const closeMenu = (): void => {
@@ -171,7 +181,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             />
           )}
         </div>
-        <div class="cluster-details">
+        <div ref={details} class="cluster-details" {...(props.hasDivider && { id: 'cluster-details' })}>
           {grid}
           {notice}
           <Caption

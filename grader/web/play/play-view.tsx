@@ -29,6 +29,7 @@ export interface PlayViewProps {
   readonly codeLinks?: CodeLinks | undefined;
   readonly linkToElective?: PlayHost['linkToElective'];
   readonly ownsPageKeys?: boolean;
+  readonly hasDivider?: boolean;
   /** A message that stays until the cursor moves. */
   readonly notice?: ComponentChildren;
   readonly keys?: Readonly<Record<string, () => void>>;

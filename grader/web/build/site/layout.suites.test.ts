@@ -26,7 +26,7 @@ describe.runIf(hasBrowser())('the layout of the site', () => {
     await notice.waitFor();
     const time = await page.locator('.time-now').innerText();
     await page.getByRole('button', { name: 'Run', exact: true }).click();
-    await page.locator('.time-now', { hasNotText: time }).waitFor();
+    await page.locator('.time-now', { hasNotText: time }).waitFor({ state: 'attached' });
     expect(await page.locator('.inspector').count()).toBe(0);
 
     // Closing the inspector doesn't end the user's own pause.
@@ -92,6 +92,23 @@ describe.runIf(hasBrowser())('the layout of the site', () => {
     await page.getByRole('separator', { name: 'Width of the lesson' }).press('End');
     const widths = ['#content', '#pane-result', '#workbench'].map((pane) => widthOf(page, pane));
     expect(await Promise.all(widths)).toEqual([1152, 384, 384]);
+    expect(problems).toEqual([]);
+  });
+
+  test('a divider shares the Cluster tab between the picture and the logs', async () => {
+    const { page, problems } = await openSitePage(site, `tasks/${TASK}/`, LAPTOP);
+    await page.getByRole('tab', { name: 'Cluster' }).click();
+    await page.getByRole('button', { name: 'Pause' }).click();
+    const divider = page.getByRole('separator', { name: 'Height of the logs' });
+    const heightAfter = async (key: string) => {
+      await divider.press(key);
+      expect(await bottomOf(page.locator('.time-controls'))).toBeLessThanOrEqual(LAPTOP.viewport.height);
+      return (await boxOf(page.locator('.task-cluster .cluster-picture'))).height;
+    };
+    const initial = await heightAfter('Enter');
+    expect(await heightAfter('Home')).toBeGreaterThan(initial);
+    expect(await heightAfter('End')).toBeLessThan(initial);
+    expect(await heightAfter('Enter')).toBe(initial);
     expect(problems).toEqual([]);
   });
 

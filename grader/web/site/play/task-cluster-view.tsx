@@ -107,6 +107,7 @@ function Failure({
           key={playback}
           playback={playback}
           label="Failing run"
+          hasDivider
           marks={isPending || marks.isComplete ? marks : undefined}
           onTakeOver={replay && (() => void cluster.takeOver(failure))}
         >
@@ -156,6 +157,7 @@ function Live({ cluster, live }: { readonly cluster: TaskCluster; readonly live:
           session={session}
           setup={setup}
           failed={failed}
+          hasDivider
           linkToElective={(id) => electiveLink(cluster.options.book, id)}
           codeLinks={{
             lineOf: (name) => lineOfFunction(cluster.currentSource, name),
