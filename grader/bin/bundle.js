@@ -60,7 +60,7 @@ function hashSources(grader) {
   const hash = createHash('sha256').update(`${grader}\n`);
   const visit = (folder) => {
     for (const entry of readdirSync(folder, { withFileTypes: true })) {
-      const path = join(folder, entry.name);
+      const path = folder + sep + entry.name;
       if (entry.isDirectory()) {
         if (entry.name !== 'node_modules') visit(path);
       } else if (isSource(entry.name)) {

@@ -4,7 +4,7 @@ import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult } from '../../results/model.ts';
 import { progressAfterRun } from '../../progress/scores.ts';
 import { readProgress } from '../../progress/progress.ts';
-import { readTaskGoal } from '../../study/goal.ts';
+import { readTaskGoal } from '../../study/read-lesson.ts';
 import { readQuestions } from '../../study/questions.ts';
 import { proseLines } from '../../report/terminal/prose-lines.ts';
 import { solvedLines } from '../../report/terminal/solved-lines.ts';
@@ -31,13 +31,12 @@ export async function reportFooter(
   const task = tasks.find(({ id }) => id === result.task);
   if (!task) return [];
   const progress = await readProgress(root);
-  if (isUntouched)
-    return ['', ...proseLines(await readTaskGoal(task), options), ...introductionLines(progress, options)];
+  if (isUntouched) return ['', ...proseLines(readTaskGoal(task), options), ...introductionLines(progress, options)];
   const changed = (await findChangedTasks(root, tasks, progress)).filter((id) => id !== task.id);
   // Include the current result, which has not been saved yet.
   const statuses = taskStatuses(tasks, progressAfterRun(tasks, progress, [result]), changed);
   const next = nextTask(statuses);
-  const goal = next ? await readTaskGoal(next.task) : '';
+  const goal = next ? readTaskGoal(next.task) : '';
   const lines = solvedLines(
     solvedView(root, result, await readQuestions([task]), tasks),
     { statuses, next, goal },

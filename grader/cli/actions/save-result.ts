@@ -1,11 +1,13 @@
 import { saveLastRun } from '../../progress/last-run.ts';
 import { withDiagrams } from '../../report/diagram/with-diagrams.ts';
-import { isConclusive } from '../../results/is-conclusive.ts';
+import { isConclusive, isSolved } from '../../results/is-conclusive.ts';
 import type { Results, RunResult } from '../../results/model.ts';
 import { saveDiagnosedMistakes } from '../../progress/practice-store.ts';
 import { saveProgress } from '../../progress/progress.ts';
 import type { ByTask } from '../../progress/task-records.ts';
 import type { SaveFailure } from '../../progress/task-store.ts';
+import { standingOfResult } from '../../report/views/standing.ts';
+import { cacheStanding } from '../cache/standing-cache.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -23,6 +25,11 @@ export async function saveResult(
     if (failure === null) continue;
     terminal.note(failure.sentence);
     if (failure.isDiskFull) hasDiskSpace = false;
+  }
+  for (const one of result.tasks.filter(isConclusive)) {
+    const sourceHash = hashes[one.task];
+    if (sourceHash !== undefined && !one.problem && !isSolved(one))
+      await cacheStanding(root, one.task, { last: one.points, sourceHash }, standingOfResult(one));
   }
   const warning = await saveDiagnosedMistakes(root, result.tasks, new Date());
   if (warning !== null) terminal.note(warning);

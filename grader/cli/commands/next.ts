@@ -1,6 +1,6 @@
 import { findChangedTasks } from '../../progress/changed-files.ts';
 import { setCurrentTask, readProgress } from '../../progress/progress.ts';
-import { readTaskGoal } from '../../study/goal.ts';
+import { readTaskGoal } from '../../study/read-lesson.ts';
 import { readHistory } from '../../study/read-history.ts';
 import { stateOf } from '../../study/next-question.ts';
 import { readAllQuestions } from '../../study/questions.ts';
@@ -60,7 +60,7 @@ async function showNext({ root, terminal, loadTasks }: Session, json: boolean, c
     completion: completionText(statuses),
     changed,
     missing: next ? unmetPrerequisites(next, statuses) : [],
-    goal: next ? await readTaskGoal(next.task) : '',
+    goal: next ? readTaskGoal(next.task) : '',
     due: questions.filter((one) => stateOf(one, history, now) === 'due').length,
   };
   const options = reportOptions(root, terminal);

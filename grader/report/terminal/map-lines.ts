@@ -8,7 +8,7 @@ import {
   type TaskStatus,
 } from '../../progress/task-status.ts';
 import { formatTasksDone, completionText, formatScore, scoreNotes, totalScore } from '../views/progress-text.ts';
-import type { Standing } from '../views/standing.ts';
+import type { StandingSummary } from '../views/standing.ts';
 import { changedLines } from './changed-lines.ts';
 import { electiveLines } from './elective-lines.ts';
 import type { Paint, ReportOptions } from './paint.ts';
@@ -21,7 +21,7 @@ export function mapLines(
   progress: Progress,
   options: ReportOptions,
   changed: readonly string[] = [],
-  standings: ReadonlyMap<string, Standing> = new Map(),
+  standings: ReadonlyMap<string, StandingSummary> = new Map(),
 ): readonly string[] {
   const { paint, width } = options;
   const statuses = taskStatuses(tasks, progress, changed);
@@ -58,7 +58,7 @@ export function mapLines(
 function rowLine(
   row: TaskStatus,
   rows: readonly TaskStatus[],
-  standing: Standing | undefined,
+  standing: StandingSummary | undefined,
   { paint }: ReportOptions,
 ): string {
   const ids = Math.max(...rows.map(({ task }) => shortId(task.id).length));
@@ -68,7 +68,11 @@ function rowLine(
   return `  ${mark} ${padTo(shortId(row.task.id), ids)}  ${padTo(row.task.manifest.title, titles)}  ${row.isDone ? paint.good(points) : points}${scoreNotes(row)}`;
 }
 
-function markOf({ isChanged, isDone, started }: TaskStatus, standing: Standing | undefined, paint: Paint): string {
+function markOf(
+  { isChanged, isDone, started }: TaskStatus,
+  standing: StandingSummary | undefined,
+  paint: Paint,
+): string {
   if (isChanged) return paint.warn('?');
   if (isDone) return paint.good('✓');
   if (standing?.state === 'failing') return paint.bad('✗');
@@ -76,7 +80,7 @@ function markOf({ isChanged, isDone, started }: TaskStatus, standing: Standing |
 }
 
 function standingLines(
-  { state, step, mistake, question }: Standing,
+  { state, step, mistake, question }: StandingSummary,
   { paint, width }: ReportOptions,
 ): readonly string[] {
   const indented = (text: string): readonly string[] => (text === '' ? [] : wrapAfter('      ', text, width));
@@ -89,7 +93,7 @@ function standingLines(
 
 function nextLines(
   rows: readonly TaskStatus[],
-  standings: ReadonlyMap<string, Standing>,
+  standings: ReadonlyMap<string, StandingSummary>,
   { paint, width }: ReportOptions,
 ): readonly string[] {
   const next = nextTask(rows);

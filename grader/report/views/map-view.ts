@@ -112,7 +112,7 @@ export function resultRow(result: TaskResult): TaskRow {
   const { task, title, file, points, maxPoints } = result;
   const standing = standingOfResult(result);
   return {
-    ...describe(task, title, standing, result),
+    ...commonFields(task, title, standing, result),
     file: escapeText(file),
     points: isUngraded(result) ? 'no score' : `${points} of ${maxPoints}`,
     isNext: false,
@@ -128,13 +128,13 @@ function taskRow(
   const standing = standingOf(status, result);
   const hasPoints = started || standing.state !== 'not-begun';
   return {
-    ...describe(task.id, task.manifest.title, standing, result),
+    ...commonFields(task.id, task.manifest.title, standing, result),
     file: escapeText(`${taskFolder(task.id)}/${task.manifest.file}`),
     points: (hasPoints ? `${last} of ${max}` : describeReadiness(status, statuses)) + scoreNotes(status),
   };
 }
 
-function describe(
+function commonFields(
   id: string,
   title: string,
   standing: Standing,

@@ -21,6 +21,8 @@ export interface Standing {
   readonly question: string;
 }
 
+export type StandingSummary = Omit<Standing, 'steps'>;
+
 export interface StandingStep {
   readonly number: number;
   readonly title: string;
