@@ -1,4 +1,5 @@
 import { ts } from 'ts-morph';
+import { OVERLAP_TAG } from '../harness/suite/row.ts';
 import { suggestion } from '../api/validation/schema.ts';
 import type { TestResult } from '../results/model.ts';
 
@@ -95,7 +96,8 @@ function knownNames({ kind, within }: Reference, tests: readonly KnownTest[]): r
   const declared = selected
     .flatMap(({ cases = [] }) => cases)
     .filter((one) => one.kind === (kind === 'scenario tag' ? 'scenario' : 'row'));
-  if (kind !== 'row title') return declared.flatMap(({ tags = [] }) => tags);
+  if (kind !== 'row title')
+    return [...declared.flatMap(({ tags = [] }) => tags), ...(kind === 'row tag' ? [OVERLAP_TAG] : [])];
   const titles = declared.map(({ name }) => name);
   return titles.every((title) => title !== undefined) ? titles : undefined;
 }

@@ -31,8 +31,8 @@ export const mistake: Mistake = {
     {
       kind: 'test',
       weight: -4,
-      says: 'unit tests fail too, so interleaving is probably not the cause',
-      seen: ({ rows }) => rows().length > 0,
+      says: 'examples without overlapping calls fail too, so interleaving is probably not the cause',
+      seen: ({ rows }) => rows({ withoutTag: 'overlapping-calls' }).length > 0,
     },
   ],
 };

@@ -11,6 +11,17 @@ function changesFieldAfterAwait({ cause: { fields = [], order = [] } = { functio
   );
 }
 
+/** Whether a second call gave a field its wrong value while the first awaited a write, before its own last change. */
+function isOvertaken({ rows, cause: { fields = [], order = [] } = { function: '' } }: Evidence): boolean {
+  const at = order.findIndex(({ kind, field = '' }) => kind === 'meanwhile' && fields.includes(field));
+  return (
+    at >= 0 &&
+    rows({ tag: 'overlapping-calls' }).length > 0 &&
+    order.slice(0, at).some(({ kind }) => kind === 'write') &&
+    order.slice(at).some(({ kind }) => kind === 'change')
+  );
+}
+
 export const mistake: Mistake = {
   id: 'G-TOCTOU',
   title: 'the code checks the state before an await, but changes it after the await',
@@ -31,13 +42,13 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a handler changed the state only after awaiting a write',
-      seen: (evidence) => evidence.lateChanges.length > 0 || changesFieldAfterAwait(evidence),
+      seen: (evidence) => evidence.lateChanges.length > 0 || changesFieldAfterAwait(evidence) || isOvertaken(evidence),
     },
     {
       kind: 'test',
       weight: -4,
-      says: 'unit tests fail too, so interleaving is probably not the cause',
-      seen: ({ rows }) => rows().length > 0,
+      says: 'examples without overlapping calls fail too, so interleaving is probably not the cause',
+      seen: ({ rows }) => rows({ withoutTag: 'overlapping-calls' }).length > 0,
     },
   ],
 };

@@ -115,6 +115,14 @@ export interface Row<State extends object = object> {
   readonly shown?: readonly string[];
 }
 
+/** The tag that a row gets if one of its calls may begin before an earlier one ends. */
+export const OVERLAP_TAG = 'overlapping-calls';
+
+export function tagsOf({ tags = [], calls }: Pick<Row, 'tags' | 'calls'>): readonly string[] {
+  const overlaps = calls.slice(0, -1).some(({ timers, defersWrites }) => timers === 0 || defersWrites);
+  return overlaps ? [...tags, OVERLAP_TAG] : tags;
+}
+
 /** Returns the row with one or more tags added. */
 export function tagged<State extends object>(tags: string | readonly string[], row: Row<State>): Row<State> {
   return { ...row, tags: [...new Set((row.tags ?? []).concat(tags))] };

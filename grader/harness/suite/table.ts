@@ -13,7 +13,7 @@ import { mapInBatches } from './in-batches.ts';
 import type { CodeHost, Instance, PureCall } from '../cluster/code-host.ts';
 import type { FailedRow, Failure } from './outcome.ts';
 import type { Pace } from './pace.ts';
-import { describeRow, Placeholder, type CallOutcome, type Row, type RowOutcome } from './row.ts';
+import { describeRow, Placeholder, tagsOf, type CallOutcome, type Row, type RowOutcome } from './row.ts';
 import type { Session } from './session.ts';
 import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './test-failure.ts';
 import { repeatRow } from './repeat-row.ts';
@@ -208,13 +208,14 @@ type Difference = Pick<FailedRow, 'got' | 'expected' | 'mismatch' | 'difference'
   Pick<Failure, 'wrong'> & { readonly focus?: Focus };
 
 function failedRows(rows: readonly Row[], outcomes: readonly unknown[]): readonly FailedRow[] {
-  const failed = rows.flatMap(({ tags, inputs }, i) => {
+  const failed = rows.flatMap((row, i) => {
     const outcome = outcomes[i];
     if (!(outcome instanceof TestFailure)) return [];
+    const [tags, inputs] = [tagsOf(row), row.inputs];
     const rowMismatch = outcome instanceof RowFailure ? outcome.mismatch : faultMismatch(outcome.failure);
     return {
       ...describeFailure(outcome),
-      ...(tags && { tags }),
+      ...(tags.length > 0 && { tags }),
       ...(inputs && { inputs: toBoundedJson(inputs) }),
       ...(rowMismatch && { mismatch: rowMismatch }),
       ...(outcome instanceof RowFailure && outcome.difference && { difference: outcome.difference }),

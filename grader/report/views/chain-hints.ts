@@ -15,6 +15,7 @@ const SUSPECT_BONUSES = [0.3, 0.2];
 const ROLE_REMARKS: Readonly<Record<LineRole, string>> = {
   'uses-undefined': 'Did you expect undefined there?',
   'is-interrupted': 'Does the code after this wait allow for that change?',
+  'writes-late': 'What keeps a second call from using the old value during the wait?',
   'skips': 'Is the condition wrong for this case, or one of its values?',
   'passes': 'Should this case get past that check?',
   'leaves-value': 'Later code reads that part of the state.',
@@ -70,7 +71,7 @@ export function suspectLines({ path }: Failure): readonly PathLine[] {
   const [last, ...earlier] = rankedLines(path);
   const others = earlier.filter(({ line }) => line !== last?.line);
   const cause =
-    others.find(({ role }) => role === 'is-interrupted' || role === 'uses-undefined') ??
+    others.find(({ role }) => role === 'is-interrupted' || role === 'writes-late' || role === 'uses-undefined') ??
     others.find(({ role }) => role !== 'passes') ??
     others[0];
   const isCauseFirst = cause !== undefined && cause.role !== 'passes' && (cause.role !== undefined || !last?.role);

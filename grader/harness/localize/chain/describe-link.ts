@@ -34,8 +34,12 @@ export function describeLink(graph: ExecutionGraph, link: Link): LinkText {
   return { line, note: [isShown && reason, outcome].filter(Boolean).join('; ') || undefined };
 }
 
-export function roleOf(graph: ExecutionGraph, { step, skipped, isFromEarlierEvent, note }: Link): LineRole | undefined {
+export function roleOf(
+  graph: ExecutionGraph,
+  { step, skipped, isFromEarlierEvent, isLateWrite, note }: Link,
+): LineRole | undefined {
   if (step.oddity !== undefined) return 'uses-undefined';
+  if (isLateWrite) return 'writes-late';
   if (skipped) return 'skips';
   if (graph.isInterrupted(step) && note === describeWait(step)) return 'is-interrupted';
   if (isFromEarlierEvent) return 'leaves-value';

@@ -108,6 +108,21 @@ export class ExecutionGraph {
       .reverse();
   }
 
+  /**
+   * Returns the write that came too late for a read. A waiting call had run the same statement on the same value, and
+   * changed that value only afterwards.
+   */
+  lateWriteFor(reader: Step, path: StatePath): StateWrite | undefined {
+    const writes = this.writesOf(reader.node, path, this.steps.length);
+    const next = writes.findLast(({ step }) => step.index > reader.index);
+    if (!next || this.rootOf(next.step).index >= this.rootOf(reader).index) return undefined;
+    const previous = writes.find(({ step }) => step.index <= reader.index);
+    const hasReadSameValue = this.steps
+      .slice((previous?.step.index ?? -1) + 1, reader.index)
+      .some(({ root, statement }) => root === next.step.root && statement === reader.statement);
+    return hasReadSameValue ? next : undefined;
+  }
+
   /** Lists the conditions in a step's own call that let it run, the nearest first. */
   guardsOf(step: Step): readonly Step[] {
     const latest = new Map<Statement, Step>();

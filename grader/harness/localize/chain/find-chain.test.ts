@@ -86,6 +86,32 @@ describe('a wrong field', () => {
     ]);
   });
 
+  test('shows the write of a waiting call, if a second call has used the old value', async () => {
+    const source = `export async function take(state, name, ctx) {
+      state.tickets[name] = state.next;
+      await ctx.persist();
+      state.next += 1;
+    }
+    export function peek(state, name) {
+      state.tickets[name] = state.next;
+    }`;
+    const chainWith = (second: string) =>
+      chainOf(
+        source,
+        { next: 1, tickets: {} },
+        [
+          ['take', 'a'],
+          [second, 'b'],
+        ],
+        wrong.state('tickets', 'b'),
+      );
+    expect(await chainWith('take')).toEqual([
+      '2:2 tickets.b becomes 1',
+      '2:4 next 1 → 2, after another call has read it on line 2',
+    ]);
+    expect(await chainWith('peek')).toEqual(['2:7 tickets.b becomes 1']);
+  });
+
   test('follows a message to the line of the server that computed its field', async () => {
     const source = `export function tell(state, _, ctx) {
       const term = 9;

@@ -41,7 +41,7 @@ export interface Dependences extends Pick<ScoringContext, 'graph' | 'suspectFunc
   readonly start: Link;
   /** The cheapest first. */
   readonly links: readonly Link[];
-  /** Nothing after this index matters. */
+  /** After this index, only a late write matters. */
   readonly end: number;
 }
 
@@ -58,7 +58,9 @@ export function findDependences(
   if (!start) return undefined;
   const last = starts.filter(({ cost }) => cost <= SECOND_CHAIN.cause);
   const end = Math.max(...last.map(({ step }) => graph.completionOf(step)));
-  const links = (followed ?? followLinks(graph, starts, originOf)).filter(({ step }) => step.index <= end);
+  const links = (followed ?? followLinks(graph, starts, originOf)).filter(
+    ({ step, isLateWrite }) => step.index <= end || isLateWrite,
+  );
   return { graph, start, links, end, suspectFunction: leads.find(({ source }) => source !== 'check')?.function };
 }
 
@@ -75,7 +77,7 @@ export function chooseLines(
       // An argument is computed before the helper runs.
       position: found.expression ? found.step.index : graph.completionOf(found.step),
     }))
-    .filter(({ link, position }) => link.step.statement.kind !== 'entry' && position <= end)
+    .filter(({ link, position }) => link.step.statement.kind !== 'entry' && (position <= end || link.isLateWrite))
     .sort((a, b) => a.score - b.score);
   const lines: PlacedLine[] = [];
   for (const { link, score, position } of candidates) {

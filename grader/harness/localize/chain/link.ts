@@ -22,6 +22,8 @@ export interface Link {
   readonly isOccurrence?: true;
   /** Set if it wrote what a later event read, or failed to. */
   readonly isFromEarlierEvent?: boolean;
+  /** Set if it changed a value after a wait, during which another call read the old value. It may follow the fact. */
+  readonly isLateWrite?: true;
   /** The change or action that matters, as a note. */
   readonly note?: string | undefined;
 }

@@ -72,10 +72,11 @@ function inputLinks(graph: ExecutionGraph, reader: Step, input: Input): readonly
 }
 
 function readLinks(graph: ExecutionGraph, reader: Step, input: Extract<Input, { kind: 'state' }>): readonly Link[] {
-  return stateLinks(graph, reader.node, input.path, reader.index, input.aliasDepth).map((link, i) => {
+  const late = graph.lateWriteFor(reader, input.path);
+  const earlier = stateLinks(graph, reader.node, input.path, reader.index, input.aliasDepth).map((link, i) => {
     const { step, note, skipped, isIndirect } = link;
     // A statement that changed nothing, or a skipped call that only might have, rarely explains a value.
-    const isWeak = isIndirect === true || (note === undefined && !skipped);
+    const isWeak = late !== undefined || isIndirect === true || (note === undefined && !skipped);
     const isEarlier = step.root !== reader.root || step.nth < reader.nth;
     return {
       ...link,
@@ -83,6 +84,9 @@ function readLinks(graph: ExecutionGraph, reader: Step, input: Extract<Input, { 
       isFromEarlierEvent: isEarlier && i < 2 && !isWeak && !input.isKey,
     };
   });
+  if (!late) return earlier;
+  const note = `${late.change.text}, after another call has read it on line ${reader.statement.line}`;
+  return [{ step: late.step, cost: COST.wait, note, isLateWrite: true, isEnd: true }, ...earlier];
 }
 
 function variableLinks(

@@ -29,7 +29,7 @@ function placesOf(link: Link): readonly Link[] {
   const { step, note, cost, isFromEarlierEvent = false } = link;
   let site = step.caller;
   while (site && site.statement.function === step.statement.function) site = site.caller;
-  if (!site || note === undefined || site.turn !== step.turn) return [link];
+  if (!site || link.isLateWrite || note === undefined || site.turn !== step.turn) return [link];
   const atCall = { step: site, note, cost, isFromEarlierEvent };
   return sendsArgument(step) ? [atCall] : [link, atCall];
 }

@@ -37,6 +37,7 @@ const TRAITS = {
     applies: ({ isFromEarlierEvent, skipped }) => isFromEarlierEvent === true && !skipped,
   },
   isInterrupted: { adjustment: -1.5, applies: ({ step }, { graph }) => graph.isInterrupted(step) },
+  isLateWrite: { adjustment: -1.5, applies: ({ isLateWrite }) => isLateWrite === true },
   clears: { adjustment: -1, applies: ({ step }) => clears(step.statement) },
   letsPass: { adjustment: 0.75, applies: ({ step, skipped }) => step.statement.kind === 'condition' && !skipped },
   returns: { adjustment: 0.75, applies: ({ step }) => step.statement.kind === 'return' },

@@ -90,7 +90,7 @@ export interface PathLine {
 }
 
 /** `skips` and `passes` are guards, and `leaves-value` is a change that a later call or iteration reads. */
-export type LineRole = 'uses-undefined' | 'is-interrupted' | 'skips' | 'passes' | 'leaves-value';
+export type LineRole = 'uses-undefined' | 'is-interrupted' | 'writes-late' | 'skips' | 'passes' | 'leaves-value';
 
 /** Returns the chain's lines that have values, the most relevant first. */
 export function rankedLines(path: FailurePath | undefined): readonly PathLine[] {
