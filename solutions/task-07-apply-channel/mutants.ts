@@ -838,4 +838,20 @@ export function onSteppedDown`,
     step: 2,
     edits: [{ find: 'waiter.index !== index', replace: 'waiter.index !== index || waiter.term !== entry.term' }],
   },
+  {
+    about: 'refuses a retry while its request is in progress, even if a later leader has replaced that entry',
+    step: 3,
+    edits: [
+      {
+        find: 'export function onSteppedDown(',
+        replace:
+          "export function onRequest(state: RaftState, { command }: { command: Command }): ApplyResult | undefined {\n  if (command.clientId === undefined) return undefined;\n  const key = `pending ${command.clientId} ${command.seq}`;\n  if (state.own[key]) return { ok: false, error: 'unknown' };\n  state.own[key] = true;\n  return undefined;\n}\n\nexport function onSteppedDown(",
+      },
+      {
+        find: 'const waiters = state.waiting.filter(',
+        replace:
+          'delete state.own[`pending ${entry.command.clientId} ${entry.command.seq}`];\n  const waiters = state.waiting.filter(',
+      },
+    ],
+  },
 ];

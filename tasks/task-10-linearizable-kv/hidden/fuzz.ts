@@ -31,6 +31,7 @@ import {
 import type { Command, KvOperation, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
 import {
   appends,
+  asReply,
   cas,
   failed,
   failedCasRow,
@@ -71,7 +72,15 @@ export const space: ConfigurationSpace = {
   ...raftSpace,
   // Leases rely on election timers that never fire early.
   faults: [...raftSpace.faults.filter((kind) => kind !== 'election'), 'slow-machine'],
-  rounds: { name: 'term', endedBy: 'partition', holds: ['write', 'execution', 'incoming', 'outgoing'] },
+  rounds: {
+    name: 'term',
+    endedBy: 'partition',
+    holds: ['write', 'execution', 'incoming', 'outgoing'],
+    // The solution's own client may give up, which would hide a request that can never succeed. No client reads this key.
+    directRequest: (count) => fromClient(`D${count}`, 1, write('retried', count)),
+    directSender: 'C1',
+    retries: { isResult: (reply) => asReply(reply)?.type === 'write_ok', rule: raftRules.progress },
+  },
   base: { ...raftSpace.base, checkers, mustAnswer: true, forMs: 2000, faultEveryMs: 500 },
   dimensions: {
     ...commonDimensions,

@@ -1,13 +1,14 @@
 import { isEqual } from '../../kernel/plain.ts';
 import { shuffled, type Random } from '../../kernel/random.ts';
-import type { Milliseconds, NodeId } from '../../node/node.ts';
+import type { Message, NodeId } from '../../node/node.ts';
 import type { Rule } from '../../trace/checker.ts';
+import type { EmittedEffect } from '../../trace/events.ts';
 import { wrong } from '../../trace/wrong-fact.ts';
 import type { PendingEvent } from '../fleet-environment.ts';
 import { isExecution } from '../hosted-node.ts';
-import type { ObservedRun } from '../reactions.ts';
+import type { ObservedRun, Reaction } from '../reactions.ts';
 import type { SearchTarget, ServerReport } from './search-target.ts';
-import type { Steps } from './steered-cluster.ts';
+import { SteeredCluster, type Steps } from './steered-cluster.ts';
 
 /*
  * Random faults rarely let a write, a call or a message outlast an election, or bring the same leader back. Code that
@@ -30,6 +31,8 @@ export interface Rounds {
   readonly holds: readonly Held[];
   /** Builds requests that go straight to the leader, beside those of the scenario's client nodes. */
   readonly directRequest?: (count: number) => unknown;
+  /** Set if servers take requests only as messages. They then come from this client node, which gets no replies to them. */
+  readonly directSender?: NodeId;
   /** Set if direct requests have ids. The run then ends by retrying each of them until it has a result. */
   readonly retries?: { readonly isResult: (reply: unknown) => boolean; readonly rule: Rule };
 }
@@ -44,11 +47,13 @@ export interface OutlastTarget extends Pick<SearchTarget, 'reportOf'> {
   readonly command: ((count: number) => unknown) | undefined;
 }
 
-/** Longer than an election timeout that can meet a lesson's deadline. */
-const SILENCE_MS_MAX = 5000;
 const EVENTS_PER_SERVER_MAX = 150;
-/** About no message delay, one round trip, and one heartbeat. */
-const PAUSES_MS = [0, 25, 70] as const;
+/** Enough for a typical message and its reply. */
+const ROUND_TRIP_MS = 25;
+/** Enough for a typical leader's next heartbeat and its reply. */
+const HEARTBEAT_MS = 70;
+/** How long to wait for a decision, which the held events may prevent. */
+const DECISION_MS_MAX = 600;
 /** A client's patience, and how often it retries, in a healthy cluster. */
 const RETRIES = { forMs: 30_000, everyMs: 500 } as const;
 
@@ -59,6 +64,7 @@ export function outlastRounds(run: ObservedRun, target: OutlastTarget): Steps {
 class OutlastRun {
   readonly #run: ObservedRun;
   readonly #target: OutlastTarget;
+  readonly #cluster: SteeredCluster;
   readonly #random: Random;
   readonly #hasLeaders: boolean;
   readonly #directRequests: unknown[] = [];
@@ -68,6 +74,7 @@ class OutlastRun {
   constructor(run: ObservedRun, target: OutlastTarget) {
     this.#run = run;
     this.#target = target;
+    this.#cluster = new SteeredCluster(run, target);
     this.#random = run.random;
     this.#hasLeaders = target.rounds.endedBy === 'partition' || target.rounds.endedBy === 'pause';
   }
@@ -78,18 +85,21 @@ class OutlastRun {
     const random = this.#random;
     const first = yield* this.#awaitLeader(0);
     yield* this.#decide(1);
-    const subject = first !== undefined && random.chance(0.7) ? first : random.pick(servers);
+    const delayedServer = first !== undefined && random.chance(0.7) ? first : random.pick(servers);
     let isFirstRound = true;
     // A disk and a state machine work in order, so whatever follows the held event waits too.
-    const lasts = held === 'write' || held === 'execution';
-    yield { do: 'withhold', selects: (pending) => (lasts || isFirstRound) && isHeld(pending, held, subject) };
+    const holdsLaterEvents = held === 'write' || held === 'execution';
+    yield {
+      do: 'withhold',
+      selects: (pending) => (holdsLaterEvents || isFirstRound) && isHeld(pending, held, delayedServer),
+    };
     yield* this.#leaveWorkUnfinished(first);
     yield* this.#endRound();
     isFirstRound = false;
     // Consecutive seeds take turns, so that two runs have both.
     const hasSecondChange = seed % 2 === 1;
     // A server sends nothing while it waits for a write, so it couldn't lead again.
-    const releasesEarly = !hasSecondChange || (held === 'write' && subject === first);
+    const releasesEarly = !hasSecondChange || (held === 'write' && delayedServer === first);
     yield* this.#replaceWork(first, releasesEarly);
     if (hasSecondChange) {
       yield* this.#bringBack(first);
@@ -109,7 +119,7 @@ class OutlastRun {
       yield { do: 'connect', groups: [[leader, ...reached], peers] };
     }
     yield* this.#submit(random.between(1, 4));
-    yield { do: 'wait', ms: random.pick(PAUSES_MS.slice(1)) };
+    yield { do: 'wait', ms: random.pick([ROUND_TRIP_MS, HEARTBEAT_MS]) };
   }
 
   /** Runs until a later round has begun and, if the protocol has leaders, has one. */
@@ -123,7 +133,7 @@ class OutlastRun {
     if (rounds.endedBy === 'pause' || rounds.endedBy === 'retry') yield* this.#submit(1);
     const node = candidate ?? this.#random.pick(others.length > 0 ? others : this.#run.servers);
     if (firesElections) yield { do: 'timeout', node, timer: 'election' };
-    yield* this.#waitUntil(() => this.#round() > round);
+    yield* this.#cluster.waitUntil(() => this.#round() > round, EVENTS_PER_SERVER_MAX);
     // The old leader then learns of the round from the election, and not from its successor's entries.
     if (candidate === undefined && this.#random.chance(0.4)) yield* this.#leaveOut([]);
     yield* this.#awaitLeader(round + 1);
@@ -148,7 +158,7 @@ class OutlastRun {
       yield* this.#endRound(former);
       if (this.#leader() === former) return;
       yield* this.#leaveOut([]);
-      yield { do: 'wait', ms: PAUSES_MS[2] };
+      yield { do: 'wait', ms: HEARTBEAT_MS };
     }
   }
 
@@ -159,7 +169,7 @@ class OutlastRun {
     if (this.#target.held !== 'write' && random.chance(0.4)) yield* this.#decide(count);
     else {
       yield* this.#submit(count);
-      yield { do: 'wait', ms: random.pick(PAUSES_MS) };
+      yield { do: 'wait', ms: random.pick([0, ROUND_TRIP_MS, HEARTBEAT_MS]) };
     }
     yield { do: 'withhold', selects: undefined };
     yield* this.#decide(1);
@@ -168,12 +178,8 @@ class OutlastRun {
   /** In a healthy cluster, a request that is retried gets a result, also from a leader that has lost it before. */
   *#requireResults({ isResult, rule }: NonNullable<Rounds['retries']>): Steps {
     const findOpen = (): readonly unknown[] => {
-      const done = this.#run.events.flatMap((event) =>
-        event.kind === 'leave' && event.departure.kind === 'answer' && isResult(event.departure.reply)
-          ? [event.departure.request]
-          : [],
-      );
-      return this.#directRequests.filter((request) => !done.some((one) => isEqual(one, request)));
+      const results = this.#replies().filter(({ reply }) => isResult(reply));
+      return this.#directRequests.filter((request) => !results.some((one) => isEqual(one.request, request)));
     };
     yield { do: 'stabilize' };
     const deadline = this.#run.now() + RETRIES.forMs;
@@ -191,17 +197,26 @@ class OutlastRun {
           wrong: wrong.missing('reply'),
         };
       }
-      if (node !== undefined) for (const message of open) yield { do: 'ask', node, message };
-      yield { do: 'wait', ms: PAUSES_MS[2] };
+      if (node !== undefined) for (const request of open) yield this.#askDirectly(node, request);
+      yield { do: 'wait', ms: HEARTBEAT_MS };
       if (findOpen().length > 0) yield { do: 'wait', ms: RETRIES.everyMs };
     }
+  }
+
+  /** Returns the replies that may belong to direct requests. */
+  #replies(): readonly Extract<EmittedEffect, { kind: 'answer' | 'reply' }>[] {
+    const kind = this.#target.rounds.directSender === undefined ? 'answer' : 'reply';
+    return this.#run.events.flatMap((event) =>
+      event.kind === 'leave' && event.departure.kind === kind ? event.departure : [],
+    );
   }
 
   /** Submits requests, and runs until one more is applied. */
   *#decide(count: number): Steps {
     const applied = (): number => Math.max(...this.#reports().map(({ lastApplied }) => lastApplied));
     const before = applied();
-    if ((yield* this.#submit(count)) || !this.#hasLeaders) yield* this.#waitUntil(() => applied() > before, 600);
+    if ((yield* this.#submit(count)) || !this.#hasLeaders)
+      yield* this.#cluster.waitUntil(() => applied() > before, EVENTS_PER_SERVER_MAX, DECISION_MS_MAX);
   }
 
   /** Returns false if nobody could take a request. */
@@ -218,10 +233,17 @@ class OutlastRun {
       if (direct && leader !== undefined) {
         hasSubmitted = true;
         this.#directRequests.push(direct(this.#directRequests.length + 1));
-        yield { do: 'ask', node: leader, message: this.#directRequests.at(-1) };
+        yield this.#askDirectly(leader, this.#directRequests.at(-1));
       }
     }
     return hasSubmitted;
+  }
+
+  #askDirectly(server: NodeId, request: unknown): Reaction {
+    const from = this.#target.rounds.directSender;
+    return from === undefined
+      ? { do: 'ask', node: server, message: request }
+      : { do: 'inject', from, to: server, message: request as Message };
   }
 
   /** Cuts off or pauses exactly these servers. */
@@ -237,21 +259,15 @@ class OutlastRun {
   *#awaitLeader(roundMin: number): Steps<NodeId | undefined> {
     const find = (): NodeId | undefined => {
       const leader = this.#leader();
-      return leader !== undefined && this.#reportOf(leader).term >= roundMin ? leader : undefined;
+      return leader !== undefined && this.#cluster.reportOf(leader).term >= roundMin ? leader : undefined;
     };
-    if (this.#hasLeaders) yield* this.#waitUntil(() => find() !== undefined);
+    if (this.#hasLeaders) yield* this.#cluster.waitUntil(() => find() !== undefined, EVENTS_PER_SERVER_MAX);
     return find();
-  }
-
-  *#waitUntil(isReached: () => boolean, withinMs: Milliseconds = SILENCE_MS_MAX): Steps {
-    let eventsLeft = EVENTS_PER_SERVER_MAX * this.#run.servers.length;
-    yield { do: 'await', isReached: () => --eventsLeft < 0 || isReached(), withinMs };
   }
 
   /** Returns the server that leads the highest round. */
   #leader(): NodeId | undefined {
-    const leaders = this.#run.servers.filter((server) => this.#reportOf(server).isLeader);
-    return leaders.sort((a, b) => this.#reportOf(b).term - this.#reportOf(a).term)[0];
+    return this.#cluster.leadersAmong(this.#run.servers)[0];
   }
 
   #round(): number {
@@ -259,12 +275,7 @@ class OutlastRun {
   }
 
   #reports(): readonly ServerReport[] {
-    return this.#run.servers.map((server) => this.#reportOf(server));
-  }
-
-  #reportOf(server: NodeId): ServerReport {
-    const state = this.#run.state(server);
-    return state ? this.#target.reportOf(state, server) : { term: 0, isLeader: false, lastApplied: 0 };
+    return this.#run.servers.map((server) => this.#cluster.reportOf(server));
   }
 
   #except(...excluded: readonly (NodeId | undefined)[]): readonly NodeId[] {

@@ -5,7 +5,7 @@ import type { Envelope } from '../fleet-environment.ts';
 import type { Milestone, MilestoneReader } from './milestones.ts';
 import { CHANCE, CHOICES, DERIVED_CHANCE, FEW_COMMITS, REQUEST_RATE } from './odds.ts';
 import type { SearchTarget } from './search-target.ts';
-import type { SteeredCluster, Steps } from './steered-cluster.ts';
+import { SILENCE_MS_MAX, type SteeredCluster, type Steps } from './steered-cluster.ts';
 
 /** Probabilities that hold for a whole run. */
 export interface Rates {
@@ -36,8 +36,6 @@ export const searchTiming = {
   disk: { writeMsMin: 0, writeMsMax: 2 },
 } as const;
 
-/** Longer than an election timeout that can meet a lesson's deadline. */
-const SILENCE_MS_MAX = 5000;
 /** Enough for a server to finish a write and for its message to arrive. */
 export const HOP_MS = searchTiming.disk.writeMsMax + searchTiming.network.delayMsMax;
 /** Enough for a typical leader to send what it has batched. */
@@ -141,7 +139,7 @@ export class Phase {
       if (isolated.includes(from) && !reply) return 'delayed';
       return isolated.includes(from) || isolated.includes(to) ? 'lost' : 'delivered';
     };
-    yield* this.#waitUntil(() => new Set(cluster.delayed.map(({ from }) => from)).size >= count);
+    yield* cluster.waitUntil(() => new Set(cluster.delayed.map(({ from }) => from)).size >= count, STEPS_MAX.commit);
     // The rest of the last broadcast is still on its way.
     yield { do: 'wait', ms: 1 };
   }
@@ -168,23 +166,17 @@ export class Phase {
     yield { do: 'wait', ms: 2 * HOP_MS };
     yield* cluster.switchTo([server]);
     const sentCount = cluster.sentCountOf(server);
-    yield* this.#waitUntil(() => cluster.sentCountOf(server) > sentCount);
+    yield* cluster.waitUntil(() => cluster.sentCountOf(server) > sentCount, STEPS_MAX.commit);
     yield { do: 'wait', ms: HOP_MS };
     yield* cluster.switchTo(group);
     cluster.route = route;
-  }
-
-  /** Gives up after a bounded number of events. */
-  *#waitUntil(isReached: () => boolean): Steps {
-    let eventsLeft = STEPS_MAX.commit * this.cluster.group.length;
-    yield { do: 'await', isReached: () => --eventsLeft < 0 || isReached(), withinMs: SILENCE_MS_MAX };
   }
 
   /** Lets the group run undisturbed until it has a leader, and then until the leader has probably replicated its log. */
   *awaitSettledLeader(): Steps {
     const { cluster } = this;
     cluster.route = () => 'delivered';
-    yield* this.#waitUntil(() => cluster.hasLeader());
+    yield* cluster.waitUntil(() => cluster.hasLeader(), STEPS_MAX.commit);
     yield { do: 'wait', ms: HEARTBEAT_MS };
   }
 

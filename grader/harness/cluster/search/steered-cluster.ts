@@ -13,6 +13,11 @@ export type Steps<Result = void> = Generator<Reaction, Result, undefined>;
 /** What the network does with an arriving message. A `delayed` one waits in `SteeredCluster.delayed`. */
 export type Route = (envelope: Envelope) => 'delivered' | 'delayed' | 'lost';
 
+/** Longer than an election timeout that can meet a lesson's deadline. */
+export const SILENCE_MS_MAX = 5000;
+
+type SteeredTarget = Pick<SearchTarget, 'reportOf' | 'isRepeatable'>;
+
 /** A cluster in which one group of servers runs. The others are paused, and their messages are lost. */
 export class SteeredCluster {
   readonly servers: readonly NodeId[];
@@ -21,11 +26,11 @@ export class SteeredCluster {
   /** Decides on the messages within the group, and on those to clients. */
   route: Route = () => 'delivered';
   readonly #run: ObservedRun;
-  readonly #target: SearchTarget;
+  readonly #target: SteeredTarget;
   readonly #archive = new MessageArchive();
   #group: readonly NodeId[];
 
-  constructor(run: ObservedRun, target: SearchTarget) {
+  constructor(run: ObservedRun, target: SteeredTarget) {
     this.servers = run.servers;
     this.majority = (run.servers.length >> 1) + 1;
     this.#run = run;
@@ -97,6 +102,12 @@ export class SteeredCluster {
     this.#archive.add({ envelope, isDelivered: fate === 'delivered', term: this.reportOf(from).term });
     return fate === 'delivered';
   };
+
+  /** Gives up when the events or the time run out. */
+  *waitUntil(isReached: () => boolean, eventsPerMember: number, withinMs: Milliseconds = SILENCE_MS_MAX): Steps {
+    let eventsLeft = eventsPerMember * this.#group.length;
+    yield { do: 'await', isReached: () => --eventsLeft < 0 || isReached(), withinMs };
+  }
 
   *switchTo(group: readonly NodeId[]): Steps {
     const previous = this.#group;
