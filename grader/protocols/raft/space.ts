@@ -1,4 +1,4 @@
-import type { Rounds } from '../../harness/cluster/search/outlast.ts';
+import type { Rounds } from '../../harness/cluster/search/round-driver.ts';
 import type { ServerReport } from '../../harness/cluster/search/search-target.ts';
 import { commonDimensions } from '../../harness/suite/fuzz/dimensions.ts';
 import { edgeValues } from '../../harness/suite/fuzz/generators.ts';

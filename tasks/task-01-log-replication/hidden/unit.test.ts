@@ -552,6 +552,14 @@ test("builds AppendEntries from the follower's nextIndex", async () => {
         }),
         shown: ['S1 leads term 2 with 130 entries, and nextIndex[S2] is 1', 'makeAppendEntries("S2")'],
       },
+      row({
+        name: 'S1 leads again, and another leader has replaced its last entry',
+        log: logOf(1, 1, 2),
+        term: 3,
+        calls: [heartbeat, { ...becomeLeader, sets: { currentTerm: 5, log: logOf(1, 1, 4) } }, heartbeat],
+        checks: [returnsMessage, wellFormed],
+        because: 'A message describes the log as it is now. The entries from an earlier leadership may be gone.',
+      }),
     ],
   });
   await checkFollowsNextIndex();

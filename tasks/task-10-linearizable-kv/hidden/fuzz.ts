@@ -76,8 +76,9 @@ export const space: ConfigurationSpace = {
     name: 'term',
     endedBy: 'partition',
     holds: ['write', 'execution', 'incoming', 'outgoing'],
-    // The solution's own client may give up, which would hide a request that can never succeed. No client reads this key.
-    directRequest: (count) => fromClient(`D${count}`, 1, write('retried', count)),
+    // The solution's own client may give up, which would hide a request that can never succeed. It never uses these keys.
+    directRequest: (count) => fromClient(`D${count}`, 1, write(`d${count}`, count)),
+    directRead: { request: (count) => fromClient(`R${count}`, 1, read(`d${count}`)), checker: 'CONFIRMED-WRITES' },
     directSender: 'C1',
     retries: { isResult: (reply) => asReply(reply)?.type === 'write_ok', rule: raftRules.progress },
   },

@@ -3,7 +3,7 @@ import { raftSpace } from '../../../protocols/raft/space.ts';
 import { raftView } from '../../../protocols/raft/view.ts';
 import { raftNode } from '../../../testing/harness/reference-parts.ts';
 import { openWith } from '../../../testing/harness/small-cluster.ts';
-import type { Rounds } from '../../cluster/search/outlast.ts';
+import type { Rounds } from '../../cluster/search/round-driver.ts';
 import { runScenario } from '../../cluster/simulation.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { outlastingRuns } from './outlasting-runs.ts';
@@ -11,9 +11,11 @@ import { outlastingRuns } from './outlasting-runs.ts';
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
 function runsWith(overrides: Partial<Rounds>, seeds = SEEDS) {
-  const { scenarios } = outlastingRuns({ ...raftSpace, rounds: { ...(raftSpace.rounds as Rounds), ...overrides } });
+  const {
+    scenarios: [scenario = expect.fail()],
+  } = outlastingRuns({ ...raftSpace, rounds: { ...(raftSpace.rounds as Rounds), ...overrides } });
   const options = { open: openWith(raftNode()), protocol: raftView, checkers: [] };
-  return Promise.all(scenarios.flatMap((scenario) => seeds.map((seed) => runScenario({ ...options, scenario, seed }))));
+  return Promise.all(seeds.map((seed) => runScenario({ ...options, scenario, seed })));
 }
 
 const isElection = (event: TraceEvent) =>
@@ -33,8 +35,8 @@ test('a held write ends after another server has been elected, and the cluster r
   expect(runs.flatMap(({ broken, error }) => broken ?? error ?? [])).toEqual([]);
 });
 
-test('with an odd seed, the first leader leads again, usually after another', async () => {
-  const leaders = (await runsWith({ holds: ['incoming'] }, [1, 3, 5])).map(({ trace }) => leadersIn(trace.events));
+test('after a second change, the first leader leads again, usually after another', async () => {
+  const leaders = (await runsWith({ holds: ['incoming'] }, [1, 5, 9])).map(({ trace }) => leadersIn(trace.events));
   for (const [first, ...later] of leaders) expect(later).toContain(first);
   expect(leaders.filter(([first, second]) => first !== second).length).toBeGreaterThan(1);
 });
@@ -46,4 +48,17 @@ test('a request that never gets a result fails the run', async () => {
     rule,
     violation: { summary: expect.stringContaining('kept retrying') as string },
   });
+});
+
+test('a leader returns with a shorter log, and without knowing of the last commit', async () => {
+  for (const { trace, broken } of await runsWith({ holds: [] })) {
+    const steps = trace.events.filter((event) => event.kind === 'step');
+    const [first, ...later] = steps.filter(isElection);
+    const again = later.find(({ node }) => node === first?.node) ?? expect.fail('The leader did not return.');
+    const [state, earlier] = [again.after, steps.slice(0, steps.indexOf(again)).map(({ after }) => after)];
+    const lengthOf = (one: typeof state) => (one['log'] as unknown[]).length;
+    expect(lengthOf(state)).toBeLessThan(Math.max(...earlier.map(lengthOf)));
+    expect(state['commitIndex']).toBeLessThan(Math.max(...earlier.map((one) => Number(one['commitIndex']))));
+    expect(broken).toBeFalsy();
+  }
 });

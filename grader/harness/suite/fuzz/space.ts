@@ -4,7 +4,7 @@ import { randomFor, type Random } from '../../kernel/random.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import type { Simulated } from '../simulate.ts';
 import { drawSubset } from './generators.ts';
-import type { Rounds } from '../../cluster/search/outlast.ts';
+import type { Rounds } from '../../cluster/search/round-driver.ts';
 import type { SearchTarget } from '../../cluster/search/search-target.ts';
 
 /** The fields of a scenario, flattened so that each can be overridden separately. */

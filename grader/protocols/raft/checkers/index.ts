@@ -25,6 +25,7 @@ import { applyResultChecker } from './result.ts';
 import { replyShape } from './reply-shape.ts';
 import { roles } from './roles.ts';
 import { linearizability } from '../../../harness/checkers/linearizability/fold.ts';
+import { confirmedWrites } from './confirmed-writes.ts';
 import { serverLinearizability } from './server-linearizability.ts';
 import { snapshotCoverage } from './snapshot.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
@@ -70,6 +71,7 @@ const clientCheckers = {
   DEFINITE: definiteErrors,
   OUTCOME: clientOutcomes,
   LIN: linearizability(),
+  'CONFIRMED-WRITES': confirmedWrites,
   'SERVER-LIN': serverLinearizability,
 };
 

@@ -13,6 +13,12 @@ interface Memory {
   readonly latest: Readonly<Record<NodeId, number>>;
 }
 
+export const LINEARIZABLE_REPLIES = {
+  id: 'SERVER-LIN',
+  name: 'The servers’ replies are linearizable',
+  source: 'Raft §8; Herlihy & Wing 1990 §2',
+} as const;
+
 const historyChecker = linearizability();
 
 /**
@@ -20,9 +26,7 @@ const historyChecker = linearizability();
  * sends its result. This covers requests that a scenario injects, which are in no client's history.
  */
 export const serverLinearizability = defineChecker<RaftTypes, Memory>({
-  id: 'SERVER-LIN',
-  name: 'The servers’ replies are linearizable',
-  source: 'Raft §8; Herlihy & Wing 1990 §2',
+  ...LINEARIZABLE_REPLIES,
   initial: { history: historyChecker.start, latest: {} },
   onStep(memory, { at, event }) {
     if (event.kind !== 'message' || !isClient(event.from) || !isKvRequest(event.message)) return memory;

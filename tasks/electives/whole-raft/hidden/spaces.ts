@@ -67,7 +67,7 @@ const rounds: NonNullable<ConfigurationSpace['rounds']> = {
   endedBy: 'partition',
   // No timer is held, because a design may count its ticks for a lease.
   holds: ['write', 'incoming', 'outgoing'],
-  directRequest: (count) => ({ ...write(count, 'z'), clientId: `D${count}`, seq: 1 }),
+  directRequest: (count) => ({ ...write(count, `d${count}`), clientId: `D${count}`, seq: 1 }),
 };
 
 export const replicationSpace: ConfigurationSpace = {
@@ -105,7 +105,14 @@ export const requestSpace: ConfigurationSpace = {
   ...recoverySpace,
   rounds: {
     ...rounds,
-    retries: { isResult: (reply) => (reply as KvReply).type === 'write_ok', rule: raftRules.progress },
+    directRead: {
+      request: (count) => ({ ...read(`d${count}`), clientId: `R${count}`, seq: 1 }),
+      checker: 'CONFIRMED-WRITES',
+    },
+    retries: {
+      isResult: (reply) => (reply as KvReply | null | undefined)?.type === 'write_ok',
+      rule: raftRules.progress,
+    },
   },
   dimensions: {
     ...recoverySpace.dimensions,
