@@ -1704,12 +1704,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
   );
   const decisions = await decisionsOf(firstAttempt, lastCalls, [a]);
   const decideCalls = decisions.map(deliverDecide);
-  const followerRow = (
-    name: string,
-    storedVote: Vote,
-    because: string,
-    check = learnsNoOtherValue(1, a),
-  ): ReplicaRow => ({
+  const followerRow = (name: string, storedVote: Vote, because: string): ReplicaRow => ({
     name,
     self: 'S3',
     servers: threeServers,
@@ -1718,7 +1713,7 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
       accepted: { 1: storedVote },
     },
     calls: decideCalls,
-    check,
+    check: learnsNoOtherValue(1, a),
     because,
   });
   // S1 leads for the second time. The first time, S2 accepted "a" in slot 1.
@@ -1788,12 +1783,16 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
                 'The leader’s decision refers to values accepted under its ballot. This follower accepted its value under a different ballot.',
               ),
             ),
-            followerRow(
-              'a follower gets a decide message for the value that it has accepted',
-              vote(firstAttempt.n, a),
-              'The follower accepted this value under the leader’s ballot, so the leader’s decision applies to it.',
-              learnsExactly(1, a),
-            ),
+            {
+              ...threeServerDefaults,
+              name: 'a follower gets a decide message for the value that it has accepted',
+              self: 'S3',
+              // The solution casts the vote itself, because it may keep its own record of it.
+              calls: [accept(firstAttempt.n, 1, a), ...decideCalls],
+              check: learnsExactly(1, a),
+              because:
+                'The follower accepted this value under the leader’s ballot, so the leader’s decision applies to it.',
+            },
             {
               name: 'a follower has accepted slots 1 to 10, and gets the decide messages that your leader sends when slots 1 to 9 are chosen',
               self: 'S3',
