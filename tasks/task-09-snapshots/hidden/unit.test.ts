@@ -1190,6 +1190,24 @@ test("installs a snapshot unless the leader's term is stale", async () => {
   await simulate({ scenario: installsOnce, checkers: ['DUR', 'SNAPSHOT'], seeds: 1 });
 });
 
+/** The leader's next entries continue the log from wherever it ends when the solution first waits. */
+async function extendedDuringInstallRow(): Promise<Row> {
+  const state = stateAfterApplying(24, leaderFields);
+  const sets = followerState(stateAfterApplying(2, { length: 23 }));
+  const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term: 4, leaderId: 'S2' }, sets };
+  const calls: Row['calls'] = [...buildMessageCalls, { ...install, mayWait: true, defersWrites: true, timers: 0 }];
+  const { log, lastDiscardedIndex } = last(await results({ rule: raftRules.installSnapshot, state, calls })).state;
+  const args = entries(lastDiscardedIndex + log.length + 1, 26);
+  return {
+    name: 'a snapshot arrives; before any write for it has finished, the same leader extends the log to entry 26',
+    state,
+    calls: [...calls, { call: 'log.append', args, sets: { currentTerm: 4 }, mayWait: true }],
+    check: logEndsAt(history, 26),
+    because:
+      'The leader may have counted entries 25 and 26. The log can change during an await, so compare it with the snapshot afterwards.',
+  };
+}
+
 test('keeps entries and state that are newer than a received snapshot', async () => {
   await table({
     rule: raftRules.installSnapshot,
@@ -1300,6 +1318,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
     ],
   });
   await sample(anyReceiver, 8);
+  await table({ rule: raftRules.installSnapshot, rows: [await extendedDuringInstallRow()] });
 });
 
 // Replies to InstallSnapshot.
