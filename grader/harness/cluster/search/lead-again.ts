@@ -1,6 +1,6 @@
 import type { NodeId } from '../../node/node.ts';
 import type { ObservedRun } from '../reactions.ts';
-import { HEARTBEAT_MS, RoundDriver, type RoundTarget } from './round-driver.ts';
+import { HEARTBEAT_MS, ROUND_TRIP_MS, RoundDriver, type RoundTarget } from './round-driver.ts';
 import type { Steps } from './steered-cluster.ts';
 
 /*
@@ -23,8 +23,11 @@ export function* leadAgain(run: ObservedRun, target: RoundTarget): Steps {
   yield* driver.submit(run.random.between(LOST_REQUESTS.min, LOST_REQUESTS.max));
   yield* driver.endRound(run.random.pick(driver.except(first)));
   const successor = driver.leader();
-  yield* driver.leaveOut([]);
   yield* driver.decide(1);
+  // The first decision may be only the successor's no-op.
+  yield { do: 'wait', ms: ROUND_TRIP_MS };
+  yield* driver.readBack(first);
+  yield* driver.leaveOut([]);
   yield* driver.catchUp(first);
   const behind = driver.minorityBeside(first, successor);
   yield* driver.leaveOut(behind);

@@ -111,14 +111,14 @@ export class RoundDriver {
     for (const request of this.#openRequests()) yield this.#askDirectly(leader, request);
   }
 
-  /** Asks the leader for the value of each direct request that has got its result since the last call. */
-  *readBack(): Steps {
-    const [leader, open, read] = [this.leader(), this.#openRequests(), this.#target.rounds.directRead];
-    if (leader === undefined || !read) return;
+  /** Asks a server for the value of each direct request that has got its result since the last call. */
+  *readBack(server: NodeId | undefined = this.leader()): Steps {
+    const [open, read] = [this.#openRequests(), this.#target.rounds.directRead];
+    if (server === undefined || !read) return;
     for (const [i, request] of this.#directRequests.entries()) {
       if (open.includes(request) || this.#readBack.has(i + 1)) continue;
       this.#readBack.add(i + 1);
-      yield this.#askDirectly(leader, read.request(i + 1));
+      yield this.#askDirectly(server, read.request(i + 1));
     }
   }
 
