@@ -1282,4 +1282,25 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'adopts no term from a heartbeat',
+    step: 1,
+    edits: [
+      {
+        find: 'observeTerm(state, rpc.term, ctx);',
+        replace: "if (rpc.type === 'RequestVote') observeTerm(state, rpc.term, ctx);",
+      },
+    ],
+  },
+  {
+    about: 'answers every acknowledgement with a request',
+    step: 2,
+    edits: [
+      {
+        find: 'if (stored <= matched) return;',
+        replace: 'if (stored <= matched) return replicateTo(state, peer, ctx);',
+      },
+      { find: 'if (wasFull && stored < lastIndex(state)) replicateTo', replace: 'replicateTo' },
+    ],
+  },
 ];

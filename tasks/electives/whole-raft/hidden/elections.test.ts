@@ -83,9 +83,22 @@ const splitVote = scripted('two of three servers need each other’s vote', cons
   yield* d.requireLeader(['S1', 'S2']);
 });
 
+const missedElection = scripted(
+  'a server misses the requests for votes, and then hears from the winner',
+  constantDelays,
+  function* (d) {
+    yield connect(d.except('S3'));
+    yield* d.requireLeader(d.except('S3'));
+    d.assume('S3 was still in an earlier term', d.settledLeaderOf() === undefined && d.leaderOf() !== undefined);
+    yield heal;
+    yield* d.requireStableLeader();
+  },
+);
+
 test('replaces a leader that is cut off', async () => {
   await runAll(2, leaderCutOff, winnerCutOff, allCutOff, deposedLeader);
   await runAll(40, splitVote);
+  await runAll(8, missedElection);
 });
 
 const duplicatedVotes = scripted(

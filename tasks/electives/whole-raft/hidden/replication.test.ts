@@ -386,10 +386,21 @@ const overwrittenAcknowledgements = (replies: 'late' | 'prompt'): Scenario =>
     },
   );
 
+/** No follower is behind, so only a leader that answers every reply with a request exceeds the limits on messages. */
+const idleWithDuplicates = scripted(
+  'half of the messages arrive twice while the cluster is idle',
+  { network: { duplication: 0.5, lateMsMax: 10 } },
+  function* (d) {
+    yield* d.requireCommit(d.servers, 1);
+    yield wait(500);
+  },
+);
+
 test('is not misled by late and duplicated messages', async () => {
   await runAll(2, lateRequests, lateReplies);
   await runAll(1, repliesOfEarlierTerm, duplicatedReplies, lateRejections, overwrittenAcknowledgements('late'));
   await runAll(1, overwrittenAcknowledgements('prompt'));
+  await runAll(1, idleWithDuplicates);
 });
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
