@@ -1,6 +1,7 @@
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts';
 import { withThrownLine } from '../results/thrown-line.ts';
+import { withBlamedStep } from './blamed-step.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import type { Code } from './code.ts';
 import { findFailingLaterStep } from './failing-later-step.ts';
@@ -29,7 +30,10 @@ export interface TaskDiagnosisOptions extends Pick<NamingOptions, 'fromAllFailur
  * Also corrects the rule cited by a table-test row that failed because of a different rule.
  */
 export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
-  const diagnosed = withTypeErrors(await withMistakes(result, options), options.typeErrors ?? []);
+  // A shared mistake can be made in any step.
+  const ownMistakes = options.mistakes.filter(({ task }) => task === result.task);
+  const named = withBlamedStep(await withMistakes(result, options), ownMistakes);
+  const diagnosed = withTypeErrors(named, options.typeErrors ?? []);
   return withThrownLine(withLeftoverStubs(diagnosed, options.source), options.source);
 }
 

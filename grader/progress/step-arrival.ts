@@ -1,7 +1,7 @@
 import { digestOf } from '../harness/trace/trace.ts';
 import { behavesAsCheckpoint, hasOutcomes, testsUnlikeCheckpoint } from '../results/checkpoint-outcome.ts';
-import { counterexampleOf } from '../results/counterexample.ts';
-import { firstOpenStep, hasCheckpoints } from '../results/current-step.ts';
+import { counterexampleOf, suspectedStep } from '../results/counterexample.ts';
+import { firstFailedStep, firstOpenStep, hasCheckpoints } from '../results/current-step.ts';
 import type { TaskProgress, TaskResult } from '../results/model.ts';
 import {
   hasPlannedMistake,
@@ -16,7 +16,7 @@ export function withStepHistory(result: TaskResult, stored: TaskProgress | undef
   // The same file fails an earlier step only with other seeds or tests, which is not the effect of an edit.
   const reachedStep = stored?.step?.reached ?? (stored?.sourceHash === sourceHash ? 0 : (stored?.step?.number ?? 0));
   // A step that stops at a stub was reset, and the learner starts it again.
-  return reachedStep > stepOf(result) && counterexampleOf(result)
+  return reachedStep > (firstFailedStep(result) ?? Infinity) && counterexampleOf(result)
     ? { ...result, reachedStep }
     : withPlannedFailure(result, stored, sourceHash);
 }
@@ -36,9 +36,10 @@ function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined
 
 /**
  * Whether an early report must wait, because the remaining tests or the final diagnosis decide if its failure is
- * planned. Takes a result of `withStepHistory`.
+ * planned, or which step is blamed. Takes a result of `withStepHistory`.
  */
 export function isPlannedUndecided(result: TaskResult, stored: TaskProgress | undefined): boolean {
+  if (result.isPartial && suspectedStep(result) !== undefined) return true;
   if (result.reachedStep !== undefined) return false;
   if (isAtRecordedTrap(result)) return testsUnlikeCheckpoint(result, stepOf(result)).length === 0;
   if (!result.isPartial || result.isPlannedFailure) return false;
@@ -50,7 +51,9 @@ export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProg
   if (result.problem || !hasCheckpoints(result.steps)) return {};
   const planned = result.isPlannedFailure &&
     !isAtRecordedTrap(result) && { plannedFailure: keysOf(result, sourceHash)[0] };
-  const setback = result.reachedStep !== undefined && { reached: result.reachedStep };
+  // The steps before a blamed one may never have passed.
+  const reached = result.reachedStep ?? (result.blamedStep && firstFailedStep(result));
+  const setback = reached !== undefined && { reached };
   return { step: { number: stepOf(result), ...planned, ...setback } };
 }
 

@@ -29,3 +29,10 @@ export function counterexampleOf(
   const candidates = failed.map((test) => ({ test, failure: test.failure, ...priorityOf(test, result.steps) }));
   return failed.find(({ name }) => name === result.counterexample) ?? simplestFailure(result.task, candidates)?.test;
 }
+
+/** Returns the step in whose code the counterexample fails, if that follows its test's step. */
+export function suspectedStep(result: TaskResult): number | undefined {
+  const shown = counterexampleOf(result);
+  const { step = 0, symptom } = shown?.failure.laterCode ?? {};
+  return symptom && step > (shown?.step ?? Infinity) ? step : undefined;
+}

@@ -1,13 +1,14 @@
 import { firstStepOf } from './lesson-steps.ts';
 import type { TaskResult, TaskStep, TestResult } from './model.ts';
 
-type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'counterexample'>;
+type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'counterexample' | 'blamedStep'>;
 
 export type EndedTest = Pick<TestResult, 'step' | 'added' | 'verdict' | 'failure'>;
 
 interface EndedTests {
   readonly steps?: readonly TaskStep[] | undefined;
   readonly tests: readonly EndedTest[];
+  readonly blamedStep?: number | undefined;
 }
 
 /** Whether each step's tests are proved to need no later step. */
@@ -24,8 +25,13 @@ export function stepOfTest({ step, added, failure }: EndedTest, steps: readonly 
   return firstStepOf(failure?.unwritten ?? '', steps) || step;
 }
 
-/** Returns the first step with a test that fails or stops at a stub. */
-export function firstOpenStep({ steps, tests }: EndedTests): number | undefined {
+/** Returns the first step with a test that fails or stops at a stub, unless a later step is blamed for that. */
+export function firstOpenStep(result: EndedTests): number | undefined {
+  return result.blamedStep ?? firstFailedStep(result);
+}
+
+/** Like `firstOpenStep`, but goes by the tests alone. */
+export function firstFailedStep({ steps, tests }: EndedTests): number | undefined {
   const open = tests.filter(isFailed).flatMap((test) => stepOfTest(test, steps) ?? []);
   return open.length > 0 ? Math.min(...open) : undefined;
 }

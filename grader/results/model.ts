@@ -233,6 +233,8 @@ export interface TaskResult {
    * first step that doesn't pass, and is absent if that step only reaches stubs.
    */
   readonly counterexample?: string;
+  /** The step in whose code the counterexample fails, if that follows its test's step. It is then the current step. */
+  readonly blamedStep?: number;
   /** A step that is written and fails, although an earlier one is not written yet. */
   readonly failingLaterStep?: number;
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
@@ -331,7 +333,8 @@ export interface TaskProgress {
   readonly sourceHash?: string;
   /**
    * The current step after the last run; one more than the last step if all pass. `plannedFailure` is set while the
-   * step is not begun, and identifies its failure, unless behaviour alone decides that. `reached` is the result's `reachedStep`.
+   * step is not begun, and identifies its failure, unless behaviour alone decides that. `reached` is the result's `reachedStep`,
+   * or else, if `number` is a blamed step, the first step with a failing test.
    */
   readonly step?: { readonly number: number; readonly plannedFailure?: string; readonly reached?: number };
   /** Marks the learner's current task. */

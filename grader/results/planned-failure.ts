@@ -9,6 +9,7 @@ import { extendsFunction, firstStepOf } from './lesson-steps.ts';
  * if the step extends an existing function, because a new function is a stub.
  */
 export function mayBePlannedFailure(result: TaskResult): boolean {
+  if (result.blamedStep !== undefined) return false;
   const { steps = [], tests, diagnoses = [], typeSlips = [] } = result;
   const number = firstOpenStep(result) ?? 0;
   const step = steps[number - 1];

@@ -13,7 +13,7 @@ export interface StepProgress extends TaskStep {
   readonly stubs: readonly string[];
 }
 
-export type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'isPlannedFailure'>;
+export type SteppedResult = Pick<TaskResult, 'steps' | 'tests' | 'isPlannedFailure' | 'blamedStep'>;
 
 /** Returns the status of each step. Empty for a task without steps. */
 export function stepProgress(result: SteppedResult): readonly StepProgress[] {

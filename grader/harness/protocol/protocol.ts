@@ -5,6 +5,7 @@ import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { DiagramAdapter } from './diagram-adapter.ts';
 import type { TraceFormatter } from './trace-formatter.ts';
+import type { LaterCode, RunFailure } from './later-code.ts';
 import type { ObservationInput } from './observations.ts';
 import type { StallExplainer } from './stall.ts';
 
@@ -46,6 +47,8 @@ export interface Presentation {
   readonly subjectsOf?: (events: readonly TraceEvent[], isStall: boolean) => readonly Subject[];
   /** Selects events to show for the violation with which `events` end, before those that the harness selects. */
   readonly explainViolation?: (events: readonly TraceEvent[]) => readonly TraceEvent[];
+  /** For a whole node: finds the lesson step whose code a failing run used. `events` end at the failure. */
+  readonly findLaterCode?: (events: readonly TraceEvent[], failure: RunFailure) => LaterCode | undefined;
   /**
    * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
    */

@@ -1,8 +1,10 @@
 import { explainHistory, failedIn, operationsIn } from '../checkers/linearizability/index.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode, type Json } from '../kernel/codec.ts';
+import { attempt } from '../localize/attempt.ts';
 import type { Story } from '../localize/findings.ts';
-import { nodeFactoryOf } from '../protocol/registry.ts';
+import type { RunFailure } from '../protocol/later-code.ts';
+import { nodeFactoryOf, presentationOfTrace } from '../protocol/registry.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
 import type { RunSetup } from '../protocol/stage.ts';
@@ -108,6 +110,7 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
   return {
     during,
     ...(wrong && { wrong }),
+    ...laterCodeOf(events, failureOf(run)),
     ...(tags && { tags }),
     servers: run.servers.length,
     events: countEvents(run),
@@ -117,6 +120,17 @@ function detailsOf(run: Run, { during, stage, tags }: RunOrigin, isShort: boolea
     // A storm's schedule takes megabytes. Its seed still replays it.
     ...(stage && (isShort || !run.ceiling) && { playable: { stage, schedule: run.schedule } }),
   };
+}
+
+function failureOf({ error, broken }: Run): RunFailure {
+  if (error) return { kind: 'throw', node: error.node, event: error.event ?? undefined };
+  if (!broken) return { kind: 'limit' };
+  return { kind: broken.isInvariant ? 'violation' : 'stall', rule: broken.rule.id, nodes: broken.violation.nodes };
+}
+
+export function laterCodeOf(events: Run['trace']['events'], failure: RunFailure): Pick<Failure, 'laterCode'> {
+  const laterCode = attempt(() => presentationOfTrace(events).findLaterCode?.(events, failure));
+  return laterCode ? { laterCode } : {};
 }
 
 /** Selecting the key events costs about as much as the run, and only the counterexample's are shown. */

@@ -1,3 +1,4 @@
+import type { LaterCode } from '../protocol/later-code.ts';
 import type { Explanation } from '../checkers/linearizability/index.ts';
 import type { Breakpoint } from '../cluster/calls.ts';
 import type { SourceLocation, ThrownError } from '../cluster/code-error.ts';
@@ -35,6 +36,8 @@ export interface Failure extends LineFindings {
   readonly finding?: string;
   /** What the check found wrong, as data. A course's check need not say. */
   readonly wrong?: WrongFact;
+  /** In `whole-raft`: the lesson step whose code the run used. */
+  readonly laterCode?: LaterCode;
   readonly error?: ThrownError;
   /** With `NOT-WRITTEN`: the name of the function. */
   readonly unwritten?: string;

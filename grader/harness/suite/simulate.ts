@@ -15,7 +15,7 @@ import type { Reproducer } from '../localize/cause/trials.ts';
 import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
-import { failWithRun, encodeTraceTail, isUnmetExpectation } from './failed-run.ts';
+import { failWithRun, encodeTraceTail, isUnmetExpectation, laterCodeOf } from './failed-run.ts';
 import type { SuiteOptions } from './binding.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
@@ -341,6 +341,7 @@ function hiddenStateFailure(run: Run, repetition: Run, scenario: Scenario): Test
     ...(at >= 0 && contrastRuns(run, repetition, at)),
     schedule: summarizeRun(run.trace.events.slice(0, at + 1), 12),
     ...(at > 0 && storyOfDivergence(run.trace.events.slice(0, at + 1))),
+    ...laterCodeOf(run.trace.events.slice(0, at + 1), { kind: 'divergence', repeated: repetition.trace.events[at] }),
     trace: encodeTraceTail(run.trace.events.slice(0, at + 1)),
   });
 }

@@ -30,7 +30,7 @@ interface Write {
 type Request = Readonly<Record<string, unknown>>;
 
 /** Without `wanted`, any request counts. Searches from the end, where a log has its newest entries. */
-function hasRequest(value: unknown, wanted?: Request): boolean {
+export function hasRequest(value: unknown, wanted?: Request): boolean {
   if (isRecord(value) && 'key' in value && 'clientId' in value)
     return !wanted || (value['clientId'] === wanted['clientId'] && value['seq'] === wanted['seq']);
   return membersOf(value).findLast(([, member]) => hasRequest(member, wanted)) !== undefined;

@@ -11,7 +11,7 @@ export interface HintedStep {
 /** Returns the step that the hints are about: the counterexample's, or without a failure the first unwritten one. */
 export function hintedStep(result: TaskResult, { manifest }: Task): HintedStep | undefined {
   if (result.problem) return undefined;
-  const number = counterexampleOf(result)?.step ?? currentStep(stepProgress(result))?.number;
+  const number = result.blamedStep ?? counterexampleOf(result)?.step ?? currentStep(stepProgress(result))?.number;
   if (number === undefined) return undefined;
   const title = result.steps?.[number - 1]?.title;
   // A stored result may be older than an update that renumbered the steps.

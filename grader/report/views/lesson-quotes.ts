@@ -62,7 +62,7 @@ export function quoteLesson(
   const fitOfStep = ({ step, requirements, passages }: StepText): number =>
     Math.max(0, ...[...requirements, ...passages.map(contextOf)].map((text) => fitOf(text, query))) /
     (isOnChain(step, test, result) ? 1 : MARGINS[test.failure.rows ? 'offChainInExample' : 'offChainInRun']) /
-    (step === test.step ? 1 : MARGINS.earlier);
+    (step === (result.blamedStep ?? test.step) ? 1 : MARGINS.earlier);
   const [chosen] = texts
     .filter(({ step }) => isInForce(step, test, result))
     .sort((a, b) => fitOfStep(b) - fitOfStep(a));
@@ -75,7 +75,7 @@ export function quoteLesson(
 
 /** An earlier step's text counts if its functions are on the chain, and no step since has revised them. */
 function isInForce(step: number, test: FailedTestResult, result: TaskResult): boolean {
-  const { step: current = 0 } = test;
+  const current = result.blamedStep ?? test.step ?? 0;
   if (step >= current) return step === current;
   const { steps = [] } = result;
   const revised = steps.slice(step, current).flatMap(({ functions }) => functions);

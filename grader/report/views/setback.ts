@@ -1,13 +1,26 @@
+import type { Symptom } from '../../harness/protocol/later-code.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
 
-/** Says how the failure of a step that used to pass relates to the step that the learner had reached, or is empty. */
+const SYMPTOMS: Readonly<Record<Symptom['kind'], string>> = {
+  'throws-on-entries': 'fails while it handles log entries',
+  'fails-on-snapshot': 'fails while it handles a snapshot',
+  'snapshot-differs': 'has a different snapshot in each of the two runs',
+  'result-after-snapshot': 'computed its result after it had installed a snapshot',
+  'repeated-snapshots': 'keeps getting snapshots from the leader',
+  'needs-discarded-entry': 'needs an entry that the leader has discarded',
+};
+
+/** Says how the failure of an earlier step's test relates to the blamed step or the one reached before, or is empty. */
 export function describeSetback(result: TaskResult): string {
   const { reachedStep, steps = [] } = result;
-  const failure = counterexampleOf(result)?.failure;
+  const { step, failure } = counterexampleOf(result) ?? {};
+  const symptom = failure?.laterCode?.symptom;
+  if (result.blamedStep !== undefined && symptom)
+    return escapeText(`This test belongs to step ${step}, but ${symptom.node} ${SYMPTOMS[symptom.kind]}.`);
   if (reachedStep === undefined || !failure) return '';
   const passed = `Step ${firstOpenStep(result)} passed before`;
   const functions = steps[reachedStep - 1]?.functions;

@@ -3,6 +3,7 @@ import type { Presentation } from '../../../harness/protocol/protocol.ts';
 import { isWrappedMessage } from '../trace-types.ts';
 import { wholeRaftDiagram } from './diagram.ts';
 import { wholeRaftFormatter } from './formatter.ts';
+import { findLaterCode } from './later-code.ts';
 import { observeWholeRaft } from './observations.ts';
 import { explainWrongResult } from './request-history.ts';
 import { explainWholeRaftStall } from './stall.ts';
@@ -17,5 +18,6 @@ export const wholeRaftPresentation = {
   explainStall: defineStallExplainer(explainWholeRaftStall),
   subjectsOf,
   explainViolation: explainWrongResult,
+  findLaterCode,
   observe: observeWholeRaft,
 } satisfies Presentation;
