@@ -7,7 +7,6 @@ import { isClient, type NodeEvent, type NodeId } from '../../../harness/node/nod
 import type { LaterCode, RunFailure, Symptom } from '../../../harness/protocol/later-code.ts';
 import type { TraceEvent } from '../../../harness/trace/events.ts';
 import type { TypedEvent } from '../../../harness/trace/typed-events.ts';
-import { hasRequest } from '../stored-entries.ts';
 import { isWrappedMessage, type WholeRaftTypes } from '../trace-types.ts';
 import { appliesIn, requestIn, type Apply } from './applies.ts';
 import { bringsSnapshot, findSnapshotFields, objectsIn } from './compaction.ts';
@@ -113,12 +112,20 @@ function findStallSymptom(run: CompactedRun, stalled: readonly NodeId[]): Sympto
   );
 }
 
-function needsDiscardedEntry({ after: follower }: Step, { after: leader }: Step, { applies }: CompactedRun): boolean {
-  const [from = 0, to = 0] = [follower.$status?.lastApplied, leader.$status?.lastApplied];
+/** Whether the leader has applied and discarded an entry that the follower has neither applied nor stored. */
+function needsDiscardedEntry(follower: Step, leader: Step, { steps, applies }: CompactedRun): boolean {
   return applies.some(({ index, entry }) => {
-    const request = index > from && index <= to && requestIn(entry);
-    return request && !hasRequest(leader, request) && !hasRequest(follower, request);
+    if (index <= lastAppliedAfter(follower) || index > lastAppliedAfter(leader)) return false;
+    const content = requestIn(entry) ?? entry;
+    const isIn = (value: unknown): boolean => isEqual(value, content) || objectsIn(value).some(isIn);
+    if (isIn(leader.after) || isIn(follower.after)) return false;
+    // A design may store its entries in another form than it reports.
+    return isIn(steps.find((step) => lastAppliedAfter(step) >= index)?.before);
   });
+}
+
+function lastAppliedAfter({ after }: Step): number {
+  return after.$status?.lastApplied ?? 0;
 }
 
 function lastStepOf(server: NodeId, steps: readonly Step[]): Step | undefined {
