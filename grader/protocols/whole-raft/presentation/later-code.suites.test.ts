@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { withBlamedStep } from '../../../diagnosis/blamed-step.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
 import { designsIn } from '../../../workbook/designs-in.ts';
 
@@ -11,7 +12,7 @@ const SMALL_STATE = 'keeps its durable state small';
 
 type Edit = readonly [find: string, replace: string];
 
-const SENDS_NO_SNAPSHOT: Edit = ['ctx.send(peer, rpc);', "if (rpc.type === 'AppendEntries') ctx.send(peer, rpc);"];
+const IGNORES_SNAPSHOTS: Edit = ['onInstallSnapshot(state, rpc, ctx)', '{ term: state.currentTerm, success: false }'];
 
 function grade([find, replace]: Edit, ...tests: readonly string[]): ReturnType<typeof gradeCode> {
   const code = readFileSync(designsIn(root, 'whole-raft')?.get('reference') ?? '', 'utf8');
@@ -41,7 +42,9 @@ test.each<[string, Edit]>([
   expect(failure?.laterCode).toEqual({ step: 5 });
 });
 
-test('blames step 5 if a leader sends no snapshot in a test of step 2', async () => {
-  const { result } = await grade(SENDS_NO_SNAPSHOT, REPAIRS, SMALL_STATE);
-  expect(result).toMatchObject({ counterexample: REPAIRS, blamedStep: 5 });
+test('blames step 5 if a follower ignores snapshots in a test of step 2', async () => {
+  const { result, failure } = await grade(IGNORES_SNAPSHOTS, REPAIRS, SMALL_STATE);
+  expect(failure?.laterCode?.symptom?.kind).toBe('needs-discarded-entry');
+  const tests = result.tests.filter(({ verdict }) => verdict !== 'not-run');
+  expect(withBlamedStep({ ...result, tests }, [])).toMatchObject({ counterexample: REPAIRS, blamedStep: 5 });
 });

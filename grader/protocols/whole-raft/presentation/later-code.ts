@@ -96,6 +96,8 @@ function findStallSymptom(run: CompactedRun, stalled: readonly NodeId[]): Sympto
   const leader = stalled.map((node) => lastStepOf(node, steps)).find((step) => step?.after.$status?.isLeader);
   if (!leader) return undefined;
   const recent = steps.filter(({ at }) => at > leader.at - RECENT_MS);
+  // Repeated elections also keep a follower behind, and any step's bug can cause them.
+  if (recent.some(({ node, after }) => node === leader.node && !after.$status?.isLeader)) return undefined;
   const heard = recent.flatMap(({ node, event }) => (node === leader.node && 'from' in event ? event.from : []));
   const followers = [...new Set([...stalled, ...heard])]
     .flatMap((node) => lastStepOf(node, steps) ?? [])
