@@ -744,4 +744,30 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'refuses a retry while its request is in progress, even if a later leader has replaced that entry',
+    step: 6,
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "const session = state.sessions[`client ${request.clientId}`] as { seq: number } | undefined;\n  if (state.role === 'leader' && session?.seq !== request.seq) {\n    if (state.own[request.clientId] === request.seq) return { type: 'error', code: OUTCOME_UNKNOWN };\n    state.own[request.clientId] = request.seq;\n  }\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+  },
+  {
+    about: 'pauses after each copy of an error, and then reports failure while its last attempt is under way',
+    design: 'event-client',
+    step: 5,
+    edits: [
+      { find: 'export function onReply(', replace: 'export async function onReply(' },
+      { find: 'KvReply>, ctx: Context): void', replace: 'KvReply>, ctx: Context): Promise<void>' },
+      {
+        find: "ctx.setTimer('pause', RETRY_PAUSE_MS);",
+        replace:
+          "await ctx.after(RETRY_PAUSE_MS);\n  if (state.own['underWay'] && state.seq === request.seq) startNextAttempt(state, ctx);",
+      },
+    ],
+  },
 ];

@@ -47,6 +47,7 @@ import { checkers, LEASE_EXPIRY_MS, space, takeOver } from './fuzz.ts';
 import {
   deposedThenLeaderless,
   deposedThenRetried,
+  duplicatedErrors,
   duplicatedResult,
   failover,
   overwrittenBeforeRetry,
@@ -775,6 +776,7 @@ const leaderCrashesAfterCommit: Scenario = {
 test('does not report failure when an earlier attempt got no reply', async () => {
   await simulate({ scenario: leaderCrashesAfterCommit, checkers: clientCheckers, seeds: 3 });
   await simulate({ scenario: resultLostThenRejected, checkers: clientCheckers, seeds: 1 });
+  await simulateAll({ scenarios: [1, 2].map(duplicatedErrors), checkers: clientCheckers, seeds: 1 });
 });
 
 const allRepliesLost = (operation: KvOperation): Scenario => ({

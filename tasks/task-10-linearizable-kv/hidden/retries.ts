@@ -30,6 +30,7 @@ import {
   waitFor,
   type EventTest,
   type ObservedRun,
+  type Reaction,
   type Steps,
 } from './events.ts';
 import { LEASE_EXPIRY_MS, takeOver } from './fuzz.ts';
@@ -277,6 +278,45 @@ export const writeAfterLostResult: Scenario = {
     yield* complete(run, 'C1', read('x'));
   },
 };
+
+type Envelope = Extract<Reaction, { do: 'deliver' }>['envelope'];
+
+/** Ends the run of a client that never gives up. */
+const ERRORS_MAX = 60;
+
+/**
+ * Catches a client that starts an attempt for each copy of an error, and reports `fail` while one is under way. Whether
+ * that happens depends on its number of attempts, so the copies begin with error number `firstCopied`.
+ */
+export const duplicatedErrors = (firstCopied: number): Scenario => ({
+  ...ledByS1,
+  name: `no server leads, and the errors from number ${firstCopied} on arrive twice; a last attempt reaches a new leader`,
+  script: [],
+  *reactions(run) {
+    const errors: Envelope[] = [];
+    const lateAttempts: Envelope[] = [];
+    const admits = (envelope: Envelope): boolean => {
+      const isLate = envelope.from === 'C1' && run.isFree('C1');
+      if (isLate) lateAttempts.push(envelope);
+      if (envelope.to === 'C1') errors.push(envelope);
+      return !isLate;
+    };
+    yield { do: 'filter', admits };
+    yield { do: 'ask', node: 'C1', message: write('x', 1) };
+    for (let i = firstCopied - 1; i < ERRORS_MAX; i++) {
+      if (!errors[i]) yield* waitFor(run, () => i < errors.length || run.isFree('C1'), CLIENT_MS);
+      const envelope = errors[i];
+      if (!envelope || run.isFree('C1')) break;
+      yield { do: 'deliver', envelope };
+    }
+    yield wait(LEASE_EXPIRY_MS);
+    const [envelope] = lateAttempts;
+    if (!envelope) return;
+    yield { do: 'filter', admits: undefined };
+    yield* takeOver(envelope.to);
+    yield* waitFor(run, successFor('C1'), LEASE_EXPIRY_MS, { do: 'deliver', envelope });
+  },
+});
 
 /** Far more operations than the few in which a client must find the leader. */
 const FAILOVER_OPERATIONS = 15;
