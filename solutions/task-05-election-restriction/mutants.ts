@@ -1289,4 +1289,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'adopts a higher term only from a candidate whose log is up-to-date',
+    step: 1,
+    edits: [
+      {
+        find: 'if (message.term > state.currentTerm)',
+        replace: 'if (message.term > state.currentTerm && isUpToDate(message, logEnd(state, ctx)))',
+      },
+    ],
+  },
 ];

@@ -563,9 +563,19 @@ const requestDuringWriteRow = (term: Term): Row => ({
   because: 'Each term’s vote goes to one candidate of that term. Other requests are handled during an await.',
 });
 
+const rejectedInHigherTermRow = row({
+  name: 'a follower that voted in term 3 gets a RequestVote for term 4 with a shorter log',
+  initialState: { currentTerm: 3, votedFor: 'S3', log: commonLog },
+  message: voteRequest('S1', 4, logOf(1)),
+  voteGranted: false,
+  leaves: { currentTerm: 4, votedFor: null },
+  because: 'The server must adopt term 4 and clear its vote, even though it rejects the candidate for its shorter log.',
+});
+
 test('votes only for the first acceptable candidate of each term', async () => {
   await table({ rule: raftRules.upToDate, rows: lengthRows });
   await tableWithPresetRoles({ rule: raftRules.oneVote, rows: oneVoteRows });
+  await table({ rule: raftRules.terms, rows: [rejectedInHigherTermRow] });
 });
 
 // Higher terms.
