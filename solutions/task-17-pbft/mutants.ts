@@ -919,4 +919,16 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'awaits between reading and writing its replies, so overlapping calls lose one',
+    step: 5,
+    edits: [
+      { find: 'export function onReply(', replace: 'export async function onReply(' },
+      {
+        find: '): { readonly result: Plain } | undefined {',
+        replace: '): Promise<{ readonly result: Plain } | undefined> {',
+      },
+      { find: 'state.replies = replies;', replace: 'await ctx.after(0);\n  state.replies = replies;' },
+    ],
+  },
 ];

@@ -1709,6 +1709,22 @@ function clientRow(
   };
 }
 
+const overlappingRepliesRow: Row<PbftClientState> = {
+  ...clientRow(
+    'a matching reply arrives while the first one is being handled',
+    [overlapping(reply({ by: 'S1', result: 'ok' })), { ...reply({ by: 'S3', result: 'ok' }), thenMs: 1000 }],
+    { result: 'ok' },
+    'Both replies count. Other replies are handled during an await, so read and change state.replies together.',
+  ),
+  // Either call may be the one that returns the result.
+  check: (outcomes) =>
+    outcomes
+      .flatMap(({ effects }) => effects)
+      .some((effect) => effect.kind === 'answer' && (effect.reply as Partial<PbftReply> | undefined)?.result === 'ok')
+      ? undefined
+      : plainProblem('neither call returned the result "ok", although f + 1 replicas have sent it', wrong.result()),
+};
+
 const tamperedReply: Call = {
   call: 'onReply',
   with: { ...(reply({ by: 'S2', result: 'no' }).with as object), result: 'ok' },
@@ -1899,6 +1915,7 @@ test('makes the client wait for f + 1 matching replies', async () => {
         undefined,
         'A number and a string are different results.',
       ),
+      overlappingRepliesRow,
     ],
   });
   await sample(clientTarget, 20);
