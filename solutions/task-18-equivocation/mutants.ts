@@ -695,4 +695,9 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'stops at the first evidence in a message',
+    step: 2,
+    edits: [{ find: 'if (evidence !== null) accuse(', replace: 'if (evidence !== null) return accuse(' }],
+  },
 ];

@@ -266,6 +266,12 @@ test('reports evidence and passes it on to all peers', async () => {
           'onMessage must observe every vote in a message, including the embedded votes. S1 signed both pre-prepares, so it doesn’t matter which replica delivers them.',
         ),
       ),
+      reportRow(
+        'one message has conflicting votes of both S7 and the primary',
+        [a.prePrepare(), a.prepare('S7'), signedBy('S7', { ...b.prepare('S7'), embeds: [b.prePrepare()] })],
+        ['S7', 'S1'],
+        'onMessage must observe every vote in a message, even after one of them has produced evidence.',
+      ),
       ...forgedAfterConflictRows('S4 is accused', [a.prepare('S4'), b.prepare('S4')].map(deliver)),
       {
         ...row(
