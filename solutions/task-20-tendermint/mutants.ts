@@ -1229,4 +1229,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'limits its timeouts to two seconds',
+    step: 3,
+    edits: [
+      {
+        find: 'INITIAL_TIMEOUT_MS + round * TIMEOUT_INCREMENT_MS',
+        replace: 'Math.min(2000, INITIAL_TIMEOUT_MS + round * TIMEOUT_INCREMENT_MS)',
+      },
+    ],
+  },
 ];

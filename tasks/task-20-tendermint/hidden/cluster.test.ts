@@ -18,6 +18,7 @@ import {
   timeUp,
   votesOn,
   wait,
+  wrong,
   type Scenario,
   type ScriptStep,
   type Simulated,
@@ -187,6 +188,41 @@ const proposeAndPrevoteTimeoutsGrow: readonly Scenario[] = [
     setup: [...splitPrevotes('S6', 0), ...timeUp(['S6'], 'propose', 0), ...timeUp(['S7'], 'propose', 21)],
   }),
 ];
+
+/** S2 is their proposer. */
+const lateRounds = [21, 101, 201, 301, 401];
+/** A longer timeout ends the run, so that one that grows exponentially can't overflow. */
+const MEASURED_MS_MAX = 60_000;
+
+/** Only three equal durations fail, so a solution may choose any rate of growth, and add a random part. */
+const timeoutKeepsGrowing: Scenario = {
+  ...amongPuppets('S4', { name: 'S4 skips to ever later rounds, and waits for a proposal in each', script: [] }),
+  disk: { writeMsMin: 0, writeMsMax: 0 },
+  *reactions(run) {
+    const roundsByDuration = new Map<number, readonly number[]>();
+    for (const round of lateRounds) {
+      const isWaiting = (): boolean => run.state('S4')?.['round'] === round && run.state('S4')?.['step'] === 'propose';
+      yield* deliver('S4', ...['S1', 'S2', 'S3'].map((id) => votesOn(id === 'S3' ? null : 'A', round).prevote(id)));
+      yield { do: 'await', isReached: isWaiting, withinMs: MEASURED_MS_MAX };
+      if (!isWaiting()) return;
+      const startMs = run.now();
+      yield { do: 'await', isReached: () => !isWaiting(), withinMs: MEASURED_MS_MAX };
+      if (isWaiting()) return;
+      const waitedMs = run.now() - startMs;
+      const rounds = [...(roundsByDuration.get(waitedMs) ?? []), round];
+      if (rounds.length === 3)
+        yield {
+          do: 'fail',
+          rule: tendermintRules.patience,
+          summary: `S4 waits ${waitedMs} ms for a proposal in each of the rounds ${rounds.join(', ')}, but timeouts must grow without a limit`,
+          expected: 'a longer timeout in each round, so that some round is long enough for any network',
+          nodes: ['S4'],
+          wrong: wrong.action('timer', { name: `propose 1/${round}` }),
+        };
+      roundsByDuration.set(waitedMs, rounds);
+    }
+  },
+};
 
 const slowNetwork: Scenario = {
   ...twoHeights(),
@@ -752,6 +788,7 @@ test('starts timeouts that grow with the round, and decides in any round', async
     checkers: checkersWithoutLocks,
     seeds: 1,
   });
+  await simulate({ scenario: timeoutKeepsGrowing, checkers: checkersWithoutLocks, seeds: 1 });
 });
 
 // Restarts.
