@@ -171,6 +171,10 @@ export const mutants = [
     second: true,
     edits: [
       { find: 'ctx.log.termAt(state, state.commitIndex) !== state.currentTerm', replace: 'state.commitIndex === 0' },
+      {
+        find: 'changeOf(state)) return',
+        replace: 'changeOf(state) || state.configuration.index > state.commitIndex) return',
+      },
     ],
   },
   {
@@ -260,7 +264,7 @@ export const mutants = [
   { mistake: 'MC-NOT-PERSISTED', edits: [{ find: 'void ctx.persist();', replace: '' }] },
   {
     about: 'persists before it appends',
-    step: 5,
+    step: 3,
     edits: [
       { find: '  void ctx.persist();\n', replace: '' },
       { find: 'ctx.log.append(', replace: 'void ctx.persist();\nctx.log.append(' },
@@ -382,6 +386,19 @@ export const mutants = [
         find: 'if (state.configuration.index > state.commitIndex) return;',
         replace: 'if (String(state.configuration.index) > String(state.commitIndex)) return;',
       },
+    ],
+  },
+  {
+    about: 'accepts a request while a configuration of an earlier term is uncommitted',
+    step: 5,
+    edits: [
+      {
+        find: "if (ctx.log.termAt(state, state.commitIndex) !== state.currentTerm) return { ok: false, error: 'not-ready' };",
+        replace: '',
+      },
+    ],
+    checkpointEdits: [
+      { find: 'changeOf(state) || state.configuration.index > state.commitIndex', replace: 'changeOf(state)' },
     ],
   },
 ];

@@ -1,4 +1,18 @@
-import { membershipRules, sample, table, test } from '#harness/suite';
+import {
+  foundedBy,
+  isEqual,
+  membershipInvariants,
+  membershipRules,
+  removeServer,
+  sample,
+  simulate,
+  stepsWithin,
+  table,
+  test,
+  wait,
+  wrong,
+  type Scenario,
+} from '#harness/suite';
 import { anyCampaign, anyLog, anyQuorum, anySnapshot, anyVote } from './fuzz.ts';
 import { LeaderHistory } from './leader-history.ts';
 import {
@@ -148,8 +162,41 @@ test('ignores vote requests only while a leader is active', async () => {
   await sample(anyVote, 20);
 });
 
-test('removes a server and replies once the change is committed', () =>
-  table({
+const { until } = stepsWithin(3000);
+
+/** A row sees that the leader writes, but not what the write contains. */
+const removalIsWritten: Scenario = {
+  name: 'S1 removes S3, and no other request follows',
+  ...foundedBy(3),
+  manualTimers: ['election'],
+  script: [
+    wait(200),
+    { do: 'timeout', node: 'S1', timer: 'election' },
+    until(
+      [{ node: 'S1', field: 'commitIndex', atLeast: 1 }],
+      'S1 must win its election and commit its no-op',
+      membershipRules.progress,
+    ),
+    wait(60),
+    { do: 'ask', node: 'S1', message: removeServer('S3') },
+  ],
+  *reactions(run) {
+    const isWritten = (): boolean => isEqual(run.disk('S1')['log'], run.state('S1')?.['log']);
+    yield { do: 'await', isReached: isWritten, withinMs: 1000 };
+    if (!isWritten())
+      yield {
+        do: 'fail',
+        rule: membershipRules.completion,
+        summary: 'S1 has appended the new configuration, but has not written it to disk',
+        expected: 'a call of ctx.persist() after the entry is appended',
+        nodes: ['S1'],
+        wrong: wrong.disk('log'),
+      };
+  },
+};
+
+test('removes a server and replies once the change is committed', async () => {
+  await table({
     rule: membershipRules.completion,
     rows: [
       leaderOf()
@@ -210,7 +257,9 @@ test('removes a server and replies once the change is committed', () =>
           'The removal is committed once commitIndex has reached or passed its index.',
         ),
     ],
-  }));
+  });
+  await simulate({ scenario: removalIsWritten, checkers: membershipInvariants, seeds: 1 });
+});
 
 test('adds a server only after it has caught up', () =>
   table({
@@ -305,6 +354,12 @@ test('carries out one change at a time', async () => {
         .remove('S3')
         .commit()
         .row('requests before an addition is committed', overlapReason),
+      leaderOf(five)
+        .remove('S5')
+        .depose()
+        .elect()
+        .remove('S4')
+        .row('a request while a removal from an earlier term is uncommitted', overlapReason),
     ],
   });
   await table({
