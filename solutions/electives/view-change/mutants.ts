@@ -249,4 +249,15 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'starts the timer in normal status for a late VIEW-CHANGE',
+    step: 6,
+    edits: [
+      { find: "if (state.status !== 'changing') return;", replace: '' },
+      {
+        find: 'if (ctx.id === ctx.primaryOf(state.view) &&',
+        replace: "if (state.status === 'changing' && ctx.id === ctx.primaryOf(state.view) &&",
+      },
+    ],
+  },
 ];
