@@ -931,6 +931,7 @@ export const mutants = [
   // Leaders that ignore higher terms.
   {
     mistake: 'L5-NO-ADOPT',
+    step: 2,
     edits: [
       {
         find: '  if (message.term > state.currentTerm)',
@@ -1286,16 +1287,6 @@ export const mutants = [
       {
         find: 'for (const peer of ctx.peers) {',
         replace: 'for (const peer of ctx.peers) {\n    if (peer === oldLeader) continue;',
-      },
-    ],
-  },
-  {
-    about: 'adopts a higher term only from a candidate whose log is up-to-date',
-    step: 1,
-    edits: [
-      {
-        find: 'if (message.term > state.currentTerm)',
-        replace: 'if (message.term > state.currentTerm && isUpToDate(message, logEnd(state, ctx)))',
       },
     ],
   },

@@ -575,7 +575,7 @@ const rejectedInHigherTermRow = row({
 test('votes only for the first acceptable candidate of each term', async () => {
   await table({ rule: raftRules.upToDate, rows: lengthRows });
   await tableWithPresetRoles({ rule: raftRules.oneVote, rows: oneVoteRows });
-  await table({ rule: raftRules.terms, rows: [rejectedInHigherTermRow] });
+  await table({ rule: raftRules.terms, rows: [tagged('rejected-in-higher-term', rejectedInHigherTermRow)] });
 });
 
 // Higher terms.

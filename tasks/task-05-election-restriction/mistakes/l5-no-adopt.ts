@@ -1,5 +1,6 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
+const voteTest = 'gives one vote a term';
 const higherTermTest = 'adopts a later term, whatever becomes of the vote';
 const replyTest = 'counts servers, not answers';
 
@@ -8,7 +9,11 @@ const hasStaleTerm = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'currentTerm' && Number(value) < Number(should);
 
 const staleTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
-  [...rows({ test: higherTermTest }), ...rows({ test: replyTest, withoutTag: 'after-replies' })].filter(hasStaleTerm);
+  [
+    ...rows({ test: voteTest, tag: 'rejected-in-higher-term' }),
+    ...rows({ test: higherTermTest }),
+    ...rows({ test: replyTest, withoutTag: 'after-replies' }),
+  ].filter(hasStaleTerm);
 
 export const mistake: Mistake = {
   id: 'L5-NO-ADOPT',
@@ -23,7 +28,7 @@ export const mistake: Mistake = {
     'Compare the terms first, in every handler that gets one. On a higher term, update currentTerm, clear votedFor and become a follower. Reply with the new term.',
   ],
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
-  step: 2,
+  step: 1,
   affects: ['onRequestVote', 'onVoteReply'],
   signals: [
     {
