@@ -1170,4 +1170,14 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'remembers an entry’s term from an earlier leadership',
+    step: 2,
+    edits: [
+      {
+        find: 'prevLogTerm: ctx.log.termAt(state, prevLogIndex) ?? 0,',
+        replace: 'prevLogTerm: (state.own[prevLogIndex] ??= ctx.log.termAt(state, prevLogIndex) ?? 0) as number,',
+      },
+    ],
+  },
 ];

@@ -1263,4 +1263,14 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'pauses before it retries after a rejection, and may have stepped down by then',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: '< previousNextIndex) sendNext(state, from, ctx, parts);',
+        replace: '< previousNextIndex) void ctx.after(2).then(() => sendNext(state, from, ctx, parts));',
+      },
+    ],
+  },
 ];

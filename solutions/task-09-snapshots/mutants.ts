@@ -1080,4 +1080,24 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'compares its log with the snapshot before it awaits the write of a new term',
+    step: 7,
+    edits: [
+      { find: 'export function onInstallSnapshot(', replace: 'export async function onInstallSnapshot(' },
+      { find: '): InstallSnapshotReply {', replace: '): Promise<InstallSnapshotReply> {' },
+      {
+        find: 'if (message.term > state.currentTerm) { adoptTerm(state, message.term); void ctx.persist();',
+        replace: `const heldTerm = ctx.log.termAt(state, message.lastIncludedIndex);
+  if (message.term > state.currentTerm) {
+    adoptTerm(state, message.term);
+    await ctx.persist();
+    if (message.term < state.currentTerm) return { term: state.currentTerm };`,
+      },
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm)',
+        replace: 'if (heldTerm !== lastIncludedTerm)',
+      },
+    ],
+  },
 ];

@@ -770,4 +770,16 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'remembers from an earlier term that it may serve reads',
+    design: 'read-index',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'parts.noop?.canServeRead(state, ctx) !== true',
+        replace:
+          "!(state.own['mayRead'] = state.role === 'leader' && (state.own['mayRead'] || parts.noop?.canServeRead(state, ctx)))",
+      },
+    ],
+  },
 ];

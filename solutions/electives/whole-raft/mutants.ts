@@ -1303,4 +1303,19 @@ export const mutants = [
       { find: 'if (wasFull && stored < lastIndex(state)) replicateTo', replace: 'replicateTo' },
     ],
   },
+  {
+    about: 'skips the write of an index that it wrote in an earlier leadership',
+    step: 3,
+    edits: [
+      { find: 'interface State {', replace: 'interface State { highestWritten?: number;' },
+      {
+        find: 'state.log.push({ term: state.currentTerm, request }); void ctx.persist();',
+        replace: `state.log.push({ term: state.currentTerm, request });
+  if (lastIndex(state) > (state.highestWritten ?? 0)) {
+    state.highestWritten = lastIndex(state);
+    void ctx.persist();
+  }`,
+      },
+    ],
+  },
 ];
