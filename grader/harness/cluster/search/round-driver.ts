@@ -128,7 +128,7 @@ export class RoundDriver {
   }
 
   /** In a healthy cluster, a request that is retried gets a result, also from a leader that has lost it before. */
-  *#requireResults({ isResult, rule }: NonNullable<Rounds['retries']>): Steps {
+  *#requireResults({ rule }: NonNullable<Rounds['retries']>): Steps {
     yield { do: 'stabilize' };
     const deadline = this.#run.now() + RETRIES.forMs;
     for (let open = this.#openRequests(); open.length > 0; open = this.#openRequests()) {
