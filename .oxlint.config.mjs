@@ -102,6 +102,8 @@ const layers = [
   ['class', 'maelstrom', 'vitest', 'web'],
   ['web/build'],
   ['cli'],
+  // Live code needs an exemption, with a reason, for each import from here.
+  ['legacy'],
   ['quality', 'testing'],
 ];
 

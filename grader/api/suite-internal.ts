@@ -295,12 +295,13 @@ export {
   /** @deprecated Internal to the grader. */
   inCallAt,
 } from '../protocols/wrong-facts.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released names of #harness/suite.
 export type {
   /** @deprecated Internal to the grader. */
   DeprecatedVerbs,
   /** @deprecated Internal to the grader. */
   withDeprecatedVerbs,
-} from './deprecated-suite.ts';
+} from '../legacy/deprecated-suite.ts';
 
 // Names that have a replacement
 /* oxlint-disable typescript/no-deprecated */
@@ -313,4 +314,5 @@ export {
 export { mismatch } from '../harness/suite/mismatch.ts';
 export { checkedSteps, type CheckedStep } from '../protocols/raft/checked-steps.ts';
 export { judgeCallByCall, type JudgedCall } from '../protocols/paxos/judges.ts';
-export type { Assault, Besieged } from './deprecated-suite.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released names of #harness/suite.
+export type { Assault, Besieged } from '../legacy/deprecated-suite.ts';

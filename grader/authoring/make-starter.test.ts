@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { makeStarter, type StarterSource } from './make-starter.ts';
-import { starterFromReference } from './starter-from-reference.ts';
+import { starterFromReference } from '../legacy/starter-from-reference.ts';
 
 const task = { id: 'task-21-example', title: 'Example' };
 const reference = "import type { Term } from '#harness';\n/** Old. */\nexport function next(_term: Term): void {}\n";

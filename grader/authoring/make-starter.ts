@@ -9,7 +9,8 @@ import {
   type ContractObject,
   type ContractType,
 } from './parse-contract.ts';
-import { starterFromReference } from './starter-from-reference.ts';
+// oxlint-disable-next-line no-restricted-imports -- A course’s contract may not document its exports.
+import { starterFromReference } from '../legacy/starter-from-reference.ts';
 import { docComment, importLines, lineComment, signatureLines } from './starter-layout.ts';
 
 // Stubs follow the order of the lesson's steps. A stub is async only if its result type starts with a promise, as in

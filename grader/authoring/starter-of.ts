@@ -27,7 +27,8 @@ export async function isStarterOf(root: string, task: Task, text: string): Promi
   if (text === (await loadStarter(root, task))) return true;
   const reference = await readReference(root, task);
   if (reference === null) return false;
-  const { starterFromReference } = await import('./starter-from-reference.ts');
+  // oxlint-disable-next-line no-restricted-imports -- A course’s contract may not document its exports.
+  const { starterFromReference } = await import('../legacy/starter-from-reference.ts');
   return text === starterFromReference(reference, { id: task.id, title: task.manifest.title });
 }
 

@@ -1,13 +1,13 @@
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { Cause, TestResult } from '../results/model.ts';
 import { withReliableCause } from '../results/reliable-cause.ts';
-import type { Code } from './code.ts';
+import type { ChangedGlobal } from './syntax/changed-globals.ts';
 
 /**
  * Blames the function that mutates module-level variables, if exactly one does. Rerunning with reference functions
  * can't find it, because the reruns share the variable across runs and servers just as the failed run did.
  */
-export function findHiddenStateCause({ changedGlobals }: Code): Cause | undefined {
+export function findHiddenStateCause(changedGlobals: readonly ChangedGlobal[]): Cause | undefined {
   const [only, ...others] = new Set(changedGlobals.flatMap(({ by }) => by));
   if (only === undefined || others.length > 0) return undefined;
   const names = changedGlobals.filter(({ by }) => by.length > 0).map(({ name, line }) => `${name} (line ${line})`);

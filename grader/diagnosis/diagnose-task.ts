@@ -3,7 +3,6 @@ import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts
 import { withThrownLine } from '../results/thrown-line.ts';
 import { withBlamedStep } from './blamed-step.ts';
 import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
-import type { Code } from './code.ts';
 import { findFailingLaterStep } from './failing-later-step.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
@@ -45,8 +44,9 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
     const failingLaterStep = findFailingLaterStep(result, mistakes, source);
     return { ...result, diagnoses: [], ...(failingLaterStep !== undefined && { failingLaterStep }) };
   }
-  const buildResult = async (code?: Code): Promise<TaskResult> => {
-    const focused = focusOnHiddenState(result, code) ?? result;
+  const buildResult = async (analyzed?: string): Promise<TaskResult> => {
+    const focused = analyzed === undefined ? result : await focusOnHiddenState(result, analyzed);
+    const code = analyzed === undefined ? undefined : await readCodeForSignals(mistakes, analyzed);
     const counterexample = counterexampleOf(focused) ?? simplest;
     const found = causeWithLines(counterexample.failure);
     const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
@@ -58,11 +58,10 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
       diagnoses: nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures }),
     };
   };
-  const needsCode =
-    result.tests.some(isHiddenState) ||
-    mistakes.some(({ signals = [] }) => signals.some(({ kind }) => kind === 'code'));
   try {
-    return await buildResult(withCode && needsCode && source !== undefined ? await tryParse(source) : undefined);
+    return await buildResult(
+      withCode && source !== undefined && source.length <= SOURCE_LENGTH_MAX ? source : undefined,
+    );
   } catch (error) {
     // Deeply nested code can overflow the stack. Fall back to the evidence from the run.
     if (!(error instanceof RangeError)) throw error;
@@ -74,9 +73,13 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
  * If the code stores data outside the node's state (G-HIDDEN-STATE) and one function is to blame, drops the other
  * failures, which are then meaningless.
  */
-function focusOnHiddenState(result: TaskResult, code: Code | undefined): TaskResult | undefined {
-  const cause = code && testsSoFar(result).some(isHiddenState) ? findHiddenStateCause(code) : undefined;
-  if (!cause) return undefined;
+async function focusOnHiddenState(result: TaskResult, source: string): Promise<TaskResult> {
+  if (!testsSoFar(result).some(isHiddenState)) return result;
+  // Imported lazily because the compiler takes half a second to load.
+  const cause = await import('./syntax/changed-globals.ts')
+    .then(({ findChangedGlobals, parseSource }) => findHiddenStateCause(findChangedGlobals(parseSource(source))))
+    .catch(() => undefined);
+  if (!cause) return result;
   const tests = result.tests
     .filter((test) => !test.failure || isHiddenState(test))
     .map((test) => (test.failure ? { ...test, failure: { ...test.failure, cause } } : test));
@@ -87,14 +90,9 @@ function isHiddenState({ failure }: TestResult): boolean {
   return failure?.finding === 'G-HIDDEN-STATE';
 }
 
-/** Parses the source. Returns undefined if it is too long or too deeply nested for the compiler. */
-async function tryParse(source: string): Promise<Code | undefined> {
-  try {
-    if (source.length > SOURCE_LENGTH_MAX) return undefined;
-    // Imported lazily because the compiler takes half a second to load.
-    const { readCode } = await import('./syntax/read-code.ts');
-    return readCode(source);
-  } catch {
-    return undefined;
-  }
+/** Returns undefined if no mistake has a code signal, or if the compiler can't parse the source. */
+async function readCodeForSignals(mistakes: readonly LoadedMistake[], source: string): Promise<NamingOptions['code']> {
+  if (!mistakes.some(({ signals = [] }) => signals.some(({ kind }) => kind === 'code'))) return undefined;
+  // oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
+  return import('../legacy/code-signals/read-code.ts').then(({ readCode }) => readCode(source)).catch(() => undefined);
 }

@@ -10,7 +10,8 @@ import type { ObservationInput, TestTrace, WrongRow } from '../harness/protocol/
 import { protocols, type DeclaredProtocol } from '../protocols/index.ts';
 import type { ThrownError } from '../harness/cluster/code-error.ts';
 import { isEqual } from '../harness/kernel/plain.ts';
-import { matchesSummary, matchesText, parseRowText, type TextFilter } from './text-evidence.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released signals may filter by text.
+import { matchesSummary, matchesText, parseRowText, type TextFilter } from '../legacy/text-evidence.ts';
 
 /** The facts that protocols derive from failing tests, as the intersection of all protocols' types. */
 type Observations = ObservationConsumer<DeclaredProtocol> extends (traces: infer All) => void ? All : never;

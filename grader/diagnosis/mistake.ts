@@ -1,5 +1,6 @@
 import type { ChainFacts } from '../harness/localize/path/call-path.ts';
-import type { Code, Place } from './code.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
+import type { Code, Place } from '../legacy/code-signals/code.ts';
 import type { Evidence } from './evidence.ts';
 
 export type { WrongRow } from '../harness/protocol/observations.ts';
@@ -64,6 +65,7 @@ export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;
 
 // Deprecated names, which instructors' files may use.
 
+// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
 export type {
   /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
   Call,
@@ -75,7 +77,7 @@ export type {
   Place,
   /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
   Write,
-} from './code.ts';
+} from '../legacy/code-signals/code.ts';
 
 /**
  * A signal found in the source code. It can support a diagnosis, but is never enough by itself.

@@ -8,7 +8,7 @@ import { designsIn } from '../workbook/designs-in.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { loadMistakes } from './load-mistakes.ts';
 import type { CodeSignal } from './mistake.ts';
-import { readCode } from './syntax/read-code.ts';
+import { readCode } from '../legacy/code-signals/read-code.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 

@@ -1,6 +1,7 @@
 import { attempt } from '../harness/localize/attempt.ts';
 import type { Diagnosis, MatchedSignal } from '../results/model.ts';
-import type { Code } from './code.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
+import type { Code } from '../legacy/code-signals/code.ts';
 import type { Evidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 

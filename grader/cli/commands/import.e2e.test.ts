@@ -1,7 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { starterFromReference } from '../../authoring/starter-from-reference.ts';
+import { starterFromReference } from '../../legacy/starter-from-reference.ts';
 import { zipOf } from '../../class/testing/zip.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';

@@ -11,7 +11,7 @@ import type { Cause } from './findings.ts';
  * The faulty event is decided once, here, and the result stores its number as `failure.faultyEvent`. The terminal
  * report, `grade replay` and the diagrams only read that number. A replay of the same run takes it from the last
  * grading (`results/stored-faulty-events.ts`). For stored results without the field, diagrams match the cause's text
- * (`report/diagram/legacy-faulty-event.ts`).
+ * (`legacy/faulty-event.ts`).
  */
 
 /** Returns the number of the event at which the code threw, or else differs from the reference, if either is known. */

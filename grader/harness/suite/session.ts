@@ -3,7 +3,8 @@ import type { Lookahead, Simulated } from './lookahead.ts';
 import { PaceChooser } from './pace.ts';
 import { CaseRunner } from './session/case-runner.ts';
 import { CodeLoader } from './session/code-loader.ts';
-import { DeprecatedSession, normalizeHosts, type DeprecatedHosts } from './session/deprecated-session.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released protocols use these members.
+import { DeprecatedSession, normalizeHosts, type DeprecatedHosts } from '../../legacy/deprecated-session.ts';
 import { FailureLocalizer } from './session/failure-localizer.ts';
 import { FailureTriage } from './session/failure-triage.ts';
 import { SessionState, type SessionHosts } from './session/session-state.ts';

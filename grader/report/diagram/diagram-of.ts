@@ -12,7 +12,8 @@ import type { Diagram, FaultyCall, DiagramRow } from '../../harness/diagram/diag
 import { diagramEndingOf } from './diagram-ending.ts';
 import { drawRun } from '../../harness/diagram/draw-run.ts';
 import { escapeDeep } from './escape-deep.ts';
-import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
+// oxlint-disable-next-line no-restricted-imports -- Older results have the event only as text.
+import { matchLegacyFaultyEvent } from '../../legacy/faulty-event.ts';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import '../../protocols/index.ts';
 

@@ -6,7 +6,8 @@ import { drawTrap } from './draw-trap.ts';
 import { planQuiz } from './plan-quiz.ts';
 import { identityOf, type NumberedQuestion } from './question.ts';
 import { TOPIC_NAMES, type TopicName } from './quiz-topics.ts';
-import { RELEASED_TOPICS, releasedQuestions, releasedTopics } from './released-quiz.ts';
+// oxlint-disable-next-line no-restricted-imports -- Released seeds keep their questions.
+import { RELEASED_TOPICS, releasedQuestions, releasedTopics } from '../../legacy/released-quiz.ts';
 import { drawUntilFound } from './sampling.ts';
 import { selectVariants, type Variant } from './variants.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
-import { matchLegacyFaultyEvent } from './legacy-faulty-event.ts';
+import type { CondensedEvent } from '../harness/transcript/condense-trace.ts';
+import { matchLegacyFaultyEvent } from './faulty-event.ts';
 
 const scene = (number: number, text: string, eventKey: string, ...changed: string[]): CondensedEvent => ({
   number,

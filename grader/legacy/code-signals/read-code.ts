@@ -1,35 +1,19 @@
-import { Node, Project, SyntaxKind, ts, type SourceFile } from 'ts-morph';
-import type { Call, ChangedGlobal, Code, Comparison, Expression, Loop, Operation, Write } from '../code.ts';
-import { guardsOf, isAfterAwait, laterStatements, withHelpers } from './flow.ts';
-import {
-  unwrap,
-  calledFunction,
-  declarationOf,
-  isFunction,
-  pathsOf,
-  memoizeByNode,
-  valuesOf,
-  type FunctionNode,
-  type AccessPath,
-} from './access-paths.ts';
-import { MUTATORS } from '../../harness/localize/path/statements.ts';
+import { Node, SyntaxKind, ts, type SourceFile } from 'ts-morph';
+import { ASSIGNMENT_OPERATOR, findChangedGlobals, parseSource } from '../../diagnosis/syntax/changed-globals.ts';
+import { calledFunction, declarationOf, isFunction, unwrap, withHelpers } from '../../diagnosis/syntax/functions.ts';
+import { pathsOf, memoizeByNode, valuesOf, type AccessPath } from './access-paths.ts';
+import type { Call, Code, Comparison, Expression, Loop, Operation, Write } from './code.ts';
+import { guardsOf, isAfterAwait, laterStatements } from './flow.ts';
 
 const COMPARISON_OPERATORS = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);
 const MIRRORED: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' };
-const ASSIGNMENT_OPERATOR = /^([-+*/%]|\*\*|<<|>>>?|[&|^]|&&|\|\||\?\?)?=$/;
 
 /**
  * Parses a graded file without running it or following its imports. The analysis is approximate: it ignores types and
  * the order of assignments, and tracks aliases only through variables.
  */
 export function readCode(source: string): Code {
-  // Skipping TypeScript's library files cuts the time to about 100 ms.
-  const project = new Project({
-    useInMemoryFileSystem: true,
-    skipLoadingLibFiles: true,
-    compilerOptions: { target: ts.ScriptTarget.ESNext, allowJs: true },
-  });
-  return codeOf([project.createSourceFile('part.ts', source)]);
+  return codeOf([parseSource(source)]);
 }
 
 /** Returns a node and its descendants. Memoized, because nearly every query needs them. */
@@ -66,14 +50,14 @@ function codeOf(roots: readonly Node[]): Code {
       }));
     },
     get changedGlobals() {
-      return changedGlobals(roots[0]?.getSourceFile());
+      return roots[0] ? findChangedGlobals(roots[0].getSourceFile()) : [];
     },
   };
 }
 
 function findFunctionRegion(file: SourceFile, name: string): readonly Node[] {
   const value = file.getFunction(name) ?? file.getVariableDeclaration(name)?.getInitializer();
-  if (value && isFunction(value)) return withHelpers(value, calledFunction);
+  if (value && isFunction(value)) return withHelpers(value);
   return file.getDescendantsOfKind(SyntaxKind.Identifier).some((identifier) => identifier.getText() === name)
     ? [file]
     : [];
@@ -265,58 +249,4 @@ function stepDirection(node: Node): Loop['counts'] {
   return Node.isBinaryExpression(node) && expressionOf(node.getRight()).is(1)
     ? DIRECTION_BY_OPERATOR[node.getOperatorToken().getKind()]
     : undefined;
-}
-
-function changedGlobals(file: SourceFile | undefined): ChangedGlobal[] {
-  return (file?.getVariableDeclarations() ?? []).flatMap((declaration) => {
-    const changes = changesTo(declaration);
-    if (changes.length === 0) return [];
-    const mutators = exportedFunctions(declaration.getSourceFile()).filter(([, fn]) =>
-      withHelpers(fn, calledFunction).some((one) => changes.some((change) => change.getAncestors().includes(one))),
-    );
-    return [
-      { line: declaration.getStartLineNumber(), name: declaration.getName(), by: mutators.map(([name]) => name) },
-    ];
-  });
-}
-
-/** Returns the uses inside functions that reassign the variable or mutate its value. */
-function changesTo(declaration: Node): readonly Node[] {
-  const uses = declaration.getSourceFile().getDescendantsOfKind(SyntaxKind.Identifier);
-  return uses.filter(
-    (use) => declarationOf(use) === declaration && use.getFirstAncestor(isFunction) !== undefined && isMutated(use),
-  );
-}
-
-function exportedFunctions(file: SourceFile): readonly (readonly [name: string, fn: FunctionNode])[] {
-  return [...file.getExportedDeclarations()].flatMap(([name, declarations]) =>
-    declarations.flatMap((one) => {
-      const value = Node.isVariableDeclaration(one) ? one.getInitializer() : one;
-      return value && isFunction(value) ? [[name, value] as const] : [];
-    }),
-  );
-}
-
-function isMutated(use: Node): boolean {
-  let target = use;
-  let parent = use.getParent();
-  while (
-    parent &&
-    (Node.isPropertyAccessExpression(parent) ||
-      Node.isElementAccessExpression(parent) ||
-      Node.isNonNullExpression(parent)) &&
-    parent.getExpression() === target
-  ) {
-    if (
-      Node.isPropertyAccessExpression(parent) &&
-      Node.isCallExpression(parent.getParent()) &&
-      MUTATORS.includes(parent.getName())
-    )
-      return true;
-    target = parent;
-    parent = parent.getParent();
-  }
-  if (Node.isBinaryExpression(parent))
-    return ASSIGNMENT_OPERATOR.test(parent.getOperatorToken().getText()) && parent.getLeft() === target;
-  return parent !== undefined && stepDirection(parent) !== undefined;
 }

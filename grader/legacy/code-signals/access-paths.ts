@@ -1,10 +1,8 @@
 import { Node, SyntaxKind, type Identifier, type ParameterDeclaration } from 'ts-morph';
+import { declarationOf, isFunction, unwrap, type FunctionNode } from '../../diagnosis/syntax/functions.ts';
 
 /** An access path that an expression resolves to, such as `['$0', 'log', 'length']`. An expression may have several. */
 export type AccessPath = readonly string[];
-
-/** A function declaration, function expression, arrow function or method. */
-export type FunctionNode = Node & { getParameters(): ParameterDeclaration[] };
 
 /** Limit on paths per expression. Hand-written code stays below it. */
 const PATHS_MAX = 20;
@@ -36,24 +34,6 @@ const CALLBACK_METHODS = new Set([
   'every',
   'forEach',
 ]);
-
-export function isFunction(node: Node): node is FunctionNode {
-  return (
-    Node.isFunctionDeclaration(node) ||
-    Node.isFunctionExpression(node) ||
-    Node.isArrowFunction(node) ||
-    Node.isMethodDeclaration(node)
-  );
-}
-
-/** Strips wrappers that don't change the access path: parentheses, type assertions, `await` and spread. */
-export function unwrap(node: Node): Node {
-  if (Node.isParenthesizedExpression(node) || Node.isAsExpression(node) || Node.isNonNullExpression(node))
-    return unwrap(node.getExpression());
-  if (Node.isSatisfiesExpression(node) || Node.isAwaitExpression(node) || Node.isSpreadElement(node))
-    return unwrap(node.getExpression());
-  return node;
-}
 
 /** Returns all paths that an expression may resolve to; none for a computed value. */
 export function pathsOf(node: Node): readonly AccessPath[] {
@@ -106,14 +86,6 @@ function pathsOfName(name: Identifier): readonly AccessPath[] {
   const declaration = declarationOf(name);
   if (declaration === undefined) return [[name.getText()]];
   return pathsOfDeclaration(declaration);
-}
-
-/** Returns the declaration of an identifier in this file; undefined for a global such as `Math`. */
-export function declarationOf(name: Identifier): Node | undefined {
-  const parent = name.getParent();
-  // In the shorthand `{ entries }`, the identifier's symbol is the property, not the variable.
-  if (Node.isShorthandPropertyAssignment(parent)) return parent.getValueSymbol()?.getDeclarations()[0];
-  return name.getSymbol()?.getDeclarations()[0];
 }
 
 function pathsOfDeclaration(declaration: Node): readonly AccessPath[] {
@@ -189,15 +161,6 @@ export const callsTo = memoizeByNode((fn: FunctionNode): readonly (Node & { getA
       return Node.isIdentifier(callee) && declarationOf(callee) === owner;
     });
 }, []);
-
-/** The function that a call runs, if it is declared in this file. */
-export function calledFunction(call: Node & { getExpression(): Node }): FunctionNode | undefined {
-  const callee = unwrap(call.getExpression());
-  const declaration = Node.isIdentifier(callee) ? declarationOf(callee) : undefined;
-  if (declaration && isFunction(declaration)) return declaration;
-  const value = Node.isVariableDeclaration(declaration) ? declaration.getInitializer() : undefined;
-  return value && isFunction(value) ? value : undefined;
-}
 
 /** Returns a variable's initializer and every value assigned to it later. */
 export function valuesOf(declaration: Node): readonly Node[] {

@@ -1,5 +1,6 @@
 import { Node, SyntaxKind } from 'ts-morph';
-import { callsTo, isFunction, type FunctionNode } from './access-paths.ts';
+import { isFunction } from '../../diagnosis/syntax/functions.ts';
+import { callsTo } from './access-paths.ts';
 
 /** The conditions that decide whether a node is reached, the nearest first. */
 export function guardsOf(node: Node, seen: ReadonlySet<Node> = new Set()): readonly Node[] {
@@ -109,21 +110,4 @@ function hasAwait(node: Node): boolean {
   ];
   // An `await` in a nested function doesn't suspend this one.
   return awaits.some((one) => one.getFirstAncestor(isFunction) === node.getFirstAncestor(isFunction));
-}
-
-/** Returns `fn` and the functions in this file that it calls, transitively. */
-export function withHelpers(
-  fn: FunctionNode,
-  resolveCallee: (call: Node & { getExpression(): Node }) => FunctionNode | undefined,
-): readonly FunctionNode[] {
-  const found = new Set<FunctionNode>([fn]);
-  for (const one of found) {
-    for (const call of one.getDescendantsOfKind(SyntaxKind.CallExpression)) {
-      const helper = resolveCallee(call);
-      // A nested function is already covered by its enclosing function.
-      if (helper && ![...found].some((outer) => helper === outer || helper.getAncestors().includes(outer)))
-        found.add(helper);
-    }
-  }
-  return [...found];
 }

@@ -1,13 +1,13 @@
 // oxlint-disable typescript/no-deprecated
 import { expect, test, vi } from 'vitest';
-import type { CodeHost } from '../../cluster/code-host.ts';
-import { Judge } from '../../cluster/judge.ts';
-import type { Run } from '../../cluster/simulation.ts';
-import type { CaseLog } from '../../localize/case-log.ts';
-import { digestOf } from '../../trace/trace.ts';
-import type { SuiteBinding } from '../binding.ts';
-import type { TestLine } from '../outcome.ts';
-import { Session, TestFailure } from '../session.ts';
+import type { CodeHost } from '../harness/cluster/code-host.ts';
+import { Judge } from '../harness/cluster/judge.ts';
+import type { Run } from '../harness/cluster/simulation.ts';
+import type { CaseLog } from '../harness/localize/case-log.ts';
+import { digestOf } from '../harness/trace/trace.ts';
+import type { SuiteBinding } from '../harness/suite/binding.ts';
+import type { TestLine } from '../harness/suite/outcome.ts';
+import { Session, TestFailure } from '../harness/suite/session.ts';
 
 const unused = (): never => {
   throw new Error('Not used by these tests.');

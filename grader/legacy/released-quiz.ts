@@ -1,15 +1,15 @@
-import { isEqual } from '../../harness/kernel/plain.ts';
-import { randomFor, shuffled, type Random } from '../../harness/kernel/random.ts';
-import type { CodeChange } from '../../workbook/code-change.ts';
-import { identityOf, type NumberedQuestion, type QuizQuestion } from './question.ts';
-import { changeQuestion } from './topics/changes.ts';
-import { commitmentQuestion } from './topics/commitment.ts';
-import { electionQuestion } from './topics/elections.ts';
-import { logsQuestion } from './topics/logs.ts';
-import { chosenQuestion, paxosQuestion, proposalQuestion } from './topics/paxos.ts';
-import { latencyQuestion, siteLossQuestion } from './topics/placement.ts';
-import { byzantineFaultsQuestion, byzantineQuorumQuestion, crashQuestion } from './topics/quorum-sizes.ts';
-import { readQuestion } from './topics/reads.ts';
+import { isEqual } from '../harness/kernel/plain.ts';
+import { randomFor, shuffled, type Random } from '../harness/kernel/random.ts';
+import type { CodeChange } from '../workbook/code-change.ts';
+import { identityOf, type NumberedQuestion, type QuizQuestion } from '../study/quiz/question.ts';
+import { changeQuestion } from '../study/quiz/topics/changes.ts';
+import { commitmentQuestion } from '../study/quiz/topics/commitment.ts';
+import { electionQuestion } from '../study/quiz/topics/elections.ts';
+import { logsQuestion } from '../study/quiz/topics/logs.ts';
+import { chosenQuestion, paxosQuestion, proposalQuestion } from '../study/quiz/topics/paxos.ts';
+import { latencyQuestion, siteLossQuestion } from '../study/quiz/topics/placement.ts';
+import { byzantineFaultsQuestion, byzantineQuorumQuestion, crashQuestion } from '../study/quiz/topics/quorum-sizes.ts';
+import { readQuestion } from '../study/quiz/topics/reads.ts';
 
 // The quizzes of seed version 1. Instructors keep seeds, so neither the words nor the order of the draws may change.
 

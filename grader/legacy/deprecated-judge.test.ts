@@ -5,7 +5,7 @@ import glob from 'fast-glob';
 import { expect, test } from 'vitest';
 import { bindTo } from '../testing/harness/fake-binding.ts';
 import { allReferenceParts } from '../testing/harness/reference-parts.ts';
-import { allOf, checkedSteps, judgeCallByCall, mismatch, raftRules, rangeRow, type Row } from './suite.ts';
+import { allOf, checkedSteps, judgeCallByCall, mismatch, raftRules, rangeRow, type Row } from '../api/suite.ts';
 
 async function failedRowOf(fields: Pick<Row, 'calls'> & Partial<Row>) {
   const submission = { ...allReferenceParts.commitment, nothing: () => null, quorumRange: () => 'any' };

@@ -1,3 +1,7 @@
+import type { ChangedGlobal } from '../../diagnosis/syntax/changed-globals.ts';
+
+export type { ChangedGlobal };
+
 /** A location in the graded file. Lines are 1-based. */
 export interface Place {
   readonly line: number;
@@ -5,7 +9,7 @@ export interface Place {
 
 /**
  * A queryable region of the graded file. Variables are resolved to the values they refer to, so queries don't depend on
- * the learner's names. The grader itself needs only `changedGlobals`; the rest serves the deprecated `CodeSignal`.
+ * the learner's names. It serves the deprecated `CodeSignal`.
  *
  * Queries take access paths:
  * - `log.length`: a property
@@ -36,12 +40,6 @@ export interface Code extends Place {
   readonly awaits: readonly Place[];
   /** Module-level variables that a function mutates. */
   readonly changedGlobals: readonly ChangedGlobal[];
-}
-
-export interface ChangedGlobal extends Place {
-  readonly name: string;
-  /** The exported functions that mutate the variable, directly or through helpers. */
-  readonly by: readonly string[];
 }
 
 export interface Expression extends Code {

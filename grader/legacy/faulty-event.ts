@@ -1,5 +1,5 @@
-import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
-import type { Cause } from '../../results/model.ts';
+import type { CondensedEvent } from '../harness/transcript/condense-trace.ts';
+import type { Cause } from '../results/model.ts';
 
 /**
  * Finds the faulty call's event by its display text, for stored results that have no `faultyEvent`. Returns undefined
