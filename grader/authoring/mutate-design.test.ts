@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
 import { mutateDesign } from './mutate-design.ts';
-import { storeReleasedDesigns } from '../workbook/released-designs.ts';
+import { releasedDesignsPath, storeReleasedDesigns } from '../workbook/released-designs.ts';
 
 const today = 'export function f(a) { const limit = Math.abs(a); return a < limit; }';
 const newer = 'export function f(a) { const most = Math.abs(a); return a < most; }';
@@ -15,6 +15,7 @@ const PATH = 'solutions/task-41-f/f.ts';
 async function mutate(find: string, replace: string, files: Record<string, string | Buffer> = {}) {
   const root = scratchFolder();
   mkdirSync(join(root, PATH, '..'), { recursive: true });
+  mkdirSync(join(root, 'solutions/released'));
   for (const [i, text] of [older, newer].entries()) await storeReleasedDesigns(root, `v${i}`, new Map([[PATH, text]]));
   for (const [path, text] of Object.entries({ [PATH]: today, ...files })) writeFileSync(join(root, path), text);
   return mutateDesign(root, join(root, PATH), { about: 'a bug', edits: [{ find, replace }] });
@@ -35,14 +36,24 @@ test('reports a snippet that no version contains', async () => {
   expect(await mutate('a > b', 'a')).toHaveProperty('problem', expect.stringContaining('occurs 0 times: a > b'));
 });
 
-test.each(['solutions/released/task-41-f.yaml', 'solutions/released.json.gz'])('reports a damaged %s', async (path) => {
-  await expect(mutate('a <', 'a >', { [path]: 'text' })).rejects.toThrow(`${path} is damaged`);
-});
+test.each([releasedDesignsPath('task-41-f'), 'solutions/released/task-41-f.yaml', 'solutions/released.json.gz'])(
+  'reports a damaged %s',
+  async (path) => {
+    await expect(mutate('a <', 'a >', { [path]: 'text' })).rejects.toThrow(`${path} is damaged`);
+  },
+);
 
 test('uses the texts that a course stored with version 0.1.0, in their order', async () => {
   const ours = older.replace('-a', '-a - 1');
   const files = { 'solutions/released.json.gz': gzipSync(JSON.stringify({ [PATH]: [ours, older] })) };
   expect(await mutate('= -a', '= a', files)).toHaveProperty('original', ours);
+  expect(await mutate('a < most', 'a > most', files)).toHaveProperty('original', newer);
+});
+
+test('uses the texts that a course stored with version 1.1.0, in their old folder', async () => {
+  const ours = older.replace('-a', '-a - 1');
+  const files = { 'solutions/released/task-41-f.yaml': `${PATH}:\n  - release: autumn\n    text: "${ours}"\n` };
+  expect(await mutate('- 1', '- 2', files)).toHaveProperty('original', ours);
   expect(await mutate('a < most', 'a > most', files)).toHaveProperty('original', newer);
 });
 

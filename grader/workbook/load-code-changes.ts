@@ -7,8 +7,8 @@ import { loadArchive } from './archive.ts';
 import type { CodeChange } from './code-change.ts';
 
 // Both files are written by `npm run test:suites -- quality/code-changes --update`.
-export const CODE_CHANGES_PATH = 'solutions/code-changes.json';
-export const CHANGE_RUNS_PATH = 'solutions/code-change-runs.json.gz';
+export const CODE_CHANGES_PATH = 'grader/study/quiz/code-changes.json';
+export const CHANGE_RUNS_PATH = 'grader/study/quiz/code-change-runs.json.gz';
 
 /** The runs that show what the changes break, by the change's name. */
 export type ChangeRuns = Readonly<Record<string, readonly NamedDiagram[]>>;

@@ -4,8 +4,13 @@ import { groupBy } from '../support/group-by.ts';
 import { archiveKey } from './archive.ts';
 import { taskIdOf } from './task-folders.ts';
 
-/** Has one file per task, with the text or the digest of every released solution. */
-export const RELEASED_DESIGNS_FOLDER = 'solutions/released';
+/**
+ * Has one file per task, with the text or the digest of every released solution. Released graders skip these files in a
+ * student's clone only if the folder's path ends in `solutions/released`.
+ */
+export const RELEASED_DESIGNS_FOLDER = 'grader/legacy/solutions/released';
+/** A course may still have files where versions 1.0.0 and 1.1.0 stored them. */
+const FORMER_FOLDER = 'solutions/released';
 /** Version 0.1.0 stored all tasks' texts here, as JSON. A course that added its own solutions still has the file. */
 const COMPRESSED_DESIGNS_PATH = 'solutions/released.json.gz';
 
@@ -16,6 +21,11 @@ const cache = new Map<string, Promise<ReleasedDesigns>>();
 
 export function releasedDesignsPath(task: string): string {
   return `${RELEASED_DESIGNS_FOLDER}/${task}.yaml`;
+}
+
+/** Returns the files that may have a task's released solutions, the older one first. */
+export function releasedDesignsPaths(task: string): readonly string[] {
+  return [`${FORMER_FOLDER}/${task}.yaml`, releasedDesignsPath(task)];
 }
 
 /** Returns the released versions of a solution file, newest first. A course's own solution has none. */
@@ -56,7 +66,8 @@ async function readReleasedDesigns(root: string, task: string): Promise<Released
     (bytes) => JSON.parse(gunzipSync(bytes).toString()) as Record<string, readonly string[]>,
   );
   const designs = new Map(Object.entries(compressed).filter(([path]) => taskIdOf(path) === task));
-  for (const [path, versions] of Object.entries(readReleasedTexts(root, releasedDesignsPath(task)))) {
+  const entries = releasedDesignsPaths(task).flatMap((file) => Object.entries(readReleasedTexts(root, file)));
+  for (const [path, versions] of entries) {
     const current = readCurrentText(root, path);
     // A course may have edited or removed the solution without storing it. Without history, that text is left out.
     const texts = versions.flatMap(

@@ -1,9 +1,9 @@
-/** Grades each distinct text in `solutions/released` with today's suites, for `.ci/run released`. */
+/** Grades each distinct text of a released solution with today's suites, for `.ci/run released`. */
 import { join } from 'node:path';
 import { isSelected } from '../../testing/task-selection.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { discover } from '../../workbook/discover.ts';
-import { releasedDesignsPath } from '../../workbook/released-designs.ts';
+import { releasedDesignsPaths } from '../../workbook/released-designs.ts';
 import { readCurrentText, readReleasedTexts, storedOrCurrentText } from '../../workbook/released-texts.ts';
 import { gradeVariants } from '../proof/grade-variants.ts';
 import { KNOWN_FAULTS } from './known-faults.ts';
@@ -15,7 +15,8 @@ const root = process.cwd();
 /** Returns whether every result is as expected. */
 async function gradeReleasesOf(task: string): Promise<boolean> {
   const gradedByProof = new Set(designsIn(root, task)?.values());
-  const released = Object.entries(readReleasedTexts(root, releasedDesignsPath(task))).flatMap(([path, versions]) =>
+  const entries = releasedDesignsPaths(task).flatMap((file) => Object.entries(readReleasedTexts(root, file)));
+  const released = entries.flatMap(([path, versions]) =>
     versions.map((version) => ({
       name: `${path} of ${version.release}`,
       task,

@@ -3,7 +3,7 @@ import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { currentStarterOf, RELEASED_STARTERS_PATH } from '../../testing/released-starters.ts';
 import { globWorkbook } from '../../workbook/archive.ts';
-import { RELEASED_DESIGNS_FOLDER } from '../../workbook/released-designs.ts';
+import { releasedDesignsPaths } from '../../workbook/released-designs.ts';
 import {
   addReleasedTexts,
   readCurrentText,
@@ -47,7 +47,10 @@ Run this again in a clone with the workbook's whole history. In a shallow clone,
 
 async function findMissingTexts(root: string, tasks: readonly Task[]): Promise<readonly MissingText[]> {
   const missing: MissingText[] = [];
-  for (const file of [...globWorkbook(root, `${RELEASED_DESIGNS_FOLDER}/*.yaml`), RELEASED_STARTERS_PATH]) {
+  for (const file of [
+    ...releasedDesignsPaths('*').flatMap((pattern) => globWorkbook(root, pattern)),
+    RELEASED_STARTERS_PATH,
+  ]) {
     for (const [key, versions] of Object.entries(readReleasedTexts(root, file))) {
       const current =
         file === RELEASED_STARTERS_PATH ? await currentStarterOf(root, tasks, key) : readCurrentText(root, key);

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { releasedDesignsPath } from '../../../workbook/released-designs.ts';
@@ -13,6 +13,8 @@ const accepted = 'solutions/electives/two/accepted/other.ts';
 function createClone() {
   const book = emptyWorkbook();
   rmSync(join(book.root, 'solutions'), { recursive: true });
+  // The texts are stored below `grader`, which is a link into the repository.
+  unlinkSync(join(book.root, 'grader'));
   const git = (...args: string[]) =>
     execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', ...args], { cwd: book.root });
   git('init', '--quiet');
