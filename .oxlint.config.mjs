@@ -261,7 +261,7 @@ export default defineConfig({
       files: ['tasks/**/hidden/*.ts'],
       rules: noImport(
         '^([^#.]|#harness$|#mistake$|([.][.]/)+(grader|solutions)/)',
-        'A hidden suite imports #harness/suite, its contract and its own helper files, nothing else.',
+        'A hidden suite imports #harness/suite or /unstable, its contract and its own helper files, nothing else.',
       ),
     },
     // Deprecated names still work, and a course's suites and mistakes may use them.

@@ -289,12 +289,6 @@ export {
   /** @deprecated Internal to lock-service. */
   noLocks,
 } from '../protocols/lock-service/specification.ts';
-export {
-  /** @deprecated Internal to the grader. */
-  differingField,
-  /** @deprecated Internal to the grader. */
-  inCallAt,
-} from '../protocols/wrong-facts.ts';
 // oxlint-disable-next-line no-restricted-imports -- Released names of #harness/suite.
 export type {
   /** @deprecated Internal to the grader. */

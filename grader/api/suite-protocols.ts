@@ -11,7 +11,7 @@ export {
   put,
   stepsWithin,
 } from '../protocols/raft/script.ts';
-export { checkFields, checkPersisted, findMissingWrite, findWrongField } from '../protocols/raft/checked-steps.ts';
+export { findMissingWrite, findWrongField } from '../protocols/raft/checked-steps.ts';
 export {
   drawEntries,
   drawEntryCount,
@@ -28,7 +28,7 @@ export { raftRules } from '../protocols/raft/rules.ts';
 // Paxos
 export { ballotText, isBelow as isBelowBallot, orderOf } from '../protocols/paxos/ballots.ts';
 export { drawPromisers, drawRisingBallot, highestVote } from '../protocols/paxos/generators.ts';
-export { checkAcceptor, findAcceptorProblem } from '../protocols/paxos/judges.ts';
+export { checkAcceptor } from '../protocols/paxos/judges.ts';
 export { paxosSpace } from '../protocols/paxos/space.ts';
 export { paxosRules } from '../protocols/paxos/rules.ts';
 export { asks, bothPropose, canLearn, learns, onlyHears, propose, retry } from '../protocols/paxos/script.ts';

@@ -75,7 +75,7 @@ async function minifyFiles(root: string, files: readonly string[]): Promise<Read
     platform: 'node',
     target: 'node20',
     logLevel: 'silent',
-    external: ['#harness', '#harness/suite'],
+    external: ['#harness', '#harness/suite', '#harness/unstable'],
   });
   return Object.fromEntries(outputFiles.map(({ path, text }) => [relative(root, path).replaceAll('\\', '/'), text]));
 }

@@ -105,7 +105,7 @@ async function build(grader, cache, folder) {
         diagnosis: join(grader, 'diagnosis/thread.ts'),
         vitest: join(grader, 'vitest/binding.ts'),
         harness: join(grader, 'api/harness.ts'),
-        suite: join(grader, 'api/suite.ts'),
+        suite: join(grader, 'api/suite-runtime.ts'),
       },
       outdir: draft,
       splitting: true,

@@ -5,7 +5,7 @@ import { dirname, join, resolve } from 'node:path';
 const IMPORT = /\b(?:from|import|require)(?:[\s(]|\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/.*\n)*(['"`])([.#].*?)\1/g;
 const TYPE_IMPORT = /^import type \{[^}]*\} from '[^']*'/gm;
 /** Aliases of the grader's own code, which is identified separately. */
-const GRADER_ALIAS = /^#(?:harness|harness\/suite|mistake)$/;
+const GRADER_ALIAS = /^#(?:harness|harness\/suite|harness\/unstable|mistake)$/;
 const EXTENSIONS = ['.tsx', '.ts', '.jsx', '.js', '.json'];
 
 type ImportFinder = (file: string, text: string) => readonly string[];

@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
-import glob from 'fast-glob';
+import { join } from 'node:path';
 import { ts } from 'ts-morph';
 import type { Task } from '../../results/model.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
-import { namedImports } from '../named-imports.ts';
 
 // These functions collect from the code the kinds of names that `grader/api/released-names.yaml` lists.
 
@@ -24,12 +22,14 @@ export function taskNames(root: string, { id, manifest }: Task): TaskNames {
   };
 }
 
-/** Returns the file behind each alias such as `#harness`. */
+/** Returns the file behind each stable alias, such as `#harness`. */
 export function entryPointFiles(root: string): Readonly<Record<string, string>> {
   const { imports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
     imports: Record<string, string>;
   };
-  return Object.fromEntries(Object.entries(imports).filter(([name]) => !name.includes('*')));
+  return Object.fromEntries(
+    Object.entries(imports).filter(([name]) => !name.includes('*') && name !== '#harness/unstable'),
+  );
 }
 
 /** Returns the values and types that each file exports, under the same keys. A missing file exports nothing. */
@@ -43,19 +43,6 @@ export function exportedNames(root: string, files: Readonly<Record<string, strin
     return symbol ? checker.getExportsOfModule(symbol).map(({ name }) => name) : [];
   };
   return Object.fromEntries(Object.entries(files).map(([key, file]) => [key, exportsOf(file)]));
-}
-
-/** Returns what the shipped protocols import from each harness file. Other protocols begin as copies of them. */
-export function harnessImports(root: string): NameLists {
-  const imports: Record<string, string[]> = {};
-  const ignore = ['**/*.test.ts', '**/testing/**'];
-  for (const file of glob.sync('grader/protocols/*/**/*.ts', { cwd: root, ignore }).sort()) {
-    for (const { specifier, names } of namedImports(readFileSync(join(root, file), 'utf8'))) {
-      const module = relative('grader/harness', join(dirname(file), specifier)).replaceAll('\\', '/');
-      if (!module.startsWith('..')) (imports[module] ??= []).push(...names);
-    }
-  }
-  return imports;
 }
 
 /** Returns the options in a command's help, without their dashes. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { addNames } from './add-names.ts';
-import { commandFlags, harnessImports } from './current-names.ts';
+import { commandFlags } from './current-names.ts';
 import { requireLaterVersion, setVersion } from './set-version.ts';
 
 const repository = join(import.meta.dirname, '../../..');
@@ -62,8 +62,4 @@ test('finds the options of commands and subcommands, but not those that a descri
     'grade': ['help'],
     'grade dev check': ['host', 'holder'],
   });
-});
-
-test('finds what protocols import from the harness', () => {
-  expect(harnessImports(repository)['trace/define-checker.ts']).toContain('defineChecker');
 });

@@ -14,7 +14,7 @@ import { storeReleasedDesigns } from '../../workbook/released-designs.ts';
 import { starterDigest } from '../../workbook/released-starters.ts';
 import { addReleasedTexts } from '../../workbook/released-texts.ts';
 import { addNames } from './add-names.ts';
-import { commandFlags, entryPointFiles, exportedNames, harnessImports, taskNames } from './current-names.ts';
+import { commandFlags, taskNames } from './current-names.ts';
 import { requireReleasedTexts } from './missing-texts.ts';
 import { editFile, requireLaterVersion, setVersion } from './set-version.ts';
 
@@ -54,8 +54,6 @@ function storeNames(tasks: readonly Task[]): void {
   const names = {
     commands: commandWords,
     flags: commandFlags(commandWords, helpOf),
-    entryPoints: exportedNames(root, entryPointFiles(root)),
-    harnessFiles: harnessImports(root),
     tasks: Object.fromEntries(tasks.map((task) => [task.id, taskNames(root, task)])),
   };
   editFile(NAMES_PATH, (text) => addNames(text, names));

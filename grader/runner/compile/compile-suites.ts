@@ -89,7 +89,10 @@ async function compileSuite(root: string, entry: SuiteEntry): Promise<string> {
 const externalSuiteApi: Plugin = {
   name: 'verbs-apart',
   setup: (setup) => {
-    setup.onResolve({ filter: /^#harness\/suite$/ }, () => ({ path: SUITE_API_PLACEHOLDER, external: true }));
+    setup.onResolve({ filter: /^#harness\/(suite|unstable)$/ }, () => ({
+      path: SUITE_API_PLACEHOLDER,
+      external: true,
+    }));
   },
 };
 

@@ -49,7 +49,7 @@ function createRunner(job: Job, tests: readonly CollectedTest[]): VitestRunner {
 
 /** Loads the modules that every suite imports. */
 async function preloadHarness(): Promise<void> {
-  await import('../../api/suite.ts');
+  await import('../../api/suite-runtime.ts');
   await import('./binding-entry.ts');
 }
 

@@ -1,5 +1,4 @@
 import {
-  checkFields,
   drawCluster,
   drawEntries,
   drawFollowerLog,
@@ -20,6 +19,7 @@ import {
   type Row,
   type RowStep,
 } from '#harness/suite';
+import { checkFields } from '#harness/unstable';
 import type { AppendEntriesReply, LogEntry, NodeId, Term } from '#tasks/task-01-log-replication';
 import {
   countsSuccess,

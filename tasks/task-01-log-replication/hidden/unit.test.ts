@@ -1,6 +1,5 @@
 import {
   allOf,
-  checkFields,
   figure7,
   logOf,
   plainProblem,
@@ -13,6 +12,7 @@ import {
   type CallOutcome,
   type Row,
 } from '#harness/suite';
+import { checkFields } from '#harness/unstable';
 import type {
   AppendEntries,
   AppendEntriesReply,

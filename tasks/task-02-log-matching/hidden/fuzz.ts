@@ -1,6 +1,4 @@
 import {
-  checkFields,
-  checkPersisted,
   drawCluster,
   drawEntryCount,
   drawIndex,
@@ -21,6 +19,7 @@ import {
   type RowStep,
   type StepOutcome,
 } from '#harness/suite';
+import { checkFields, checkPersisted } from '#harness/unstable';
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
 

@@ -1,6 +1,5 @@
 import {
   canonicalText,
-  checkFields,
   connect,
   drawCluster,
   drawCounter,
@@ -23,6 +22,7 @@ import {
   type RowStep,
   type Simulated,
 } from '#harness/suite';
+import { checkFields } from '#harness/unstable';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
 import { apply, describeMismatch, get, matchesExpected, set, wrongPartOf, type Step } from './commands.ts';
 import { ModelStore } from './model-store.ts';

@@ -1,6 +1,4 @@
 import {
-  checkFields,
-  checkPersisted,
   drawCounter,
   drawEntries,
   drawIndex,
@@ -15,6 +13,7 @@ import {
   type RowStep,
   type StepOutcome,
 } from '#harness/suite';
+import { checkFields, checkPersisted } from '#harness/unstable';
 import type {
   LogEnd,
   NodeId,

@@ -1,7 +1,6 @@
 import {
   ballotText,
   canonicalText,
-  inCallAt,
   paxosRules,
   results,
   wrong,
@@ -10,6 +9,7 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
+import { inCallAt } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-11-paxos-prepare';
 
 export type Outcome = CallOutcome<ProposerState>;

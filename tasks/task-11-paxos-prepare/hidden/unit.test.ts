@@ -2,8 +2,6 @@ import {
   asks,
   ballotText,
   canonicalText,
-  differingField,
-  inCallAt,
   onlyHears,
   orderOf,
   paxosRules,
@@ -22,6 +20,7 @@ import {
   type Row,
   type Scenario,
 } from '#harness/suite';
+import { differingField, inCallAt } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, Plain, PromiseReply, ProposerState } from '#tasks/task-11-paxos-prepare';
 import {
   acceptedState,

@@ -1,8 +1,6 @@
 import {
   ballotText,
   canonicalText,
-  differingField,
-  inCallAt,
   isEqual,
   paxosRules,
   persistsBeforeReply,
@@ -20,6 +18,7 @@ import {
   type ScriptStep,
   type WrongFact,
 } from '#harness/suite';
+import { differingField, inCallAt } from '#harness/unstable';
 import type { Accept, AcceptorState, Ballot, NodeId, Plain, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome, type ReportedVote } from './calls.ts';
 import { acceptorTarget, ballotFormats, valueChoiceTarget } from './fuzz.ts';

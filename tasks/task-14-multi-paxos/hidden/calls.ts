@@ -1,7 +1,6 @@
 import {
   canonicalText,
   describeDifferences,
-  inCallAt,
   isEqual,
   plainProblem,
   wrong,
@@ -11,6 +10,7 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
+import { inCallAt } from '#harness/unstable';
 import type {
   AcceptSlot,
   Ballot,

@@ -6,7 +6,6 @@ import {
   drawList,
   drawRisingBallot,
   edgeValues,
-  findAcceptorProblem,
   inSteps,
   multiPaxosRules,
   multiPaxosSpace,
@@ -28,6 +27,7 @@ import {
   type Random,
   type RowStep,
 } from '#harness/suite';
+import { findAcceptorProblem } from '#harness/unstable';
 import type {
   Ballot,
   Command,

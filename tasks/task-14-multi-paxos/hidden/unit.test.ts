@@ -2,8 +2,6 @@ import {
   ballotText,
   canonicalText,
   describeDifferences,
-  differingField,
-  inCallAt,
   isEqual,
   multiPaxosRules,
   noop,
@@ -24,6 +22,7 @@ import {
   type Call,
   type CheckResult,
 } from '#harness/suite';
+import { differingField, inCallAt } from '#harness/unstable';
 import type {
   AcceptSlot,
   Ballot,

@@ -4,7 +4,6 @@ import {
   drawCounter,
   drawList,
   edgeValues,
-  inCallAt,
   inSteps,
   pbftRules,
   pbftSpace,
@@ -22,6 +21,7 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
+import { inCallAt } from '#harness/unstable';
 import type { NodeId, PbftClientState, PbftReply, PbftRequest, PbftState, Plain, Signed } from '#tasks/task-17-pbft';
 import { createReplicaCheck, type Incoming, type Replica } from './replica-judge.ts';
 

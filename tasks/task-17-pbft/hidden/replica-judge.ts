@@ -1,6 +1,5 @@
 import {
   canonicalText,
-  differingField,
   digest,
   isSignedBy,
   plainProblem,
@@ -9,6 +8,7 @@ import {
   type CheckResult,
   type WrongFact,
 } from '#harness/suite';
+import { differingField } from '#harness/unstable';
 import type { NodeId, PbftCommit, PbftPrepare, PbftRequest, PbftState, PrePrepare, Signed } from '#tasks/task-17-pbft';
 
 export type Incoming = Signed<PbftRequest | PrePrepare | PbftPrepare | PbftCommit>;

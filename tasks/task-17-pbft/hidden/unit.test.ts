@@ -2,9 +2,7 @@ import {
   ballots,
   canonicalText,
   describeDifferences,
-  differingField,
   digest,
-  inCallAt,
   isSignedBy,
   pbftRules,
   plainProblem,
@@ -21,6 +19,7 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
+import { differingField, inCallAt } from '#harness/unstable';
 import type {
   NodeId,
   PbftClientState,

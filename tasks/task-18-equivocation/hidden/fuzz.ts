@@ -3,7 +3,6 @@ import {
   ballotsIn,
   canonicalText,
   drawList,
-  inCallAt,
   inSteps,
   isSignedBy,
   pbftRules,
@@ -28,6 +27,7 @@ import {
   type Random,
   type Row,
 } from '#harness/suite';
+import { inCallAt } from '#harness/unstable';
 import type {
   Candidate,
   Evidence,

@@ -2,7 +2,6 @@ import {
   ballots,
   ballotsIn,
   canonicalText,
-  inCallAt,
   pbftRules,
   plainProblem,
   requestOf,
@@ -17,6 +16,7 @@ import {
   type CallOutcome,
   type Row,
 } from '#harness/suite';
+import { inCallAt } from '#harness/unstable';
 import type {
   Candidate,
   Evidence,

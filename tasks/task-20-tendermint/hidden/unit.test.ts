@@ -1,7 +1,5 @@
 import {
   canonicalText,
-  differingField,
-  inCallAt,
   isEqual,
   isSignedBy,
   plainProblem,
@@ -18,6 +16,7 @@ import {
   type Row,
   type WrongFact,
 } from '#harness/suite';
+import { differingField, inCallAt } from '#harness/unstable';
 import type { NodeId, Plain, Signed, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
 
 type Outcome = CallOutcome<ValidatorState>;

@@ -1,6 +1,5 @@
 import {
   canonicalText,
-  differingField,
   digest,
   isSignedBy,
   plainProblem,
@@ -9,6 +8,7 @@ import {
   type Problem,
   type WrongFact,
 } from '#harness/suite';
+import { differingField } from '#harness/unstable';
 import type {
   NodeId,
   Plain,

@@ -61,8 +61,8 @@ async function compileModules(
 const externalHarness: Plugin = {
   name: 'external-harness',
   setup: (setup) => {
-    setup.onResolve({ filter: /^#harness(\/suite)?$/ }, ({ path }) => ({
-      path: path === SUITE_API ? path : HARNESS_URL,
+    setup.onResolve({ filter: /^#harness(\/suite|\/unstable)?$/ }, ({ path }) => ({
+      path: path === '#harness' ? HARNESS_URL : SUITE_API,
       external: true,
     }));
   },

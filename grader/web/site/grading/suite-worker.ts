@@ -2,7 +2,7 @@
 import '../../shims/node-globals.ts';
 import * as harness from '../../../api/harness.ts';
 import { bindSuite } from '../../../api/bind-suite.ts';
-import * as suiteApi from '../../../api/suite.ts';
+import * as suiteApi from '../../../api/suite-runtime.ts';
 import { setStackTranslator } from '../../../harness/cluster/stack-trace.ts';
 import { bindUnit, type RegisterTest } from '../../../runner/suite-thread/bind-unit.ts';
 import type { ChildLine, GateCommand, Job } from '../../../runner/job.ts';

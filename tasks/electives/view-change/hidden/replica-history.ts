@@ -1,5 +1,4 @@
 import {
-  differingField,
   initialCheckpoint,
   inSteps,
   isEqual,
@@ -12,6 +11,7 @@ import {
   type StepOutcome,
   type WrongFact,
 } from '#harness/suite';
+import { differingField } from '#harness/unstable';
 import type { NodeId, PreparedCertificate, Signed, ViewChange, ViewChangeState } from '#tasks/electives/view-change';
 import { checkOwnViewChange } from './message-rows.ts';
 import { A, changeAndSign, B, C, forged, formatPlan, type Cluster } from './messages.ts';
