@@ -72,8 +72,8 @@ async function checkMistakeReferences(
 
 /** Lists the tests with their cases. Omits the cases of a failed or malformed test, because they may be incomplete. */
 function knownTests({ tests }: TaskResult): readonly KnownTest[] {
-  return tests.map(({ name, verdict, suiteProblems, cases = [] }) =>
-    verdict === 'pass' && !suiteProblems ? { name, cases } : { name },
+  return tests.map(({ name, title = name, verdict, suiteProblems, cases = [] }) =>
+    verdict === 'pass' && !suiteProblems ? { name, title, cases } : { name, title },
   );
 }
 

@@ -13,10 +13,12 @@ export interface Reference {
   readonly line: number;
   /** The tests named by the same `rows({ test, … })` filter; empty if any test may define the name. */
   readonly within: readonly string[];
+  /** Set if it is compared with the `test` of a row or an observation, which is never a title. */
+  readonly isCompared?: true;
 }
 
 /** `cases` is absent if the test's rows and scenarios are unknown. Any title or tag is then accepted. */
-export type KnownTest = Pick<TestResult, 'name' | 'cases'>;
+export type KnownTest = Pick<TestResult, 'name' | 'title' | 'cases'>;
 
 const FILTER_KEYS = new Map<string, Reference['kind']>([
   ['test', 'test'],
@@ -37,14 +39,18 @@ const FUNCTIONS = new Map<string, Reference['kind']>([
 export function findReferences(source: string): readonly Reference[] {
   const file = ts.createSourceFile('mistake.ts', source, ts.ScriptTarget.Latest, true);
   const found: Reference[] = [];
-  const add = (kind: Reference['kind'] | undefined, node: ts.Node | undefined, test?: ts.Node): void => {
+  const add = (
+    kind: Reference['kind'] | undefined,
+    node: ts.Node | undefined,
+    { test, isCompared }: { readonly test?: ts.Node | undefined; readonly isCompared?: true } = {},
+  ): void => {
     if (!kind) return;
     const within = resolve(test)
       .filter(ts.isStringLiteralLike)
       .map(({ text }) => text);
     for (const literal of resolve(node).filter(ts.isStringLiteralLike)) {
       const { line } = file.getLineAndCharacterOfPosition(literal.getStart());
-      found.push({ kind, name: literal.text, line: line + 1, within });
+      found.push({ kind, name: literal.text, line: line + 1, within, ...(isCompared && { isCompared }) });
     }
   };
   const nodes = descendantsOf(file);
@@ -55,17 +61,18 @@ export function findReferences(source: string): readonly Reference[] {
     add(FUNCTIONS.get(nameOf(callee)), argument);
     if (nameOf(callee) === 'rows') {
       for (const filter of resolve(argument).filter(ts.isObjectLiteralExpression))
-        for (const [key, kind] of FILTER_KEYS) add(kind, propertyOf(filter, key), propertyOf(filter, 'test'));
+        for (const [key, kind] of FILTER_KEYS) add(kind, propertyOf(filter, key), { test: propertyOf(filter, 'test') });
     }
     if (!argument || !ts.isPropertyAccessExpression(callee)) continue;
     // `names.some(failed)`, `names.includes(row.test)` and `row.tags.includes(tag)`
     add(FUNCTIONS.get(nameOf(argument)), callee.expression);
     if (nameOf(callee) !== 'includes') continue;
-    if (nameOf(argument) === 'test') add('test', callee.expression);
+    if (nameOf(argument) === 'test') add('test', callee.expression, { isCompared: true });
     if (nameOf(callee.expression) === 'tags') add('row tag', argument);
   }
   for (const { left, operatorToken, right } of nodes.filter(ts.isBinaryExpression))
-    if (nameOf(left) === 'test' && ['===', '!=='].includes(operatorToken.getText())) add('test', right);
+    if (nameOf(left) === 'test' && ['===', '!=='].includes(operatorToken.getText()))
+      add('test', right, { isCompared: true });
   return found;
 }
 
@@ -89,9 +96,14 @@ export function checkReferences(
 }
 
 /** Returns the valid names for a reference, or undefined if they can't be determined. */
-function knownNames({ kind, within }: Reference, tests: readonly KnownTest[]): readonly string[] | undefined {
-  if (kind === 'test') return tests.map(({ name }) => name);
-  const selected = tests.filter(({ name }) => within.length === 0 || within.includes(name));
+function knownNames(
+  { kind, within, isCompared }: Reference,
+  tests: readonly KnownTest[],
+): readonly string[] | undefined {
+  if (kind === 'test') return tests.flatMap(({ name, title = name }) => (isCompared ? [name] : [title, name]));
+  const selected = tests.filter(
+    ({ name, title }) => within.length === 0 || within.some((one) => one === name || one === title),
+  );
   if (selected.length === 0 || selected.some(({ cases }) => !cases)) return undefined;
   const declared = selected
     .flatMap(({ cases = [] }) => cases)

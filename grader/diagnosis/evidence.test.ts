@@ -161,3 +161,18 @@ test('exposes scenario tags and thrown errors', () => {
     [error],
   ]);
 });
+
+test.each([
+  ['a', 'b'],
+  ['Title A', 'Title B'],
+])('finds the tests %s and %s', (failed, passed) => {
+  const evidence = readEvidence(
+    taskResult(
+      { ...failing({ rows: [{ name: 'row', got: '' }] }), title: 'Title A' },
+      { ...testResult('b', 'pass'), title: 'Title B' },
+    ),
+  );
+  expect([evidence?.failed(failed), evidence?.passed(passed), evidence?.failed(passed)]).toEqual([true, true, false]);
+  expect(evidence?.rows({ test: failed })).toMatchObject([{ test: 'a' }]);
+  expect(evidence?.rows({ test: passed })).toEqual([]);
+});

@@ -30,7 +30,8 @@ export interface Evidence extends Observations {
   /** The failed table-test rows that match every field of the filter. */
   readonly rows: (where?: RowFilter) => readonly WrongRow[];
   /**
-   * Whether the named test ended with a wrong result or an error in the graded code. Timeouts and crashes don't count.
+   * Whether the test with this title or name ended with a wrong result or an error in the graded code.
+   * Timeouts and crashes don't count.
    */
   readonly failed: (test: string) => boolean;
   readonly passed: (test: string) => boolean;
@@ -50,7 +51,7 @@ export interface Evidence extends Observations {
 
 /** A row must meet every given condition. A list means "any of these". */
 export interface RowFilter extends TextFilter {
-  /** The exact name of a test. */
+  /** The exact title or name of a test. A row's own `test` is always the name. */
   readonly test?: string;
   readonly tag?: string | readonly string[];
   readonly withoutTag?: string | readonly string[];
@@ -92,11 +93,14 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
       presentation?.observe?.({ traces: [], endings: [], rows: [] })
     );
   });
+  const nameOf = (test: string): string =>
+    (tests.find(({ name }) => name === test) ?? tests.find(({ title }) => title === test))?.name ?? test;
   return {
     ...(Object.assign({}, ...observations) as Observations),
-    rows: (where = {}) => rows.filter((row) => matchesFilter(row, where)),
-    failed: (test) => failures.some((one) => one.test === test),
-    passed: (test) => tests.some(({ name, verdict }) => name === test && verdict === 'pass'),
+    rows: ({ test, ...where } = {}) =>
+      rows.filter((row) => matchesAny(test, (one) => nameOf(one) === row.test) && matchesFilter(row, where)),
+    failed: (test) => failures.some((one) => one.test === nameOf(test)),
+    passed: (test) => tests.some(({ name, verdict }) => name === nameOf(test) && verdict === 'pass'),
     broke: (rule) => failures.some(({ failure }) => failure.rule?.id === rule),
     failedScenario: (tag) => failures.some(({ failure }) => failure.tags?.includes(tag)),
     errors: thrown.flatMap(({ error }) => error ?? []),
@@ -125,11 +129,10 @@ function parseFailedRows(test: string, { rows = [] }: Failure): WrongRow[] {
 
 function matchesFilter(
   row: WrongRow,
-  { test, tag, withoutTag = [], kind, field, details = {}, ...text }: RowFilter,
+  { tag, withoutTag = [], kind, field, details = {}, ...text }: Omit<RowFilter, 'test'>,
 ): boolean {
   const hasTag = (one: string): boolean => row.tags.includes(one);
   return (
-    matchesAny(test, (one) => one === row.test) &&
     matchesAny(tag, hasTag) &&
     !matchesAny(withoutTag, hasTag) &&
     matchesAny(kind, (one) => one === row.kind) &&

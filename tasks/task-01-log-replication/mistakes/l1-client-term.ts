@@ -1,6 +1,6 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const entryTermTest = "stamps a client's command with its own term";
+const entryTermTest = "appends a client's command with the leader's current term";
 
 /**
  * Whether the new entry in a failed test case has the client's term or the previous entry's. `foreignTerms` lists those

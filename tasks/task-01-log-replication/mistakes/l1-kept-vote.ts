@@ -21,17 +21,22 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'votedFor is not null after a reply with a higher term',
       seen: ({ rows }) =>
-        rows({ test: 'heeds the terms of requests and replies', kind: 'state', field: 'votedFor' }).some(
-          ({ value, should }) => typeof value === 'string' && should === null,
-        ),
+        rows({
+          test: 'steps down on a higher term and ignores replies from old terms',
+          kind: 'state',
+          field: 'votedFor',
+        }).some(({ value, should }) => typeof value === 'string' && should === null),
     },
     {
       kind: 'test',
       weight: -4,
       says: 'the leader does not adopt the higher term, or does not step down',
       seen: ({ rows }) =>
-        rows({ test: 'heeds the terms of requests and replies', kind: 'state', field: ['currentTerm', 'role'] })
-          .length > 0,
+        rows({
+          test: 'steps down on a higher term and ignores replies from old terms',
+          kind: 'state',
+          field: ['currentTerm', 'role'],
+        }).length > 0,
     },
   ],
 };

@@ -1,6 +1,6 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const matchIndexTest = 'counts what the answered request carried';
+const matchIndexTest = 'sets matchIndex from the request that succeeded';
 
 /** Whether a failed test case left matchIndex higher than the acknowledged request justifies. */
 function isTooHigh({ kind, details: { actual, expected } }: WrongRow): boolean {

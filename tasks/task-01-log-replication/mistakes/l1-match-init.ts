@@ -23,7 +23,7 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'matchIndex is not 0 right after an election',
       seen: ({ rows }) =>
-        rows({ test: 'starts each leadership knowing nothing about its followers', kind: 'match-index' }).some(
+        rows({ test: 'resets nextIndex and matchIndex after every election', kind: 'match-index' }).some(
           ({ details: { actual, expected } }) => expected === 0 && Number(actual) > 0,
         ),
     },

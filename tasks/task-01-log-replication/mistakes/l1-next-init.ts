@@ -23,7 +23,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'nextIndex is not the last index + 1 right after an election',
       seen: ({ rows }) =>
-        rows({ test: 'starts each leadership knowing nothing about its followers', kind: 'next-index' }).length > 0,
+        rows({ test: 'resets nextIndex and matchIndex after every election', kind: 'next-index' }).length > 0,
     },
   ],
 };

@@ -22,7 +22,7 @@ export const mistake: Mistake = {
       says: 'a successful reply from term 2 raised matchIndex in term 4',
       seen: ({ rows }) =>
         rows({
-          test: 'heeds the terms of requests and replies',
+          test: 'steps down on a higher term and ignores replies from old terms',
           tag: 'old-term-success',
           kind: 'match-index-changed',
         }).some(({ details: { before, after } }) => before === 0 && Number(after) > 0),

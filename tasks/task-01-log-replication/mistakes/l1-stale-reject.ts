@@ -1,6 +1,6 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const lateReplyTest = 'lets no late reply undo progress';
+const lateReplyTest = 'keeps its progress when a reply is late or duplicated';
 
 /** Whether a failed test case left nextIndex at or below a nonzero matchIndex. */
 function isNextIndexTooLow({ kind, details: { next, match } }: WrongRow): boolean {

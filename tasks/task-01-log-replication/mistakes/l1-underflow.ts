@@ -23,7 +23,10 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'nextIndex is below 1 after repeated rejections',
-      seen: ({ rows }) => rows({ test: 'lets no late reply undo progress', tag: 'repeated-refusals' }).some(isBelowOne),
+      seen: ({ rows }) =>
+        rows({ test: 'keeps its progress when a reply is late or duplicated', tag: 'repeated-refusals' }).some(
+          isBelowOne,
+        ),
     },
     {
       kind: 'trace',

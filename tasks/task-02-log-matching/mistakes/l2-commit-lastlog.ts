@@ -1,6 +1,6 @@
 import type { Mistake, WrongRow } from '#mistake';
 
-const commitIndexTest = 'commits only what the message has verified';
+const commitIndexTest = 'never raises commitIndex past the last entry that a message verifies';
 
 const isTooHigh = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'state' && field === 'commitIndex' && Number(value) > Number(should);

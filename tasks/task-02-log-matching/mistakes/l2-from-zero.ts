@@ -5,7 +5,7 @@ const hasWrongAnswer = ({ kind, field }: WrongRow): boolean =>
 
 /** Whether the check fails only where the entry after prevLogIndex would give the wrong answer. */
 function readsNextEntry({ rows }: Evidence): boolean {
-  const test = 'compares the previous entry by index and by term';
+  const test = 'rejects entries unless prevLogIndex and prevLogTerm match its log';
   return (
     rows({ test, tag: 'next-entry-misleads' }).some(({ value, should }) => value === false && should === true) &&
     !rows({ test, tag: 'next-entry-agrees' }).some(({ field }) => field === 'success')

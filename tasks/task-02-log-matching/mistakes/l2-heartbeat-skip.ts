@@ -6,8 +6,11 @@ const isWronglyAccepted = ({ value, should }: WrongRow): boolean => value === tr
  * Whether the follower wrongly accepts heartbeats, but no messages with entries. `rows` returns the failed test cases.
  */
 function acceptsHeartbeatsOnly({ rows }: Evidence): boolean {
-  const heartbeats = rows({ test: 'checks a heartbeat like any other message' }).some(isWronglyAccepted);
-  return heartbeats && !rows({ test: 'compares the previous entry by index and by term' }).some(isWronglyAccepted);
+  const heartbeats = rows({ test: 'runs the consistency check on heartbeats too' }).some(isWronglyAccepted);
+  return (
+    heartbeats &&
+    !rows({ test: 'rejects entries unless prevLogIndex and prevLogTerm match its log' }).some(isWronglyAccepted)
+  );
 }
 
 export const mistake: Mistake = {

@@ -1,6 +1,6 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const consistencyCheckTest = 'compares the previous entry by index and by term';
+const consistencyCheckTest = 'rejects entries unless prevLogIndex and prevLogTerm match its log';
 
 const isWronglyAccepted = ({ value, should }: WrongRow): boolean => value === true && should === false;
 
@@ -51,7 +51,7 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'the follower accepts a heartbeat although its entry at prevLogIndex has another term',
       seen: ({ rows }) =>
-        rows({ test: 'checks a heartbeat like any other message', withoutTag: 'beyond-log-end' }).some(
+        rows({ test: 'runs the consistency check on heartbeats too', withoutTag: 'beyond-log-end' }).some(
           isWronglyAccepted,
         ),
     },

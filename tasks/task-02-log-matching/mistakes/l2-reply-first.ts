@@ -20,7 +20,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 3,
       says: 'the follower replies before it persists, or never persists',
-      seen: ({ rows }) => rows({ test: 'writes to disk before it answers', kind: 'reply-before-write' }).length > 0,
+      seen: ({ rows }) => rows({ test: 'persists its state before it replies', kind: 'reply-before-write' }).length > 0,
     },
     {
       kind: 'trace',

@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const indirectCommitTest = 'commits earlier entries along with one of its own term';
+const indirectCommitTest = 'commits earlier entries together with an entry from the current term';
 
 /**
  * Whether commitIndex stays unchanged in both test cases where entries of earlier terms precede a committable entry of

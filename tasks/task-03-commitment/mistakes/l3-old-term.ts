@@ -8,7 +8,7 @@ const commitsOldTerm = ({ tags, value, should }: WrongRow): boolean =>
   tags.includes('figure-8c') ? value === 2 : Number(value) > Number(should);
 
 const oldTermFailures = ({ rows }: Evidence): readonly WrongRow[] =>
-  rows({ test: 'commits nothing of an earlier term by counting its copies' });
+  rows({ test: 'does not commit an entry from an earlier term by counting its copies' });
 
 export const mistake: Mistake = {
   id: 'L3-OLD-TERM',
@@ -44,9 +44,10 @@ export const mistake: Mistake = {
       says: 'the code fails to commit entries from the current term',
       seen: ({ rows }) =>
         // Code that checks the term of the leader's last stored entry, instead of the majority's, also fails that case.
-        rows({ test: 'commits earlier entries along with one of its own term', withoutTag: 'ahead-of-leader' }).some(
-          ({ value, should }) => Number(value) < Number(should),
-        ),
+        rows({
+          test: 'commits earlier entries together with an entry from the current term',
+          withoutTag: 'ahead-of-leader',
+        }).some(({ value, should }) => Number(value) < Number(should)),
     },
     {
       kind: 'trace',

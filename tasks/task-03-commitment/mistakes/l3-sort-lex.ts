@@ -49,9 +49,9 @@ export const mistake: Mistake = {
       weight: 2,
       says: 'the results are wrong only when the indices have different numbers of digits',
       seen: ({ failed, passed }) =>
-        failed('compares indices as numbers') &&
-        passed('finds the highest index that a majority holds') &&
-        passed('needs more than half, in clusters of any size'),
+        failed('compares indices as numbers, not as strings') &&
+        passed('finds the highest index stored on a majority') &&
+        passed('requires more than half of the servers in any cluster size'),
     },
     {
       kind: 'test',

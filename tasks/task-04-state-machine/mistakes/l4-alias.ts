@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const aliasingTest = 'shares nothing with the log or with its callers';
+const aliasingTest = 'shares no mutable objects between the store, the log and callers';
 
 /** Whether a test case failed because mutating a returned result changed the state machine or the log. */
 const leaksMutableResult = ({ rows }: Evidence): boolean =>

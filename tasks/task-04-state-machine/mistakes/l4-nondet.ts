@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const digestTest = 'has one digest for the same contents, and another for others';
+const digestTest = 'computes the digest from the contents, ignoring key order';
 
 /** Whether the state machine's digest depends on the order in which keys were inserted. */
 const digestDependsOnOrder = ({ rows }: Evidence): boolean =>

@@ -1,14 +1,14 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const failingCommandTest = "answers what can't be done, and goes on";
+const failingCommandTest = 'returns an error result for a failed command and continues';
 
 /**
  * Whether test cases with ordinary commands fail too, which points to a different mistake. Cases with unusual keys or
  * values, such as `__proto__`, are ignored.
  */
 const failsOnOrdinaryCommands = ({ rows }: Evidence): boolean =>
-  rows({ test: 'gives every operation its result', withoutTag: 'unusual-key-or-value' }).length > 0 ||
-  rows({ tag: 'puts-only' }).length > 0;
+  rows({ test: 'returns the correct result for put, get, delete, cas and noop', withoutTag: 'unusual-key-or-value' })
+    .length > 0 || rows({ tag: 'puts-only' }).length > 0;
 
 /**
  * Whether the code throws on a command that can't succeed, or on the next one because the first wasn't counted as
@@ -16,9 +16,8 @@ const failsOnOrdinaryCommands = ({ rows }: Evidence): boolean =>
  */
 const throwsOnFailingCommand = (evidence: Evidence): boolean =>
   !failsOnOrdinaryCommands(evidence) &&
-  evidence
-    .rows({ kind: 'error' })
-    .some(({ test, tags }) => test === failingCommandTest || tags.includes('failing-command'));
+  (evidence.rows({ kind: 'error', test: failingCommandTest }).length > 0 ||
+    evidence.rows({ kind: 'error', tag: 'failing-command' }).length > 0);
 
 /** Whether the server stops at a command that can't succeed, or skips it without reporting a result. */
 const stopsOrSkips = (evidence: Evidence): boolean =>
@@ -63,7 +62,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 0,
       says: 'the code threw on a cas',
-      seen: ({ rows }) => rows({ test: 'compares values, however they are written', kind: 'error' }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'compares cas values by content, ignoring the order of object fields', kind: 'error' }).length > 0,
     },
   ],
 };

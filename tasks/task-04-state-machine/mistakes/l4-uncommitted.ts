@@ -1,6 +1,6 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const applyCommittedTest = 'applies what is committed, in order, and nothing else';
+const applyCommittedTest = 'applies only committed entries, in log order';
 
 /** Whether a failed test case advanced lastApplied beyond commitIndex. */
 function isLastAppliedTooHigh({ kind, field, value, should }: WrongRow): boolean {

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const voteCountTest = 'counts servers, not answers';
+const voteCountTest = "counts each server's vote once per term, and adopts a reply's higher term";
 
 export const mistake: Mistake = {
   id: 'L5-COUNT-REPLIES',
@@ -52,7 +52,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -3,
       says: 'no leader is elected even when all logs are equal',
-      seen: ({ failed }) => failed('elects a leader where all logs are equal'),
+      seen: ({ failed }) => failed('elects a leader when all logs are equal'),
     },
   ],
 };

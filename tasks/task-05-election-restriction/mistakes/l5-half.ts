@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const voteCountTest = 'counts servers, not answers';
+const voteCountTest = "counts each server's vote once per term, and adopts a reply's higher term";
 
 export const mistake: Mistake = {
   id: 'L5-HALF',

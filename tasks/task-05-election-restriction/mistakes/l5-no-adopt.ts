@@ -1,8 +1,8 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const voteTest = 'gives one vote a term';
-const higherTermTest = 'adopts a later term, whatever becomes of the vote';
-const replyTest = 'counts servers, not answers';
+const voteTest = 'votes only for the first acceptable candidate of each term';
+const higherTermTest = 'adopts a higher term, and persists its term and vote before it replies';
+const replyTest = "counts each server's vote once per term, and adopts a reply's higher term";
 
 /** Whether a failed test case left currentTerm (`value`) lower than expected (`should`). */
 const hasStaleTerm = ({ kind, field, value, should }: WrongRow): boolean =>

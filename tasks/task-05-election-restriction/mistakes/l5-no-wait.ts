@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const timerResetTest = 'puts its own election off when it has given its vote';
+const timerResetTest = 'resets the election timer when it grants a vote';
 
 export const mistake: Mistake = {
   id: 'L5-NO-WAIT',

@@ -28,8 +28,8 @@ export const mistake: Mistake = {
       says: 'a server requested votes in a term in which it had voted for another server',
       seen: ({ broke, failed, passed }) =>
         broke('VOTE') &&
-        passed('counts servers, not answers') &&
-        failed('keeps its vote through a crash and through a slow write'),
+        passed("counts each server's vote once per term, and adopts a reply's higher term") &&
+        failed('keeps its vote through crashes and slow disk writes'),
     },
   ],
 };

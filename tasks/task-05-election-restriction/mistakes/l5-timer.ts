@@ -20,7 +20,8 @@ export const mistake: Mistake = {
       kind: 'rule',
       weight: 3,
       says: 'rejected vote requests kept a server from starting its own election',
-      seen: ({ broke, failed }) => broke('TIMER') && failed('stands for election though another keeps asking in vain'),
+      seen: ({ broke, failed }) =>
+        broke('TIMER') && failed('does not reset the election timer when it rejects a vote request'),
     },
   ],
 };

@@ -1,6 +1,6 @@
 import type { Evidence, Mistake, WrongRow } from '#mistake';
 
-const oneVoteTest = 'gives one vote a term';
+const oneVoteTest = 'votes only for the first acceptable candidate of each term';
 
 const isWronglyGranted = ({ kind, field, value, should }: WrongRow): boolean =>
   kind === 'result' && field === 'voteGranted' && value === true && should === false;

@@ -21,7 +21,7 @@ export const mistake: Mistake = {
       says: 'a waiting client gets not-leader when the leader steps down',
       seen: ({ rows }) =>
         rows({
-          test: 'tells waiting clients the truth when it steps down',
+          test: "replies 'unknown' to waiting clients when it steps down",
           kind: 'wrong-reply',
           details: { error: 'not-leader' },
         }).length > 0,

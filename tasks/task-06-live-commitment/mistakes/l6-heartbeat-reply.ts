@@ -23,7 +23,7 @@ export const mistake: Mistake = {
       seen: ({ broke, passed, stalls }) =>
         (broke('CONVERGE') || broke('REPLICATION')) &&
         stalls.rejectedHeartbeats.length > 0 &&
-        passed('commits when a majority holds the entry, and not before'),
+        passed('commits an entry when a majority has stored it, and not before'),
     },
   ],
 };

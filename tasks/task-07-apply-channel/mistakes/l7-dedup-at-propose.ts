@@ -45,7 +45,7 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'a retry gave a different result from the original request',
       seen: ({ rows }) =>
-        rows({ test: 'executes a request once, however often it is in the log', kind: 'wrong-result' }).length > 0,
+        rows({ test: 'executes a request once even if the log contains duplicates', kind: 'wrong-result' }).length > 0,
     },
   ],
 };

@@ -12,7 +12,8 @@ const deduplicatesOnlyAtLeader = (evidence: Evidence): boolean =>
 
 /** Whether duplicates are detected, but not by using `state.sessions`. */
 const storesSessionsElsewhere = ({ rows, passed }: Evidence): boolean =>
-  rows({ tag: 'sessions-in-state' }).length === 2 && passed('executes a request once, however often it is in the log');
+  rows({ tag: 'sessions-in-state' }).length === 2 &&
+  passed('executes a request once even if the log contains duplicates');
 
 /** Whether duplicates are detected only until the server's role changes. */
 const forgetsOnRoleChange = (evidence: Evidence): boolean =>

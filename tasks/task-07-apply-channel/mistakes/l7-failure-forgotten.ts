@@ -22,7 +22,7 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ tag: 'failed-request', kind: 'wrong-result' }).length > 0 &&
         rows({
-          test: 'executes a request once, however often it is in the log',
+          test: 'executes a request once even if the log contains duplicates',
           withoutTag: ['failed-request', 'seq-zero'],
         }).length === 0,
     },

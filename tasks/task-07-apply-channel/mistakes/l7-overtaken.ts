@@ -22,7 +22,7 @@ export const mistake: Mistake = {
       says: 'the state machine got the wrong entry after a snapshot was installed',
       seen: ({ rows }) =>
         rows({
-          test: 'applies what is committed, and answers who waits for it',
+          test: 'applies each committed entry once and in order',
           tag: 'snapshot',
           kind: 'error',
           details: { name: 'RangeError' },
@@ -34,7 +34,7 @@ export const mistake: Mistake = {
       says: 'the state machine also gets the wrong entry without a snapshot',
       seen: ({ rows, failed }) =>
         rows({ withoutTag: 'snapshot', kind: 'error', details: { name: 'RangeError' } }).length > 0 ||
-        failed('confirms entries at once while the machine is busy'),
+        failed('applies slow commands without making Raft wait'),
     },
   ],
 };

@@ -21,8 +21,11 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'a client gets the result of a different entry at the same index',
       seen: ({ rows }) =>
-        rows({ test: 'tells no client the result of another entry', kind: 'wrong-reply', details: { ok: true } })
-          .length > 0,
+        rows({
+          test: 'sends each waiting client the result of its own entry',
+          kind: 'wrong-reply',
+          details: { ok: true },
+        }).length > 0,
     },
     {
       kind: 'test',
@@ -30,7 +33,7 @@ export const mistake: Mistake = {
       says: 'waiting clients get no reply when the leader steps down',
       seen: ({ rows }) =>
         rows({
-          test: 'tells waiting clients the truth when it steps down',
+          test: "replies 'unknown' to waiting clients when it steps down",
           tag: 'uncommitted-waiters',
           kind: 'no-reply',
         }).length > 0,

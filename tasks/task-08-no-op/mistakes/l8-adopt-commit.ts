@@ -21,7 +21,7 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'winning an election raises commitIndex',
       seen: ({ rows }) =>
-        rows({ test: 'commits nothing by winning' }).some(
+        rows({ test: 'appends its no-op without committing or applying anything' }).some(
           ({ kind, field, value, should }) =>
             kind === 'state' && field === 'commitIndex' && Number(value) > Number(should),
         ),

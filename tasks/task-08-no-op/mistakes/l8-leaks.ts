@@ -20,7 +20,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the appended command is not a no-op, or it has a clientId and seq',
-      seen: ({ rows }) => rows({ test: 'adds an entry that does nothing', kind: 'not-a-no-op' }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'appends a no-op that changes no key and opens no session', kind: 'not-a-no-op' }).length > 0,
     },
   ],
 };

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const appendTest = 'adds one entry of its own term, and writes it';
+const appendTest = "appends and persists one entry with the leader's current term";
 
 export const mistake: Mistake = {
   id: 'L8-NONE',

@@ -23,7 +23,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'canServeRead returns true before an entry from the leader’s term is committed',
       seen: ({ rows }) =>
-        rows({ test: 'serves no read before it has committed an entry of its own term' }).some(servesReadEarly),
+        rows({ test: 'serves reads exactly when its commitIndex is known to be complete' }).some(servesReadEarly),
     },
     {
       kind: 'rule',

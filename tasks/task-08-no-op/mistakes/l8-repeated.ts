@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const oneNoOpTest = 'adds it once a term, however many votes come';
+const oneNoOpTest = 'appends only one no-op per term when more votes arrive';
 
 /**
  * Whether the call blamed for the failure (`cause`) appended a second entry of the same term when it should have left
@@ -46,7 +46,7 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the appended entry has the wrong term, so a check for an existing no-op can’t find it',
       seen: ({ rows }) =>
-        rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
+        rows({ test: "appends and persists one entry with the leader's current term", kind: 'entry-term' }).length > 0,
     },
   ],
 };

@@ -21,7 +21,7 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the appended entry’s term differs from currentTerm',
       seen: ({ rows }) =>
-        rows({ test: 'adds one entry of its own term, and writes it', kind: 'entry-term' }).length > 0,
+        rows({ test: "appends and persists one entry with the leader's current term", kind: 'entry-term' }).length > 0,
     },
   ],
 };

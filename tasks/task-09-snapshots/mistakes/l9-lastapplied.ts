@@ -37,7 +37,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'installing a snapshot leaves lastApplied or commitIndex unchanged',
       seen: ({ rows }) =>
-        rows({ test: 'takes over the snapshot of the current leader', kind: progressKinds }).some(
+        rows({ test: "installs a snapshot unless the leader's term is stale", kind: progressKinds }).some(
           ({ details: { index } }) => index === 0 || index === 2,
         ),
     },

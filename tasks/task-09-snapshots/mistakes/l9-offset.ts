@@ -1,9 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const ACCESSORS_TEST = 'finds every entry by its index, whatever was cut off';
-const TRIM_TEST = 'sees of AppendEntries what its log can be compared with';
-const SEND_TEST = 'sends its snapshot to whom the log no longer reaches';
-const COMPACT_TEST = 'cuts off what a snapshot includes, and nothing else';
+const ACCESSORS_TEST = 'finds log entries by index before and after compaction';
+const TRIM_TEST = 'skips the part of an AppendEntries that the snapshot already covers';
+const SEND_TEST = 'sends the snapshot when a follower needs a discarded entry';
+const COMPACT_TEST = 'replaces applied entries with a snapshot, and loses none in a crash';
 
 /** Whether the log accessors fail only on compacted logs. */
 function failsOnlyAfterCompaction({ rows }: Evidence): boolean {

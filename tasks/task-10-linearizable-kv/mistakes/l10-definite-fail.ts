@@ -32,7 +32,7 @@ export const mistake: Mistake = {
       says: 'toReply does not return an indefinite error when leadership was lost',
       seen: ({ rows }) =>
         rows({
-          test: 'says for certain only what is certain',
+          test: 'returns a definite error only when the outcome is certain',
           tag: 'leadership-lost',
           kind: 'wrong-reply',
           details: { hasErrorCode: true },

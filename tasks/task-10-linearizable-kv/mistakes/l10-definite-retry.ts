@@ -46,7 +46,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'the client also fails to report info when no attempt gets a reply',
-      seen: ({ failed }) => failed('records what nobody answered as unknown'),
+      seen: ({ failed }) => failed('reports an operation as unknown when no reply arrives'),
     },
   ],
 };

@@ -47,8 +47,8 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'servers serve reads even when no majority has confirmed their leadership',
       seen: ({ failed }) =>
-        failed('answers no read from one server’s memory alone') ||
-        failed('reads nothing stale from a server that is cut off'),
+        failed('answers no request from local state alone') ||
+        failed('never serves a stale read from a partitioned server'),
     },
   ],
 };

@@ -44,7 +44,7 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'a server replies to a read without hearing from any other server',
       seen: ({ rows }) =>
-        rows({ test: 'answers no read from one server’s memory alone', kind: 'premature-reply' }).length > 0 ||
+        rows({ test: 'answers no request from local state alone', kind: 'premature-reply' }).length > 0 ||
         rows({ tag: 'follower-read', kind: 'premature-reply' }).length > 0,
     },
     {

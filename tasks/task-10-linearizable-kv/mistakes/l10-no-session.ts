@@ -29,7 +29,7 @@ export const mistake: Mistake = {
       says: 'commands are appended to the log without clientId and seq',
       seen: ({ rows }) =>
         rows({
-          test: 'turns requests into commands of the client’s session',
+          test: 'appends each write and cas with its clientId and seq',
           kind: 'wrong-commands',
           details: { lacksSeq: true },
         }).length > 0,

@@ -40,7 +40,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'reads are served without any round of messages',
-      seen: ({ failed }) => failed('answers no read from one server’s memory alone'),
+      seen: ({ failed }) => failed('answers no request from local state alone'),
     },
   ],
 };

@@ -32,7 +32,8 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'the proposer sends a prepare before it persists the new ballot',
       seen: ({ rows }) =>
-        rows({ test: 'begins with a new ballot, and asks the acceptors', kind: 'sent-before-write' }).length > 0,
+        rows({ test: 'persists a new ballot and sends prepares to at least a majority', kind: 'sent-before-write' })
+          .length > 0,
     },
     {
       kind: 'test',
@@ -59,7 +60,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: -4,
       says: 'compareBallots already orders ballots incorrectly',
-      seen: ({ rows }) => rows({ test: 'can tell which of two ballots is higher', kind: 'wrong-order' }).length > 0,
+      seen: ({ rows }) => rows({ test: 'compares ballots in the correct order', kind: 'wrong-order' }).length > 0,
     },
   ],
 };

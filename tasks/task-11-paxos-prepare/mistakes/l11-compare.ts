@@ -25,7 +25,7 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'compareBallots returns the wrong sign, or 0, for two different ballots',
       seen: ({ rows }) =>
-        rows({ test: 'can tell which of two ballots is higher', kind: 'wrong-order', details: { areEqual: false } })
+        rows({ test: 'compares ballots in the correct order', kind: 'wrong-order', details: { areEqual: false } })
           .length > 0,
     },
   ],

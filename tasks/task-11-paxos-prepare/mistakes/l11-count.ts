@@ -28,8 +28,11 @@ export const mistake: Mistake = {
       weight: 3,
       says: 'phase 2 starts before a majority has promised',
       seen: ({ rows }) =>
-        rows({ test: 'counts acceptors, and for one ballot', kind: 'unexpected-phase-2', withoutTag: 'in-phase-2' })
-          .length > 0,
+        rows({
+          test: 'starts phase 2 exactly once, after a majority promises the ballot',
+          kind: 'unexpected-phase-2',
+          withoutTag: 'in-phase-2',
+        }).length > 0,
     },
     {
       kind: 'trace',

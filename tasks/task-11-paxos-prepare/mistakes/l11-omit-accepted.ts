@@ -27,16 +27,22 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'onPrepare replies with the wrong acceptedN or acceptedV',
       seen: ({ rows }) =>
-        rows({ test: 'tells with its promise what it has accepted', kind: 'result', field: ['acceptedN', 'acceptedV'] })
-          .length > 0,
+        rows({
+          test: 'reports the accepted ballot and value in its promise',
+          kind: 'result',
+          field: ['acceptedN', 'acceptedV'],
+        }).length > 0,
     },
     {
       kind: 'test',
       weight: 4,
       says: 'onPrepare changes state.acceptedN or state.acceptedV',
       seen: ({ rows }) =>
-        rows({ test: 'tells with its promise what it has accepted', kind: 'state', field: ['acceptedN', 'acceptedV'] })
-          .length > 0,
+        rows({
+          test: 'reports the accepted ballot and value in its promise',
+          kind: 'state',
+          field: ['acceptedN', 'acceptedV'],
+        }).length > 0,
     },
     {
       kind: 'test',
@@ -44,7 +50,7 @@ export const mistake: Mistake = {
       says: 'onPromise does not pass acceptedN and acceptedV to phase 2 unchanged',
       seen: ({ rows }) =>
         rows({
-          test: 'counts acceptors, and for one ballot',
+          test: 'starts phase 2 exactly once, after a majority promises the ballot',
           kind: 'wrong-promise-passed-on',
           details: { isMissing: false },
         }).length > 0,

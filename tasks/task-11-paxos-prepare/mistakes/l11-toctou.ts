@@ -27,7 +27,7 @@ export const mistake: Mistake = {
       says: 'a prepare with a lower ballot overwrites state.promised',
       seen: ({ rows }) =>
         rows({
-          test: 'promises what is higher, and nothing that is lower',
+          test: 'promises higher ballots and rejects lower ones',
           tag: 'lower-prepare',
           kind: 'state',
           field: 'promised',
@@ -44,7 +44,7 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the acceptor also fails to promise a higher ballot',
       seen: ({ rows }) =>
-        rows({ test: 'promises what is higher, and nothing that is lower', tag: 'higher-prepare' }).length > 0,
+        rows({ test: 'promises higher ballots and rejects lower ones', tag: 'higher-prepare' }).length > 0,
     },
     {
       kind: 'trace',

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const persistenceTest = 'writes its promise to disk before it answers';
+const persistenceTest = 'persists a promise before replying';
 
 export const mistake: Mistake = {
   id: 'L11-VOLATILE',

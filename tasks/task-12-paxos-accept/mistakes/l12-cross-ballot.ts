@@ -10,7 +10,7 @@ const countsAcrossBallots = ({ rows }: Evidence): boolean =>
 
 /** Whether proposing fails only when the promises report the same value under two ballots. */
 const treatsReportedValueAsChosen = ({ rows }: Evidence): boolean => {
-  const failedRows = rows({ test: 'asks for one value under its ballot' });
+  const failedRows = rows({ test: 'sends the same accept request to at least a majority' });
   return failedRows.length > 0 && failedRows.every(({ tags }) => tags.includes('reported-under-two-ballots'));
 };
 

@@ -2,8 +2,13 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Whether the test cases show an acceptor that accepts a higher ballot without raising `promised`. */
 const keepsOldPromise = ({ rows }: Evidence): boolean =>
-  rows({ test: 'promises what it accepts', tag: 'accept-raises-promise', kind: 'state', field: 'promised' }).length >
-    0 && rows({ test: 'accepts unless a higher ballot was promised', tag: 'lower-promise' }).length === 0;
+  rows({
+    test: 'updates its promised ballot when it accepts a higher ballot',
+    tag: 'accept-raises-promise',
+    kind: 'state',
+    field: 'promised',
+  }).length > 0 &&
+  rows({ test: 'accepts a ballot unless it has promised a higher one', tag: 'lower-promise' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L12-NO-RAISE',

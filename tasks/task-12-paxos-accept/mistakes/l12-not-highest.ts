@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const valueChoiceTest = 'proposes the value of the highest ballot it is told of';
+const valueChoiceTest = 'picks the value of the highest ballot reported in the promises';
 
 /**
  * Whether the proposer picks the wrong one of several reported values, but is correct when only one is reported. In the

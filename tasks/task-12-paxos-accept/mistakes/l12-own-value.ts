@@ -1,12 +1,12 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const valueChoiceTest = 'proposes the value of the highest ballot it is told of';
+const valueChoiceTest = 'picks the value of the highest ballot reported in the promises';
 
 /** Whether the proposer picks its own value ('own' in the test cases) although an acceptor has reported another. */
 const proposesOwnValue = ({ rows }: Evidence): boolean =>
   rows({ test: valueChoiceTest, tag: 'one-accepted-value' }).some(({ value }) => value === 'own') ||
   rows({
-    test: 'asks for one value under its ballot',
+    test: 'sends the same accept request to at least a majority',
     tag: 'one-accepted-value',
     kind: 'wrong-proposal',
     details: { value: 'own' },

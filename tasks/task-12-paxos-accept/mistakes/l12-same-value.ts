@@ -1,8 +1,8 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const acceptorTests = [
-  'accepts unless a higher ballot was promised',
-  'writes what it accepts to disk before it answers',
+  'accepts a ballot unless it has promised a higher one',
+  'persists an accepted value before replying',
 ] as const;
 
 /** Whether the acceptor fails only in the test cases where it has already accepted the same value. */

@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const acceptTest = 'accepts unless a higher ballot was promised';
+const acceptTest = 'accepts a ballot unless it has promised a higher one';
 
 /** Whether the test cases show an acceptor that rejects the ballot it has promised, but accepts higher ones. */
 const rejectsPromisedBallot = ({ rows }: Evidence): boolean =>

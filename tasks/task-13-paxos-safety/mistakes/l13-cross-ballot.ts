@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const voteCountTest = 'counts the votes of a ballot, not of a value';
+const voteCountTest = 'counts votes separately for each ballot';
 
 /**
  * Whether the learner's checker reports a false agreement violation when a value's votes are spread over several
@@ -43,7 +43,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 0,
       says: 'checkTrace reports a second chosen value, but its witness does not prove it',
-      seen: ({ rows }) => rows({ test: 'sees a second choice, whatever has been overwritten', kind: '' }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'detects two chosen values, even when votes were overwritten', kind: '' }).length > 0,
     },
   ],
 };

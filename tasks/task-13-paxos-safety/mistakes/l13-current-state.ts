@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const secondChoiceTest = 'sees a second choice, whatever has been overwritten';
+const secondChoiceTest = 'detects two chosen values, even when votes were overwritten';
 
 /**
  * Whether the learner's checker misses a chosen value with overwritten votes in at least three test cases, and raises

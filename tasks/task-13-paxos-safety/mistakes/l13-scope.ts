@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const threeBallotsTest = 'finds what it takes three ballots to break';
+const threeBallotsTest = 'finds protocol bugs that need three ballots';
 
 /** Whether the learner's search reaches chosen values, but misses a violation that needs a third ballot. */
 const stopsBeforeThirdBallot = ({ rows }: Evidence): boolean =>

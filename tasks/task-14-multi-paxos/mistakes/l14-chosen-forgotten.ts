@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const promiseTest = 'promises for all slots, and tells of each';
+const promiseTest = 'reports its vote in every slot that the prepare covers';
 
 /** Whether the test cases show promises that report open slots correctly, but omit slots known to be chosen. */
 const omitsChosenSlots = ({ rows }: Evidence): boolean =>

@@ -1,6 +1,6 @@
 import type { Mistake } from '#mistake';
 
-const promiseTest = 'promises for all slots, and tells of each';
+const promiseTest = 'reports its vote in every slot that the prepare covers';
 
 export const mistake: Mistake = {
   id: 'L14-FROM-SLOT',

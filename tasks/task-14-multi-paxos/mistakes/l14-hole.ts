@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const holeFillingTest = 'fills holes with no-ops';
+const holeFillingTest = 'fills gaps in the log with no-ops';
 
 /**
  * Whether a new leader re-proposes reported slots correctly, but not the gaps between them. A TypeError counts too,

@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const prepareTest = 'prepares every open slot at once';
-const promiseTest = 'promises for all slots, and tells of each';
+const prepareTest = 'sends a prepare that covers all open slots';
+const promiseTest = 'reports its vote in every slot that the prepare covers';
 
 /** Whether the prepare omits open slots. */
 const preparesTooFewSlots = ({ rows }: Evidence): boolean =>

@@ -3,7 +3,7 @@ import type { Evidence, Mistake } from '#mistake';
 /** Whether a server fails to step down. A prepare counts only if the acceptor hasn't wrongly rejected others. */
 const ignoresHigherBallot = ({ rows, failed }: Evidence): boolean =>
   rows({ kind: 'still-leader' }).some(
-    ({ tags }) => !tags.includes('higher-prepare') || !failed('promises for all slots, and tells of each'),
+    ({ tags }) => !tags.includes('higher-prepare') || !failed('reports its vote in every slot that the prepare covers'),
   );
 
 /** Whether a candidate becomes leader with promises for another ballot, or after it has seen a higher one. */

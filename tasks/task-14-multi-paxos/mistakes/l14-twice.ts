@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const exactlyOnceTest = 'executes a request once, in however many slots it lies';
+const exactlyOnceTest = 'executes a request once, even if it is chosen in several slots';
 
 /**
  * Whether the test cases show a request that is chosen in two slots being executed twice, while slots are otherwise
@@ -8,7 +8,7 @@ const exactlyOnceTest = 'executes a request once, in however many slots it lies'
  */
 const executesDuplicate = ({ rows, failed }: Evidence): boolean =>
   rows({ test: exactlyOnceTest, tag: 'duplicate-request', kind: 'wrong-result' }).length > 0 &&
-  !failed('executes what is chosen in the order of the slots');
+  !failed('executes chosen commands in slot order');
 
 export const mistake: Mistake = {
   id: 'L14-TWICE',

@@ -14,7 +14,7 @@ const basesClaimsOnFirstRun = ({ rows }: Evidence): boolean => {
 
 /** Whether every wrong summary figure equals the first run's value. */
 const basesFiguresOnFirstRun = ({ rows }: Evidence): boolean => {
-  const figures = rows({ test: 'sums up all of the runs' });
+  const figures = rows({ test: "computes each metric's mean or median from all runs" });
   return figures.length > 0 && figures.every(({ details: { isOfFirstRun } }) => isOfFirstRun === true);
 };
 

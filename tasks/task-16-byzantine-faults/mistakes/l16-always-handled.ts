@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const FAULT_BOUND_TEST = 'says what a protocol is made for';
+const FAULT_BOUND_TEST = 'knows which faults each protocol tolerates';
 
 /**
  * Whether `withstands` claims that PBFT or Tendermint tolerates more faults than it does. `rows` returns the failed

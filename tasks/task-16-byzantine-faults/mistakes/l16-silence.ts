@@ -40,8 +40,11 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'classifyFault returns a stronger class for a node that has crashed',
       seen: ({ rows }) =>
-        rows({ test: 'calls silence a crash, and no more', kind: 'class-too-strong', details: { expected: 'crash' } })
-          .length > 0,
+        rows({
+          test: 'classifies silence as a crash and skipped messages as an omission',
+          kind: 'class-too-strong',
+          details: { expected: 'crash' },
+        }).length > 0,
     },
   ],
 };

@@ -1,11 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const replyQuorumTest = 'waits for f + 1 equal replies';
+const replyQuorumTest = 'makes the client wait for f + 1 matching replies';
 
 /** Whether a replica counts votes with a forged sender, but passes the test cases with too few genuine votes. */
 const countsForgedVotes = ({ rows }: Evidence): boolean =>
   rows({ tag: 'forged-vote', kind: ['unexpected-commit', 'wrong-execution'] }).length > 0 &&
-  rows({ test: 'is prepared by matching prepares of 2f backups', kind: 'unexpected-commit' }).length === 0 &&
+  rows({ test: 'sends a commit as soon as a quorum has voted', kind: 'unexpected-commit' }).length === 0 &&
   rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).length === 0;
 
 const countsForgedReplies = ({ rows }: Evidence): boolean =>

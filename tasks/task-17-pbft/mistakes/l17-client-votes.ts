@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const replyQuorumTest = 'waits for f + 1 equal replies';
+const replyQuorumTest = 'makes the client wait for f + 1 matching replies';
 
 /** Whether invalid votes are counted only in the test cases where a client has signed them. */
 const letsClientsVote = ({ rows }: Evidence): boolean => {

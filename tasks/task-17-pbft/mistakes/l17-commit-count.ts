@@ -43,7 +43,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 0,
       says: 'the replica executes a request that too few replicas have signed a commit for',
-      seen: ({ rows }) => rows({ test: 'counts a vote for whoever has signed it', kind: 'wrong-execution' }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'counts only signed commits that match the pre-prepare', kind: 'wrong-execution' }).length > 0,
     },
   ],
 };

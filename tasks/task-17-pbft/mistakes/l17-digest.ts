@@ -1,9 +1,9 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const matchingVotesTest = 'counts votes for one digest at one place';
+const matchingVotesTest = 'counts only signed prepares that match the first pre-prepare';
 const mixesPrepareDigests = ({ rows }: Evidence): boolean =>
   rows({ test: matchingVotesTest, tag: 'mixed-digests', kind: 'unexpected-commit' }).length > 0 &&
-  rows({ test: 'is prepared by matching prepares of 2f backups' }).length === 0;
+  rows({ test: 'sends a commit as soon as a quorum has voted' }).length === 0;
 const mixesCommitDigests = ({ rows }: Evidence): boolean =>
   rows({ tag: 'mixed-commit-digests', kind: 'wrong-execution' }).length > 0 &&
   rows({ tag: 'one-commit-short' }).length === 0;

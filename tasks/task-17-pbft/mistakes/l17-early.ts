@@ -5,7 +5,7 @@ import type { Evidence, Mistake } from '#mistake';
  */
 const dropsEarlyVotes = ({ rows }: Evidence): boolean =>
   rows({ tag: 'early-votes', kind: ['no-commit', 'no-execution'] }).length > 0 &&
-  rows({ test: 'is prepared by matching prepares of 2f backups', withoutTag: 'early-votes', kind: 'no-commit' })
+  rows({ test: 'sends a commit as soon as a quorum has voted', withoutTag: 'early-votes', kind: 'no-commit' })
     .length === 0 &&
   rows({ tag: 'four-replicas', kind: 'no-execution' }).length === 0;
 

@@ -1,10 +1,11 @@
 import type { Evidence, Mistake } from '#mistake';
 
 const executesPastGap = ({ rows }: Evidence): boolean =>
-  rows({ test: 'executes in the order of the numbers', tag: 'gap-before-commit', kind: 'wrong-execution' }).length > 0;
+  rows({ test: 'executes requests in sequence number order', tag: 'gap-before-commit', kind: 'wrong-execution' })
+    .length > 0;
 const executesDuplicate = ({ rows }: Evidence): boolean =>
   rows({
-    test: 'executes a request once, and replies to its client',
+    test: 'executes each request once and replies to its client',
     tag: 'duplicate-request',
     kind: 'wrong-execution',
   }).some(({ details: { count } }) => Number(count) > 1);

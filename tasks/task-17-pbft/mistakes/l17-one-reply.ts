@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const replyQuorumTest = 'waits for f + 1 equal replies';
+const replyQuorumTest = 'makes the client wait for f + 1 matching replies';
 
 /**
  * Whether a test case failed because the client accepted a result with fewer than f + 1 matching replies, none of them

@@ -1,15 +1,15 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const prepareQuorumTest = 'is prepared by matching prepares of 2f backups';
+const prepareQuorumTest = 'sends a commit as soon as a quorum has voted';
 
 /**
  * Whether the test cases show a replica that sends its commit after prepares from too few backups, but does require a
  * pre-prepare.
  */
 const acceptsTooFewPrepares = ({ rows }: Evidence): boolean =>
-  rows({ kind: 'unexpected-commit' }).some(
-    ({ test, tags }) => test === prepareQuorumTest || tags.includes('one-prepare-short'),
-  ) && rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
+  (rows({ kind: 'unexpected-commit', test: prepareQuorumTest }).length > 0 ||
+    rows({ kind: 'unexpected-commit', tag: 'one-prepare-short' }).length > 0) &&
+  rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-PREPARED-COUNT',

@@ -35,7 +35,8 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 0,
       says: 'the replica executes a request too early',
-      seen: ({ rows }) => rows({ test: 'executes in the order of the numbers', kind: 'wrong-execution' }).length > 0,
+      seen: ({ rows }) =>
+        rows({ test: 'executes requests in sequence number order', kind: 'wrong-execution' }).length > 0,
     },
   ],
 };

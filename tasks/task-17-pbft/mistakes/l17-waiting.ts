@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const executionOrderTest = 'executes in the order of the numbers';
+const executionOrderTest = 'executes requests in sequence number order';
 
 /**
  * Whether, in the test cases where requests commit out of order, the replica executes the first one but not all those

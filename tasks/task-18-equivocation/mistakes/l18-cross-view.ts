@@ -4,9 +4,12 @@ import type { Evidence, Mistake } from '#mistake';
  * Whether a test case failed because votes for different views, sequence numbers or phases were treated as conflicting.
  */
 const comparesUnrelatedVotes = ({ rows }: Evidence): boolean =>
-  rows({ test: 'accuses nobody who has given one word a place', tag: 'different-slots', kind: 'false-accusation' })
-    .length > 0 ||
-  rows({ test: 'judges evidence by itself', tag: 'different-slots', kind: 'result' }).some(
+  rows({
+    test: 'returns evidence only for two digests of one signer, type and slot',
+    tag: 'different-slots',
+    kind: 'false-accusation',
+  }).length > 0 ||
+  rows({ test: 'accepts valid evidence and rejects invalid evidence', tag: 'different-slots', kind: 'result' }).some(
     ({ value }) => value === true,
   );
 

@@ -5,10 +5,16 @@ import type { Evidence, Mistake } from '#mistake';
  * conflict.
  */
 const acceptsInvalidEvidence = ({ rows }: Evidence): boolean =>
-  rows({ test: 'believes signatures, and nothing else', kind: ['false-accusation', 'invalid-evidence'] }).length > 0 ||
-  rows({ test: 'accuses nobody who has given one word a place', tag: 'no-signed-conflict', kind: 'false-accusation' })
-    .length > 0 ||
-  rows({ test: 'judges evidence by itself', tag: 'no-signed-conflict', kind: 'result' }).some(
+  rows({
+    test: 'identifies the sender by the signature and ignores forged messages',
+    kind: ['false-accusation', 'invalid-evidence'],
+  }).length > 0 ||
+  rows({
+    test: 'returns evidence only for two digests of one signer, type and slot',
+    tag: 'no-signed-conflict',
+    kind: 'false-accusation',
+  }).length > 0 ||
+  rows({ test: 'accepts valid evidence and rejects invalid evidence', tag: 'no-signed-conflict', kind: 'result' }).some(
     ({ value }) => value === true,
   );
 

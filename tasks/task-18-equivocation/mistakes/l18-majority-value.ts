@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const certificateTest = 'lets certificates decide, and no plurality';
+const certificateTest = 'requires 2f + 1 votes for a certificate, not just the most votes';
 
 /** Whether the test cases show that `isCertified` accepts every real quorum, but also fewer votes. */
 const acceptsTooFewVotes = ({ rows }: Evidence): boolean =>

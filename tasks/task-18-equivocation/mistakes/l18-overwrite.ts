@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const firstVoteTest = 'keeps the first ballot, whatever comes after it';
+const firstVoteTest = "remembers a replica's first vote when other votes arrive";
 
 /**
  * Whether the code detects two consecutive conflicting votes, but misses them if another message arrives in between.

@@ -2,8 +2,8 @@ import type { Evidence, Mistake } from '#mistake';
 
 /** Whether `isCertified` accepts too few votes only in the test cases where a replica has been accused. */
 const shrinksQuorum = ({ rows }: Evidence): boolean =>
-  rows({ test: 'counts as before when somebody is accused', kind: 'false-certificate' }).length > 0 &&
-  rows({ test: 'lets certificates decide, and no plurality' }).length === 0;
+  rows({ test: 'still requires 2f + 1 votes after a replica is accused', kind: 'false-certificate' }).length > 0 &&
+  rows({ test: 'requires 2f + 1 votes for a certificate, not just the most votes' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L18-SHRINK-QUORUM',

@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const maxFaultsTest = 'tells how many faults so many replicas bear';
+const maxFaultsTest = 'computes how many faults n replicas tolerate';
 
 /** Returns the quorum sizes that the code wrongly considers safe, each with its test case's n replicas and f faults. */
 const acceptedUnsafeQuorums = ({

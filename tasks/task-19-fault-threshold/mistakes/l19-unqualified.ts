@@ -1,6 +1,6 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const systemModelsTest = 'knows in which models the bound holds';
+const systemModelsTest = 'knows which system models require 3f + 1 replicas';
 
 const appliesBoundEverywhere = ({ rows }: Evidence): boolean =>
   rows({ test: systemModelsTest, tag: 'bound-lifted' }).length > 0;

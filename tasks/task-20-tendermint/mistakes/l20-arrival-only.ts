@@ -20,7 +20,10 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the validator votes or decides late, or never, when messages arrive out of order',
       seen: ({ rows }) =>
-        [...rows({ test: 'tries every rule, whatever comes last' }), ...rows({ tag: 'out-of-order' })].some(
+        [
+          ...rows({ test: 'applies each rule regardless of which message arrives last' }),
+          ...rows({ tag: 'out-of-order' }),
+        ].some(
           ({ kind, details: { value } }) =>
             kind === 'no-vote' || kind === 'no-decision' || (kind === 'wrong-vote' && value === 'nil'),
         ) && rows({ tag: 'earlier-round-precommits' }).length === 0,
@@ -30,8 +33,10 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the validator also stalls when messages arrive in the usual order',
       seen: ({ rows }) =>
-        rows({ test: 'counts voting power, strictly more than two thirds', kind: ['no-vote', 'no-decision'] }).length >
-        0,
+        rows({
+          test: 'requires more than two thirds of the voting power for a quorum',
+          kind: ['no-vote', 'no-decision'],
+        }).length > 0,
     },
     {
       kind: 'test',

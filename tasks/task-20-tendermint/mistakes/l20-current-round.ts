@@ -22,7 +22,7 @@ export const mistake: Mistake = {
       seen: ({ rows }) =>
         rows({ tag: 'earlier-round-precommits', kind: 'no-decision' }).length > 0 &&
         rows({
-          test: 'decides what more than two thirds have precommitted in one round',
+          test: 'decides a value after a quorum of precommits in one round',
           withoutTag: 'earlier-round-precommits',
           kind: 'no-decision',
         }).length === 0,

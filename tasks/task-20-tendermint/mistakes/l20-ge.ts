@@ -7,7 +7,7 @@ import type { Evidence, Mistake } from '#mistake';
 const miscountsVotingPower = ({ rows }: Evidence): boolean =>
   rows({ tag: 'own-vote', kind: 'no-vote' }).length === 0 &&
   rows({
-    test: 'counts voting power, strictly more than two thirds',
+    test: 'requires more than two thirds of the voting power for a quorum',
     kind: ['no-vote', 'no-decision', 'wrong-vote', 'wrong-decision'],
   }).some(({ details: { value } }) => value === undefined || value === 'A');
 

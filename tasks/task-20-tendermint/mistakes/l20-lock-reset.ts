@@ -21,7 +21,7 @@ export const mistake: Mistake = {
       says: 'the validator prevotes a new value one round after precommitting another value',
       seen: ({ rows }) =>
         rows({
-          test: 'keeps to what it has locked',
+          test: 'prevotes for its locked value, and for no new value',
           tag: 'new-value-while-locked',
           kind: 'wrong-vote',
           details: { value: 'B' },
@@ -42,7 +42,7 @@ export const mistake: Mistake = {
       says: 'the validator precommits a value without recording the lock',
       seen: ({ rows }) =>
         rows({
-          test: 'locks and precommits what more than two thirds have prevoted',
+          test: 'locks and precommits a value after a quorum of prevotes',
           kind: 'state',
           field: ['lockedValue', 'lockedRound'],
         }).some(({ value }) => value === null || value === -1) &&

@@ -20,8 +20,8 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the validator prevotes nil while locked, and also unlocks on a quorum of nil prevotes',
       seen: ({ rows }) =>
-        rows({ test: 'keeps to what it has locked', tag: 'new-value-after-nil' }).length > 0 &&
-        rows({ test: 'keeps to what it has locked' }).length === 1,
+        rows({ test: 'prevotes for its locked value, and for no new value', tag: 'new-value-after-nil' }).length > 0 &&
+        rows({ test: 'prevotes for its locked value, and for no new value' }).length === 1,
     },
     {
       kind: 'trace',

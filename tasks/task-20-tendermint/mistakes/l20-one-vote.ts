@@ -3,8 +3,8 @@ import type { Evidence, Mistake } from '#mistake';
 /** Whether a quorum is missed only in the test cases where one of its validators has also voted for something else. */
 const ignoresSecondVote = ({ rows }: Evidence): boolean =>
   [
-    { test: 'locks and precommits what more than two thirds have prevoted', kind: 'no-vote' },
-    { test: 'decides what more than two thirds have precommitted in one round', kind: 'no-decision' },
+    { test: 'locks and precommits a value after a quorum of prevotes', kind: 'no-vote' },
+    { test: 'decides a value after a quorum of precommits in one round', kind: 'no-decision' },
   ].some(
     (filter) =>
       rows(filter).length > 0 && rows(filter).length === rows({ ...filter, tag: 'equivocating-voter' }).length,

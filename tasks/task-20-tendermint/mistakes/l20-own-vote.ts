@@ -1,7 +1,7 @@
 import type { Evidence, Mistake } from '#mistake';
 
-const decidingTest = 'decides what more than two thirds have precommitted in one round';
-const orderTest = 'tries every rule, whatever comes last';
+const decidingTest = 'decides a value after a quorum of precommits in one round';
+const orderTest = 'applies each rule regardless of which message arrives last';
 
 const missesQuorumWithOwnPrevote = ({ rows }: Evidence): boolean =>
   rows({ tag: 'own-vote', kind: 'no-vote' }).length > 0;

@@ -36,8 +36,10 @@ export const mistake: Mistake = {
       weight: -4,
       says: 'the code also accepts too few votes from a single round',
       seen: ({ rows }) =>
-        rows({ test: 'counts voting power, strictly more than two thirds', kind: ['wrong-decision', 'wrong-vote'] })
-          .length > 0,
+        rows({
+          test: 'requires more than two thirds of the voting power for a quorum',
+          kind: ['wrong-decision', 'wrong-vote'],
+        }).length > 0,
     },
   ],
 };

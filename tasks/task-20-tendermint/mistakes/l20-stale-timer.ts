@@ -19,7 +19,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the validator acts on a timeout from another height, round or step',
-      seen: ({ rows }) => rows({ test: 'ignores a timeout of another place' }).length > 0,
+      seen: ({ rows }) => rows({ test: 'ignores stale timeouts from an earlier step, round or height' }).length > 0,
     },
     {
       kind: 'trace',
@@ -34,7 +34,7 @@ export const mistake: Mistake = {
       says: 'the validator also fails to act on a current timeout, or to change rounds',
       seen: ({ rows }) =>
         rows({
-          test: 'goes on to the next round, or to where the others are',
+          test: 'votes nil or starts the next round on a timeout, and skips to later rounds',
           kind: ['no-vote', 'timeout-ignored', 'round-too-low'],
         }).length > 0,
     },

@@ -20,7 +20,7 @@ export const mistake: Mistake = {
       weight: 4,
       says: 'the validator passes the unit tests, but loses track of messages that it signed before a restart',
       seen: ({ failed, rows, tendermint }) =>
-        failed('says again after a restart what may never have left') &&
+        failed('resends its signed messages after a restart') &&
         rows().length === 0 &&
         tendermint.contradictions.length === 0,
     },
@@ -28,7 +28,7 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 0,
       says: 'a validator does not decide after its restart',
-      seen: ({ failed, broke }) => failed('is the same validator after a restart') && broke('LIVE'),
+      seen: ({ failed, broke }) => failed('keeps its votes and its lock after a restart') && broke('LIVE'),
     },
   ],
 };

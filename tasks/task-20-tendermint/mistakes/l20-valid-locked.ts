@@ -5,7 +5,7 @@ import type { Evidence, Mistake } from '#mistake';
  * quorum of prevotes ("polka") arrived after the validator's precommit.
  */
 const proposesOnlyLockedValue = ({ rows }: Evidence): boolean => {
-  const wrongProposals = rows({ test: 'proposes in its turn', kind: 'wrong-proposal' });
+  const wrongProposals = rows({ test: 'proposes its validValue again, with its validRound', kind: 'wrong-proposal' });
   return (
     wrongProposals.some(({ tags }) => tags.includes('never-locked')) &&
     wrongProposals.every(({ tags }) => tags.includes('polka-after-precommit'))

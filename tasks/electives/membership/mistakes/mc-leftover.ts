@@ -31,7 +31,7 @@ export const mistake: Mistake = {
       says: 'a re-elected leader replies to a change from its earlier term',
       seen: ({ rows }) =>
         rows({
-          test: 'leads until its own removal is committed',
+          test: 'ends a change when deposed, and leads until its own removal is committed',
           kind: 'wrong-reply',
           details: { stage: 'committed', reply: 'ok' },
         }).length > 0,

@@ -20,7 +20,9 @@ export const mistake: Mistake = {
       kind: 'test',
       weight: 4,
       says: 'the role is wrong only when the leader removes itself',
-      seen: ({ rows }) => rows({ kind: 'role', test: 'leads until its own removal is committed' }).length > 0,
+      seen: ({ rows }) =>
+        rows({ kind: 'role', test: 'ends a change when deposed, and leads until its own removal is committed' })
+          .length > 0,
     },
   ],
 };
