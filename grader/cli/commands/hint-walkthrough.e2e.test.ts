@@ -127,7 +127,7 @@ test.each([
   ['an unwritten step', unwritten],
 ])('--all ends with the walkthrough for %s, and keeps the level', async (_, second) => {
   await saveResult({ tests: [passing, second] });
-  expect(await hint('--all')).toMatch(/Read [^]*The walkthrough of step 2\n\n {2}1\. Store the vote/);
+  expect(await hint('--all')).toMatch(/(3\. From|Read) [^]*The walkthrough of step 2\n\n {2}1\. Store the vote/);
   expect(await hint()).not.toContain('Store the vote');
 });
 

@@ -9,6 +9,7 @@ import { adviceLines, allHintLines, hintLevelLines, unwrittenStepLines } from '.
 import type { ReportOptions } from '../../report/terminal/paint.ts';
 import { hintsFor } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { hintedStep } from '../../report/views/hinted-step.ts';
 import { stepTextsOf } from '../../study/step-texts.ts';
 import { readLesson } from '../../study/read-lesson.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';
@@ -94,7 +95,10 @@ async function nextHintForRun(
     return (options) => adviceLines(result, advice, options);
   const loadMistakes = async (): Promise<readonly LoadedMistake[]> =>
     (await import('../../diagnosis/load-mistakes.ts')).loadMistakes(root);
-  const hints = await hintsFor(result, advice, { loadMistakes, loadStepTexts: () => stepTextsOf(readLesson(task)) });
+  const hints = await hintsFor(result, advice, {
+    loadMistakes,
+    loadStepTexts: () => (hintedStep(result, task) ? stepTextsOf(readLesson(task)) : []),
+  });
   if (!hints)
     return () => [
       `The last diagnosis, ${result.diagnoses?.[0]?.mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`,

@@ -1,6 +1,7 @@
 import { adviceFor } from '../../diagnosis/advice.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import type { TaskResult } from '../../results/model.ts';
+import { hintedStep } from '../views/hinted-step.ts';
 import { stepTextsOf } from '../../study/step-texts.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -54,12 +55,13 @@ export async function outcomeView(
   };
 }
 
-async function firstHint(result: TaskResult, { mistakes, lessons }: Workbook): Promise<HintView | null> {
+async function firstHint(result: TaskResult, { tasks, mistakes, lessons }: Workbook): Promise<HintView | null> {
+  const hasSameStep = tasks.some((task) => task.id === result.task && hintedStep(result, task));
   const advice = adviceFor(result);
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return null;
   const sequence = await hintsFor(result, advice, {
     loadMistakes: () => Promise.resolve(mistakes),
-    loadStepTexts: () => stepTextsOf(lessons.get(result.task) ?? ''),
+    loadStepTexts: () => (hasSameStep ? stepTextsOf(lessons.get(result.task) ?? '') : []),
   });
   if (!sequence) return null;
   return sequence.hints.reduceRight<HintView | null>(

@@ -31,7 +31,7 @@ export async function showHints(
 ): Promise<void> {
   const step = stepWithWalkthrough(result, task);
   try {
-    const sequence = await loadHints(result);
+    const sequence = await loadHints(result, task);
     const furtherHelp = [...(step ? [walkthroughLink(step)] : []), ...(allowsReveal ? [solutionLink(task, step)] : [])];
     if (!sequence)
       return step && showUnwrittenStep(parent, step, task.manifest.checkpoints ? furtherHelp : [walkthroughLink(step)]);
@@ -45,12 +45,12 @@ export async function showHints(
   }
 }
 
-async function loadHints(result: TaskResult): Promise<HintSequence | undefined> {
+async function loadHints(result: TaskResult, task: Task): Promise<HintSequence | undefined> {
   const advice = adviceFor(result);
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return undefined;
   const hints = await hintsFor(result, advice, {
     loadMistakes: () => mistakesOf(result.task),
-    loadStepTexts,
+    loadStepTexts: () => (hintedStep(result, task) ? loadStepTexts() : []),
     pointersFor: sitePointers,
   });
   // A stored result can name a mistake that this deployment no longer has.
