@@ -22,7 +22,10 @@ export async function reportOutdatedResults(
     if (stored && !isTestedBy(suiteFingerprints, stored)) graders.push(describeGrader(stored.gradedBy));
   }
   if (graders.length === 0) return;
-  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. They came from ${[...new Set(graders)].join(' and ')}. This run grades again with ${describeGrader(currentGrader)}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
+  const [earlier, current] = [[...new Set(graders)].join(' and '), describeGrader(currentGrader)];
+  const regrading =
+    earlier === current ? 'This run grades again' : `They came from ${earlier}. This run grades again with ${current}`;
+  const warning = `The tests, the grader or Node.js have changed since ${shownPath({ cwd }, folder)} got the results of ${plural(graders.length, 'submission')}. ${regrading}, so marks may change, above all for unfinished files. To keep the earlier marks, grade with the earlier version of the workbook.`;
   terminal.note(wrap(escapeText(warning), terminal.width).join('\n'));
 }
 
