@@ -45,10 +45,10 @@ test('explains the bug of the earliest step', async () => {
 });
 
 test('names an assignment that is missing, and marks no line', async () => {
-  const { code } = draftOf(ELECTION, ['state.votedFor = message.candidateId;', '']);
+  const { code } = draftOf(ELECTION, ["state.role = 'follower';", '']);
   const { result, failure } = await gradeCode(ELECTION, code);
   expect(result.cause?.function).toBe('onRequestVote');
-  expect(result.cause?.missing).toMatch(/^set votedFor to S\d$/);
+  expect(result.cause?.missing).toBe('set role to follower');
   expect(failure?.frame).toBeUndefined();
 });
 
