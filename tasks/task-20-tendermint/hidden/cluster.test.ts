@@ -217,7 +217,7 @@ const timeoutKeepsGrowing: Scenario = {
           summary: `S4 waits ${waitedMs} ms for a proposal in each of the rounds ${rounds.join(', ')}, but timeouts must grow without a limit`,
           expected: 'a longer timeout in each round, so that some round is long enough for any network',
           nodes: ['S4'],
-          wrong: wrong.action('timer', { name: `propose 1/${round}` }),
+          wrong: wrong.action('timer', { name: `propose 1/${round}` }, 'duration'),
         };
       roundsByDuration.set(waitedMs, rounds);
     }
