@@ -34,6 +34,12 @@ export const mistake: Mistake = {
         }).length > 0,
     },
     {
+      kind: 'test',
+      weight: 1,
+      says: 'two prepares that arrive at once leave the wrong promise',
+      seen: ({ rows }) => rows({ tag: 'overlapping-calls', kind: 'state', field: 'promised' }).length > 0,
+    },
+    {
       kind: 'trace',
       weight: 4,
       says: 'an acceptor lowered its promised ballot',
