@@ -899,9 +899,10 @@ test('announces any value once, when a majority has voted for it', () => {
     ),
     votesRow({
       name: 'the votes of all three acceptors arrive at once',
-      votes: threeAcceptors.map((from) => [from, ballot1, 'v']),
+      // The second pass starts here. It reveals a value kept outside the state only if the first row has another.
+      votes: threeAcceptors.map((from) => [from, ballot1, 'w']),
       areOverlapping: true,
-      chosen: { v: 'v' },
+      chosen: { v: 'w' },
       because: 'The value must be announced exactly once, even if another vote arrives during an await.',
     }),
   ];
