@@ -54,7 +54,7 @@ async function loadHints(result: TaskResult, task: Task): Promise<HintSequence |
     pointersFor: sitePointers,
   });
   // A stored result can name a mistake that this deployment no longer has.
-  return hints ?? loadHints({ ...result, diagnoses: [] });
+  return hints ?? loadHints({ ...result, diagnoses: [] }, task);
 }
 
 function loadStepTexts(): readonly StepText[] {
