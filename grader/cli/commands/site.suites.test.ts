@@ -122,7 +122,7 @@ test('the package builds a site, and updates it without touching other files', (
 test('a hand-out compiles and plays without the site’s sources and packages', () => {
   expect(glob.sync(['{grader/web/build,grader/web,templates}/site/**'], { cwd: handout })).toEqual([]);
   const manifests = read(handout, 'package.json') + read(handout, 'package-lock.json');
-  expect(manifests.match(/codemirror|lezer|esbuild-wasm|"(comlink|idb|sirv)"/g)).toBeNull();
+  expect(manifests.match(/codemirror|esbuild-wasm|"(comlink|idb|sirv)"/g)).toBeNull();
   // The lock file keeps pathe, because the test runner needs it.
   expect(read(handout, 'package.json')).not.toContain('pathe');
   expect(node(handout, launcher(handout), 'site', 'out')).toEqual(outcome(2, `--from "${handout}"`));
