@@ -5,7 +5,7 @@ import { escapeText } from '../support/escape.ts';
 import { exitCodeOf } from '../results/exit-code.ts';
 import { jsonReport } from './json.ts';
 import { version } from '../../package.json';
-import { mapLines } from './terminal/map-lines.ts';
+import { taskMap } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
 import { runLines } from './terminal/run-lines.ts';
 import { taskLines } from './terminal/task-lines.ts';
@@ -199,7 +199,7 @@ test('the map shows what is done and what comes next', () => {
     task('task-03-three', [], 'B'),
   ];
   const progress = { 'task-01-one': { best: 9, last: 5 }, 'task-02-two': { best: 2, last: 1 } };
-  expect(mapLines({ tasks, broken: [] }, progress, options).join('\n')).toMatchInlineSnapshot(`
+  expect(taskMap({ tasks, broken: [] }, progress, options).lines.join('\n')).toMatchInlineSnapshot(`
     "The Consensus: 1 of 3 tasks done, 6 of 15 points (best 7)
 
     A

@@ -8,7 +8,7 @@ import { taskResult } from '../runner/parent/task-result.ts';
 import { fakeTask } from '../testing/fake-task.ts';
 import { withWithheldPoints } from '../results/withheld-points.ts';
 import { formatNamed } from './formats/formats.ts';
-import { mapLines } from './terminal/map-lines.ts';
+import { taskMap } from './terminal/map-lines.ts';
 import { plain } from './terminal/paint.ts';
 import { runLines } from './terminal/run-lines.ts';
 import { screenLines } from './terminal/screen-lines.ts';
@@ -78,7 +78,7 @@ describe('a result of only the public tests', () => {
 
 test('the task list shows the untested points, and moves on all the same', () => {
   const tasks = [published, nothingWithheld];
-  const list = (progress: Progress) => mapLines({ tasks, broken: [] }, progress, options).join('\n');
+  const list = (progress: Progress) => taskMap({ tasks, broken: [] }, progress, options).lines.join('\n');
   expect(list(progressOf(published))).toMatch(/ 11 of 11 \(9 more untested\)\n.* 0 of 20\n\nNext: task-02/);
   expect(list(progressOf(...tasks))).toMatch(NOTICE);
   expect(mapView(taskStatuses(tasks, progressOf(...tasks))).completion).toMatch(NOTICE);

@@ -16,7 +16,7 @@ import { addDiagnoses } from '../actions/add-diagnoses.ts';
 import { nextHint } from '../commands/hint.ts';
 import { runDrill } from '../commands/interview.ts';
 import { saveResult } from '../actions/save-result.ts';
-import { showMap } from '../commands/map.ts';
+import { readMap } from '../commands/map.ts';
 import { playFailure } from '../commands/play.ts';
 import { explainUnplayable, isPlayable } from '../actions/playable.ts';
 import { resetTasks } from '../commands/reset.ts';
@@ -54,9 +54,9 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     return null;
   },
   l: async ({ session }, { task, screen }) => {
-    const lines: string[] = [];
-    await showMap(captureOutput(session, lines));
-    await screen.showList({ title: lines.slice(0, 1), body: lines.slice(1), currentTask: task.id });
+    const { lines, rows, notes } = await readMap(session);
+    const body = [...lines.slice(1), ...notes];
+    await screen.showList({ title: lines.slice(0, 1), body, currentRow: rows.get(task.id) });
     return null;
   },
   c: gradeAll,
@@ -64,9 +64,9 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     await grade('again');
     return null;
   },
-  d: async ({ session }, { lastResult, screen }) => {
+  d: async (_, { lastResult, screen }) => {
     const [result] = lastResult()?.tasks ?? [];
-    await screen.respond(message(result ? debugLines(result, session.root) : ['Nothing has been graded yet.']));
+    await screen.respond(message(result ? debugLines(result) : ['Nothing has been graded yet.']));
     return null;
   },
   p: async ({ session }, { task, screen }) => {
@@ -125,7 +125,8 @@ async function gradeAll(
   if (result.interrupted) return null;
   const withDiagnoses = await addDiagnoses(session, result);
   const body = overviewLines(withDiagnoses, reportOptions(root, terminal));
-  await screen.showList({ title: [], body, currentTask: task.id });
+  const currentRow = body[result.tasks.findIndex((graded) => graded.task === task.id)];
+  await screen.showList({ title: [], body, currentRow });
   await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
   return null;
 }

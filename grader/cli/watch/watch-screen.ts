@@ -16,7 +16,8 @@ export interface TaskList {
   /** Repeated on each page. */
   readonly title: readonly string[];
   readonly body: readonly string[];
-  readonly currentTask: string;
+  /** The line of `body` that shows the current task. */
+  readonly currentRow: string | undefined;
 }
 
 /** Draws watch mode's report so that it fits the window. */
@@ -65,7 +66,7 @@ export function createWatchScreen(
 
   const drawList = async (shown: TaskList, wanted: number): Promise<void> => {
     const size = pageSize() ?? { columns: Infinity, rows: Infinity };
-    const pages = listPages({ ...shown, footer: keyHelp() }, shown.currentTask, size, terminal.paint);
+    const pages = listPages({ ...shown, footer: keyHelp() }, shown.currentRow, size, terminal.paint);
     if (wanted >= pages.length) return draw(0);
     list = shown;
     show(pages, wanted);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
 import { standingOfResult } from '../views/standing.ts';
-import { mapLines } from './map-lines.ts';
+import { taskMap } from './map-lines.ts';
 import { plain } from './paint.ts';
 
 test('shows the step and the likely mistake or the question of each started task', () => {
@@ -12,7 +12,13 @@ test('shows the step and the likely mistake or the question of each started task
     ['task-02-b', standingOfResult({ ...steppedResult('+ + + -', 'TRAP'), isPlannedFailure: true })],
   ]);
   const progress = { 'task-01-a': { best: 1, last: 1 }, 'task-02-b': { best: 3, last: 3 } };
-  const lines = mapLines({ tasks, broken: [] }, progress, { root: '/book', width: 80, paint: plain }, [], standings);
+  const lines = taskMap(
+    { tasks, broken: [] },
+    progress,
+    { root: '/book', width: 80, paint: plain },
+    [],
+    standings,
+  ).lines;
   expect(lines.slice(3, 10)).toEqual([
     '  ✗ task-01  A fixture    1 of 20',
     '      Step 2 of 4: Extend',

@@ -15,20 +15,29 @@ import type { Paint, ReportOptions } from './paint.ts';
 import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
+export interface TaskMap {
+  readonly lines: readonly string[];
+  /** The line that names each task, by its id. */
+  readonly rows: ReadonlyMap<string, string>;
+}
+
 /** Lists all tasks and electives with their progress, followed by the recommended next task. `standings` is by task id. */
-export function mapLines(
+export function taskMap(
   { tasks, broken }: Discovery,
   progress: Progress,
   options: ReportOptions,
   changed: readonly string[] = [],
   standings: ReadonlyMap<string, StandingSummary> = new Map(),
-): readonly string[] {
+): TaskMap {
   const { paint, width } = options;
   const statuses = taskStatuses(tasks, progress, changed);
   const [rows, electives] = [countedStatuses(statuses), optionalStatuses(statuses)];
+  const rowLines = new Map<string, string>();
   const taskLines = (row: TaskStatus, peers: readonly TaskStatus[]): readonly string[] => {
     const standing = standings.get(row.task.id);
-    return [rowLine(row, peers, standing, options), ...(standing ? standingLines(standing, options) : [])];
+    const line = rowLine(row, peers, standing, options);
+    rowLines.set(row.task.id, line);
+    return [line, ...(standing ? standingLines(standing, options) : [])];
   };
   const lines = [
     `${paint.strong('The Consensus')}: ${formatTasksDone(rows, 'task')}, ${formatScore(totalScore(rows))}`,
@@ -46,13 +55,13 @@ export function mapLines(
       ...electives.flatMap((row) => taskLines(row, electives)),
     );
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
-  return [
-    ...lines,
+  lines.push(
     '',
     ...nextLines(rows, standings, options),
     ...electiveLines(statuses, options),
     ...changedLines(changed, options),
-  ];
+  );
+  return { lines, rows: rowLines };
 }
 
 function rowLine(

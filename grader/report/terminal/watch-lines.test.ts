@@ -85,11 +85,11 @@ test('notes killed processes and polling in the footer', () => {
 });
 
 test('suggests the debug command only when a test fails', () => {
-  expect(debugLines(commitment, '/w')).toEqual([
+  expect(debugLines(commitment)).toEqual([
     expect.stringMatching(/^To stop in a debugger .*:$/),
     '  npx grade debug task-03',
   ]);
-  expect(debugLines(election, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
+  expect(debugLines(election)).toEqual(['No test fails, so there is nothing to debug.']);
 });
 
 test('lists only relevant keys and never wraps within an entry', () => {
@@ -107,22 +107,22 @@ test('lists only relevant keys and never wraps within an entry', () => {
   expect(keyLines(election, { ...options, width: 80 })).toEqual([
     'n next  i interview  s designs  l list  c check all  r rerun  q quit',
   ]);
-  expect(debugLines(unwritten, '/w')).toEqual(['No test fails, so there is nothing to debug.']);
+  expect(debugLines(unwritten)).toEqual(['No test fails, so there is nothing to debug.']);
 });
 
 describe('a list of tasks', () => {
   const rowsFrom = (first: number) => Array.from({ length: 10 }, (_, i) => `  · task-${first + i}  A title`);
   const body = ['', 'Raft', ...rowsFrom(10), '', 'Paxos', ...rowsFrom(20), '', 'Next: task-25 A title'];
   const pagesIn = (rows: number, task: string) =>
-    listPages({ title: ['Title'], body, footer: ['q quit'] }, task, { columns: 80, rows }, plain);
+    listPages({ title: ['Title'], body, footer: ['q quit'] }, `  · ${task}  A title`, { columns: 80, rows }, plain);
 
   test('is one page if it fits', () => {
-    expect(pagesIn(29, 'task-25-a')).toEqual([['Title', ...body, '', 'q quit']]);
+    expect(pagesIn(29, 'task-25')).toEqual([['Title', ...body, '', 'q quit']]);
   });
 
   test.each([6, 14, 23, 28])('starts at the current task in %i rows, and loses no line', (rows) => {
     for (const task of ['task-10', 'task-25']) {
-      const pages = pagesIn(rows, `${task}-a`);
+      const pages = pagesIn(rows, task);
       expect(pages[0]).toEqual(expect.arrayContaining(['Title', `  · ${task}  A title`, 'q quit']));
       expect(pages.filter(({ length }) => length > rows)).toEqual([]);
       expect(pages.flat()).toEqual(expect.arrayContaining(body.filter(Boolean)));

@@ -1,5 +1,4 @@
 import { basename } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
@@ -14,7 +13,7 @@ import { runView } from '../views/view.ts';
 import { withheldPointsText } from '../views/withheld-text.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
 import { testsSoFar } from '../../results/current-step.ts';
-import { nextView } from '../views/next-view.ts';
+import { investigationsOf } from '../views/next-view.ts';
 
 /** The reason that watch mode graded a task. `first` is the grading at startup, and `again` a requested rerun. */
 export type GradingTrigger =
@@ -180,11 +179,11 @@ function hasNoFailure(result: TaskResult): boolean {
 
 /**
  * Splits a list of tasks into pages, unless it fits the window. Each page has the list's `title` and the `footer`. The
- * page with the current task comes first.
+ * page with the line `currentRow` comes first.
  */
 export function listPages(
   { title, body, footer }: Readonly<Record<'title' | 'body' | 'footer', readonly string[]>>,
-  currentTask: string,
+  currentRow: string | undefined,
   size: WindowSize,
   paint: Paint,
 ): readonly (readonly string[])[] {
@@ -194,12 +193,9 @@ export function listPages(
   const pages = paginate(paragraphBlocks(body, 'paragraph', 'the list'), { ...size, rows })
     .map((lines) => lines.slice(lines.findIndex(Boolean), lines.findLastIndex(Boolean) + 1))
     .filter((lines) => lines.length > 0);
-  // A task's row has its mark and then its id.
-  const isCurrent = (line: string): boolean =>
-    stripVTControlCharacters(line).trim().split(/ +/)[1] === shortId(currentTask);
   const first = Math.max(
     0,
-    pages.findIndex((lines) => lines.some(isCurrent)),
+    pages.findIndex((lines) => lines.some((line) => line === currentRow)),
   );
   return [...pages.slice(first), ...pages.slice(0, first)].map((lines, i) => {
     const place = `Page ${((first + i) % pages.length) + 1} of ${pages.length}.`;
@@ -208,7 +204,7 @@ export function listPages(
   });
 }
 
-/** Formats one summary line per task. */
+/** Formats one summary line per task, in the result's order, and then the total. */
 export function overviewLines(result: RunResult, { root, width, paint }: ReportOptions): readonly string[] {
   const { title, tasks, graderError } = runView(result, root);
   const withheldPoints = result.tasks.reduce((sum, task) => sum + (task.withheldPoints ?? 0), 0);
@@ -226,15 +222,11 @@ export function overviewLines(result: RunResult, { root, width, paint }: ReportO
   ];
 }
 
-const INVESTIGATIONS = { debug: 'To stop in a debugger before the failure', replay: 'To see the failing run again' };
-
 /** Suggests a command for investigating the failure: `debug` if available, otherwise `replay`. */
-export function debugLines(result: TaskResult, root: string): readonly string[] {
-  const commands = nextView(result, root)?.commands ?? [];
-  for (const [word, purpose] of Object.entries(INVESTIGATIONS)) {
-    const found = commands.find(({ command }) => command.startsWith(`npx grade ${word} `));
-    if (found) return [`${purpose}, run this in another terminal:`, `  ${found.command}`];
-  }
+export function debugLines(result: TaskResult): readonly string[] {
+  const { debug, replay } = investigationsOf(result);
+  if (debug) return ['To stop in a debugger before the failure, run this in another terminal:', `  ${debug.command}`];
+  if (replay) return ['To see the failing run again, run this in another terminal:', `  ${replay.command}`];
   if (hasNoFailure(result)) return ['No test fails, so there is nothing to debug.'];
   return [`No failure has a seed to replay. For a hint: npx grade hint ${shortId(result.task)}`];
 }

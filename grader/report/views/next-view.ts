@@ -1,6 +1,6 @@
 import { playableTasks } from '../../protocols/index.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
-import type { TaskResult } from '../../results/model.ts';
+import type { TaskResult, TestResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -17,19 +17,41 @@ import { isClusterRun } from '../../results/featured-run.ts';
 /** The suggested next action, with related commands or files. */
 export interface NextView {
   readonly sentence: string;
-  readonly commands: readonly { readonly command: string; readonly does: string }[];
+  readonly commands: readonly SuggestedCommand[];
 }
+
+interface SuggestedCommand {
+  readonly command: string;
+  readonly does: string;
+}
+
+/** The commands that investigate a result's failures, in the order in which they are offered. */
+export type Investigations = Partial<Readonly<Record<'hint' | 'replay' | 'play' | 'debug', SuggestedCommand>>>;
 
 /** Returns null if no test has a failure that the learner can act on. */
 export function nextView(result: TaskResult, root: string): NextView | null {
-  const { task, file, cause } = result;
-  const unresolved = testsSoFar(result).filter(({ verdict, failure }) => failure && verdict !== 'grader-error');
+  const { file, cause } = result;
+  const unresolved = unresolvedTests(result);
   if (unresolved.length === 0) return null;
   if (unresolved.every(isNotWritten)) return unwrittenView(result);
   const failed = unresolved.filter((test) => !isNotWritten(test));
   const location = failed.find(({ failure }) => failure?.location)?.failure?.location;
   const marked = slipOf(result)?.line ?? cause?.lines?.[0];
   const located = marked === undefined || marked === location?.line ? location : undefined;
+  return {
+    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, marked ?? cause?.line))}.`,
+    commands: Object.values(investigationsOf(result)),
+  };
+}
+
+function unresolvedTests(result: TaskResult): readonly TestResult[] {
+  return testsSoFar(result).filter(({ verdict, failure }) => failure && verdict !== 'grader-error');
+}
+
+export function investigationsOf(result: TaskResult): Investigations {
+  const { task } = result;
+  const failed = unresolvedTests(result).filter((test) => !isNotWritten(test));
+  if (failed.length === 0) return {};
   const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
   const replay = { command: `npx grade replay ${rerunArgumentsOf(result)} --seed ${seed}`, does: 'the same run again' };
@@ -38,12 +60,9 @@ export function nextView(result: TaskResult, root: string): NextView | null {
     playableTasks().includes(task) &&
     failed.some((test) => isClusterRun(test) || (test.suite !== 'unit' && !test.failure?.rows));
   const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
-  const replays = seed === undefined ? [] : [replay];
-  return {
-    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, marked ?? cause?.line))}.`,
-    // The other commands use the learner's file and last result.
-    commands: result.reference ? replays : [hint, ...replays, ...(canPlay ? [play] : []), debug],
-  };
+  const replays = seed === undefined ? {} : { replay };
+  // The other commands use the learner's file and last result.
+  return result.reference ? replays : { hint, ...replays, ...(canPlay && { play }), debug };
 }
 
 /** Returns the current step's first stub, or in a task without steps the first in the file. */
@@ -87,7 +106,7 @@ export function plannedNextView(result: TaskResult, { question }: PlannedView): 
   return { sentence: question, commands: [lessonPointer(result), help] };
 }
 
-function lessonPointer(result: TaskResult): NextView['commands'][number] {
+function lessonPointer(result: TaskResult): SuggestedCommand {
   const { task, lessonLine } = result;
   const step = firstOpenStep(result) ?? 1;
   const lesson = escapeText(`${taskFolder(task)}/README.md`);
