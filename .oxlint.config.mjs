@@ -128,6 +128,11 @@ function layerRules(layer, index) {
 /** These files may import from any layer. */
 const testFiles = ['grader/**/*.test.ts', 'grader/quality/**', 'grader/**/testing/**'];
 
+/** Courses' protocols import by relative path, so these files re-export from where the code is now. */
+const deprecatedPaths = glob
+  .sync('grader/{harness,protocols}/**/*.ts', { cwd: import.meta.dirname })
+  .filter((path) => readFileSync(new URL(path, import.meta.url), 'utf8').startsWith('// Deprecated import path'));
+
 /** The files that learners edit. Any other file under `tasks/` may be a helper of a suite. */
 const learnerFiles = glob.sync('tasks/**/task.json', { cwd: import.meta.dirname }).flatMap((path) => {
   // A task.json that doesn't parse is reported by the grader.
@@ -203,6 +208,7 @@ export default defineConfig({
       files: ['grader/harness/cluster/guard.ts'],
       rules: { 'no-restricted-properties': 'off', 'no-restricted-globals': 'off' },
     },
+    { files: deprecatedPaths, rules: { 'no-restricted-imports': 'off' } },
     {
       files: testFiles,
       rules: {

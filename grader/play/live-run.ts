@@ -8,8 +8,8 @@ import { openManualRun } from '../harness/protocol/manual-run.ts';
 import type { ManualPlaySetup } from '../harness/protocol/node-factory.ts';
 import { nodeFactoryOf } from '../harness/protocol/registry.ts';
 import type { RunSetup } from '../harness/protocol/stage.ts';
-import { formatterOf } from '../harness/transcript/describe.ts';
-import { timerLabelOf } from '../harness/diagram/labels.ts';
+import { adapterOf } from '../harness/transcript/describe.ts';
+import { describeTimer } from '../harness/transcript/describe-event.ts';
 import type { DiagramPatch, RunningTimer } from '../harness/diagram/diagram.ts';
 import { escapeText } from '../support/escape.ts';
 import { Autopilot, type Workload } from './autopilot.ts';
@@ -314,7 +314,7 @@ export class LiveRun {
       const { pending, since, at } = this.#autopilot.timingOf(event);
       const isTimeout = pending.kind === 'timer' && pending.node.id === node && pending.name !== 'heartbeat';
       return isTimeout && at - since >= TIMEOUT_MIN_MS
-        ? [{ label: timerLabelOf(node, pending.name), since, dueAt: at }]
+        ? [{ label: describeTimer(node, pending.name).label, since, dueAt: at }]
         : [];
     });
     return timers.sort((a, b) => a.dueAt - b.dueAt)[0] ?? null;
@@ -323,7 +323,7 @@ export class LiveRun {
   #fieldsOf(node: NodeId): readonly string[] {
     const { isUp, recorded } = this.#run.fleet.node(node);
     return Object.entries(isUp ? recorded : {})
-      .filter(([field]) => !formatterOf(recorded).hiddenFields?.includes(field))
+      .filter(([field]) => !adapterOf(recorded).hiddenFields?.includes(field))
       .map(([field, value]) => `${field}: ${canonicalText(value)}`);
   }
 }

@@ -4,7 +4,8 @@ import type { StepwiseRun } from '../harness/cluster/replay.ts';
 import type { Choice } from '../harness/cluster/schedule.ts';
 import { isClient, type NodeId } from '../harness/node/node.ts';
 import { describeMessage, describeReply, describeRequest } from '../harness/transcript/describe.ts';
-import { labelOf, replyLabelOf, timerLabelOf } from '../harness/diagram/labels.ts';
+import { describeTimer } from '../harness/transcript/describe-event.ts';
+import { labelOf, replyLabelOf } from '../harness/diagram/labels.ts';
 import type { ValueNames } from '../harness/diagram/value-names.ts';
 import { plural } from '../support/plural.ts';
 import type { MessageInFlight, MessagesInFlight } from './messages-in-flight.ts';
@@ -153,7 +154,7 @@ function labelFor(
     case 'inject':
       return `Deliver a forged ${format(choice)}`;
     case 'fire':
-      return timerActionLabel(timerLabelOf(node, choice.timer));
+      return timerActionLabel(node, choice.timer);
     case 'give-up':
       return `Time out the RPC to ${choice.to}`;
     case 'written':
@@ -176,8 +177,9 @@ function labelFor(
 }
 
 /** The timers behind `ctx.after` and `ctx.work` are labelled by what happens, as in `delay ends`. */
-function timerActionLabel(timer: string): string {
-  return timer.endsWith(' timer') ? `Fire the ${timer}` : `Continue: ${timer}`;
+function timerActionLabel(node: string, timer: string): string {
+  const { label, opening } = describeTimer(node, timer);
+  return opening.kind === 'timer' ? `Fire the ${label}` : `Continue: ${label}`;
 }
 
 export function formatEffectCount(count: number): string {

@@ -4,7 +4,6 @@ import { nodeOf, type ScheduleStep } from '../harness/cluster/schedule.ts';
 import type { Run } from '../harness/cluster/simulation.ts';
 import { endingOf } from '../harness/suite/run-ending.ts';
 import type { TraceEvent } from '../harness/trace/events.ts';
-import { formatTrigger } from '../harness/transcript/narrate.ts';
 import { diagramEndingOf } from '../report/diagram/diagram-ending.ts';
 import { DiagramBuilder } from '../harness/diagram/draw-run.ts';
 import { escapeDeep } from '../report/diagram/escape-deep.ts';
@@ -85,11 +84,7 @@ export class RunRecorder {
   /** The trace has no event for a step in which the code fails, or for one that plans a crash. */
   #addRowIfMissing({ error }: Run, { at, choice }: ScheduleStep): void {
     const { builder } = this;
-    if (error?.event) {
-      const trigger = this.names.rename(formatTrigger(error.node, error.event));
-      const prints = error.output.map((line) => `  ${error.node} prints: ${line}`);
-      return builder.addFailedStep(at, error.node, error.event, [trigger, ...prints]);
-    }
+    if (error?.event) return builder.addFailedStep(at, error.node, error.event, error.output);
     if (builder.hasOpenRow) return;
     const node = nodeOf(choice) ?? '';
     if (choice.do === 'crash' && choice.afterEffects !== undefined)

@@ -18,7 +18,7 @@ import type { TraceEvent } from '../harness/trace/events.ts';
 import { summarizeStall, summarizeRun } from '../harness/transcript/narrate.ts';
 import { reachOf } from '../harness/transcript/reach.ts';
 import { condenseTrace } from '../harness/transcript/condense-trace.ts';
-import { formatTranscript } from '../harness/transcript/transcript.ts';
+import { transcriptOf } from '../harness/transcript/transcript.ts';
 import { drawRun } from '../harness/diagram/draw-run.ts';
 import { replyTokenOf, tokenOf } from '../harness/diagram/labels.ts';
 import { outcomesOf, summaryOf } from '../harness/diagram/node-state.ts';
@@ -90,7 +90,7 @@ async function runWith({ part, parts, scenario, submit }: Protocol, value: Plain
 
 /** Passes the trace to every formatter, renderer and observer, to check that none throws. */
 function renderAll(events: readonly TraceEvent[]): void {
-  formatTranscript(events);
+  transcriptOf(events);
   condenseTrace(events);
   summarizeRun(events);
   summarizeStall(events, ['S1', 'C1']);

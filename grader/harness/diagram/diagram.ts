@@ -1,5 +1,7 @@
 import type { EraRole, DiagramValue, MessageToken, NodeSummary } from '../protocol/diagram-adapter.ts';
 import type { HistoryDiagram } from './history-diagram.ts';
+import type { StateChange } from '../protocol/state-change.ts';
+import type { Opening } from '../transcript/opening.ts';
 import type { EntryPlace } from '../trace/checker.ts';
 
 /**
@@ -72,6 +74,12 @@ export interface DiagramRow {
   readonly label: string;
   /** The event's effect on the node, in two or three words. */
   readonly effect?: string;
+  /** Set if `effect` is a change of state. A sentence then uses it, unless there are `outcomes`. */
+  readonly effectKind?: StateChange['kind'];
+  /** How the row's sentence begins. Rows stored before version 1.2 lack it, and `effectKind` and `prints` too. */
+  readonly opening?: Opening;
+  /** Those of `lines` that show what the learner's code printed. */
+  readonly prints?: readonly string[];
   /** What the node did, as phrases that follow its name, such as `commits entry 4`. */
   readonly outcomes?: readonly string[];
   /** The full transcript of the event and its effects. */

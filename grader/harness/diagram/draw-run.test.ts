@@ -4,11 +4,13 @@ import { exampleRun, exampleTrace, hostileText } from '../../testing/example-run
 import type { Arrow, Diagram } from './diagram.ts';
 import { diagramOf } from '../../report/diagram/diagram-of.ts';
 import { drawRun } from './draw-run.ts';
+import { sentenceOfEvents } from './excerpt.ts';
+import { ValueNames } from './value-names.ts';
 
 const run = exampleRun();
 const message = { type: 'ping' };
 const sent: TraceEvent = { kind: 'leave', at: 20, node: 'S1', departure: { kind: 'send', to: 'S2', message, id: 9 } };
-const receivedAt = (at: number): TraceEvent => ({
+const receivedAt = (at: number): Extract<TraceEvent, { kind: 'step' }> => ({
   ...(run[5] as Extract<TraceEvent, { kind: 'step' }>),
   at,
   event: { kind: 'message', from: 'S1', message },
@@ -143,4 +145,10 @@ test('gives a term the same era, and so the same colour, whichever term a run st
   };
   expect([0, 1, 5].map(eraOf)).toEqual([0, 1, 5]);
   expect(eraOf(1e9)).toBeLessThan(10);
+});
+
+test('doesn’t take a learner’s plural field for a verb', () => {
+  const before = { $durable: ['votes'] };
+  const step = { ...receivedAt(1), before, after: { ...before, votes: 1 }, changed: ['votes'] };
+  expect(sentenceOfEvents(['S1', 'S2'], [step], new ValueNames([]))).toBe('S2 receives ping() from S1 (votes = 1).');
 });

@@ -1,29 +1,29 @@
 import type { Message, NodeEvent } from '../node/node.ts';
 import { isClient } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
-import { describeNote } from '../trace/notes.ts';
-import { describeRequest, formatterOf, describeDisk } from '../transcript/describe.ts';
-import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
+import { formatChange } from '../protocol/state-change.ts';
+import { adapterOf, describeDisk } from '../transcript/describe.ts';
 import {
-  isNumberedEvent,
-  isNumberedNodeEvent,
-  formatEmittedEffect,
-  formatRawChanges,
-  formatStep,
-  formatTraceEvent,
-} from '../transcript/transcript.ts';
+  describeEffect,
+  describePrints,
+  descriptionOf,
+  effectLabel,
+  formatTrigger,
+  rawChangesOf,
+  type EventDescription,
+} from '../transcript/describe-event.ts';
+import { describeBehaviour } from '../transcript/narrate-behaviour.ts';
+import { describeBeginning, isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
 import type { ReceivedVote } from '../protocol/diagram-adapter.ts';
 import type { DiagramPatch, RowKind, DiagramRow, NodeChange, Partition, RunningTimer, Arrow } from './diagram.ts';
 import {
   labelOf,
   replyLabelOf,
   replyTokenOf,
-  timerLabelOf,
   tokenOf,
   voteOf,
-  headlineOf,
+  mainChangeOf,
   phraseOf,
-  effectLabel,
   describeResult,
 } from './labels.ts';
 import { NodeChanges, type Change } from './node-changes.ts';
@@ -31,7 +31,6 @@ import { outcomesOf } from './node-state.ts';
 import { groupsOf } from './partition.ts';
 import { MessageTracker } from './message-tracker.ts';
 import { OwnVotes } from './own-votes.ts';
-import { RAW_INDENT } from './raw-lines.ts';
 import { messageIn, ValueNames } from './value-names.ts';
 import type { Mutable } from '../kernel/mutable.ts';
 
@@ -43,6 +42,7 @@ export type DrawnRun = Omit<DiagramPatch, 'ending'> & { readonly lastRowByNode: 
 const RESULTS_MAX = 2;
 /** A longer message or disk would fill a sentence. */
 const PHRASE_LENGTH_MAX = 48;
+const RAW_INDENT = '    ';
 
 /** Converts a trace to a sequence diagram. Each row (in `moments`) holds one event and its immediate effects. */
 export function drawRun(events: readonly TraceEvent[], names = new ValueNames(events)): DrawnRun {
@@ -103,22 +103,19 @@ export class DiagramBuilder {
       case 'leave':
         return this.#onEffect(event);
       case 'written':
-        this.#continueRow(event, 'write', 'written').writes = true;
+        this.#continueRow(event, 'write').writes = true;
         return this.#recordChange(event.node, this.#nodeChanges.ofDisk(event.node, event.disk));
       case 'network':
         return this.#onNetworkFault(event);
       case 'links':
         return this.#onLinks(event);
-      case 'note':
-        this.#startRow(event, 'note', describeNote(event.text));
-        return;
       case 'crash':
-        this.#startRow(event, 'crash', 'crashes');
+        this.#startRow(event, 'crash');
         return this.#recordChange(event.node, this.#nodeChanges.ofCrash(event.node, event.disk));
       case 'restart':
         return this.#onRestart(event);
       default:
-        this.#startRow(event, event.kind, event.kind === 'pause' ? 'pauses' : 'resumes');
+        this.#startRow(event, event.kind);
     }
   }
 
@@ -129,12 +126,22 @@ export class DiagramBuilder {
 
   /** Adds a row for a step of a played run that left no event in the trace. */
   addRow(at: number, node: string, label: string, lines: readonly string[]): void {
-    this.#rows.push({ at, mark: 'other', node: this.#column(node), label, lines: [...lines], rawLines: [] });
+    this.#rows.push({
+      at,
+      mark: 'other',
+      node: this.#column(node),
+      label,
+      opening: { kind: 'fallback', text: label },
+      lines: [...lines],
+      rawLines: [],
+    });
   }
 
   /** Adds a row for an event whose handler failed. The trace leaves that event out. */
-  addFailedStep(at: number, node: string, event: NodeEvent, lines: readonly string[]): void {
+  addFailedStep(at: number, node: string, event: NodeEvent, output: readonly string[]): void {
+    const lines = [this.#names.rename(formatTrigger(node, event))];
     this.addRow(at, node, 'fails while it handles an event', lines);
+    this.#addPrints(describePrints({ node, output }));
     if (isNumberedNodeEvent(event)) this.#lastRow.number = this.#eventNumber + 1;
     else if (event.kind === 'durable') this.#lastRow.writeCount = 1;
   }
@@ -163,7 +170,7 @@ export class DiagramBuilder {
 
   /** If the last event sent a message, labels its row with that. Call it when the run has ended. */
   showLastSend(): void {
-    if (this.#sending !== undefined) this.#lastRow.effect = `sends ${this.#sending}`;
+    if (this.#sending !== undefined) this.#showEffect(`sends ${this.#sending}`);
   }
 
   /** Returns what has been drawn or changed since the last call. */
@@ -194,7 +201,7 @@ export class DiagramBuilder {
     const { states, disks, adversaries = {}, after } = event;
     for (const id of Object.keys(states).filter(this.#isShown))
       this.#nodes.push({ id, ...(adversaries[id] && { faulty: describeBehaviour(adversaries[id]) }) });
-    this.#startRow(event, 'begin', after ? `after ${after.events} events` : 'the run starts');
+    this.#startRow(event, 'begin');
     for (const [node, state] of Object.entries(states).filter(([id]) => this.#isShown(id))) {
       this.#lastRowByNode.set(node, 0);
       this.#recordChange(node, this.#nodeChanges.ofState(node, state));
@@ -203,20 +210,24 @@ export class DiagramBuilder {
     for (const [node, mark] of Object.entries(after?.stopped ?? {})) {
       const status = mark === 'crash' ? 'is down' : 'is paused';
       const lines = [`— ${node} ${status}`];
-      this.#rows.push({ at: event.at, mark, label: status, lines, rawLines: [], node: this.#column(node) });
+      this.#rows.push({
+        at: event.at,
+        mark,
+        label: status,
+        opening: { kind: 'phrase', text: status },
+        lines,
+        rawLines: [],
+        node: this.#column(node),
+      });
     }
     this.#eventNumber = after?.events ?? 0;
   }
 
   #onRestart(event: EventOf<'restart'>): void {
-    const { isDiskless } = formatterOf(event.state);
-    const row = this.#startRow(
-      event,
-      'restart',
-      isDiskless ? 'restarts with an empty memory' : 'restarts from its disk',
-    );
+    const { isDiskless } = adapterOf(event.state);
+    this.#startRow(event, 'restart');
     const disk = this.#names.rename(describeDisk(event.state));
-    if (!isDiskless && disk.length <= PHRASE_LENGTH_MAX) row.effect = disk;
+    if (!isDiskless && disk.length <= PHRASE_LENGTH_MAX) this.#showEffect(disk, 'field');
     this.#recordChange(event.node, this.#nodeChanges.ofState(event.node, event.state));
   }
 
@@ -226,7 +237,7 @@ export class DiagramBuilder {
       this.hasOpenRow &&
       ((trigger.kind === 'start' && (this.#rows.length === 1 || this.#lastRow.mark === 'restart')) ||
         (trigger.kind === 'durable' && changed.length === 0));
-    const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(trigger), this.#labelOf(node, trigger));
+    const row = isQuiet ? this.#lastRow : this.#startRow(event, rowKindOf(trigger), this.#arrivalLabel(trigger));
     const index = this.#rows.length - 1;
     if (trigger.kind === 'durable' && row.node === this.#column(node)) row.writeCount = (row.writeCount ?? 0) + 1;
     if (trigger.kind === 'message' || trigger.kind === 'reply') {
@@ -244,27 +255,15 @@ export class DiagramBuilder {
       this.#recordVote(node, voteOf(event, this.#names.nameOf));
     }
     if (isQuiet && changed.length === 0) return;
-    const effect = headlineOf(event);
-    if (effect !== undefined) row.effect = effect;
+    const change = mainChangeOf(event);
+    if (change) this.#showEffect(change.text, change.kind);
     if (row.node === this.#column(node)) this.#addOutcomes(outcomesOf(event));
     this.#recordChange(node, this.#nodeChanges.ofState(node, after));
   }
 
-  #labelOf(node: string, trigger: NodeEvent): string {
-    switch (trigger.kind) {
-      case 'message':
-        return this.#messageLabel(trigger.message);
-      case 'reply':
-        return replyLabelOf(trigger.request, trigger.reply);
-      case 'timer':
-        return timerLabelOf(node, trigger.name);
-      case 'client':
-        return `${isClient(node) ? '' : 'client: '}${describeRequest(trigger.message)}`;
-      case 'start':
-        return 'starts';
-      case 'durable':
-        return 'written';
-    }
+  #arrivalLabel(trigger: NodeEvent): string | undefined {
+    if (trigger.kind === 'message') return this.#messageLabel(trigger.message);
+    return trigger.kind === 'reply' ? replyLabelOf(trigger.request, trigger.reply) : undefined;
   }
 
   #messageLabel(message: Message): string {
@@ -279,10 +278,10 @@ export class DiagramBuilder {
   /** Handles a `leave` event, in which a node emits an effect (`departure`) such as a message or a disk write. */
   #onEffect(event: EventOf<'leave'>): void {
     const { node, departure } = event;
-    const row = this.#continueRow(event, 'other', effectLabel(departure));
+    const row = this.#continueRow(event, 'other');
     if (departure.kind === 'answer' || departure.kind === 'apply' || departure.kind === 'decide') {
       const takesPriority = departure.kind === 'decide' || row.effect === undefined;
-      if (takesPriority && row.label !== effectLabel(departure)) row.effect = effectLabel(departure);
+      if (takesPriority && row.label !== effectLabel(departure)) this.#showEffect(effectLabel(departure));
       const result = this.#names.rename(describeResult(node, departure));
       row.results = [...(row.results ?? []), result].slice(-RESULTS_MAX);
       return;
@@ -310,7 +309,7 @@ export class DiagramBuilder {
     this.#recordVote(node, vote);
     const conflict = this.#ownVotes.record(departure.message, vote);
     if (conflict === undefined) return;
-    row.effect = conflict;
+    this.#showEffect(conflict);
     this.#addOutcomes([conflict]);
     this.#sending = undefined;
     // The line about the send stays last, so that further receivers can join it.
@@ -319,18 +318,17 @@ export class DiagramBuilder {
 
   #onNetworkFault(event: EventOf<'network'>): void {
     if (this.hasOpenRow) this.#appendDescription(event);
-    else this.#startRow(event, 'loss', `${event.message} from ${event.from} to ${event.to} is lost`);
+    else this.#startRow(event, 'loss');
     this.messages.recordFate(event, this.#rows.length - 1);
   }
 
   #onLinks(event: EventOf<'links'>): void {
     this.#endPartition();
-    const [text = ''] = formatTraceEvent(event);
     const servers = this.#nodes.map(({ id }) => id).filter((id) => !isClient(id));
     const isAmongServers = event.cut.length > 0 && !event.cut.flat().some(isClient);
     const groups = isAmongServers ? groupsOf(servers, event.cut) : null;
     const sides = [...new Set(groups)].map((group) => servers.filter((_, i) => groups?.[i] === group).join(' '));
-    this.#startRow(event, 'links', groups ? `partition: ${sides.join(' | ')}` : text);
+    this.#startRow(event, 'links', groups ? `partition: ${sides.join(' | ')}` : undefined);
     const from = this.#rows.length - 1;
     const cut = event.cut.map(([sender, receiver]) => [this.#column(sender), this.#column(receiver)] as const);
     if (cut.length > 0) this.#partitions.push({ from, to: from, groups, cut });
@@ -346,28 +344,33 @@ export class DiagramBuilder {
   }
 
   /** Adds the event to the last row if that belongs to the same node; otherwise starts a new row. */
-  #continueRow(event: EventOf<'leave' | 'written'>, mark: RowKind, label: string): RowDraft {
+  #continueRow(event: EventOf<'leave' | 'written'>, mark: RowKind): RowDraft {
     if (!this.hasOpenRow || this.#lastRowByNode.get(event.node) !== this.#rows.length - 1)
-      return this.#startRow(event, mark, label);
+      return this.#startRow(event, mark);
     this.#appendDescription(event);
     return this.#lastRow;
   }
 
-  #startRow(event: TraceEvent, mark: RowKind, label: string): RowDraft {
+  #startRow(event: TraceEvent, mark: RowKind, label?: string): RowDraft {
+    const description = descriptionOf(event);
     const row: RowDraft = {
       at: event.at,
       ...(isNumberedEvent(event) && { number: this.#eventNumber }),
       mark,
-      label,
+      label: label ?? description.label ?? '',
+      opening: description.opening,
       lines: [],
-      rawLines: event.kind === 'step' ? [...formatRawChanges(event)] : [],
+      rawLines:
+        event.kind === 'step'
+          ? rawChangesOf(event, description.changes).map((one) => formatChange(event.node, one))
+          : [],
     };
     if ('node' in event) {
       row.node = this.#column(event.node);
       this.#lastRowByNode.set(event.node, this.#rows.length);
     }
     this.#rows.push(row);
-    this.#describe(event);
+    this.#describe(event, description);
     this.#lastDescribed = event;
     return row;
   }
@@ -375,13 +378,13 @@ export class DiagramBuilder {
   #appendDescription(event: TraceEvent): void {
     const { lines } = this.#lastRow;
     const receiver = additionalReceiver(this.#lastDescribed, event);
-    if (receiver === undefined) this.#describe(event);
+    if (receiver === undefined) this.#describe(event, descriptionOf(event));
     else lines.push(`${lines.pop() ?? ''}, ${receiver}`);
     this.#lastDescribed = event;
   }
 
   /** Adds an event's lines to the last row, with short value names. The learner's prints stay as they are. */
-  #describe(event: TraceEvent): void {
+  #describe(event: TraceEvent, { headline, changes = [], prints = [] }: EventDescription): void {
     const { lines, rawLines } = this.#lastRow;
     const message = messageIn(event);
     const alias = message && this.#names.aliasIn(message);
@@ -390,9 +393,22 @@ export class DiagramBuilder {
       lines.push(`${alias.name} stands for ${alias.value}`);
       rawLines.push(`${alias.name} has digest ${alias.digest}`);
     }
-    const [described, printCount] =
-      event.kind === 'step' ? [formatStep(event), event.output.length] : [formatTraceEvent(event), 0];
-    lines.push(...described.map((line, i) => (i < described.length - printCount ? this.#names.rename(line) : line)));
+    const details = event.kind === 'step' ? changes.map((change) => `  ${formatChange(event.node, change)}`) : [];
+    lines.push(...(event.kind === 'begin' ? describeBeginning(event) : [headline, ...details]).map(this.#names.rename));
+    this.#addPrints(prints);
+  }
+
+  #addPrints(prints: readonly string[]): void {
+    if (prints.length === 0) return;
+    this.#lastRow.prints = prints;
+    this.#lastRow.lines.push(...prints.map((line) => `  ${line}`));
+  }
+
+  #showEffect(effect: string, kind?: DiagramRow['effectKind']): void {
+    const row = this.#lastRow;
+    row.effect = effect;
+    if (kind) row.effectKind = kind;
+    else delete row.effectKind;
   }
 
   #column(node: string): number {
@@ -441,6 +457,7 @@ function additionalReceiver(previous: TraceEvent | undefined, event: TraceEvent)
   const [first, second] = [previous.departure, event.departure];
   if (!('to' in first) || !('to' in second)) return undefined;
   const isSame =
-    formatEmittedEffect(previous.node, first) === formatEmittedEffect(event.node, { ...second, to: first.to });
+    previous.node === event.node &&
+    describeEffect(event.node, first) === describeEffect(event.node, { ...second, to: first.to });
   return isSame ? second.to : undefined;
 }

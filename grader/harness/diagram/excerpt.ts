@@ -15,7 +15,12 @@ export function diagramIndexOf([begin, ...events]: readonly TraceEvent[], names:
 }
 
 /** Returns the cluster view's sentence for an event and some of its effects, without drawing the run before it. */
-export function sentenceOfEvents(nodes: readonly NodeId[], events: readonly TraceEvent[], names: ValueNames): string {
+export function sentenceOfEvents(
+  nodes: readonly NodeId[],
+  events: readonly TraceEvent[],
+  names: ValueNames,
+  title?: string,
+): string {
   const states = Object.fromEntries(nodes.map((node) => [node, {}]));
-  return sentenceOf(diagramIndexOf([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names), 1);
+  return sentenceOf(diagramIndexOf([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names), 1, title);
 }

@@ -6,6 +6,9 @@ import { VoteTallies, formatTally } from './vote-tallies.ts';
 
 type FieldValues = Readonly<Record<string, DiagramValue>>;
 
+/** Bounds the list of eras, because faulty code may use any term. */
+const ERA_NUMBER_MAX = 999;
+
 export type Change = Omit<NodeChange, 'node'>;
 
 /** Remembers what a diagram displays for each node, and returns only what an event changes. */
@@ -68,12 +71,11 @@ export class NodeChanges {
     return this.#ifChanged(node, 'timer', timer, null);
   }
 
-  readonly #eraOf: EraOf = (name) => {
+  readonly #eraOf: EraOf = (name, number = NaN) => {
     const known = this.eras.lastIndexOf(name);
     if (known >= 0) return known;
-    // A name such as `term 2` gets its number as its index, so that it has the same colour in every run.
-    const number = Number(/^\D+ (\d{1,3})$/.exec(name)?.[1] ?? NaN);
-    const index = Number.isNaN(number) || this.eras[number] ? this.eras.length : number;
+    const isFree = Number.isInteger(number) && number >= 0 && number <= ERA_NUMBER_MAX && !this.eras[number];
+    const index = isFree ? number : this.eras.length;
     while (this.eras.length < index) this.eras.push('');
     this.eras[index] = name;
     return index;

@@ -17,7 +17,7 @@ export function fieldsOf(
   try {
     // `own` holds any extra data that the learner's code stores in the state.
     const { own } = state;
-    const described = Object.entries(presentationOf(state).diagram.fields(state, eraOf));
+    const described = Object.entries(presentationOf(state).adapter.fields(state, eraOf));
     const fields: Readonly<Record<string, DiagramValue | undefined>> = {
       ...Object.fromEntries(
         described.map(([name, value]) => [name, typeof value === 'string' ? rename(value) : value]),
@@ -38,7 +38,7 @@ export function fieldsOf(
 /** Returns the node's current era and its role in it, such as leader; undefined if the state is malformed. */
 export function eraRoleOf(state: StateCopy, eraOf: EraOf, node: string): EraRole | undefined {
   try {
-    return presentationOf(state).diagram.standing(state, eraOf, node);
+    return presentationOf(state).adapter.standing(state, eraOf, node);
   } catch {
     return undefined;
   }
@@ -47,7 +47,7 @@ export function eraRoleOf(state: StateCopy, eraOf: EraOf, node: string): EraRole
 /** Returns the node's row in the grid; undefined if the state is empty or malformed. */
 export function summaryOf(state: StateCopy, eraOf: EraOf, node: string): NodeSummary | undefined {
   try {
-    return Object.keys(state).length === 0 ? undefined : presentationOf(state).diagram.summary?.(state, eraOf, node);
+    return Object.keys(state).length === 0 ? undefined : presentationOf(state).adapter.summary?.(state, eraOf, node);
   } catch {
     return undefined;
   }
@@ -56,7 +56,7 @@ export function summaryOf(state: StateCopy, eraOf: EraOf, node: string): NodeSum
 /** Returns what a step did, as phrases that follow the node's name; none if a state is malformed. */
 export function outcomesOf(step: StepEvent): readonly string[] {
   try {
-    return step.changed.length === 0 ? [] : (presentationOf(step.after).diagram.outcomes?.(step) ?? []);
+    return step.changed.length === 0 ? [] : (presentationOf(step.after).adapter.outcomes?.(step) ?? []);
   } catch {
     return [];
   }

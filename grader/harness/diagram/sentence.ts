@@ -4,50 +4,37 @@ import type { DiagramIndex } from './diagram-index.ts';
 
 const SENDS_NAMED_MAX = 2;
 const RECEIVERS_NAMED_MAX = 2;
-const RPC_TIMEOUT = 'RPC times out';
 
-/** Describes one row in a sentence: the event, what the node did, and what it sent. */
-export function sentenceOf(index: DiagramIndex, rowIndex: number): string {
+/**
+ * Describes one row in a sentence: the event, what the node did, and what it sent. `title` follows the node's name, as
+ * in `S1, leader of term 2, crashes.`
+ */
+export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string): string {
   const { moments, nodes } = index.diagram;
   const row = moments[rowIndex];
-  if (!row) return '';
+  if (!row?.opening) return '';
+  const { opening, outcomes, effect = '', effectKind } = row;
+  const trigger = opening.kind === 'arrival' ? describeArrival(index, rowIndex, row) : opening.text;
   const name = nodes[row.node ?? -1]?.id;
   if (name === undefined) {
-    const text = capitalize(row.mark === 'links' ? describeLinks(index, rowIndex) : row.label);
+    const text = describePartition(index, rowIndex) ?? trigger;
     return text.endsWith('?') ? text : `${text}.`;
   }
-  const trigger = describeTrigger(index, rowIndex, row, name);
-  const { outcomes = [], effect = '', mark, label } = row;
-  // Without outcomes, there is only the diagram's label for the change, which may be a phrase or a field's new value.
-  const change = row.outcomes || effect.startsWith('sends ') ? '' : effect;
-  const isPhrase = /^[a-z]+s [^→]*$/.test(change);
-  const aside = change === '' || isPhrase ? '' : ` (${change})`;
-  const actions = [...outcomes, ...(isPhrase ? [change] : []), ...describeSends(index, rowIndex)];
-  if (mark === 'timer' && label.endsWith(' timer'))
-    return `${name}’s ${label} fires${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
-  const isImplied =
-    actions.length > 0 &&
-    aside === '' &&
-    (mark === 'timer' ? label !== RPC_TIMEOUT : mark === 'other' && label !== 'starts');
-  return `${name} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
+  const aside = outcomes || !effectKind || effectKind === 'action' || effect === '' ? '' : ` (${effect})`;
+  const actions = [...(outcomes ?? (effectKind === 'action' ? [effect] : [])), ...describeSends(index, rowIndex)];
+  const subject = title === undefined ? name : `${name}, ${title},`;
+  if (opening.kind === 'timer') {
+    const owner = title === undefined ? `${name}’s` : `At ${subject} the`;
+    return `${owner} ${trigger} fires${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
+  }
+  const isImplied = opening.kind === 'fallback' && actions.length > 0 && aside === '';
+  return `${subject} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
 }
 
-function describeTrigger(index: DiagramIndex, rowIndex: number, { mark, label }: DiagramRow, name: string): string {
-  switch (mark) {
-    case 'message': {
-      const [arrow] = index.arrivalsAt(rowIndex);
-      const sender = index.diagram.nodes[arrow?.sender ?? -1]?.id;
-      return `receives ${arrow?.phrase ?? label}${sender === undefined ? '' : ` from ${sender}`}`;
-    }
-    case 'timer':
-      return label === RPC_TIMEOUT ? 'gives up waiting for a reply' : `continues (${label})`;
-    case 'client':
-      return isClient(name) ? `is asked to ${label}` : `is asked by a client to ${label.replace(/^client: /, '')}`;
-    case 'write':
-      return 'finishes writing to its disk';
-    default:
-      return label;
-  }
+function describeArrival(index: DiagramIndex, rowIndex: number, { label }: DiagramRow): string {
+  const [arrow] = index.arrivalsAt(rowIndex);
+  const sender = index.diagram.nodes[arrow?.sender ?? -1]?.id;
+  return `receives ${arrow?.phrase ?? label}${sender === undefined ? '' : ` from ${sender}`}`;
 }
 
 function describeSends(index: DiagramIndex, rowIndex: number): readonly string[] {
@@ -76,23 +63,18 @@ function describeSends(index: DiagramIndex, rowIndex: number): readonly string[]
   return sends.length === 0 ? [] : [`sends ${joinWithAnd(sends)}`];
 }
 
-function describeLinks(index: DiagramIndex, rowIndex: number): string {
-  const { nodes, partitions, moments } = index.diagram;
+function describePartition(index: DiagramIndex, rowIndex: number): string | undefined {
+  const { nodes, partitions } = index.diagram;
   const { groups } = partitions.find(({ from }) => from === rowIndex) ?? {};
-  if (!groups) return moments[rowIndex]?.label ?? '';
+  if (!groups) return undefined;
   const sides = [...new Set(groups)].map((group) =>
     groups.flatMap((other, node) => (other === group ? [nodes[node]?.id ?? ''] : [])).join(' '),
   );
-  return `the network is split into ${joinWithAnd(sides.map((side) => `{${side}}`))}`;
+  return `The network is split into ${joinWithAnd(sides.map((side) => `{${side}}`))}`;
 }
 
 function joinWithAnd(phrases: readonly string[]): string {
   return phrases.length <= 2
     ? phrases.join(' and ')
     : `${phrases.slice(0, -1).join(', ')}, and ${phrases.at(-1) ?? ''}`;
-}
-
-/** Leaves a message type or another name from code as it is. */
-function capitalize(text: string): string {
-  return /^(?:the|all|only|links|after|plan)\b/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }

@@ -106,7 +106,7 @@ function collectValues(events: readonly TraceEvent[]): ReadonlyMap<string, strin
     if (!message) continue;
     const revealed = revealedBy(message);
     if (revealed) record(...revealed);
-    else findInPresentations(({ diagram }) => diagram.vote?.(message, record), message);
+    else findInPresentations(({ adapter }) => adapter.vote?.(message, record), message);
   }
   return values;
 }
@@ -118,7 +118,7 @@ export function messageIn(event: TraceEvent): Message | undefined {
 }
 
 function revealedBy(message: Message): readonly [digest: string, value: string] | undefined {
-  return findInPresentations(({ diagram }) => diagram.explains?.(message), message);
+  return findInPresentations(({ adapter }) => adapter.explains?.(message), message);
 }
 
 function prefixOf(digest: string): string {

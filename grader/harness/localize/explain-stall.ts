@@ -13,7 +13,7 @@ import {
   type StuckNode,
   type TimedDelivery,
 } from '../protocol/stall.ts';
-import type { StepEvent } from '../protocol/trace-formatter.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import { clip } from '../protocol/value-text.ts';
 import type { Link, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { Emission } from '../trace/typed-events.ts';

@@ -1,7 +1,7 @@
 import type { Run } from '../cluster/simulation.ts';
 import { isEqual } from '../kernel/plain.ts';
 import { type NodeId, isClient } from '../node/node.ts';
-import type { StepEvent } from '../protocol/trace-formatter.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { isNumberedEvent } from '../transcript/transcript.ts';

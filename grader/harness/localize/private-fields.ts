@@ -1,6 +1,6 @@
 import { isEqual, isRecord } from '../kernel/plain.ts';
 import type { NodeId } from '../node/node.ts';
-import type { StepEvent } from '../protocol/trace-formatter.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import { valueText } from '../protocol/value-text.ts';
 import { safeCopy } from './path/safe-copy.ts';
 

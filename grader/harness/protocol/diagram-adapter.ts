@@ -4,7 +4,7 @@ import type { StateCopy, EmittedEffect } from '../trace/events.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 
 /**
- * Supplies a protocol's labels for diagrams. It must tolerate malformed states and messages, because submissions
+ * The members of a `ProtocolAdapter` that draw. They must tolerate malformed states and messages, because submissions
  * produce them. A report takes a failure's sentences from `outcomes`, and its picture from `summary`. Without them, it
  * shows plain fields.
  */
@@ -32,7 +32,7 @@ export interface DiagramAdapter {
    * with `then` follows the step's applies and decisions.
    */
   readonly outcomes?: (step: StepEvent) => readonly string[];
-  /** Likewise for the application of an entry, if no formatter has words for it. */
+  /** A `ProtocolAdapter` calls this `appliedOutcome`. */
   readonly applied?: (effect: Extract<EmittedEffect, { kind: 'apply' }>) => string | undefined;
   /** How a message and a reply look on their way. The default is a `signal` with the message's type. */
   readonly token?: (message: Message, nameOf: DigestNamer) => MessageToken | undefined;
@@ -86,8 +86,11 @@ export interface MessageToken {
   readonly text: string;
 }
 
-/** Maps the name of an era, such as `term 2`, to its number. An era is a term, ballot, view or round. */
-export type EraOf = (name: string) => number;
+/**
+ * Maps the name of an era, such as `term 2`, to the index of its colour. An era is a term, ballot, view or round. One
+ * with a `number` has the same colour in every run.
+ */
+export type EraOf = (name: string, number?: number) => number;
 
 /** Returns a readable name for a digest, if the run has revealed its content. */
 export type DigestNamer = (digest: string | null) => string;

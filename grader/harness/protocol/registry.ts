@@ -2,19 +2,25 @@ import type { Message } from '../node/node.ts';
 import type { Checker } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
-import type { Presentation, ProtocolDefinition } from './protocol.ts';
+import type { ProtocolPresentation } from './presentation.ts';
+import type { ProtocolDefinition } from './protocol.ts';
+// oxlint-disable-next-line no-restricted-imports -- Courses' protocols may have the released shape.
+import { withAdapter } from '../../legacy/split-presentation.ts';
 
 /** The harness is protocol-agnostic. `grader/protocols` fills this registry by calling `useProtocols`. */
 let factories: readonly NodeFactory[] = [];
 let checkers: Readonly<Record<string, Checker>> = {};
-let presentations: readonly Presentation[] = [];
+let presentations: readonly ProtocolPresentation[] = [];
 
 /** Registers the protocols. A derived protocol must be listed after those it builds on. */
 export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
   factories = protocols.flatMap((protocol) => protocol.factories);
   checkers = Object.assign({}, ...protocols.map((protocol) => protocol.checkers)) as Readonly<Record<string, Checker>>;
   // Try derived protocols first.
-  presentations = protocols.flatMap(({ presentation }) => presentation ?? []).reverse();
+  presentations = protocols
+    .flatMap(({ presentation }) => presentation ?? [])
+    .map(withAdapter)
+    .reverse();
 }
 
 /** Returns the factory for `part` (the name of a task's module), or the default if no protocol defines it. */
@@ -60,7 +66,7 @@ export function checkersNamed(names: readonly string[]): readonly Checker[] {
  * Returns the presentation (a protocol's text and diagram formatting) that recognizes one of the states. Falls back to
  * the first protocol's, as for a client's state.
  */
-export function presentationOf(...states: readonly StateCopy[]): Presentation {
+export function presentationOf(...states: readonly StateCopy[]): ProtocolPresentation {
   return requireRegistered(presentations.find(({ recognizes }) => states.some(recognizes)) ?? presentations.at(-1));
 }
 
@@ -75,19 +81,19 @@ export function playableTasks(include: (factory: NodeFactory) => boolean = () =>
 }
 
 /** Returns the presentation that recognizes the trace's initial states. */
-export function presentationOfTrace([first]: readonly TraceEvent[]): Presentation {
+export function presentationOfTrace([first]: readonly TraceEvent[]): ProtocolPresentation {
   return presentationOf(...(first?.kind === 'begin' ? Object.values(first.states) : []));
 }
 
 /** Returns the presentations that may interpret a message. */
-function presentationsFor(message: Message | undefined): readonly Presentation[] {
+function presentationsFor(message: Message | undefined): readonly ProtocolPresentation[] {
   const owner = message && presentations.find(({ ownsMessage }) => ownsMessage?.(message));
   return owner ? [owner] : presentations;
 }
 
 /** Applies `select` to each presentation that may interpret `message`, and returns the first defined result. */
 export function findInPresentations<T>(
-  select: (presentation: Presentation) => T | undefined,
+  select: (presentation: ProtocolPresentation) => T | undefined,
   message?: Message,
 ): T | undefined {
   for (const presentation of presentationsFor(message)) {
@@ -98,7 +104,7 @@ export function findInPresentations<T>(
 }
 
 export function collectFromPresentations<T>(
-  select: (presentation: Presentation) => readonly T[] | undefined,
+  select: (presentation: ProtocolPresentation) => readonly T[] | undefined,
   message?: Message,
 ): T[] {
   const all: T[] = [];

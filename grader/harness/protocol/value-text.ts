@@ -126,7 +126,7 @@ export function isSignedWithOnly(value: unknown, fields: readonly string[]): boo
 
 /** Returns a protocol's own notation for the value, if there is one. */
 export function notationOf(value: unknown): string | undefined {
-  return isRecord(value) ? findInPresentations(({ formatter }) => formatter.notation?.(value)) : undefined;
+  return isRecord(value) ? findInPresentations(({ adapter }) => adapter.notation?.(value)) : undefined;
 }
 
 /** Shortens the digests in a composite key, such as `0:1:<digest>`. */

@@ -2,7 +2,7 @@ import { ValueNames, type StoredNames } from '../diagram/value-names.ts';
 import { isRecord } from '../kernel/plain.ts';
 import { findInPresentations } from '../protocol/registry.ts';
 import { isHash, isSigned, withShortHashes, type SignedMessage } from '../protocol/value-text.ts';
-import type { DigestedValue } from '../protocol/trace-formatter.ts';
+import type { DigestedValue } from '../protocol/adapter.ts';
 import { digest } from '../signing/digest.ts';
 import type { CallOutcome, Row } from './row.ts';
 
@@ -11,7 +11,7 @@ const UNKNOWN_NAMES = ['X', 'Y', 'Z'];
 
 /** Returns the value in this message that other messages refer to by digest. */
 export function digestedIn(message: SignedMessage): DigestedValue | undefined {
-  return findInPresentations(({ formatter }) => formatter.digested?.(message));
+  return findInPresentations(({ adapter }) => adapter.digested?.(message));
 }
 
 /**

@@ -7,6 +7,7 @@ import type { Json } from '../kernel/codec.ts';
 import type { LineFindings } from '../localize/findings.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
+import type { TranscriptEntry } from '../transcript/transcript.ts';
 import type { Rule } from '../trace/checker.ts';
 import type { Facts, Mismatch } from './problem.ts';
 import type { Stall } from '../localize/explain-stall.ts';
@@ -187,8 +188,10 @@ export interface RunTranscript {
   /** The number of trace events. `hash` is their SHA-256, which is the same on every machine. */
   readonly events: number;
   readonly hash: string;
+  /** Text that is printed as it is. A cluster run has `entries` instead. */
   readonly lines: readonly string[];
-  /** A condensed form of `lines`, grouped by triggering event. Present only for cluster runs. */
+  readonly entries?: readonly TranscriptEntry[];
+  /** A condensed form of `entries`, grouped by triggering event. */
   readonly story?: readonly CondensedEvent[];
   /** The encoded trace, if requested. */
   readonly trace?: Json;

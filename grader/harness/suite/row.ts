@@ -3,7 +3,7 @@ import type { Message } from '../node/node.ts';
 import { describeSide, differencesOf } from '../protocol/value-differences.ts';
 import { isSigned, notationOf, valueText } from '../protocol/value-text.ts';
 import { simulatedSigner } from '../signing/simulated.ts';
-import { describeMessage, formatterOf } from '../transcript/describe.ts';
+import { describeMessage, adapterOf } from '../transcript/describe.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { ArgumentSpec } from '../cluster/code-host.ts';
@@ -198,7 +198,7 @@ export function describeStateField(state: object, field: string): string {
 
 function shortFormOf(fields: StateCopy, field: string): string | undefined {
   try {
-    const text = formatterOf(fields).value?.(field, fields[field]);
+    const text = adapterOf(fields).value?.(field, fields[field]);
     return text && (text.startsWith('{') ? text : `{${text}}`);
   } catch {
     // A row's state may come from the submission, which can store anything in the field.

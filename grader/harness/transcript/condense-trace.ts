@@ -1,28 +1,24 @@
-import type { Message, Milliseconds, NodeEvent, NodeId } from '../node/node.ts';
+import type { Message, NodeEvent, NodeId } from '../node/node.ts';
 import type { EmittedEffect, StateCopy, TraceEvent } from '../trace/events.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
-import { describeDisk, describeMessage, formatterOf } from './describe.ts';
-import { formatTrigger, narrate, narrateChanges } from './narrate.ts';
-import { isNumberedEvent, isNumberedNodeEvent, formatEmittedEffect, formatTraceEvent } from './transcript.ts';
+import { formatChange, type StateChange } from '../protocol/state-change.ts';
+import { describeDisk, adapterOf } from './describe.ts';
+import { describeAdversaries, describeEffect, descriptionOf, formatTrigger } from './describe-event.ts';
+import { narrate } from './narrate.ts';
+import { isNumberedEvent, isNumberedNodeEvent, type TranscriptEntry } from './transcript.ts';
 import { EffectOwners } from '../trace/effect-owners.ts';
 import { eventKeyOf } from '../trace/event-key.ts';
 
 /** One entry of a condensed transcript: an event with its state changes and effects. */
-export interface CondensedEvent {
-  /** The event's number in reports, if it has one. */
-  readonly number?: number;
-  readonly at: Milliseconds;
+export interface CondensedEvent extends TranscriptEntry {
   /** The node that handled the event, then the sender, if any. */
   readonly nodes: readonly NodeId[];
-  readonly text: string;
   /** For a step: its key from `eventKeyOf`, and the state fields that it changed. */
   readonly eventKey?: string;
   readonly changed?: readonly string[];
-  /** Detail lines: the state changes, then the effects. */
-  readonly more: readonly string[];
   /** For a key event: facts about the value that the failure concerns, such as who has it now. */
   readonly notes?: readonly string[];
-  /** The event changed nothing that the protocol's formatter reports. */
+  /** The event changed nothing that the protocol's adapter reports. */
   readonly isQuiet?: true;
 }
 
@@ -32,13 +28,13 @@ export interface UnfinishedEvent {
   readonly event?: NodeEvent | undefined;
 }
 
-type ChangesDescriber = (step: StepEvent) => readonly string[];
+type ChangesDescriber = (step: StepEvent) => readonly StateChange[];
 
 /** Groups each event with the effects that it caused, even if they waited for a write. */
 export function condenseTrace(
   events: readonly TraceEvent[],
   failed?: UnfinishedEvent,
-  describeChanges: ChangesDescriber = narrateChanges,
+  describeChanges?: ChangesDescriber,
 ): readonly CondensedEvent[] {
   const builder = new TraceCondenser(describeChanges);
   for (const event of events) builder.add(event);
@@ -64,10 +60,10 @@ class TraceCondenser {
   /** Each node's latest write. `#written` holds the writes that completed. */
   readonly #writing = new Map<NodeId, EmittedEffect>();
   readonly #written = new Set<EmittedEffect | undefined>();
-  readonly #describeChanges: ChangesDescriber;
+  readonly #describeChanges: ChangesDescriber | undefined;
   #number = 0;
 
-  constructor(describeChanges: ChangesDescriber) {
+  constructor(describeChanges: ChangesDescriber | undefined) {
     this.#describeChanges = describeChanges;
   }
 
@@ -78,8 +74,8 @@ class TraceCondenser {
         for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
         return this.#addDraft(event, {
           nodes: [],
-          text: 'The run starts',
-          changes: [...describeDisks(event.disks), ...narrate(event)],
+          text: textOf(event),
+          changes: [...describeDisks(event.disks), ...describeAdversaries(event)],
         });
       case 'step':
         return this.#step(event);
@@ -130,10 +126,8 @@ class TraceCondenser {
 
   #step(event: StepEvent): void {
     const { node, event: cause, after } = event;
-    const changes = [
-      ...joinChanges(node, this.#describeChanges(event)),
-      ...event.output.map((line) => `${node} prints: ${line}`),
-    ];
+    const { headline, changes: allChanges = [], prints = [] } = descriptionOf(event);
+    const changes = [...joinChanges(node, this.#describeChanges?.(event) ?? allChanges), ...prints];
     this.#states.set(node, after);
     // A completed write that changes no state is merged into the event that started it.
     const writer = cause.kind === 'durable' && changes.length === 0 ? this.#owners.writerOf(node) : undefined;
@@ -142,11 +136,11 @@ class TraceCondenser {
     const request = cause.kind === 'message' ? { request: cause.message } : {};
     this.#addDraft(event, {
       nodes,
-      text: formatTrigger(node, cause),
+      text: headline,
       eventKey: eventKeyOf(cause),
       changed: event.changed,
       changes,
-      effectsMax: formatterOf(after).effectsMax,
+      effectsMax: adapterOf(after).effectsMax,
       ...request,
       ...(cause.kind === 'start' && { isStart: true }),
     });
@@ -161,7 +155,7 @@ class TraceCondenser {
 }
 
 function textOf(event: TraceEvent): string {
-  return formatTraceEvent(event)[0] ?? '';
+  return descriptionOf(event).headline;
 }
 
 function finishDraft(
@@ -169,11 +163,12 @@ function finishDraft(
   written: ReadonlySet<EmittedEffect | undefined>,
 ): CondensedEvent {
   const [node = ''] = nodes;
-  const effectsText = describeEffects(effects, effectsMax, (effect) =>
-    effect.kind === 'persist'
-      ? `${written.has(effect) ? 'writes' : 'begins to write'} to disk`
-      : describeEffect(node, effect, request),
-  );
+  const effectsText = describeEffects(effects, effectsMax, (effect) => {
+    if (effect.kind === 'persist') return `${written.has(effect) ? 'writes' : 'begins to write'} to disk`;
+    return effect.kind === 'send'
+      ? `sends ${effect.message.type} to ${effect.to}`
+      : describeEffect(node, effect, request);
+  });
   const isQuiet =
     number !== undefined &&
     changes.length === 0 &&
@@ -211,18 +206,9 @@ function describeEffects(
   return [...phrases.slice(0, kept), `; … ${phrases.length - kept - 1} more effects`, ...phrases.slice(-1)].join('');
 }
 
-function describeEffect(node: NodeId, effect: EmittedEffect, request: Message | undefined): string {
-  if (effect.kind === 'send') return `sends ${effect.message.type} to ${effect.to}`;
-  const shown = formatEmittedEffect(node, effect).slice(node.length + 1);
-  if (effect.kind !== 'reply' || !request) return shown;
-  // Omit the request, which the event's heading already shows.
-  const requestText = describeMessage(request);
-  return shown.replace(` for ${requestText}`, '');
-}
-
-function joinChanges(node: NodeId, changes: readonly string[]): readonly string[] {
+function joinChanges(node: NodeId, changes: readonly StateChange[]): readonly string[] {
   if (changes.length === 0) return [];
-  return [changes.map((line, i) => (i === 0 ? line.trim() : line.trim().replace(`${node} `, ''))).join(' · ')];
+  return [changes.map((change, i) => (i === 0 ? formatChange(node, change) : change.text)).join(' · ')];
 }
 
 /** Describes the initial disks, grouping equal ones and omitting empty ones. */
@@ -240,7 +226,7 @@ function describeDisks(disks: Readonly<Record<NodeId, StateCopy>>): readonly str
 function describeLostState(state: StateCopy | undefined, disk: StateCopy): readonly string[] {
   if (!state || Object.keys(disk).length === 0) return [];
   try {
-    const unwritten = formatterOf(state).unwritten?.(state, disk);
+    const unwritten = adapterOf(state).unwritten?.(state, disk);
     if (unwritten) return unwritten.length === 0 ? [] : [`not on its disk: ${unwritten.join(' · ')}`];
     const [inMemory, onDisk] = [describeDisk(state), describeDisk(disk)];
     return inMemory === onDisk ? [] : [`in memory: ${inMemory}`, `on disk: ${onDisk}`];

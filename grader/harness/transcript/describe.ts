@@ -3,54 +3,69 @@ import type { Message } from '../node/node.ts';
 import { fittedText, comparableValue } from '../protocol/value-text.ts';
 import type { EmittedEffect, StateCopy } from '../trace/events.ts';
 import { collectFromPresentations, presentationOf, findInPresentations } from '../protocol/registry.ts';
-import type { TraceFormatter } from '../protocol/trace-formatter.ts';
+import type { ProtocolAdapter, ReplyText } from '../protocol/adapter.ts';
 import { describeOutcome as describeKvOutcome } from './narrate-kv.ts';
 
 const DECISION_LENGTH_MAX = 80;
 
-/** Returns the formatter of the protocol that recognizes this state. */
-export function formatterOf(state: StateCopy): TraceFormatter {
-  return presentationOf(state).formatter;
+/** Returns the adapter of the protocol that recognizes this state. */
+export function adapterOf(state: StateCopy): ProtocolAdapter {
+  return presentationOf(state).adapter;
 }
 
 export function describeDisk(state: StateCopy): string {
   // The disk is empty for nodes without persistent fields and for Byzantine nodes that run no code.
-  return Object.keys(state).length === 0 ? 'nothing' : formatterOf(state).disk(state);
+  return Object.keys(state).length === 0 ? 'nothing' : adapterOf(state).disk(state);
 }
 
 /** Formats a message with the first registered protocol that recognizes it, or generically if none does. */
 export function describeMessage(message: Message): string {
+  return describeMessageFrom(message, undefined);
+}
+
+/** Like `describeMessage`, but omits the signer if that is the sender. */
+export function describeMessageFrom(message: Message, sender: string | undefined): string {
   const { type, ...rest } = message as Message & Record<string, unknown>;
   return (
-    findInPresentations(({ formatter }) => formatter.message(message)) ??
+    findInPresentations(({ adapter }) => adapter.message(message, sender)) ??
     `${type}(${comparableValue(rest).replace(/^\{(.*)\}$/, '$1')})`
   );
 }
 
 export function describeReply(request: Message, reply: unknown): string {
-  return findInPresentations(({ formatter }) => formatter.reply?.(request, reply)) ?? `reply ${comparableValue(reply)}`;
+  const described = replyTextOf(request, reply);
+  return typeof described === 'string' ? described : `${described.text} for ${described.request}`;
+}
+
+/** Describes a reply for a reader who has just seen the message `shown`. */
+export function describeReplyAfter(shown: Message | undefined, request: Message, reply: unknown): string {
+  const described = shown && replyTextOf(request, reply);
+  const isRepeated = shown && typeof described === 'object' && described.request === describeMessage(shown);
+  return isRepeated ? described.text : describeReply(request, reply);
+}
+
+function replyTextOf(request: Message, reply: unknown): ReplyText {
+  return findInPresentations(({ adapter }) => adapter.reply?.(request, reply)) ?? `reply ${comparableValue(reply)}`;
 }
 
 export function describeRequest(message: unknown): string {
-  return findInPresentations(({ formatter }) => formatter.request?.(message)) ?? comparableValue(message);
+  return findInPresentations(({ adapter }) => adapter.request?.(message)) ?? comparableValue(message);
 }
 
 /** Formats a reply to a client, or a command's result. */
 export function describeClientReply(reply: unknown): string {
-  return (
-    findInPresentations(({ formatter }) => (formatter.answer ?? formatter.outcome)?.(reply)) ?? comparableValue(reply)
-  );
+  return findInPresentations(({ adapter }) => (adapter.answer ?? adapter.outcome)?.(reply)) ?? comparableValue(reply);
 }
 
 /** Formats the outcome of a client node's operation. Returns undefined for any other value. */
 export function describeOutcome(answer: unknown): string | undefined {
-  return findInPresentations(({ formatter }) => formatter.outcome?.(answer)) ?? describeKvOutcome(answer);
+  return findInPresentations(({ adapter }) => adapter.outcome?.(answer)) ?? describeKvOutcome(answer);
 }
 
 /** Describes the application of an entry, as a phrase that follows the node's name. */
 export function describeApplied(effect: Extract<EmittedEffect, { kind: 'apply' }>): string {
   return (
-    findInPresentations(({ formatter }) => formatter.applied?.(effect)) ??
+    findInPresentations(({ adapter }) => adapter.applied?.(effect)) ??
     `applies entry ${effect.index}: ${describeClientReply(effect.result)}`
   );
 }
@@ -65,10 +80,10 @@ export function describeDecision({ value }: Extract<EmittedEffect, { kind: 'deci
 
 /** Returns undefined unless a protocol has words of its own for this decision. */
 export function describeDecisionByProtocol(value: unknown): string | undefined {
-  return findInPresentations(({ formatter }) => formatter.decided?.(value));
+  return findInPresentations(({ adapter }) => adapter.decided?.(value));
 }
 
 /** Returns the names of the coverage counters that sending this message increments. */
 export function coverageOfSend(message: Message): string[] {
-  return collectFromPresentations(({ formatter }) => formatter.sent?.(message), message);
+  return collectFromPresentations(({ adapter }) => adapter.sent?.(message), message);
 }

@@ -1,59 +1,37 @@
-import { isClient, type NodeEvent } from '../node/node.ts';
-import type { EmittedEffect, Link, StateCopy, TraceEvent } from '../trace/events.ts';
-import { describeNote } from '../trace/notes.ts';
-import { describeBehaviour } from './narrate-behaviour.ts';
+import { isClient } from '../node/node.ts';
+import { formatChange } from '../protocol/state-change.ts';
 import { inlineValue, valueText } from '../protocol/value-text.ts';
-import { type StepEvent } from '../protocol/trace-formatter.ts';
-import {
-  describeClientReply,
-  describeApplied,
-  describeDecisionByProtocol,
-  describeDisk,
-  describeMessage,
-  describeOutcome,
-  describeReply,
-  describeRequest,
-  formatterOf,
-} from './describe.ts';
+import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
+import type { StepEvent } from '../trace/typed-events.ts';
 import { withClippedOutput } from './clip-output.ts';
+import {
+  adapterOf,
+  describeApplied,
+  describeClientReply,
+  describeDecisionByProtocol,
+  describeOutcome,
+  describeRequest,
+} from './describe.ts';
+import { changesOf, describeAdversaries, descriptionOf } from './describe-event.ts';
 import { timeColumn } from './schedule-text.ts';
-import { presentationOf } from '../protocol/registry.ts';
 
 /** Returns the lines that describe an event in a summary; none if it is insignificant. */
 export function narrate(event: TraceEvent): string[] {
-  switch (event.kind) {
-    case 'step':
-      return [
-        ...narrateTrigger(event.node, event.event),
-        ...narrateChanges(event),
-        ...event.output.map((line) => `${event.node} prints: ${line}`),
-      ];
-    case 'network':
-      // A cut link is reported when it is cut, and a duplicate when it arrives.
-      return event.what === 'lost' || event.what === 'held' ? [describeNetworkFault(event)] : [];
-    case 'crash':
-      return [
-        `${event.node} crashes${event.unsent > 0 ? `, losing ${event.unsent} pending effect${event.unsent === 1 ? '' : 's'}` : ''}`,
-      ];
-    case 'restart':
-      return [`${event.node} ${describeRestart(event.state)}`];
-    case 'pause':
-      return [`${event.node} pauses`];
-    case 'resume':
-      return [`${event.node} resumes`];
-    case 'links':
-      return [narrateLinks(event.cut, event.up)];
-    case 'note':
-      return [`— ${describeNote(event.text)}`];
-    case 'leave':
-      return narrateEffect(event.node, event.departure);
-    case 'begin':
-      return Object.entries(event.adversaries ?? {}).map(
-        ([id, behaviour]) => `${id} is faulty: ${describeBehaviour(behaviour)}`,
-      );
-    case 'written':
-      return [];
-  }
+  if (event.kind === 'begin') return describeAdversaries(event);
+  if (event.kind === 'step') return narrateStep(event);
+  if (event.kind === 'leave') return narrateEffect(event.node, event.departure);
+  // A cut link is reported when it is cut, and a duplicate when it arrives.
+  const isReportedElsewhere = event.kind === 'network' && (event.what === 'cut' || event.what === 'doubled');
+  return event.kind === 'written' || isReportedElsewhere ? [] : [descriptionOf(event).headline];
+}
+
+function narrateStep(step: StepEvent): string[] {
+  const { node, event } = step;
+  const { headline, label = '', changes = [], prints = [] } = descriptionOf(step);
+  const details = [...changes.map((change) => `  ${formatChange(node, change)}`), ...prints];
+  if (event.kind === 'start' || event.kind === 'durable' || (event.kind === 'timer' && event.name === 'heartbeat'))
+    return details;
+  return [event.kind === 'client' && isClient(node) ? `${node} begins: ${label}` : headline, ...details];
 }
 
 /**
@@ -73,71 +51,6 @@ function narrateEffect(node: string, effect: EmittedEffect): string[] {
     ];
   if (effect.kind === 'apply') return [`${node} ${describeApplied(effect)}`];
   return [];
-}
-
-const networkFaults = { lost: 'lost', cut: 'link cut', doubled: 'duplicated', held: 'held back' } as const;
-
-export function describeNetworkFault({ from, message, to, what }: Extract<TraceEvent, { kind: 'network' }>): string {
-  return `${from} ──${message}──✕ ${to}   (${networkFaults[what]})`;
-}
-
-/** Lists the cut links or the working ones, whichever are fewer. */
-function narrateLinks(cut: readonly Link[], up: readonly Link[]): string {
-  if (cut.length === 0) return 'all links are up';
-  // `up` lists only the links between servers.
-  if (cut.some((link) => link.some(isClient))) return `links cut: ${listLinks(cut)}`;
-  if (up.length === 0) return 'all links are cut';
-  return cut.length < up.length ? `links cut: ${listLinks(cut)}` : `only these links are up: ${listLinks(up)}`;
-}
-
-export function listLinks(links: readonly Link[]): string {
-  const isBidirectional = ([from, to]: Link): boolean => links.some(([a, b]) => a === to && b === from);
-  const shown = links.filter((link) => !isBidirectional(link) || link[0] < link[1]);
-  return shown.map((link) => `${link[0]}${isBidirectional(link) ? '↔' : '→'}${link[1]}`).join(' ');
-}
-
-function narrateTrigger(node: string, event: NodeEvent): string[] {
-  if (event.kind === 'start' || event.kind === 'durable') return [];
-  if (event.kind === 'timer' && event.name === 'heartbeat') return [];
-  if (event.kind === 'client' && isClient(node)) return [`${node} begins: ${describeRequest(event.message)}`];
-  return [formatTrigger(node, event)];
-}
-
-export function formatTrigger(node: string, event: NodeEvent): string {
-  switch (event.kind) {
-    case 'message':
-      return `${event.from} ──${describeMessage(event.message)}──▶ ${node}`;
-    case 'reply':
-      return `${event.from} ──${describeReply(event.request, event.reply)}──▶ ${node}`;
-    case 'timer':
-      return describeTimer(node, event.name);
-    case 'client':
-      return `client ──${describeRequest(event.message)}──▶ ${node}`;
-    case 'start':
-      return `${node} starts`;
-    case 'durable':
-      return `${node}: its write completes`;
-  }
-}
-
-/** Describes a timer event, including the harness's internal timers behind `ctx.work`, `ctx.after` and `ctx.rpc`. */
-export function describeTimer(node: string, name: string): string {
-  if (name.startsWith('work ')) return `${node}'s state machine finishes`;
-  if (name.startsWith('soon ')) return `${node} continues immediately`;
-  if (name.startsWith('after ')) return `${node}'s delay ends`;
-  if (name === 'rpc timeout') return `${node}'s RPC times out`;
-  return `${node}: its ${name} timer fires`;
-}
-
-/** Describes a step's state changes. Falls back to the raw fields if the submission left the state malformed. */
-export function narrateChanges(event: StepEvent): string[] {
-  try {
-    return formatterOf(event.before).changes(event);
-  } catch {
-    return [
-      `  ${event.node} has a malformed state: ${event.changed.map((field) => `${field} ${inlineValue(event.after[field])}`).join(', ')}`,
-    ];
-  }
 }
 
 /** A summary shows about `DETAILED_LINES` lines of a run's end, preceded by up to `TURNING_POINTS` earlier events. */
@@ -175,8 +88,8 @@ export function summarizeRun(events: readonly TraceEvent[], detailedLines = DETA
 
 function isIdle(event: TraceEvent): boolean {
   if (event.kind !== 'step' || event.output.length > 0) return false;
-  const omitsMinorChanges = formatterOf(event.before).rawChanges !== undefined;
-  return (omitsMinorChanges ? narrateChanges(event) : event.changed).length === 0;
+  const omitsMinorChanges = adapterOf(event.before).rawChanges !== undefined;
+  return (omitsMinorChanges ? changesOf(event) : event.changed).length === 0;
 }
 
 /** If a run ends with an apply or a client reply, the summary shows the preceding ones too. */
@@ -204,7 +117,7 @@ export function summarizeStall(events: readonly TraceEvent[], nodes: readonly st
   );
   const isNarrated = (event: TraceEvent): boolean => narrateWithTime(event).length > 0;
   const isEventful = (event: TraceEvent): boolean =>
-    event.kind === 'step' ? narrateChanges(event).length > 0 : isNarrated(event);
+    event.kind === 'step' ? changesOf(event).length > 0 : isNarrated(event);
   const eventful = takeLast(involved, LAST_CHANGES, isEventful);
   const afterwards = involved.slice(involved.indexOf(eventful.at(-1) as TraceEvent) + 1);
   const last = [...eventful, ...takeLast(afterwards, LAST_IDLE, isNarrated)];
@@ -212,7 +125,7 @@ export function summarizeStall(events: readonly TraceEvent[], nodes: readonly st
   const earlier = events
     .slice(0, events.indexOf(last[0] as TraceEvent))
     .filter(
-      (event) => isTurningPoint(event) && !(event.kind === 'step' && formatterOf(event.before).isProgress?.(event)),
+      (event) => isTurningPoint(event) && !(event.kind === 'step' && adapterOf(event.before).isProgress?.(event)),
     );
   const points = earlier.slice(-EARLIER_POINTS);
   return [
@@ -253,16 +166,10 @@ function narrateWithTime(event: TraceEvent): string[] {
 function isTurningPoint(event: TraceEvent): boolean {
   switch (event.kind) {
     case 'step':
-      return (isClient(event.node) && event.event.kind === 'client') || formatterOf(event.before).isTurningPoint(event);
+      return (isClient(event.node) && event.event.kind === 'client') || adapterOf(event.before).isTurningPoint(event);
     case 'leave':
       return isClient(event.node) && event.departure.kind === 'answer';
     default:
       return event.kind !== 'network' && event.kind !== 'written';
   }
-}
-
-function describeRestart(state: StateCopy): string {
-  return presentationOf(state).formatter.isDiskless
-    ? 'restarts with an empty memory'
-    : `restarts from its disk: ${describeDisk(state)}`;
 }

@@ -1,5 +1,5 @@
 import type { EmittedEffect, TraceEvent } from '../trace/events.ts';
-import { describeOutcome, formatterOf, coverageOfSend } from './describe.ts';
+import { describeOutcome, adapterOf, coverageOfSend } from './describe.ts';
 
 /**
  * Counts the notable situations that a run reached, such as crashes and partitions. These coverage counters reveal test
@@ -18,7 +18,7 @@ function countersFor(event: TraceEvent): string[] {
     case 'begin':
       return Object.values(event.adversaries ?? {}).map((behaviour) => `faulty: ${behaviour.do}`);
     case 'step':
-      return formatterOf(event.before).reached(event);
+      return adapterOf(event.before).reached(event);
     case 'crash':
       return event.unsent > 0 ? ['crashes', 'crashes between effects'] : ['crashes'];
     case 'restart':

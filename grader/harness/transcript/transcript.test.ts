@@ -4,7 +4,7 @@ import { openWith } from '../../testing/harness/small-cluster.ts';
 import { raftView } from '../../protocols/raft/view.ts';
 import type { ProtocolView, Scenario } from '../cluster/scenario.ts';
 import { runScenario } from '../cluster/simulation.ts';
-import { formatTranscript } from './transcript.ts';
+import { transcriptOf } from './transcript.ts';
 import '../../protocols/index.ts';
 
 const scenario: Scenario = {
@@ -24,7 +24,7 @@ const scenario: Scenario = {
   ],
 };
 
-const transcriptFor = async (seed: number): Promise<string[]> => {
+const transcriptFor = async (seed: number) => {
   const { trace } = await runScenario({
     scenario,
     seed,
@@ -32,14 +32,14 @@ const transcriptFor = async (seed: number): Promise<string[]> => {
     protocol: raftView as unknown as ProtocolView,
     checkers: [],
   });
-  return formatTranscript(trace.events);
+  return transcriptOf(trace.events);
 };
 
 test('numbers events consecutively and includes those that summaries omit', async () => {
-  const lines = await transcriptFor(1);
-  const numbers = lines.flatMap((line) => /^ *#(\d+) /.exec(line)?.[1] ?? []).map(Number);
+  const entries = await transcriptFor(1);
+  const numbers = entries.flatMap(({ number }) => number ?? []);
   expect(numbers).toEqual(numbers.map((_, i) => i + 1));
-  const text = lines.join('\n');
+  const text = entries.flatMap(({ text, more }) => [text, ...more]).join('\n');
   for (const words of [
     'S1 begins with term 0, vote none, log []',
     'S1 starts',
@@ -52,7 +52,7 @@ test('numbers events consecutively and includes those that summaries omit', asyn
     'S1: its heartbeat timer fires',
     'client ──put x 1──▶ S1',
     'S1 applies entry 1: ok',
-    '  S1 lastApplied 0 → 1',
+    'S1 lastApplied 0 → 1',
     'S2 crashes',
     'S2 restarts from its disk: term 1, vote S1, log [1]',
   ]) {

@@ -2,7 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { lockCheckers } from './checkers.ts';
 import { lockServiceFactory } from './factory.ts';
-import { lockDiagram, lockFormatter } from './presentation.ts';
+import { lockAdapter } from './presentation.ts';
 import { explainRaftStall } from '../raft/stall.ts';
 
 /** Leases and fencing tokens on Raft, for the `lock-service` elective. */
@@ -12,8 +12,7 @@ export const lockService = {
   checkers: lockCheckers,
   presentation: {
     recognizes: (state) => 'fences' in state || 'lockPhase' in state,
-    formatter: lockFormatter,
-    diagram: lockDiagram,
+    adapter: lockAdapter,
     explainStall: defineStallExplainer(explainRaftStall),
   },
 } satisfies Protocol;

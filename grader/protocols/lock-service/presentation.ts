@@ -1,24 +1,26 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
-import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { ProtocolAdapter } from '../../harness/protocol/adapter.ts';
+import { formatIfDefined } from '../../harness/protocol/diagram-adapter.ts';
+import { action } from '../../harness/protocol/state-change.ts';
+import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { raftAdapter } from '../raft/adapter.ts';
 import { raftOutcomes, raftSummary } from '../raft/cluster-view.ts';
-import { raftDiagram } from '../raft/diagram.ts';
-import { raftFormatter } from '../raft/formatter.ts';
 import { storageDurableFields } from './assemble.ts';
 import type { ClientMessage, LockCommand, LockEntry } from './messages.ts';
 import { summarizeResult } from './specification.ts';
 
-export function formatLockCommand(
-  command: LockCommand,
-  formatToken = (token: number): string => `token ${token}`,
-): string {
+export function formatLockCommand(command: LockCommand, formatToken?: (token: number) => string): string {
+  const operation = formatOperation(command, formatToken);
+  return command.op === 'expire' ? operation : `${operation} (${command.client}, request ${command.seq})`;
+}
+
+function formatOperation(command: LockCommand, formatToken = (token: number): string => `token ${token}`): string {
   if (command.op === 'expire') return `expire ${command.lock} since entry ${command.since}`;
   const token = 'token' in command ? ` with ${formatToken(command.token)}` : '';
-  return `${command.op} ${command.lock}${token}${'ttlMs' in command ? ` for ${command.ttlMs} ms` : ''} (${command.client}, request ${command.seq})`;
+  return `${command.op} ${command.lock}${token}${'ttlMs' in command ? ` for ${command.ttlMs} ms` : ''}`;
 }
 
 function describeMessage(message: Message): string | undefined {
@@ -33,7 +35,7 @@ function describeMessage(message: Message): string | undefined {
 function describeReply(request: Message, reply: unknown): string | undefined {
   const known = request as ClientMessage;
   if (known.type === 'LockRequest') return `${known.command.op}: ${summarizeResult(known.command, reply)}`;
-  return request.type.startsWith('Storage') ? raftFormatter.answer?.(reply) : undefined;
+  return request.type.startsWith('Storage') ? raftAdapter.answer?.(reply) : undefined;
 }
 
 const isReplica = (state: StateCopy): boolean => state['currentTerm'] !== undefined;
@@ -60,32 +62,29 @@ function coverageLabels({ event }: StepEvent): string[] {
   return error === 'not-holder' ? ['leases lost'] : [];
 }
 
-/** Describes the storage server and the clients, and leaves the replicas to Raft's formatter. */
-export const lockFormatter: TraceFormatter = {
-  toldFields: [...raftFormatter.toldFields, ...storageDurableFields],
-  freeFields: [...raftFormatter.freeFields, 'fences', 'granted'],
+/** Describes the storage server and the clients, and leaves the replicas to Raft's adapter. */
+export const lockAdapter: ProtocolAdapter = {
+  toldFields: [...raftAdapter.toldFields, ...storageDurableFields],
+  freeFields: [...raftAdapter.freeFields, 'fences', 'granted'],
   disk: (disk) =>
-    isReplica(disk) ? raftFormatter.disk(disk) : disk['values'] === undefined ? 'nothing' : describeStorage(disk),
+    isReplica(disk) ? raftAdapter.disk(disk) : disk['values'] === undefined ? 'nothing' : describeStorage(disk),
   changes: (step) =>
-    changesStorage(step) ? [`  ${step.node} has ${describeStorage(step.after)}`] : raftFormatter.changes(step),
-  isTurningPoint: (step) => changesStorage(step) || raftFormatter.isTurningPoint(step),
-  isProgress: (step) => raftFormatter.isProgress?.(step) === true,
-  reached: (step) => (isReplica(step.after) ? raftFormatter.reached(step) : coverageLabels(step)),
+    changesStorage(step) ? [action(`has ${describeStorage(step.after)}`)] : raftAdapter.changes(step),
+  isTurningPoint: (step) => changesStorage(step) || raftAdapter.isTurningPoint(step),
+  isProgress: (step) => raftAdapter.isProgress?.(step) === true,
+  reached: (step) => (isReplica(step.after) ? raftAdapter.reached(step) : coverageLabels(step)),
   message: describeMessage,
   reply: describeReply,
   request: (message) =>
     isRecord(message) && 'increment' in message ? `increment ${inlineValue(message['increment'])}` : undefined,
-  outcome: (answer) => (isRecord(answer) && 'incremented' in answer ? raftFormatter.answer?.(answer) : undefined),
+  outcome: (answer) => (isRecord(answer) && 'incremented' in answer ? raftAdapter.answer?.(answer) : undefined),
   applied: ({ index, entry, result }) => {
     const command = (entry as Partial<LockEntry> | null | undefined)?.command;
     if (!isRecord(command) || !('lock' in command)) return undefined;
     return `applies entry ${index}, ${formatLockCommand(command)}: ${summarizeResult(command, result)}`;
   },
-};
-
-export const lockDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
-    if (isReplica(state)) return raftDiagram.fields(state, eraOf);
+    if (isReplica(state)) return raftAdapter.fields(state, eraOf);
     const { values, fences, lockPhase, token } = state;
     return {
       role: values === undefined ? undefined : 'storage',
@@ -95,7 +94,12 @@ export const lockDiagram: DiagramAdapter = {
       token: formatIfDefined(token),
     };
   },
-  standing: raftDiagram.standing,
+  standing: raftAdapter.standing,
+  // The arrow already shows the client.
+  label: (message) => {
+    const known = message as ClientMessage;
+    return known.type === 'LockRequest' ? formatOperation(known.command) : undefined;
+  },
   summary: (state, eraOf, node) => {
     if (isReplica(state)) return raftSummary(state, eraOf, node);
     const { values, fences, lockPhase, token } = state;

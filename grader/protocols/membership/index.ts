@@ -2,7 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { membershipCheckers } from './checkers.ts';
 import { membershipFactory } from './factory.ts';
-import { configurationSubject, membershipDiagram, membershipFormatter } from './presentation.ts';
+import { configurationSubject, membershipAdapter } from './presentation.ts';
 import { explainMembershipStall } from './stall.ts';
 
 /** Raft with single-server membership changes, for the `membership` elective. */
@@ -12,8 +12,7 @@ export const membership = {
   checkers: membershipCheckers,
   presentation: {
     recognizes: (state) => 'baseConfiguration' in state,
-    formatter: membershipFormatter,
-    diagram: membershipDiagram,
+    adapter: membershipAdapter,
     subjectsOf: (_events, isStall) => (isStall ? [] : [configurationSubject]),
     explainStall: defineStallExplainer(explainMembershipStall),
   },

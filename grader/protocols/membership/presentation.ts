@@ -1,12 +1,11 @@
 import { isRecord } from '../../harness/kernel/plain.ts';
-import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
-import type { TraceFormatter } from '../../harness/protocol/trace-formatter.ts';
+import type { ProtocolAdapter } from '../../harness/protocol/adapter.ts';
+import { action } from '../../harness/protocol/state-change.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { Subject } from '../../harness/trace/subject.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
+import { raftAdapter } from '../raft/adapter.ts';
 import { raftOutcomes, raftSummary } from '../raft/cluster-view.ts';
-import { raftDiagram } from '../raft/diagram.ts';
-import { raftFormatter } from '../raft/formatter.ts';
 import { configurationAt, formatConfiguration, formatMembers } from './configuration.ts';
 import { isChangeRequest } from './parts.ts';
 import type { Configuration, MembershipEntry } from './state.ts';
@@ -32,25 +31,25 @@ function coverageLabels(step: StepEvent): string[] {
   return [now.servers.length > old.servers.length ? 'servers added' : 'servers removed'];
 }
 
-/** Adds configurations to Raft's descriptions. Messages and replies fall through to Raft's formatter. */
-export const membershipFormatter: TraceFormatter = {
-  toldFields: [...raftFormatter.toldFields, 'configuration'],
-  freeFields: raftFormatter.freeFields,
+/** Adds configurations to Raft's descriptions. Messages and replies fall through to Raft's adapter. */
+export const membershipAdapter: ProtocolAdapter = {
+  toldFields: [...raftAdapter.toldFields, 'configuration'],
+  freeFields: raftAdapter.freeFields,
   value: (field, value) =>
     (field === 'configuration' || field === 'baseConfiguration') && isRecord(value)
       ? formatConfiguration(value as Readonly<Configuration>)
       : undefined,
-  disk: (disk) => `${raftFormatter.disk(disk)}, members ${formatMembers(storedConfigurationOf(disk).servers)}`,
+  disk: (disk) => `${raftAdapter.disk(disk)}, members ${formatMembers(storedConfigurationOf(disk).servers)}`,
   changes: (step) => [
-    ...raftFormatter.changes(step),
+    ...raftAdapter.changes(step),
     ...(isReconfiguration(step)
-      ? [`  ${step.node} uses configuration ${formatConfiguration(configurationOf(step.after))}`]
+      ? [action(`uses configuration ${formatConfiguration(configurationOf(step.after))}`)]
       : []),
   ],
-  headlineField: (step) => (isReconfiguration(step) ? 'configuration' : raftFormatter.headlineField?.(step)),
-  isTurningPoint: (step) => isReconfiguration(step) || raftFormatter.isTurningPoint(step),
-  isProgress: (step) => raftFormatter.isProgress?.(step) === true,
-  reached: (step) => [...raftFormatter.reached(step), ...coverageLabels(step)],
+  headlineField: (step) => (isReconfiguration(step) ? 'configuration' : raftAdapter.headlineField?.(step)),
+  isTurningPoint: (step) => isReconfiguration(step) || raftAdapter.isTurningPoint(step),
+  isProgress: (step) => raftAdapter.isProgress?.(step) === true,
+  reached: (step) => [...raftAdapter.reached(step), ...coverageLabels(step)],
   message: () => undefined,
   request: (message) =>
     isChangeRequest(message) ? `${message.type === 'AddServer' ? 'add' : 'remove'} ${message.server}` : undefined,
@@ -60,10 +59,7 @@ export const membershipFormatter: TraceFormatter = {
       ? `applies entry ${index}, the configuration ${formatMembers(command.servers)}`
       : undefined;
   },
-};
-
-export const membershipDiagram: DiagramAdapter = {
-  standing: raftDiagram.standing,
+  standing: raftAdapter.standing,
   summary: (state, eraOf, node) => {
     const summary = raftSummary(state, eraOf, node);
     const members = 'configuration' in state ? configurationOf(state) : storedConfigurationOf(state);
@@ -77,6 +73,6 @@ export const membershipDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
     const isRunning = 'configuration' in state && configurationOf(state).servers.length > 0;
     const configuration = isRunning ? configurationOf(state) : storedConfigurationOf(state);
-    return { ...raftDiagram.fields(state, eraOf), members: formatConfiguration(configuration) };
+    return { ...raftAdapter.fields(state, eraOf), members: formatConfiguration(configuration) };
   },
 };

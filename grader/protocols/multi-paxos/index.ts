@@ -2,8 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { multiPaxosCheckers } from './checkers.ts';
 import { multiPaxosFactory } from './factory.ts';
-import { multiPaxosDiagram } from './diagram.ts';
-import { isReplicaState, multiPaxosFormatter } from './formatter.ts';
+import { isReplicaState, multiPaxosAdapter } from './adapter.ts';
 import { observeMultiPaxos } from './observations.ts';
 import { explainMultiPaxosStall } from './stall.ts';
 
@@ -14,8 +13,7 @@ export const multiPaxos = {
   checkers: multiPaxosCheckers,
   presentation: {
     recognizes: isReplicaState,
-    formatter: multiPaxosFormatter,
-    diagram: multiPaxosDiagram,
+    adapter: multiPaxosAdapter,
     explainStall: defineStallExplainer(explainMultiPaxosStall),
     observe: ({ traces }) => ({ replicas: observeMultiPaxos(traces) }),
   },

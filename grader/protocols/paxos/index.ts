@@ -2,8 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { paxosCheckers } from './checkers/index.ts';
 import { paxosFactory } from './factory.ts';
-import { paxosDiagram } from './diagram.ts';
-import { isPaxosState, paxosFormatter } from './formatter.ts';
+import { isPaxosState, paxosAdapter } from './adapter.ts';
 import { observePaxos } from './observations.ts';
 import { explainPaxosStall } from './stall.ts';
 
@@ -16,8 +15,7 @@ export const paxos = {
   checkers: paxosCheckers,
   presentation: {
     recognizes: isPaxosState,
-    formatter: paxosFormatter,
-    diagram: paxosDiagram,
+    adapter: paxosAdapter,
     explainStall: defineStallExplainer(explainPaxosStall),
     observe: ({ traces }) => ({ paxos: observePaxos(traces) }),
   },

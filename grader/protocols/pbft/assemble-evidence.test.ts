@@ -10,7 +10,7 @@ import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
 import { evidenceFactory } from './evidence-factory.ts';
 import { invoke, put, signedBy } from './script.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
-import { formatTranscript } from '../../harness/transcript/transcript.ts';
+import { transcriptOf } from '../../harness/transcript/transcript.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { ballotsIn, isPbftOrEvidenceMessage, type Candidate } from './evidence.ts';
 import '../index.ts';
@@ -65,7 +65,9 @@ describe('PBFT with equivocation detection', () => {
       script: injectAll(messagesForA.prepare('S4'), messagesForB.prepare('S4')),
     });
     expect([broken, error]).toEqual([undefined, undefined]);
-    const text = formatTranscript(trace.events).join('\n');
+    const text = transcriptOf(trace.events)
+      .flatMap(({ text, more }) => [text, ...more])
+      .join('\n');
     expect(text).toContain(
       `S2 accuses S4, citing S4's prepare(view 0, seq 1, ${messagesForA.digest.slice(0, 6)}) and S4's prepare(view 0, seq 1, ${messagesForB.digest.slice(0, 6)})`,
     );

@@ -9,7 +9,7 @@ import { pbftFactory } from './factory.ts';
 import { messagesForA, messagesForB, requestA, requestB } from '../../testing/harness/pbft-trace-builder.ts';
 import { invoke, invokes, put, signedBy } from './script.ts';
 import { say, wait } from '../../harness/suite/script.ts';
-import { formatTranscript } from '../../harness/transcript/transcript.ts';
+import { transcriptOf } from '../../harness/transcript/transcript.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
 import type { Message } from '../../harness/node/node.ts';
 import { forgedResult, pbftForgeries } from './forgeries.ts';
@@ -47,7 +47,9 @@ describe('assemblePbft', () => {
   test('serves clients and describes the run in the transcript', async () => {
     const { broken, error, trace } = await run({ adversaries: { S4: { do: 'silent' } } });
     expect([broken, error]).toEqual([undefined, undefined]);
-    const text = formatTranscript(trace.events).join('\n');
+    const text = transcriptOf(trace.events)
+      .flatMap(({ text, more }) => [text, ...more])
+      .join('\n');
     expect(text).toContain('S4 is faulty: it sends nothing');
     expect(text).toContain('S1 sends pre-prepare(view 0, seq 1, ');
     expect(text).toMatch(/S2 ──prepare\(view 0, seq 1, [0-9a-f]{6}\) by S2──▶ S3/);

@@ -2,8 +2,7 @@ import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { pbftCheckers } from './checkers/index.ts';
 import { evidenceFactory } from './evidence-factory.ts';
 import { pbftFactory } from './factory.ts';
-import { pbftDiagram } from './diagram.ts';
-import { isPbftState, pbftFormatter } from './formatter.ts';
+import { isPbftState, pbftAdapter } from './adapter.ts';
 import { observePbft } from './observations.ts';
 import { explainPbftStall } from './stall.ts';
 
@@ -14,8 +13,7 @@ export const pbft = {
   checkers: pbftCheckers,
   presentation: {
     recognizes: isPbftState,
-    formatter: pbftFormatter,
-    diagram: pbftDiagram,
+    adapter: pbftAdapter,
     explainStall: explainPbftStall,
     observe: ({ traces }) => ({ pbft: observePbft(traces) }),
   },

@@ -55,7 +55,7 @@ function termLogRow(
   const looks = new Map(
     [...new Set(log.map(({ term }) => term))].map((term) => [
       term,
-      { text: inlineValue(term), era: eraOf(`term ${term}`) },
+      { text: inlineValue(term), era: eraOf(`term ${term}`, term) },
     ]),
   );
   const spans = spansOf(

@@ -3,8 +3,7 @@ import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { raftCheckers } from './checkers/index.ts';
 import { raftFactory } from './factory.ts';
 import { uncompactedLog } from './log.ts';
-import { raftDiagram } from './diagram.ts';
-import { raftFormatter } from './formatter.ts';
+import { raftAdapter } from './adapter.ts';
 import { observeRaft } from './observations/index.ts';
 import { defaultApplyChannel, defaultLivePart } from './default-parts.ts';
 import { explainRaftStall } from './stall.ts';
@@ -18,8 +17,7 @@ export const raft = {
   shared: [uncompactedLog, defaultLivePart, defaultApplyChannel],
   presentation: {
     recognizes: (state) => 'currentTerm' in state,
-    formatter: raftFormatter,
-    diagram: raftDiagram,
+    adapter: raftAdapter,
     explainStall: defineStallExplainer(explainRaftStall),
     observe: observeRaft,
   },

@@ -2,8 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { tendermintCheckers } from './checkers/index.ts';
 import { tendermintFactory } from './factory.ts';
-import { tendermintDiagram } from './diagram.ts';
-import { isTendermintState, tendermintFormatter } from './formatter.ts';
+import { isTendermintState, tendermintAdapter } from './adapter.ts';
 import { explainDisagreement } from './lock-history.ts';
 import { observeTendermint } from './observations.ts';
 import { explainTendermintStall } from './stall.ts';
@@ -15,8 +14,7 @@ export const tendermint = {
   checkers: tendermintCheckers,
   presentation: {
     recognizes: isTendermintState,
-    formatter: tendermintFormatter,
-    diagram: tendermintDiagram,
+    adapter: tendermintAdapter,
     explainStall: defineStallExplainer(explainTendermintStall),
     explainViolation: explainDisagreement,
     observe: ({ traces }) => ({ tendermint: observeTendermint(traces) }),

@@ -1,7 +1,7 @@
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { commitKept } from './commit-kept.ts';
 import { viewChangeFactory } from './factory.ts';
-import { viewChangeDiagram, viewChangeFormatter } from './presentation.ts';
+import { viewChangeAdapter } from './presentation.ts';
 import { explainViewChangeStall } from './stall.ts';
 
 /** PBFT with checkpoints and view changes, for the `view-change` elective. */
@@ -11,8 +11,7 @@ export const viewChange = {
   checkers: { 'COMMIT-KEPT': commitKept },
   presentation: {
     recognizes: (state) => 'checkpoint' in state && 'unstable' in state,
-    formatter: viewChangeFormatter,
-    diagram: viewChangeDiagram,
+    adapter: viewChangeAdapter,
     explainStall: explainViewChangeStall,
   },
 } satisfies Protocol;

@@ -1,12 +1,13 @@
+import { signatureText } from '../../harness/protocol/adapter.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
-import type { DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { defineAdapter } from '../../harness/protocol/define.ts';
+import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { defineFormatter } from '../../harness/protocol/define.ts';
 import { requestKey } from '../pbft/accessors.ts';
-import { pbftDiagram } from '../pbft/diagram.ts';
-import { pbftFormatter } from '../pbft/formatter.ts';
+import { pbftAdapter } from '../pbft/adapter.ts';
+import type { PbftTypes } from '../pbft/trace-types.ts';
 import {
   isCheckpointVote,
   isNewView,
@@ -15,7 +16,6 @@ import {
   type ViewPrePrepare,
 } from './messages.ts';
 import type { Replica } from './state.ts';
-import type { PbftTypes } from '../pbft/trace-types.ts';
 
 interface ViewChangeTypes extends PbftTypes {
   readonly state: Readonly<Replica>;
@@ -31,11 +31,11 @@ const formatProposal = ({ seq, request }: ViewPrePrepare): string =>
 const formatCertificate = ({ prePrepare }: PreparedCertificate): string =>
   `${formatProposal(prePrepare)} in view ${prePrepare.view}`;
 
-function describeMessage(message: Message): string | undefined {
+function describeMessage(message: Message, sender?: string): string | undefined {
   if (isCheckpointVote(message)) return `checkpoint(seq ${message.seq})`;
   if (isViewChange(message)) {
     const { view, checkpoint, prepared, signer } = message;
-    return `view-change(view ${view}, checkpoint ${checkpoint.seq}, prepared [${prepared.map(formatCertificate).join(', ')}]) by ${signer}`;
+    return `view-change(view ${view}, checkpoint ${checkpoint.seq}, prepared [${prepared.map(formatCertificate).join(', ')}])${signatureText(signer, sender)}`;
   }
   if (!isNewView(message)) return undefined;
   const { view, viewChanges, prePrepares } = message;
@@ -44,21 +44,22 @@ function describeMessage(message: Message): string | undefined {
 
 const changesView = ({ changed }: StepEvent): boolean => changed.includes('view') || changed.includes('status');
 
-function describeChanges(step: StepEvent<ViewChangeTypes>): string[] {
-  const { node, before, after, changed } = step;
-  const lines = changesView(step) ? [`is ${describeView(after)}`] : [];
+function describeChanges(step: StepEvent<ViewChangeTypes>): StateChange[] {
+  const { before, after, changed } = step;
+  const changes = changesView(step) ? [action(`is ${describeView(after)}`)] : [];
   if (changed.includes('prepared')) {
     const known = before.prepared.map(formatCertificate);
-    lines.push(
+    changes.push(
       ...after.prepared
         .map(formatCertificate)
         .filter((text) => !known.includes(text))
-        .map((text) => `has prepared ${text}`),
+        .map((text) => action(`has prepared ${text}`)),
     );
   }
-  if (changed.includes('checkpoint')) lines.push(`has a stable checkpoint at ${after.checkpoint.seq}`);
-  if (changed.includes('lastExecuted')) lines.push(`lastExecuted ${before.lastExecuted} → ${after.lastExecuted}`);
-  return lines.map((line) => `  ${node} ${line}`);
+  if (changed.includes('checkpoint')) changes.push(action(`has a stable checkpoint at ${after.checkpoint.seq}`));
+  if (changed.includes('lastExecuted'))
+    changes.push(fieldChange('lastExecuted', before.lastExecuted, after.lastExecuted));
+  return changes;
 }
 
 function coverageLabels(step: StepEvent): string[] {
@@ -73,36 +74,36 @@ function coverageLabels(step: StepEvent): string[] {
   ];
 }
 
-/** Normal operation's messages fall through to PBFT's formatter. */
-export const viewChangeFormatter = defineFormatter<ViewChangeTypes>({
+/** Normal operation's messages fall through to PBFT's adapter. */
+export const viewChangeAdapter = defineAdapter<ViewChangeTypes>({
   toldFields: ['view', 'status', 'prepared', 'checkpoint', 'lastExecuted'],
-  freeFields: [...pbftFormatter.freeFields, 'slots', 'timeoutMs', 'timerMs', 'timerStarts', 'viewEntries'],
-  disk: pbftFormatter.disk,
+  freeFields: [...pbftAdapter.freeFields, 'slots', 'timeoutMs', 'timerMs', 'timerStarts', 'viewEntries'],
+  disk: pbftAdapter.disk,
   changes: describeChanges,
   isTurningPoint: (step) => changesView(step) || step.changed.includes('lastExecuted'),
   reached: coverageLabels,
   message: describeMessage,
-});
-
-export const viewChangeDiagram: DiagramAdapter = {
   fields: (state, eraOf) => {
     const { status, checkpoint, prepared } = state as Partial<Replica>;
-    const cells = prepared?.map(({ prePrepare: { seq, view } }) => ({ text: String(seq), era: eraOf(`view ${view}`) }));
+    const cells = prepared?.map(({ prePrepare: { seq, view } }) => ({
+      text: String(seq),
+      era: eraOf(`view ${view}`, view),
+    }));
     return {
       status,
-      ...pbftDiagram.fields(state, eraOf),
+      ...pbftAdapter.fields(state, eraOf),
       checkpoint: checkpoint && String(checkpoint.seq),
       prepared: cells?.length === 0 ? '–' : cells,
     };
   },
   standing: (state, eraOf, node) => {
-    const standing = pbftDiagram.standing(state, eraOf, node);
+    const standing = pbftAdapter.standing(state, eraOf, node);
     return standing && state['status'] === 'changing'
       ? { ...standing, role: 'runs', text: describeView(state) }
       : standing;
   },
   summary: (state, eraOf, node) => {
-    const summary = pbftDiagram.summary?.(state, eraOf, node);
+    const summary = pbftAdapter.summary?.(state, eraOf, node);
     return state['status'] === 'changing' ? { ...summary, role: 'changing view' } : summary;
   },
   outcomes: (step) => (changesView(step) ? [`is now ${describeView(step.after)}`] : []),
@@ -110,4 +111,4 @@ export const viewChangeDiagram: DiagramAdapter = {
     if (isViewChange(message)) return `view-change ${message.view} (${message.prepared.length} prepared)`;
     return isNewView(message) ? `new-view ${message.view} (${message.prePrepares.length} proposed)` : undefined;
   },
-};
+});

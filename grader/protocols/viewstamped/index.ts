@@ -2,7 +2,7 @@ import { defineStallExplainer } from '../../harness/protocol/define.ts';
 import type { Protocol } from '../../harness/protocol/protocol.ts';
 import { vrCheckers } from './checkers.ts';
 import { viewstampedFactory } from './factory.ts';
-import { vrDiagram, vrFormatter } from './presentation.ts';
+import { vrAdapter } from './presentation.ts';
 import { explainVrStall } from './stall.ts';
 
 /** Viewstamped Replication without a disk, for the `viewstamped` elective. */
@@ -12,8 +12,7 @@ export const viewstamped = {
   checkers: vrCheckers,
   presentation: {
     recognizes: (state) => 'lastNormalView' in state,
-    formatter: vrFormatter,
-    diagram: vrDiagram,
+    adapter: vrAdapter,
     explainStall: defineStallExplainer(explainVrStall),
   },
 } satisfies Protocol;

@@ -1,11 +1,12 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
-import { spansOf } from '../../harness/protocol/entry-spans.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { Message } from '../../harness/node/node.ts';
-import { formatIfDefined, type DiagramAdapter } from '../../harness/protocol/diagram-adapter.ts';
+import { defineAdapter } from '../../harness/protocol/define.ts';
+import { formatIfDefined } from '../../harness/protocol/diagram-adapter.ts';
+import { spansOf } from '../../harness/protocol/entry-spans.ts';
+import { action, fieldChange, type StateChange } from '../../harness/protocol/state-change.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { defineFormatter } from '../../harness/protocol/define.ts';
 import { isWireMessage } from './messages.ts';
 import { isActivePrimary } from './normal-operation.ts';
 import type { Replica } from './state.ts';
@@ -40,15 +41,15 @@ function describeMessage(message: Message, fields: readonly string[]): string | 
 
 const changesStatus = ({ changed }: StepEvent): boolean => changed.includes('view') || changed.includes('status');
 
-function describeChanges(step: StepEvent<VrTypes>): string[] {
+function describeChanges(step: StepEvent<VrTypes>): StateChange[] {
   const { before, after } = step;
   const restarted = Object.keys(after.crashVector).filter((id) => after.crashVector[id] !== before.crashVector[id]);
   const fields = (['log', 'commitNumber', 'lastNormalView'] as const).filter((field) => step.changed.includes(field));
   return [
-    ...restarted.sort().map((id) => `learns that ${id} has restarted`),
-    ...fields.map((field) => `${field} ${formatValue(before[field])} → ${formatValue(after[field])}`),
-    ...(changesStatus(step) ? [`is ${describeStatus(after)}`] : []),
-  ].map((line) => `  ${step.node} ${line}`);
+    ...restarted.sort().map((id) => action(`learns that ${id} has restarted`)),
+    ...fields.map((field) => fieldChange(field, formatValue(before[field]), formatValue(after[field]))),
+    ...(changesStatus(step) ? [action(`is ${describeStatus(after)}`)] : []),
+  ];
 }
 
 function coverageLabels(step: StepEvent<VrTypes>): string[] {
@@ -56,7 +57,9 @@ function coverageLabels(step: StepEvent<VrTypes>): string[] {
   return [step.before.status === 'recovering' ? 'recoveries' : 'views entered'];
 }
 
-export const vrFormatter = defineFormatter<VrTypes>({
+const isReplica = (state: StateCopy): state is VrTypes['state'] => 'status' in state;
+
+export const vrAdapter = defineAdapter<VrTypes>({
   toldFields: ['view', 'status', 'log', 'commitNumber', 'lastNormalView', 'crashVector'],
   freeFields: ['own', 'machine', 'waiting'],
   value: (field, value) =>
@@ -69,11 +72,6 @@ export const vrFormatter = defineFormatter<VrTypes>({
   reached: coverageLabels,
   sent: ({ type }) => (type === 'GetState' ? ['state transfers'] : []),
   message: (message) => describeMessage(message, MESSAGE_FIELDS),
-});
-
-const isReplica = (state: StateCopy): state is VrTypes['state'] => 'status' in state;
-
-export const vrDiagram: DiagramAdapter = {
   fields: ({ status, view, lastNormalView, log, commitNumber }) => ({
     'status': formatIfDefined(status),
     'view': formatIfDefined(view),
@@ -83,7 +81,7 @@ export const vrDiagram: DiagramAdapter = {
   }),
   standing: (state, eraOf, node) => {
     if (!isReplica(state)) return undefined;
-    const era = eraOf(`view ${state.view}`);
+    const era = eraOf(`view ${state.view}`, state.view);
     if (isActivePrimary(state, node)) return { era, role: 'leads', text: `primary of view ${state.view}` };
     return { era, role: state.status === 'normal' ? 'follows' : 'runs', text: describeStatus(state) };
   },
@@ -118,4 +116,4 @@ export const vrDiagram: DiagramAdapter = {
     if ('operations' in message && isEqual(message.operations, [])) return { kind: 'heartbeat', text: 'heartbeat' };
     return 'log' in message || 'operations' in message ? { kind: 'value', text: message.type } : undefined;
   },
-};
+});

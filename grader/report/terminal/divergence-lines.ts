@@ -1,8 +1,10 @@
+import { isEqual } from '../../harness/kernel/plain.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { replayedRuns } from '../views/replayed-runs.ts';
+import { linesByEvent, type TranscriptLine } from '../views/transcript-columns.ts';
 import type { ReportOptions } from './paint.ts';
-import { transcriptLine } from './transcript-lines.ts';
+import { wrapEscaped } from './transcript-lines.ts';
 import { wrap } from './wrap.ts';
 import { titleOf } from '../../results/test-title.ts';
 
@@ -27,31 +29,28 @@ export function divergenceLines(
       ...wrap(during, width - INDENT.length).map((line) => INDENT + line),
     ];
     if (!referenceRun) return [...head, `${INDENT}The reference has no such run.`];
-    const length = Math.max(told.lines.length, referenceRun.lines.length);
-    const firstDifference = Array.from({ length }, (_, n) => n).find((n) => told.lines[n] !== referenceRun.lines[n]);
-    if (firstDifference === undefined)
-      return [...head, `${INDENT}${paint.good('Your code does the same as the reference.')}`];
-    // Start at the first line of the event that differs.
-    const from = Math.max(
-      0,
-      Math.min(
-        ...[told, referenceRun].map(({ lines }) =>
-          lines.slice(0, firstDifference + 1).findLastIndex((line) => /^ *(?:#\d+ +)?\d+ ms {2}/.test(line)),
-        ),
-      ),
-    );
-    const excerpt = (lines: readonly string[]): readonly string[] => {
-      const rest = lines
-        .slice(from, from + LINES_SHOWN)
-        .flatMap((line) => transcriptLine(line, width - INDENT.length).map((one) => INDENT + one));
+    const [own, expected] = [linesByEvent(told), linesByEvent(referenceRun)];
+    const from = (own.length > expected.length ? own : expected).findIndex((_, n) => !isEqual(own[n], expected[n]));
+    if (from < 0) return [...head, `${INDENT}${paint.good('Your code does the same as the reference.')}`];
+    const excerpt = (events: readonly (readonly TranscriptLine[])[]): readonly string[] => {
+      const rest = events
+        .slice(from)
+        .flat()
+        .slice(0, LINES_SHOWN)
+        .flatMap((line) => wrapLine(line, width));
       return rest.length > 0 ? rest : [`${INDENT}(the run is over)`];
     };
     return [
       ...head,
       `${INDENT}The runs are identical up to this point. Then ${paint.bad('your code')}:`,
-      ...excerpt(told.lines),
+      ...excerpt(own),
       `${INDENT}and ${paint.good('the reference')}:`,
-      ...excerpt(referenceRun.lines),
+      ...excerpt(expected),
     ];
   });
+}
+
+function wrapLine({ margin, text }: TranscriptLine, width: number): readonly string[] {
+  const head = INDENT + margin;
+  return wrapEscaped(text, width - head.length).map((one, i) => (i === 0 ? head : ' '.repeat(head.length)) + one);
 }

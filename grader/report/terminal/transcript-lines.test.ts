@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
 import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
 import { plain } from './paint.ts';
-import { runTranscriptLines, transcriptLine } from './transcript-lines.ts';
+import { runTranscriptLines } from './transcript-lines.ts';
 
 const event = (number: number, node = 'S1', isQuiet = false): CondensedEvent => ({
   number,
@@ -84,9 +84,7 @@ test('does not claim that nothing changes if private state does', () => {
   expect(linesOf(runOf(events))[0]?.trim()).toBe('… events 1 to 9');
 });
 
-test('indents wrapped text past the number and time columns', () => {
-  expect(transcriptLine('    #7    12 ms  S1 sends a message that is long', 40)).toEqual([
-    '    #7    12 ms  S1 sends a message that',
-    '                   is long',
-  ]);
+test('prints a transcript without events, such as a table of metrics, as it is', () => {
+  const run = { during: '', events: 4, hash: '', lines: ['          Raft', 'messages  12', '', '\u001b[2J'] };
+  expect(linesOf(run)).toEqual(['            Raft', '  messages  12', '', '  \\u{1b}[2J']);
 });

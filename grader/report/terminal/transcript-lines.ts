@@ -1,5 +1,6 @@
 import type { RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
 import type { CondensedEvent } from '../../harness/transcript/condense-trace.ts';
+import type { TranscriptEntry } from '../../harness/transcript/transcript.ts';
 import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import type { FaultMark } from '../views/fault-mark.ts';
@@ -13,9 +14,6 @@ const TAIL_EVENTS = 20;
 const CONTEXT_EVENTS = 4;
 /** Minimum number of consecutive events worth collapsing into one line. */
 const GAP_MIN = 4;
-
-/** One event of a transcript: its number, virtual time, headline and detail lines. */
-type EventLine = Pick<CondensedEvent, 'number' | 'at' | 'text' | 'more'>;
 
 export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'paint'> {
   /** Show every effect, write and field. */
@@ -31,7 +29,9 @@ export function runTranscriptLines(
   { width, paint, isFull, shortensLongRun, mark }: TranscriptLineOptions,
 ): readonly string[] {
   const { story, ending } = run;
-  const rows = eventLinesOf(run, isFull);
+  const rows = entriesOf(run, isFull);
+  if (rows.length === 0)
+    return run.lines.flatMap((line) => wrapEscaped(line, width - 2).map((one) => `  ${one}`.trimEnd()));
   const visible =
     isFull || !story ? new Set(rows) : selectEvents(story, mark, ending, shortensLongRun ? EVENTS_MAX : Infinity);
   const numberWidth = widest(rows.map(({ number }) => numberText(number)));
@@ -40,13 +40,13 @@ export function runTranscriptLines(
   const availableWidth = width - margin.length;
   const fault = mark?.cause && withoutTriggerEvent(causeView(mark.cause));
 
-  const formatEvent = (row: EventLine): readonly string[] => {
+  const formatEvent = (row: TranscriptEntry): readonly string[] => {
     const isFaulty = mark !== undefined && row.number === mark.event;
     const isEnd = row === rows.at(-1) && ending !== undefined && isCausedByLastEvent(ending);
     const head = `${isEnd ? '✗' : isFaulty ? '▶' : ' '} ${numberText(row.number).padStart(numberWidth)}  ${timeText(row).padStart(timeWidth)}  `;
     const [first = '', ...rest] = [
-      ...wrapHanging(row.text, availableWidth),
-      ...row.more.flatMap((line) => wrapHanging(line, availableWidth - 2).map((one) => `  ${one}`)),
+      ...wrapEscaped(row.text, availableWidth),
+      ...row.more.flatMap((line) => wrapEscaped(line, availableWidth - 2).map((one) => `  ${one}`)),
     ];
     const remarks = [
       ...(isFaulty && fault ? causeLines(fault, { width: availableWidth, paint }) : []),
@@ -66,14 +66,11 @@ export function runTranscriptLines(
 
 /** Returns the symbol that `runTranscriptLines` prints beside the faulty event: ✗ if it is also the violation. */
 export function markerOf(run: RunTranscript, { event }: FaultMark, isFull: boolean): string {
-  return run.ending && isCausedByLastEvent(run.ending) && eventLinesOf(run, isFull).at(-1)?.number === event
-    ? '✗'
-    : '▶';
+  return run.ending && isCausedByLastEvent(run.ending) && entriesOf(run, isFull).at(-1)?.number === event ? '✗' : '▶';
 }
 
-/** `lines` is the full transcript, and `story` its condensed list of events. */
-function eventLinesOf({ story, lines }: RunTranscript, isFull: boolean): readonly EventLine[] {
-  return isFull || !story ? parseEventLines(lines) : story;
+function entriesOf({ story, entries = [] }: RunTranscript, isFull: boolean): readonly TranscriptEntry[] {
+  return isFull || !story ? entries : story;
 }
 
 /** False for a liveness failure. */
@@ -85,7 +82,7 @@ function numberText(number: number | undefined): string {
   return number === undefined ? '' : `#${number}`;
 }
 
-function timeText({ at }: EventLine): string {
+function timeText({ at }: TranscriptEntry): string {
   return `${at} ms`;
 }
 
@@ -94,30 +91,11 @@ function widest(texts: readonly string[]): number {
 }
 
 /** Escapes text and wraps it with a hanging indent. */
-function wrapHanging(text: string, width: number): readonly string[] {
+export function wrapEscaped(text: string, width: number): readonly string[] {
   const escaped = escapeText(text);
   const [first = ''] = wrap(escaped, width);
   const rest = escaped.slice(first.length).trimStart();
   return [first, ...(rest === '' ? [] : wrap(rest, width - 2).map((line) => `  ${line}`))];
-}
-
-/** Wraps a transcript line, indenting continuation lines past the number and time columns. */
-export function transcriptLine(line: string, width: number): readonly string[] {
-  const [margin = ''] = /^ *(?:#\d+ +)?(?:\d+ ms {2})?/.exec(line) ?? [];
-  return wrapHanging(line.slice(margin.length), width - margin.length).map(
-    (one, i) => (i === 0 ? margin : ' '.repeat(margin.length)) + one,
-  );
-}
-
-/** Groups a transcript's lines by event. */
-function parseEventLines(lines: readonly string[]): readonly EventLine[] {
-  const rows: (EventLine & { readonly more: string[] })[] = [];
-  for (const line of lines) {
-    const [, number, at, text = ''] = /^ *(?:#(\d+) +)?(\d+) ms {2}(.*)$/s.exec(line) ?? [];
-    if (at === undefined) rows.at(-1)?.more.push(line.trim());
-    else rows.push({ ...(number !== undefined && { number: Number(number) }), at: Number(at), text, more: [] });
-  }
-  return rows;
 }
 
 /**
@@ -130,7 +108,7 @@ function selectEvents(
   mark: FaultMark | undefined,
   ending: RunEnding | undefined,
   maxEvents: number,
-): ReadonlySet<EventLine> {
+): ReadonlySet<TranscriptEntry> {
   const eventful = events.filter(({ isQuiet }) => !isQuiet);
   const at = mark ? events.findIndex(({ number }) => number === mark.event) : -1;
   const stall = ending?.stall;
@@ -155,7 +133,7 @@ function groupByMembership<T>(rows: readonly T[], selected: ReadonlySet<T>): rea
   return starts.map((start, n) => rows.slice(start, starts[n + 1]));
 }
 
-function describeOmitted(group: readonly (EventLine & Pick<CondensedEvent, 'isQuiet' | 'changed'>)[]): string {
+function describeOmitted(group: readonly (TranscriptEntry & Pick<CondensedEvent, 'isQuiet' | 'changed'>)[]): string {
   const numbers = group.flatMap(({ number }) => number ?? []);
   const [first, last] = [numbers[0], numbers.at(-1)];
   const which = first === undefined ? 'more' : first === last ? `event ${first}` : `events ${first} to ${last}`;

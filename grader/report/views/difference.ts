@@ -36,7 +36,7 @@ function inShortForm({ mismatch }: Source): Difference | undefined {
 
 function shortFormOf(field: string, value: unknown): string | undefined {
   try {
-    return findInPresentations(({ formatter }) => formatter.value?.(field, value));
+    return findInPresentations(({ adapter }) => adapter.value?.(field, value));
   } catch {
     // The submission may have stored anything in the field.
     return undefined;

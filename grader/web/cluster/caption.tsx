@@ -1,6 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { isRawLine } from '../../harness/diagram/raw-lines.ts';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { sentenceOf } from '../../harness/diagram/sentence.ts';
 import { Facts } from './values.tsx';
@@ -40,11 +39,10 @@ export function Caption({
   afterEnding,
 }: CaptionProps): JSX.Element {
   const { moments, ending, fault } = index.diagram;
-  const { lines = [], number, at = 0 } = moments[describedRow] ?? {};
+  const { lines = [], prints = [], number, at = 0 } = moments[describedRow] ?? {};
   const sentence = sentenceOf(index, describedRow);
   const shownEnding = row === index.last ? ending : null;
   const shownFault = fault?.moment === row ? fault : undefined;
-  const prints = lines.filter((line) => /^ {2}\w+ prints: /.test(line));
   // A screen reader can't keep up with a moving run.
   const announcement = !isMoving || importanceOf(index, describedRow) === 3 ? sentence : '';
   return (
@@ -98,7 +96,7 @@ export function Caption({
           <details>
             <summary>{number === undefined ? 'Details' : `Event ${number}`}</summary>
             {lines.map((line) => (
-              <p class={isRawLine(line) || line.startsWith('  ') ? 'is-change' : undefined} translate={false}>
+              <p class={line.startsWith('  ') ? 'is-change' : undefined} translate={false}>
                 {line.trim()}
               </p>
             ))}

@@ -1,6 +1,6 @@
 import type { CallAction } from '../../cluster/trial-data.ts';
 import { inlineValue } from '../../protocol/value-text.ts';
-import { type TraceFormatter } from '../../protocol/trace-formatter.ts';
+import { type ProtocolAdapter } from '../../protocol/adapter.ts';
 import type { ReportedAction } from '../findings.ts';
 
 /** Longer sequences are too long to be a useful hint. */
@@ -13,7 +13,7 @@ const LINES_MAX = 9;
  */
 export function describeSuspiciousOrder(
   actions: readonly CallAction[],
-  { freeFields, value }: Pick<TraceFormatter, 'freeFields' | 'value'>,
+  { freeFields, value }: Pick<ProtocolAdapter, 'freeFields' | 'value'>,
 ): readonly ReportedAction[] | undefined {
   const visible = actions.filter((one) => !('field' in one) || !freeFields.includes(one.field));
   const comesBefore = (kind: CallAction['kind'], other: CallAction['kind']): boolean => {
@@ -32,7 +32,7 @@ export function describeSuspiciousOrder(
   return mayBeWrong && lines.length <= LINES_MAX ? lines.map((one) => describeAction(one, value)) : undefined;
 }
 
-function describeAction(action: CallAction, formatField: TraceFormatter['value']): ReportedAction {
+function describeAction(action: CallAction, formatField: ProtocolAdapter['value']): ReportedAction {
   if (action.kind === 'wait') return { kind: 'wait', did: 'waits' };
   if (!('field' in action)) return { kind: action.kind, did: action.says, ...(action.at && { line: action.at.line }) };
   const { kind, field, value } = action;

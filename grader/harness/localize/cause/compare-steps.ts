@@ -6,9 +6,9 @@ import {
   describeApplied,
   describeMessage,
   describeReply,
-  formatterOf,
+  adapterOf,
 } from '../../transcript/describe.ts';
-import { formatTrigger } from '../../transcript/narrate.ts';
+import { formatTrigger } from '../../transcript/describe-event.ts';
 import type { StepRecord } from './step-record.ts';
 import { delayMatchingSends, hoistDelayedSends, withoutOmissions } from './normalize-steps.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';
@@ -121,7 +121,7 @@ export function firstDifference(
 
 /** Whether the step receives or sends a message that the reference solution never uses, such as a pre-vote. */
 function hasForeignMessage({ before, message, departures }: StepRecord): boolean {
-  const { isForeign } = formatterOf(before);
+  const { isForeign } = adapterOf(before);
   return (
     isForeign !== undefined &&
     (isForeign(message) || departures.some((one) => one.kind === 'send' && isForeign(one.message)))
@@ -136,7 +136,7 @@ function hasForeignMessage({ before, message, departures }: StepRecord): boolean
 function narrowToComparable(step: StepRecord, other: StepRecord, difference: Mismatch): Mismatch | undefined {
   const { before, message, departures } = step;
   if (message === undefined) return difference;
-  const { isServedFreely, mayBeHandedOn } = formatterOf(before);
+  const { isServedFreely, mayBeHandedOn } = adapterOf(before);
   if (mayBeHandedOn?.(message) && departures.some((one) => one.kind === 'send' && mayBeHandedOn(one.message)))
     return undefined;
   return isServedFreely?.(message) ? diffSteps(withRepliesOnly(step), withRepliesOnly(other)) : difference;
@@ -218,7 +218,7 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
 
 /** Whether the two steps represent a field, such as a ballot, with different types and so can't be compared. */
 function usesOtherRepresentation({ before, after }: StepRecord, { after: expected }: StepRecord): boolean {
-  const { value: formatField } = formatterOf({ ...before, ...after });
+  const { value: formatField } = adapterOf({ ...before, ...after });
   const differsInType = (got: unknown, should: unknown): boolean =>
     (got ?? null) !== null && (should ?? null) !== null && typeof got !== typeof should;
   return Object.keys(after).some(
@@ -277,7 +277,7 @@ function describeResult({ result }: StepRecord): string {
 }
 
 function diffStates({ before, after }: StepRecord, { after: expected }: StepRecord): readonly Mismatch[] {
-  const { freeFields, value: formatField } = formatterOf({ ...before, ...after });
+  const { freeFields, value: formatField } = adapterOf({ ...before, ...after });
   return Object.keys({ ...after, ...expected }).flatMap((field): Mismatch[] => {
     const [previous, got, should] = [before[field], after[field], expected[field]];
     // `freeFields` have implementation-defined contents.

@@ -1,6 +1,6 @@
 import type { Breakpoint } from '../../cluster/calls.ts';
-import { formatterOf } from '../../transcript/describe.ts';
-import { formatTrigger } from '../../transcript/narrate.ts';
+import { adapterOf } from '../../transcript/describe.ts';
+import { formatTrigger } from '../../transcript/describe-event.ts';
 import type { Cause } from '../findings.ts';
 import type { StepDifference } from './compare-steps.ts';
 import { describeSuspiciousOrder } from './action-order.ts';
@@ -24,7 +24,7 @@ export function describeFaultyCall(
   difference: StepDifference | undefined,
 ): CauseSearchResult {
   const { after = {} } = outcome.steps.findLast(({ node }) => node === call.during?.node) ?? {};
-  const order = describeSuspiciousOrder(actions, formatterOf(after));
+  const order = describeSuspiciousOrder(actions, adapterOf(after));
   // An async call can go wrong at a later step than its first.
   const { node, stepNumber } = (difference?.stepNumber === undefined ? call.during : difference) ?? {};
   const eventNumber =

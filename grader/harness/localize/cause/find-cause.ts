@@ -1,4 +1,4 @@
-import { formatTrigger } from '../../transcript/narrate.ts';
+import { formatTrigger } from '../../transcript/describe-event.ts';
 import type { CodeHost } from '../../cluster/code-host.ts';
 import { firstDifference, matchesReference } from './compare-steps.ts';
 import { compareTimers } from './compare-timers.ts';

@@ -1,6 +1,6 @@
 import type { OpenNode } from '../../cluster/hosted-node.ts';
 import type { Run } from '../../cluster/simulation.ts';
-import { formatTrigger } from '../../transcript/narrate.ts';
+import { formatTrigger } from '../../transcript/describe-event.ts';
 import { toStepRecords } from './compare-steps.ts';
 import type { StepRecord } from './step-record.ts';
 import type { Reproducer } from './trials.ts';

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '../../trace/events.ts';
-import { narrateChanges } from '../../transcript/narrate.ts';
+import { changesOf } from '../../transcript/describe-event.ts';
 import type { Timeline } from './timeline.ts';
 
 const COUNTERPARTS = { crash: 'restart', pause: 'resume', restart: 'crash', resume: 'pause' } as const;
@@ -37,5 +37,5 @@ function isStart(event: TraceEvent): boolean {
 }
 
 function ifEventfulStart(event: TraceEvent | undefined): TraceEvent | undefined {
-  return event?.kind === 'step' && isStart(event) && narrateChanges(event).length > 0 ? event : undefined;
+  return event?.kind === 'step' && isStart(event) && changesOf(event).length > 0 ? event : undefined;
 }

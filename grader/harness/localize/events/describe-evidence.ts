@@ -4,10 +4,10 @@ import type { EmittedEffect, StateCopy, TraceEvent } from '../../trace/events.ts
 import { copiesOf } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { withOutputOnOneLine, withoutOutput } from '../../transcript/clip-output.ts';
-import { formatterOf } from '../../transcript/describe.ts';
-import { narrateChanges } from '../../transcript/narrate.ts';
+import { adapterOf } from '../../transcript/describe.ts';
+import { changesOf, describePrints, descriptionOf } from '../../transcript/describe-event.ts';
 import { condenseTrace, type CondensedEvent } from '../../transcript/condense-trace.ts';
-import { formatTraceEvent } from '../../transcript/transcript.ts';
+import type { StateChange } from '../../protocol/state-change.ts';
 import type { Evidence } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -42,7 +42,7 @@ export function describeEvent(
 
 /** Describes an effect or a completed write without its step. */
 export function describeLoneEffect(event: TraceEvent): CondensedEvent {
-  return { at: event.at, nodes: 'node' in event ? [event.node] : [], text: formatTraceEvent(event)[0] ?? '', more: [] };
+  return { at: event.at, nodes: 'node' in event ? [event.node] : [], text: descriptionOf(event).headline, more: [] };
 }
 
 /** Returns the step whose handler threw, which is missing from the trace, with its changes up to the throw. */
@@ -96,12 +96,10 @@ export function withoutOtherEntries(
   });
 }
 
-export function briefChangesOf(step: StepEvent, names: readonly string[]): readonly string[] {
-  return formatterOf(step.before).briefChanges?.(step, names) ?? narrateChanges(step);
+export function briefChangesOf(step: StepEvent, names: readonly string[]): readonly StateChange[] {
+  return adapterOf(step.before).briefChanges?.(step, names) ?? changesOf(step);
 }
 
 export function printsOf(step: StepEvent): readonly string[] {
-  return (withOutputOnOneLine(step, PRINTED_LENGTH_MAX) as StepEvent).output.map(
-    (line) => `${step.node} prints: ${line}`,
-  );
+  return describePrints(withOutputOnOneLine(step, PRINTED_LENGTH_MAX) as StepEvent);
 }

@@ -4,8 +4,8 @@ import { presentationOfTrace } from '../../protocol/registry.ts';
 import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
-import { formatterOf } from '../../transcript/describe.ts';
-import { narrateChanges } from '../../transcript/narrate.ts';
+import { adapterOf } from '../../transcript/describe.ts';
+import { changesOf } from '../../transcript/describe-event.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import type { Timeline } from './timeline.ts';
 import { readSubject, type ValueChange } from './value-history.ts';
@@ -66,7 +66,7 @@ export function describeCopies(timeline: Timeline, subject: Subject, event: Trac
     .map(([node]) => node)
     .filter((node) => !onDisk.includes(node));
   if (subject.name === undefined || onDisk.length + inMemory.length === 0) return undefined;
-  const noDisk = presentationOfTrace(timeline.events).formatter.isDiskless ? '' : ', and on no disk';
+  const noDisk = presentationOfTrace(timeline.events).adapter.isDiskless ? '' : ', and on no disk';
   if (onDisk.length === 0) return `${subject.name} is in the memory of ${inMemory.join(', ')}${noDisk}`;
   const unwritten = inMemory.length > 0 ? `, and only in memory at ${inMemory.join(', ')}` : '';
   return `${subject.name} is on ${onDisk.length} of ${data.length} disks: ${onDisk.join(', ')}${unwritten}`;
@@ -83,8 +83,8 @@ export function lastChangesOf(timeline: Timeline, node: NodeId): readonly StepEv
   for (const step of stepsSinceCrash(timeline, node).toReversed()) {
     if (step.changed.every((field) => covered.has(field))) continue;
     if (++searchedCount > SEARCHED_STEPS_MAX) break;
-    if (narrateChanges(step).length === 0) continue;
-    for (const field of [...step.changed, ...(formatterOf(step.before).hiddenFields ?? [])]) covered.add(field);
+    if (changesOf(step).length === 0) continue;
+    for (const field of [...step.changed, ...(adapterOf(step.before).hiddenFields ?? [])]) covered.add(field);
     found.push(step);
   }
   return found;

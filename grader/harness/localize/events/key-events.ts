@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../trace/events.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { withoutOutput } from '../../transcript/clip-output.ts';
 import { condenseTrace, type CondensedEvent } from '../../transcript/condense-trace.ts';
-import { listLinks } from '../../transcript/narrate.ts';
+import { listLinks } from '../../transcript/describe-event.ts';
 import { traceTail } from '../../transcript/trace-tail.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';

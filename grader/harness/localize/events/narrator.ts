@@ -95,7 +95,7 @@ class Narrator {
       condensed: { more, notes = [] },
     } = selected;
     const effects = this.#effectsOf(selected, isMarked);
-    const sentence = this.#withTitle(event, sentenceOfEvents(this.#nodes, [event, ...effects], this.#names));
+    const sentence = sentenceOfEvents(this.#nodes, [event, ...effects], this.#names, this.#untoldTitle(event));
     const fields =
       event.kind === 'step' ? this.#detailsOf(event, selected, sentence, isMarked) : more.map(this.#names.rename);
     const prints = event.kind === 'step' && selected.isRequired ? printsOf(event) : [];
@@ -161,16 +161,13 @@ class Narrator {
     ];
   }
 
-  /** Mentions a leading role that the node has gained or lost in events that the story leaves out. */
-  #withTitle(event: TraceEvent, sentence: string): string {
+  /** Returns a leading role that the node has gained or lost in events that the story leaves out. */
+  #untoldTitle(event: TraceEvent): string | undefined {
     if (event.kind === 'crash') this.#titles.delete(event.node);
-    if (event.kind !== 'step') return sentence;
+    if (event.kind !== 'step') return undefined;
     const { node, before, after } = event;
     const [told, title] = [this.#titles.get(node), leadingTitleOf(before, node)];
     this.#titles.set(node, leadingTitleOf(after, node));
-    if (title === told || startsLeading(event)) return sentence;
-    const subject = `${node}, ${title ?? `no longer ${told}`},`;
-    const rest = sentence.slice(node.length);
-    return rest.startsWith('’s ') ? `At ${subject} the${rest.slice('’s'.length)}` : subject + rest;
+    return title === told || startsLeading(event) ? undefined : (title ?? `no longer ${told}`);
   }
 }

@@ -2,7 +2,7 @@ import { isClient, type NodeId } from '../../node/node.ts';
 import { presentationOfTrace } from '../../protocol/registry.ts';
 import { isFaultEvent, type TraceEvent } from '../../trace/events.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
-import { narrateChanges } from '../../transcript/narrate.ts';
+import { changesOf } from '../../transcript/describe-event.ts';
 import type { Stall } from '../explain-stall.ts';
 import {
   evidenceOf,
@@ -113,7 +113,7 @@ function lastChangeAtReplier(
   deliveries: readonly (TraceEvent | undefined)[],
 ): StepEvent | undefined {
   const reply = deliveries.find((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
-  if (reply?.kind !== 'step' || reply.event.kind !== 'reply' || narrateChanges(reply).length > 0) return undefined;
+  if (reply?.kind !== 'step' || reply.event.kind !== 'reply' || changesOf(reply).length > 0) return undefined;
   const { from, request } = reply.event;
   return lastChangesOf(timeline, from).find((step) => kindOf(step) === `message ${request.type}`);
 }
@@ -123,5 +123,5 @@ function lastHandlingElsewhere(timeline: Timeline, sender: NodeId): StepEvent | 
   const step = timeline.steps.findLast(
     ({ node, event }) => !isClient(node) && 'from' in event && event.from === sender,
   );
-  return step && (narrateChanges(step).length > 0 || timeline.consequencesOf(step).length > 0) ? step : undefined;
+  return step && (changesOf(step).length > 0 || timeline.consequencesOf(step).length > 0) ? step : undefined;
 }

@@ -1,9 +1,9 @@
-import { describeMessageFrom } from '../../diagram/labels.ts';
 import { outcomesOf } from '../../diagram/node-state.ts';
 import { messageIn } from '../../diagram/value-names.ts';
 import { isClient } from '../../node/node.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
-import { formatterOf, describeReply } from '../../transcript/describe.ts';
+import type { StateChange } from '../../protocol/state-change.ts';
+import { adapterOf, describeMessageFrom, describeReply } from '../../transcript/describe.ts';
 import { briefChangesOf } from './describe-evidence.ts';
 import { startsLeading } from './leading-title.ts';
 import type { Timeline } from './timeline.ts';
@@ -28,7 +28,7 @@ export function markedDetails(told: ToldStep): readonly string[] {
   const mayRepeat = !isFreeForm(step) && outcomesOf(step).length > 0;
   return [
     ...(isClient(step.node) ? [] : messageLine(told)),
-    ...changesLine(told, (change) => !mayRepeat || change.includes('→')),
+    ...changesLine(told, ({ kind }) => !mayRepeat || kind === 'field'),
     ...(doesNothing(told.timeline, step) ? ['its state stays the same, and it sends nothing'] : []),
   ];
 }
@@ -38,7 +38,7 @@ export function namedChanges(told: ToldStep): readonly string[] {
   const { step, names, sentence } = told;
   if (!isFreeForm(step) || startsLeading(step)) return [];
   const untold = names.filter((name) => !sentence.includes(`changes ${name} `));
-  return changesLine(told, (change) => untold.some((name) => change.includes(name)));
+  return changesLine(told, ({ text }) => untold.some((name) => text.includes(name)));
 }
 
 /** Mentions a write that never completes or, in the marked step, follows other effects. */
@@ -55,17 +55,17 @@ export function describeLateWrite({ timeline, step }: ToldStep, isMarked: boolea
 
 /** Whether the learner has designed the state, so that the meaning of its fields is unknown. */
 function isFreeForm({ before }: StepEvent): boolean {
-  return formatterOf(before).briefChanges !== undefined;
+  return adapterOf(before).briefChanges !== undefined;
 }
 
 function changesLine(
   { step, names, sentence, rename }: ToldStep,
-  isWanted: (change: string) => boolean,
+  isWanted: (change: StateChange) => boolean,
 ): readonly string[] {
   const changes = briefChangesOf(step, names)
-    .map((line) => rename(line.trim().replace(`${step.node} `, '')))
-    .filter((change) => !sentence.includes(change) && isWanted(change));
-  return changes.length > 0 ? [changes.join('; ')] : [];
+    .map((change) => ({ ...change, text: rename(change.text) }))
+    .filter((change) => !sentence.includes(change.text) && isWanted(change));
+  return changes.length > 0 ? [changes.map(({ text }) => text).join('; ')] : [];
 }
 
 /** Shows the message that the step received, or those that its timer made it send. */

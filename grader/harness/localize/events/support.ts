@@ -3,7 +3,7 @@ import { isClient } from '../../node/node.ts';
 import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import type { Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
-import { formatterOf } from '../../transcript/describe.ts';
+import { adapterOf } from '../../transcript/describe.ts';
 import { kindOf, type Evidence } from './evidence.ts';
 import type { Timeline } from './timeline.ts';
 import { readSubject } from './value-history.ts';
@@ -32,8 +32,8 @@ function supportFor(timeline: Timeline, step: TraceEvent): readonly StepEvent[] 
 
 /** Whether a step is a turning point other than normal progress, as an election is. */
 export function isTakeover(step: StepEvent): boolean {
-  const formatter = formatterOf(step.before);
-  return formatter.isTurningPoint(step) && !formatter.isProgress?.(step);
+  const adapter = adapterOf(step.before);
+  return adapter.isTurningPoint(step) && !adapter.isProgress?.(step);
 }
 
 /** If a node takes over without the subject, returns the support that it got from a node that has it. */

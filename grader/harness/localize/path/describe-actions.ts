@@ -5,7 +5,7 @@ import { absent, diffValues, type Difference } from '../../protocol/diff-values.
 import { actionOf, simpleFieldsOf } from '../../trace/action-of.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
-import { describeMessage, formatterOf } from '../../transcript/describe.ts';
+import { describeMessage, adapterOf } from '../../transcript/describe.ts';
 import type { RecordedAction, StateChange } from './recording.ts';
 import { copyText, Opaque, safeCopy, type MemberVisitor } from './safe-copy.ts';
 import { pathKeyOf } from './state-paths.ts';
@@ -33,7 +33,7 @@ export function describeStateChanges(before: StateCopy, after: StateCopy): reado
   const changed = Object.keys({ ...before, ...after }).filter((field) => !isEqual(before[field], after[field]));
   return changed.flatMap((field) => {
     const [from, to] = [before, after].map((state) =>
-      inProtocolFormat(() => formatterOf(state).value?.(field, state[field])),
+      inProtocolFormat(() => adapterOf(state).value?.(field, state[field])),
     );
     const isShort = from !== undefined && to !== undefined && from !== to && to.length + from.length <= VALUE_LENGTH;
     const differences = diffValues(before[field], after[field], shouldDescend);
@@ -93,7 +93,7 @@ function boundedText(value: unknown): string {
   return copyText(safeCopy(value, FIELD_ITEMS_MAX).value, VALUE_LENGTH);
 }
 
-/** A protocol's formatter may throw, because the submission's data need not have the contract's shape. */
+/** A protocol's adapter may throw, because the submission's data need not have the contract's shape. */
 function inProtocolFormat(format: () => string | undefined): string | undefined {
   try {
     return format();

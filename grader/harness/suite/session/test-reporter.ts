@@ -1,7 +1,7 @@
 import type { Run } from '../../cluster/simulation.ts';
 import { encode } from '../../kernel/codec.ts';
 import { condenseTrace } from '../../transcript/condense-trace.ts';
-import { formatTranscript } from '../../transcript/transcript.ts';
+import { transcriptOf } from '../../transcript/transcript.ts';
 import type { Failure, Measurement, RunTranscript, TestVerdict } from '../outcome.ts';
 import { endingOf } from '../run-ending.ts';
 import type { SessionState } from './session-state.ts';
@@ -48,7 +48,8 @@ export class TestReporter {
       ...(isOutdated && { correctedSeed: encodeSeed(seed, 2) }),
       events: trace.events.length,
       hash: trace.hash(),
-      lines: formatTranscript(trace.events),
+      lines: [],
+      entries: transcriptOf(trace.events),
       story: condenseTrace(trace.events.slice(0, run.broken?.step), run.error),
       ...(ending && { ending }),
       ...(traces && { trace: encode(trace.events) }),

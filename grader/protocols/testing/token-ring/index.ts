@@ -1,6 +1,7 @@
 import { isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
 import type { Protocol } from '../../../harness/protocol/protocol.ts';
+import { action } from '../../../harness/protocol/state-change.ts';
 import { fixtureProgram } from '../../../harness/suite/fixture-program.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import type { StateCopy } from '../../../harness/trace/events.ts';
@@ -66,19 +67,17 @@ export const tokenRing = {
   checkers: { 'ONE-TOKEN': oneHolder },
   presentation: {
     recognizes: (state) => 'holds' in state && 'turn' in state,
-    formatter: {
+    adapter: {
       // The fields that `changes` reports.
       toldFields: ['holds'],
       // Fields to ignore when two solutions are compared.
       freeFields: [],
       disk: (state) => (holds(state) ? 'the token' : 'no token'),
-      changes: ({ node, after, changed }) =>
-        changed.includes('holds') ? [`${node} ${holds(after) ? 'has' : 'gives away'} the token`] : [],
+      changes: ({ after, changed }) =>
+        changed.includes('holds') ? [action(`${holds(after) ? 'has' : 'gives away'} the token`)] : [],
       isTurningPoint: ({ changed }) => changed.includes('holds'),
       reached: ({ after, changed }) => (changed.includes('holds') && holds(after) ? ['tokens taken'] : []),
       message: (message) => (isToken(message) ? `token(turn ${message.turn})` : undefined),
-    },
-    diagram: {
       fields: ({ turn }) => ({ turn: String(turn) }),
       // A node's status in the diagram. `era` selects its colour.
       standing: (state, eraOf) => ({

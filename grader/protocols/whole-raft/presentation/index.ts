@@ -1,8 +1,7 @@
 import { defineStallExplainer } from '../../../harness/protocol/define.ts';
-import type { Presentation } from '../../../harness/protocol/protocol.ts';
+import type { ProtocolPresentation } from '../../../harness/protocol/presentation.ts';
 import { isWrappedMessage } from '../trace-types.ts';
-import { wholeRaftDiagram } from './diagram.ts';
-import { wholeRaftFormatter } from './formatter.ts';
+import { wholeRaftAdapter } from './adapter.ts';
 import { findLaterCode } from './later-code.ts';
 import { observeWholeRaft } from './observations.ts';
 import { explainWrongResult } from './request-history.ts';
@@ -13,11 +12,10 @@ import { subjectsOf } from './subjects.ts';
 export const wholeRaftPresentation = {
   recognizes: (state) => '$durable' in state,
   ownsMessage: isWrappedMessage,
-  formatter: wholeRaftFormatter,
-  diagram: wholeRaftDiagram,
+  adapter: wholeRaftAdapter,
   explainStall: defineStallExplainer(explainWholeRaftStall),
   subjectsOf,
   explainViolation: explainWrongResult,
   findLaterCode,
   observe: observeWholeRaft,
-} satisfies Presentation;
+} satisfies ProtocolPresentation;

@@ -29,9 +29,11 @@ export function recordRun(events: readonly TraceEvent[], excerpt: Excerpt, endin
   const whole = diagramOfEvents(events);
   if (!diagram || !whole) throw new Error('The trace has no beginning.');
   const reword = (row: DiagramRow): DiagramRow => {
-    if (row.mark === 'begin') return { ...row, label: introduce(excerpt.headings) };
+    if (row.mark === 'begin') return { ...row, ...statement(introduce(excerpt.headings)) };
     // A test's note is only a plan, but a figure's note is a fact.
-    return row.mark === 'note' ? { ...row, label: row.label.replace(/^plan: /, ''), lines: row.lines.slice(1) } : row;
+    return row.mark === 'note'
+      ? { ...row, ...statement(row.label.replace(/^plan: /, '')), lines: row.lines.slice(1) }
+      : row;
   };
   return {
     ...diagram,
@@ -39,6 +41,10 @@ export function recordRun(events: readonly TraceEvent[], excerpt: Excerpt, endin
     // An example may inject a request of a client that the run doesn't have.
     arrows: diagram.arrows.filter(({ sender, receiver }) => sender >= 0 && receiver >= 0),
   };
+}
+
+function statement(text: string): Pick<DiagramRow, 'label' | 'opening'> {
+  return { label: text, opening: { kind: 'statement', text } };
 }
 
 /** Returns the excerpt's rows with the tallies of the whole run, which also count the votes of the set-up. */

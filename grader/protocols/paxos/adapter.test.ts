@@ -13,7 +13,7 @@ import type { Message, NodeEvent } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { narrate, summarizeRun } from '../../harness/transcript/narrate.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
-import { formatTranscript } from '../../harness/transcript/transcript.ts';
+import { transcriptOf } from '../../harness/transcript/transcript.ts';
 import '../index.ts';
 
 const [ballot1, ballot2] = [ballot(1), ballot(2, 'C2')];
@@ -117,7 +117,9 @@ test('a shortened transcript keeps new ballots, acceptances and learned values',
 });
 
 test('a full transcript prints the remaining fields without repeating the formatted ones', () => {
-  const lines = formatTranscript(paxosTraceBuilder().step('C1', { ballot: ballot1, votes: { S1: 1 } }).events);
+  const lines = transcriptOf(paxosTraceBuilder().step('C1', { ballot: ballot1, votes: { S1: 1 } }).events).flatMap(
+    ({ text, more }) => [text, ...more],
+  );
   expect(lines.filter((line) => line.includes('votes'))).toHaveLength(1);
   expect(lines.filter((line) => line.includes('ballot 1.C1'))).toHaveLength(1);
 });

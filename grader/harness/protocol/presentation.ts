@@ -1,0 +1,31 @@
+import type { Message } from '../node/node.ts';
+import type { Subject } from '../trace/subject.ts';
+import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { ProtocolAdapter } from './adapter.ts';
+import type { LaterCode, RunFailure } from './later-code.ts';
+import type { ObservationInput } from './observations.ts';
+import type { StallExplainer } from './stall.ts';
+
+/** How a protocol's runs are described and explained. */
+export interface ProtocolPresentation {
+  /** Whether a node state, or a disk's contents, belongs to this protocol. */
+  readonly recognizes: (state: StateCopy) => boolean;
+  /** Whether no other protocol may interpret this message or a reply to it, whatever its type. */
+  readonly ownsMessage?: (message: Message) => boolean;
+  readonly adapter: ProtocolAdapter;
+  /** Describes the node at which a run is stuck. Without it, reports show the waiting node's last message. */
+  readonly explainStall?: StallExplainer;
+  /**
+   * Returns the values that the violation or stall at the end of `events` is about, if its checker can't name them.
+   * Reports show the events that stored and lost them.
+   */
+  readonly subjectsOf?: (events: readonly TraceEvent[], isStall: boolean) => readonly Subject[];
+  /** Selects events to show for the violation with which `events` end, before those that the harness selects. */
+  readonly explainViolation?: (events: readonly TraceEvent[]) => readonly TraceEvent[];
+  /** For a whole node: finds the lesson step whose code a failing run used. `events` end at the failure. */
+  readonly findLaterCode?: (events: readonly TraceEvent[], failure: RunFailure) => LaterCode | undefined;
+  /**
+   * Extracts observations: lists of facts about the nodes' behaviour, which diagnosis matches against known mistakes.
+   */
+  readonly observe?: (input: ObservationInput) => object;
+}

@@ -1,0 +1,43 @@
+import type { DiagramNode, DiagramRow } from '../harness/diagram/diagram.ts';
+import { isClient } from '../harness/node/node.ts';
+import type { Opening } from '../harness/transcript/opening.ts';
+import { guessChange } from './guess-change.ts';
+
+/** Completes a row that was stored before version 1.2, from its labels and lines. */
+export function upgradeRow(row: DiagramRow, nodes: readonly DiagramNode[]): DiagramRow {
+  const { effect, lines, node = -1 } = row;
+  const prints = lines.filter((line) => /^ {2}\w+ prints: /.test(line)).map((line) => line.trim());
+  return {
+    ...row,
+    opening: openingOf(row, nodes[node]?.id),
+    ...(effect !== undefined && !effect.startsWith('sends ') && { effectKind: guessChange(effect).kind }),
+    ...(prints.length > 0 && { prints }),
+  };
+}
+
+function openingOf({ mark, label }: DiagramRow, node: string | undefined): Opening {
+  // Any other first word is a name from code, which keeps its case.
+  if (node === undefined)
+    return {
+      kind: 'statement',
+      text: label.replace(/^(?=(?:the|all|only|links|after|plan)\b)./, (letter) => letter.toUpperCase()),
+    };
+  switch (mark) {
+    case 'message':
+      return { kind: 'arrival' };
+    case 'timer':
+      if (label === 'RPC times out') return { kind: 'phrase', text: 'gives up waiting for a reply' };
+      return label.endsWith(' timer')
+        ? { kind: 'timer', text: label }
+        : { kind: 'fallback', text: `continues (${label})` };
+    case 'client':
+      return {
+        kind: 'phrase',
+        text: `is asked ${isClient(node) ? '' : 'by a client '}to ${label.replace(/^client: /, '')}`,
+      };
+    case 'write':
+      return { kind: 'phrase', text: 'finishes writing to its disk' };
+    default:
+      return { kind: mark === 'other' && label !== 'starts' ? 'fallback' : 'phrase', text: label };
+  }
+}
