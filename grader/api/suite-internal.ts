@@ -2,6 +2,7 @@
 //
 // Editors ignore `@internal`, and any tag on a whole export statement, so each name is tagged as deprecated.
 // The linter allows the names whose tag starts with "Internal".
+/* oxlint-disable no-restricted-imports -- Re-exports released names. */
 
 export {
   /** @deprecated Internal to the grader. */
@@ -79,12 +80,6 @@ export {
 } from '../protocols/comparison/lab/parse-trace.ts';
 export {
   /** @deprecated Internal to task 15. */
-  entriesRow,
-  /** @deprecated Internal to task 15. */
-  measureRow,
-} from '../protocols/comparison/rows.ts';
-export {
-  /** @deprecated Internal to task 15. */
   comparisonRules,
 } from '../protocols/comparison/rules.ts';
 export {
@@ -145,40 +140,20 @@ export {
   /** @deprecated Internal to task 13. */
   plainlyBroken,
   /** @deprecated Internal to task 13. */
-  searchRow,
-  /** @deprecated Internal to task 13. */
-  verdictRow,
-  /** @deprecated Internal to task 13. */
   type Searched,
 } from '../protocols/paxos/models/rows.ts';
 export {
   /** @deprecated Internal to task 16. */
   sendsOver,
-  /** @deprecated Internal to task 16. */
-  wireRows,
 } from '../protocols/byzantine-faults/checksum-rows.ts';
 export {
   /** @deprecated Internal to task 16. */
   drawMessage,
-  /** @deprecated Internal to task 16. */
-  drawWrapperRow,
 } from '../protocols/byzantine-faults/generated-wrapper-row.ts';
 export {
   /** @deprecated Internal to task 16. */
   classOf,
-  /** @deprecated Internal to task 16. */
-  classRow,
-  /** @deprecated Internal to task 16. */
-  everyHistory,
 } from '../protocols/byzantine-faults/class-rows.ts';
-export {
-  /** @deprecated Internal to task 16. */
-  hearsRow,
-  /** @deprecated Internal to task 16. */
-  repliesRow,
-  /** @deprecated Internal to task 16. */
-  sendsRow,
-} from '../protocols/byzantine-faults/wrapper-rows.ts';
 export {
   /** @deprecated Internal to task 16. */
   faultsRules,
@@ -189,14 +164,6 @@ export {
   /** @deprecated Internal to task 19. */
   scenarioOf,
 } from '../protocols/pbft/threshold/claim.ts';
-export {
-  /** @deprecated Internal to task 19. */
-  rangeRow,
-  /** @deprecated Internal to task 19. */
-  sizeRow,
-  /** @deprecated Internal to task 19. */
-  verdictsRow,
-} from '../protocols/pbft/threshold/rows.ts';
 export {
   /** @deprecated Internal to task 19. */
   thresholdRules,
@@ -289,13 +256,42 @@ export {
   /** @deprecated Internal to lock-service. */
   noLocks,
 } from '../protocols/lock-service/specification.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released names of #harness/suite.
 export type {
   /** @deprecated Internal to the grader. */
   DeprecatedVerbs,
   /** @deprecated Internal to the grader. */
   withDeprecatedVerbs,
 } from '../legacy/deprecated-suite.ts';
+export {
+  /** @deprecated Internal to task 16. */
+  wireRows,
+  /** @deprecated Internal to task 16. */
+  classRow,
+  /** @deprecated Internal to task 16. */
+  everyHistory,
+  /** @deprecated Internal to task 16. */
+  drawWrapperRow,
+  /** @deprecated Internal to task 16. */
+  hearsRow,
+  /** @deprecated Internal to task 16. */
+  repliesRow,
+  /** @deprecated Internal to task 16. */
+  sendsRow,
+  /** @deprecated Internal to task 15. */
+  entriesRow,
+  /** @deprecated Internal to task 15. */
+  measureRow,
+  /** @deprecated Internal to task 13. */
+  searchRow,
+  /** @deprecated Internal to task 13. */
+  verdictRow,
+  /** @deprecated Internal to task 19. */
+  rangeRow,
+  /** @deprecated Internal to task 19. */
+  sizeRow,
+  /** @deprecated Internal to task 19. */
+  verdictsRow,
+} from '../legacy/judged-rows.ts';
 
 // Names that have a replacement
 /* oxlint-disable typescript/no-deprecated */
@@ -305,8 +301,6 @@ export {
   /** @deprecated Use `expectTolerance`. */
   besiege,
 } from './bind-suite.ts';
-export { mismatch } from '../harness/suite/mismatch.ts';
-export { checkedSteps, type CheckedStep } from '../protocols/raft/checked-steps.ts';
-export { judgeCallByCall, type JudgedCall } from '../protocols/paxos/judges.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released names of #harness/suite.
+export { mismatch } from '../legacy/row-judge.ts';
+export { checkedSteps, judgeCallByCall, type CheckedStep, type JudgedCall } from '../legacy/judged-rows.ts';
 export type { Assault, Besieged } from '../legacy/deprecated-suite.ts';

@@ -57,12 +57,9 @@ test('a suite can call or replace the judge of a row that a protocol builds', as
   expect(await failedRowOf({ ...row, check: () => undefined })).toBe('passed');
 });
 
-test('only the adapters use the deprecated judge and its helpers', () => {
+test('no shipped suite or protocol uses the deprecated judge and its helpers', () => {
   const cwd = join(import.meta.dirname, '../..');
   const files = glob.sync(['tasks/**/hidden/*.ts', 'grader/protocols/**/*.ts', 'templates/new-task/**'], { cwd });
   const deprecated = /\b(mismatch|splitMessage|toJudgeResult|checkedSteps|judgeCallByCall)\(|\bjudge:|\.judge\b/;
-  expect(files.filter((file) => deprecated.test(readFileSync(join(cwd, file), 'utf8'))).sort()).toEqual([
-    'grader/protocols/paxos/judges.ts',
-    'grader/protocols/raft/checked-steps.ts',
-  ]);
+  expect(files.filter((file) => deprecated.test(readFileSync(join(cwd, file), 'utf8')))).toEqual([]);
 });

@@ -19,7 +19,8 @@ import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './tes
 import { repeatRow } from './repeat-row.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import { runCheckOrJudge } from './mismatch.ts';
+// oxlint-disable-next-line no-restricted-imports -- Courses' rows may have a `judge`.
+import { runCheckOrJudge } from '../../legacy/row-judge.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch, type Problem } from './problem.ts';
 import { locateWrongStep } from './steps.ts';

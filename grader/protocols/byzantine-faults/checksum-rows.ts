@@ -1,7 +1,6 @@
 import { canonicalText, frozenCopy, isRecord } from '../../harness/kernel/plain.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import type { CallOutcome, Row } from '../../harness/suite/row.ts';
-import { withJudge } from '../../harness/suite/mismatch.ts';
 import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 
@@ -38,14 +37,14 @@ export function wireRows(
     effect.kind === 'send' && effect.to === peer ? [effect.message] : [],
   );
   return [
-    withJudge({
+    {
       ...receiveCall(frames, peer),
       shown: describeFrames(messages, frames),
       name: 'no bit is flipped',
       because: 'Each intact message must be delivered exactly once.',
       explains: ['wrong-delivery'],
       check: (outcomes) => checkIntactDelivery(messages, deliveredIn(outcomes)) ?? checkSender(peer, outcomes),
-    }),
+    },
     // If no frames were sent, only the row above fails.
     ...frames.map((frame, i): Row => {
       const flipped = enumerateBitFlips(frame, bits);
@@ -57,11 +56,11 @@ export function wireRows(
         name: `each bit of ${messages[i]?.type ?? 'a message'} is flipped, one at a time`,
         because: 'A corrupted message may be dropped, but its corrupted contents must not be delivered.',
       };
-      return withJudge({
+      return {
         ...row,
         shown: describeFrames(messages.slice(i, i + 1), [frame]),
         check: (outcomes) => checkCorruptDelivery(messages, flipped, outcomes),
-      });
+      };
     }),
     ...(frames.length > 1 && frames.length === messages.length ? [recoveryRow(messages, frames, { peer, bits })] : []),
   ];
@@ -70,13 +69,13 @@ export function wireRows(
 /** Builds a row in which only the first frame is corrupted. */
 function recoveryRow(messages: readonly Message[], [first, ...intact]: readonly Message[], { peer, bits }: Link): Row {
   const corrupted = enumerateBitFlips(first, bits.slice(0, 1)).map(({ value }) => value as Message);
-  return withJudge({
+  return {
     ...receiveCall([...corrupted, ...intact], peer),
     shown: ['corrupted copies of an earlier message arrive first', ...describeFrames(messages.slice(1), intact)],
     name: 'intact messages follow a corrupted one',
     because: 'A corrupted message must not affect the messages after it.',
     check: (outcomes) => checkIntactDelivery(messages.slice(1), deliveredIn(outcomes).slice(-intact.length)),
-  });
+  };
 }
 
 function describeFrames(messages: readonly Message[], frames: readonly Message[]): readonly string[] {

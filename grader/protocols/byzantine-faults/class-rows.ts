@@ -1,7 +1,6 @@
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import type { Classified, FaultClass, Observation } from './observations.ts';
 import type { Row } from '../../harness/suite/row.ts';
-import { withJudge } from '../../harness/suite/mismatch.ts';
 import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 
@@ -28,14 +27,14 @@ export function classRow({
   const expected = classOf(seen);
   if (expected !== is)
     throw new Error(`The observations “${name}” are declared as ${is}, but their class is ${expected}.`);
-  return withJudge({
+  return {
     name,
     inputs: { observed: seen.map(({ kind }) => kind) },
     calls: [{ call: 'classifyFault', args: [seen] }],
     check: (outcomes) => checkClassification(seen, outcomes.at(-1)?.result),
     because,
     shown: seen.map((item, at) => `${at}  ${formatObservation(item)}`),
-  });
+  };
 }
 
 /** Formats an observation, such as `missed a vote, to S2`. */

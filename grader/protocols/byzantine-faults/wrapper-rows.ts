@@ -6,7 +6,6 @@ import { simulatedSigner } from '../../harness/signing/simulated.ts';
 import { short } from '../../harness/kernel/short.ts';
 import type { WrapperCall, Victim } from './factory.ts';
 import type { Row } from '../../harness/suite/row.ts';
-import { withJudge } from '../../harness/suite/mismatch.ts';
 import { plainProblem, type CheckResult } from '../../harness/suite/problem.ts';
 import { wrong, type PathKey } from '../../harness/trace/wrong-fact.ts';
 import { differingField } from '../wrong-facts.ts';
@@ -134,7 +133,7 @@ function buildRow(
     ...heard.map((one) => `received earlier: ${canonicalText(one)}`),
     `byzantine.${call}: ${canonicalText(envelope)}`,
   ];
-  return withJudge({
+  return {
     name,
     because,
     shown,
@@ -144,7 +143,7 @@ function buildRow(
     clients: ['C1', 'C2'],
     calls: [{ call: `byzantine.${call}`, with: input }],
     check: (outcomes) => checkResult(outcomes.at(-1)?.result),
-  });
+  };
 }
 
 function checkOutput(expected: ExpectedOutput, original: object, setup: WrapperSetup, result: unknown): CheckResult {

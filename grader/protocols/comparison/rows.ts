@@ -7,7 +7,6 @@ import { traceLines, traceLinesFor } from './lab/trace-lines.ts';
 import type { RunTrace, Sent } from './lab.ts';
 import type { Carried } from './replicated-log.ts';
 import type { MetricName } from './report.ts';
-import { withJudge } from '../../harness/suite/mismatch.ts';
 import type { Row } from '../../harness/suite/row.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 
@@ -28,7 +27,7 @@ export function measureRow({
   metrics,
 }: RowDescription & { readonly trace: RunTrace; readonly metrics: readonly MetricName[] }): Row {
   const parsed = parseLabTrace(trace);
-  return withJudge({
+  return {
     name,
     because,
     shown: traceLines(parsed),
@@ -65,7 +64,7 @@ export function measureRow({
       }
       return undefined;
     },
-  });
+  };
 }
 
 /**
@@ -79,7 +78,7 @@ export function entriesRow({
   sent,
   entries,
 }: RowDescription & { readonly call: string; readonly sent: Sent; readonly entries: readonly Carried[] }): Row {
-  return withJudge({
+  return {
     name,
     because,
     calls: [{ call, with: sent }],
@@ -94,7 +93,7 @@ export function entriesRow({
         ? undefined
         : `it returned ${canonicalText(found)}; expected ${canonicalText(entries)}`;
     },
-  });
+  };
 }
 
 function sortedTexts(items: readonly unknown[]): readonly string[] {

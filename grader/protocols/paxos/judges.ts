@@ -1,36 +1,10 @@
 import { isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { describeDifferences } from '../../harness/protocol/value-differences.ts';
-import type { Call } from '../../harness/suite/fixture.ts';
-import { toJudgeResult } from '../../harness/suite/mismatch.ts';
-import type { CallOutcome, Row, RowStep } from '../../harness/suite/row.ts';
-import { findWrongStep } from '../../harness/suite/steps.ts';
+import type { CallOutcome } from '../../harness/suite/row.ts';
 import { ballotText, isBelow, orderOf } from './ballots.ts';
 import type { Ballot } from './state.ts';
 import { plainProblem, type Problem } from '../../harness/suite/problem.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
-
-/** @deprecated Use `RowStep`. */
-export interface JudgedCall<State extends object> {
-  readonly call: Call;
-  readonly check?: (outcome: CallOutcome<State>, earlier: readonly CallOutcome<State>[]) => string | undefined;
-}
-
-/** @deprecated Use `inSteps`. */
-export function judgeCallByCall<State extends object>(
-  // oxlint-disable-next-line typescript/no-deprecated
-  judgedCalls: readonly JudgedCall<State>[],
-): Pick<Row<State>, 'calls' | 'judge'> {
-  const steps = judgedCalls.map(({ call, check }): RowStep<State> => ({
-    calls: [call],
-    check: ({ result, state, effects, history }) => check?.({ result, state, effects }, history.slice(0, -1)),
-  }));
-  return {
-    calls: judgedCalls.map(({ call }) => call),
-    // These checks don't receive `before`, so the initial state is unused.
-    // oxlint-disable-next-line typescript/no-deprecated
-    judge: (outcomes) => toJudgeResult(findWrongStep(steps, {} as State, outcomes)),
-  };
-}
 
 /** A prepare or accept request, and what the acceptor must do with it. */
 export interface AcceptorExpectation {

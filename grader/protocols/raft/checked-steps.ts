@@ -1,36 +1,11 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import { describeDifferences } from '../../harness/protocol/value-differences.ts';
-import type { Call } from '../../harness/suite/fixture.ts';
-import { toJudgeResult } from '../../harness/suite/mismatch.ts';
-import { describeRow, type Row, type StepOutcome as AnyStepOutcome } from '../../harness/suite/row.ts';
-import { findWrongStep, inSteps } from '../../harness/suite/steps.ts';
+import type { StepOutcome as AnyStepOutcome } from '../../harness/suite/row.ts';
 import { plainProblem, type Problem } from '../../harness/suite/problem.ts';
 import { wrong, type WrongFact } from '../../harness/trace/wrong-fact.ts';
-import { freshRaftState, type LogEntry, type RaftState } from './state.ts';
+import type { LogEntry, RaftState } from './state.ts';
 
 export type StepOutcome = AnyStepOutcome<RaftState>;
-
-/** @deprecated Use `RowStep`. */
-export interface CheckedStep {
-  readonly calls: readonly Call[];
-  readonly check: (outcome: StepOutcome) => string | undefined;
-}
-
-/** @deprecated Use `inSteps`. */
-export function checkedSteps(
-  state: Partial<RaftState>,
-  // oxlint-disable-next-line typescript/no-deprecated
-  steps: readonly CheckedStep[],
-): Required<Pick<Row<RaftState>, 'state' | 'calls' | 'judge' | 'shown'>> {
-  const { calls } = inSteps(steps);
-  return {
-    state,
-    calls,
-    // oxlint-disable-next-line typescript/no-deprecated
-    judge: (outcomes) => toJudgeResult(findWrongStep(steps, { ...freshRaftState(), ...state }, outcomes)),
-    shown: describeRow({ name: '', because: '', self: 'the server starts', state, calls, steps }),
-  };
-}
 
 /** Describes the first of the expected fields that has another value in a state or message. */
 export function findWrongField(actual: unknown, expected: object, reason: string, prefix = ''): string | undefined {

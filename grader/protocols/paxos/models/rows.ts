@@ -3,7 +3,6 @@ import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { createAbstractModel, type PaxosModelSpec } from './create-model.ts';
 import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope } from '../safety.ts';
 import { Placeholder, type Row } from '../../../harness/suite/row.ts';
-import { withJudge } from '../../../harness/suite/mismatch.ts';
 import { plainProblem, splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
 
@@ -45,13 +44,13 @@ export function verdictRow({
       `The history “${name}” should break ${breaks ?? 'nothing'}; it breaks ${canonicalText(violations)}.`,
     );
   }
-  return withJudge({
+  return {
     name,
     shown: historyShown('checkTrace', trace),
     calls: [{ call: 'checkTrace', args: [trace] }],
     check: (outcomes) => checkVerdict(trace, violations, outcomes.at(-1)?.result),
     because,
-  });
+  };
 }
 
 /** Formats a call on a history. Events are numbered because verdicts and explanations refer to them by index. */
@@ -173,12 +172,12 @@ export interface Searched {
 }
 
 export function searchRow({ name, protocol, scope, truth, because }: Searched): Row {
-  return withJudge({
+  return {
     name,
     calls: [{ call: 'explore', args: [modelled(protocol, scope.stepsMax), scope] }],
     check: (outcomes) => checkSearchResult(protocol, scope, truth, outcomes.at(-1)?.result),
     because,
-  });
+  };
 }
 
 interface ReportedSearch {

@@ -3,7 +3,6 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { replicasOf, type QuorumRange } from './attack.ts';
 import { isLive, isSafe, describeMisjudgments, type Sizes } from './quorum-properties.ts';
 import type { Row } from '../../../harness/suite/row.ts';
-import { withJudge } from '../../../harness/suite/mismatch.ts';
 import { plainProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
 import { inCallAt } from '../../wrong-facts.ts';
@@ -27,13 +26,13 @@ function sizesText({ n, f }: Pick<SizeRowOptions, 'n' | 'f'>): string {
  * `misjudged-quorums` mismatch lists the sizes for which each property was wrongly claimed.
  */
 export function rangeRow({ n, f, because }: SizeRowOptions): Row {
-  return withJudge({
+  return {
     name: sizesText({ n, f }),
     inputs: { n, f },
     calls: [{ call: 'quorumRange', args: [n, f] }],
     check: (outcomes) => checkRange(n, f, outcomes.at(-1)?.result),
     because,
-  });
+  };
 }
 
 function checkRange(n: number, f: number, result: unknown): CheckResult {
@@ -78,7 +77,7 @@ function checkRange(n: number, f: number, result: unknown): CheckResult {
 /** Builds a row that only requires `quorumRange` to return sizes from 1 to n, for tests that go on to simulate them. */
 export function sizeRow({ n, f, because }: SizeRowOptions): Row {
   const isSize = (size: number): boolean => size >= 1 && size <= n;
-  return withJudge({
+  return {
     name: sizesText({ n, f }),
     calls: [{ call: 'quorumRange', args: [n, f] }],
     check: (outcomes) => {
@@ -91,7 +90,7 @@ export function sizeRow({ n, f, because }: SizeRowOptions): Row {
           );
     },
     because,
-  });
+  };
 }
 
 function spanText(least: number, most: number): string {
@@ -113,7 +112,7 @@ export function verdictsRow({
   looksAt,
   quorums = Array.from({ length: n }, (_, i) => i + 1),
 }: SizeRowOptions & { readonly looksAt: 'safe' | 'live'; readonly quorums?: readonly number[] }): Row {
-  return withJudge({
+  return {
     name: quorums.length === 1 ? `${sizesText({ n, f })}, quorums of ${String(quorums[0])}` : sizesText({ n, f }),
     inputs: { n, f },
     calls: quorums.map((quorum) => ({ call: 'verify', args: [n, f, quorum] })),
@@ -152,7 +151,7 @@ export function verdictsRow({
     },
     because,
     explains: ['misjudged-quorums'],
-  });
+  };
 }
 
 type Verdict = Readonly<Record<string, unknown>>;
