@@ -94,6 +94,12 @@ test.each([
   [`${TASK}/task.json`, '"needs": []', '"needs": ["task-3"]', /`needs` lists task-3,/],
   [`${TASK}/contract.ts`, 'NodeId[])', 'NodeId[], ctx: object)', /README\.md doesn't link to tasks\/ctx\.md/],
   ['solutions/task-41-leases/leases.ts', '\n', "\nimport 'node:fs';\n", /leases\.ts:2 imports node:fs/],
+  [
+    'solutions/task-41-leases/leases.ts',
+    '\n',
+    "\nimport type { Exports } from './contract';\n",
+    /:2 imports \.\/contract, .* #tasks\/task-41-leases\.$/,
+  ],
   [`${TASK}/mistakes/l41-half.ts`, '\n', "\nimport 'os';\n", /l41-half\.ts:2 imports os/],
 ])('warns if %s has %j replaced by %j', async (path, find, replacement, warning) => {
   edit(path, find, replacement);

@@ -57,21 +57,25 @@ async function contextLinkWarnings({ id, folder }: Task): Promise<readonly strin
     : [];
 }
 
-/** Node.js's own modules load in an author's terminal, so no other check notices them. */
+/** No grading notices these imports: Node.js's own modules load in an author's terminal, and types are erased. */
 async function importWarnings(root: string, { id }: Task): Promise<readonly string[]> {
   const designs = [...(designsIn(root, id)?.values() ?? [])].map((file) => pathIn(root, file));
   const files = [...designs, ...globWorkbook(root, `${taskFolder(id)}/mistakes/*.ts`)];
   const warnings = await Promise.all(
     files.map(async (file) => {
       const text = await readFile(join(root, file), 'utf8');
-      return ts
-        .preProcessFile(text)
-        .importedFiles.filter(({ fileName }) => isBuiltin(fileName))
-        .map(
-          ({ fileName, pos }) =>
-            `${file}:${text.slice(0, pos).split('\n').length} imports ${fileName}, which is not available on the site. Remove the import.`,
-        );
+      return ts.preProcessFile(text).importedFiles.flatMap(({ fileName, pos }) => {
+        const place = `${file}:${text.slice(0, pos).split('\n').length} imports ${fileName}`;
+        if (isBuiltin(fileName)) return `${place}, which is not available on the site. Remove the import.`;
+        if (!isMissingFile(join(root, file), fileName)) return [];
+        return `${place}, which doesn't exist. The contract's types are in #${taskFolder(id)}.`;
+      });
     }),
   );
   return warnings.flat();
+}
+
+function isMissingFile(importer: string, specifier: string): boolean {
+  const options = { moduleResolution: ts.ModuleResolutionKind.Bundler };
+  return specifier.startsWith('.') && !ts.resolveModuleName(specifier, importer, options, ts.sys).resolvedModule;
 }
