@@ -2,11 +2,13 @@ import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { isBuiltin } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import glob from 'fast-glob';
+import { ts } from 'ts-morph';
 import { expect, onTestFinished, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
 import { copyTask } from '../testing/copy-task.ts';
@@ -131,6 +133,8 @@ test('runs the grader’s own Byzantine wrapper, but has it in no readable sourc
     spawnSync(process.execPath, ['grader/bin/grade.js', ...args], { cwd: root, encoding: 'utf8' });
   expect(grade('task-16', '--reference', '--seeds', '1')).toMatchObject({ status: 0 });
   expect(grade('play', 'task-03')).toMatchObject({ status: 0 });
+  // An earlier edition, over which this one was unpacked, may have left a source whose package is gone.
+  writeFileSync(join(root, 'grader/class/leftover.ts'), "export * from 'not-installed';\n");
   // The packed files' declarations are generated without a type check.
   expect(spawnSync('npm', ['run', '-s', 'types'], { cwd: root, encoding: 'utf8' })).toMatchObject({
     stdout: '',
@@ -331,6 +335,19 @@ test('has the compiler as its only development tool, with a matching lock file',
   expect(packages['']?.bin).toEqual(bin);
   expect(packages).toHaveProperty(['node_modules/ts-morph']);
   expect(packages).not.toHaveProperty(['node_modules/vitest']);
+});
+
+test('lists exactly the packages that its sources import, and none that only grades a class', () => {
+  const imported = handoutFiles
+    .filter((path) => /^grader\/.*\.(?:js|tsx?)$/.test(path))
+    .flatMap((path) => ts.preProcessFile(read(path), true, true).importedFiles)
+    .filter(({ fileName }) => !/^[.#]/.test(fileName) && !isBuiltin(fileName))
+    .map(({ fileName }) => fileName.split('/', fileName.startsWith('@') ? 2 : 1).join('/'));
+  const manifest = JSON.parse(read('package.json')) as Record<'dependencies' | 'devDependencies', object>;
+  expect(new Set(Object.keys(manifest.dependencies))).toEqual(new Set(imported));
+  const typed = Object.keys(manifest.devDependencies).map((name) => name.replace('@types/', ''));
+  expect(typed.filter((name) => !imported.includes(name))).toEqual(['node', 'typescript']);
+  expect(read('package-lock.json').match(/luxon|papaparse/g)).toBeNull();
 });
 
 test('refuses to write into a folder with unrelated files', async () => {

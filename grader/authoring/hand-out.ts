@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { isInstalledPackage } from '../bin/locate.js';
 import { PACKED_SOURCES } from '../bin/packed-sources.js';
 import { findFiles, type FilePatterns } from '../support/find-files.ts';
@@ -10,7 +10,6 @@ import { maxPointsOf } from '../results/total-points.ts';
 import { packArchive, ARCHIVE_PATH, unpackArchive } from '../workbook/archive.ts';
 import {
   createPageAdapter,
-  manifestForLearners,
   createStatementAdapter,
   withoutDeadLinks,
   withoutWalkthroughs,
@@ -27,6 +26,7 @@ import {
 } from './edition-commands.ts';
 import { FIGURE_FILES, isUnusedFigureFile } from './figure-files.ts';
 import { pruneLockFile } from './lock-for-learners.ts';
+import { manifestForLearners } from './manifest-for-learners.ts';
 import { packSource } from './pack-source.ts';
 import { buildArchive } from './build-archive.ts';
 import { isInTaskFolder, TASK_FOLDERS, taskFolder, taskIdOf } from '../workbook/task-folders.ts';
@@ -35,13 +35,28 @@ import { countedTasks, shortId } from '../workbook/task-id.ts';
 
 const MAINTAINER_FILES = ['grader/{quality,testing}/**', 'grader/vitest/plugin.ts', 'templates/{new-task,hand-out}/**'];
 
-/** The sources of `grade site`, which need packages that a hand-out doesn't install. */
+/** The sources of `grade site`. */
 const SITE_FILES = [
   'grader/web/build/site/**',
   'grader/web/site/**',
   'grader/web/shims/node-path.ts',
   'templates/site/**',
 ];
+
+/** The sources of `grade class`, apart from those that read one upload for `grade import` and `--submission`. */
+const CLASS_FILES = [
+  'grader/cli/commands/class/**',
+  'grader/class/{deadlines,grading,output,roster,storage}/**',
+  'grader/class/{compare-texts,file-name-key}.ts',
+  'grader/class/marking/!(holds|total-change).ts',
+  'grader/class/uploads/{download,system-records}.ts',
+  'templates/class.{css,html.hbs}',
+];
+
+const OMITTED_FILES = [...MAINTAINER_FILES, ...SITE_FILES, ...CLASS_FILES];
+
+/** The omitted modules that the command line imports, and their exports. A hand-out has a stub for each. */
+const OMITTED_COMMANDS = { 'grader/cli/commands/class/class.ts': 'addClass', 'grader/cli/commands/site.ts': 'addSite' };
 
 /**
  * Files copied to the hand-out, the learners' edition of the workbook. Anything not listed, such as an instructor's
@@ -65,7 +80,7 @@ const LEARNER_FILES: FilePatterns = {
     'tasks/comparisons/*.md',
     `${TASK_FOLDERS}/{README.md,contract.ts,interview.md}`,
   ],
-  ignore: [...MAINTAINER_FILES, ...SITE_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
+  ignore: [...OMITTED_FILES, '**/node_modules/**', '**/testing/**', '**/*.test.ts'],
 };
 
 const LEARNER_MANUALS = [
@@ -164,7 +179,7 @@ async function collectPlainFiles(
   // A package has no development files, lock file or .gitignore.
   const isPackage = isInstalledPackage(root);
   // Throws if an excluded folder was renamed, since it would otherwise be shipped to learners.
-  if (!isPackage) await findFiles(root, { required: [...MAINTAINER_FILES, ...SITE_FILES] });
+  if (!isPackage) await findFiles(root, { required: OMITTED_FILES });
   const isPublished = (path: string): boolean => !isInTaskFolder(path) || tasks.some(({ id }) => id === taskIdOf(path));
   const paths = (await findFiles(root, LEARNER_FILES)).filter(isPublished);
   const files = new Map<string, string | Buffer>(
@@ -172,12 +187,21 @@ async function collectPlainFiles(
   );
   const edit = async (path: string, change: (text: string) => string): Promise<unknown> =>
     files.set(path, change(await readFile(join(root, path), 'utf8')));
+  const stub = await readFile(join(root, 'templates/hand-out/omitted-command.ts.hbs'), 'utf8');
+  for (const [path, name] of Object.entries(OMITTED_COMMANDS)) {
+    const session = posix.relative(posix.dirname(path), 'grader/cli/session.ts');
+    files.set(path, stub.replace('{{session}}', session).replace('{{name}}', name));
+  }
+  const sources = [...files].flatMap(([path, contents]) => (path.startsWith('grader/') ? [contents.toString()] : []));
+  const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'), sources);
   for (const path of PACKED_SOURCES) files.set(path, await packSource(await readFile(join(root, path), 'utf8')));
-  const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
   if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
   else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
-  files.set('grader/cli/commands/site.ts', await readFile(join(root, 'templates/hand-out/site-command.ts.hbs')));
+  // Unpacking an update removes no file, so the compiler must skip any sources whose packages are not installed.
+  await edit('tsconfig.json', (text) =>
+    text.replace('"exclude": [', '$&"grader/class", "grader/cli/commands/class", '),
+  );
   const hasAllTasks = [...referencesIn(root).keys()].every((id) => tasks.some((task) => task.id === id));
   const adaptPage = await createPageAdapter(root, {
     ...workbookPoints(tasks, publishedTasks),

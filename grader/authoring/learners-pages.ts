@@ -81,39 +81,3 @@ export function parseWithheldPoints(statement: string): number {
   const [, points = 0, allPoints = 0] = /gives (\d+) of \1 here, and (\d+) of \2 with all tests/.exec(statement) ?? [];
   return Number(allPoints) - Number(points);
 }
-
-/** The fields of package.json that a hand-out depends on or changes. */
-interface Manifest {
-  readonly workspaces: readonly string[];
-  readonly bin: Readonly<Record<string, string>>;
-  readonly files?: unknown;
-  readonly scripts: Readonly<Record<'grade' | 'test' | 'types', string>>;
-  readonly dependencies: Readonly<Record<string, string>>;
-  readonly devDependencies: Readonly<Record<string, string>>;
-}
-
-/** The packages that only `grade site` needs. */
-const SITE_PACKAGE = /^(?:@codemirror\/.*|comlink|esbuild-wasm|idb|pathe|sirv)$/;
-
-/**
- * Leaves out the site's packages. Keeps only the compiler and type definitions as development tools, because the
- * grader's own tests and lint rules are not handed out. Keeps `bin`: without it, `npx grade` would download an
- * unrelated package of that name until the dependencies are installed.
- */
-export function manifestForLearners(text: string): Manifest {
-  const { files: _files, ...manifest } = JSON.parse(text) as Manifest;
-  const tools = Object.entries(manifest.devDependencies).filter(
-    ([name]) => name === 'typescript' || name.startsWith('@types/'),
-  );
-  return {
-    ...manifest,
-    // The workspace puts `grade` into node_modules/.bin. The repository has no workspace, because npm can't install
-    // such a package globally from a git URL.
-    workspaces: ['grader'],
-    scripts: { grade: manifest.scripts.grade, test: 'tsc', types: 'tsc' },
-    dependencies: Object.fromEntries(
-      Object.entries(manifest.dependencies).filter(([name]) => !SITE_PACKAGE.test(name)),
-    ),
-    devDependencies: Object.fromEntries(tools),
-  };
-}

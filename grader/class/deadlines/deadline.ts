@@ -1,7 +1,8 @@
 import { DateTime, Duration } from 'luxon';
 import { plural } from '../../support/plural.ts';
 import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTime } from './dates.ts';
-import { isFromCanvas, type Attempt, type Entrant } from '../uploads/download.ts';
+import type { Attempt } from '../uploads/attempt.ts';
+import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
 import { looksLikeDate } from './unread-dates.ts';
 

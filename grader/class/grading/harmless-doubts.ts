@@ -1,5 +1,5 @@
 import { dirname } from 'node:path/posix';
-import type { Attempt } from '../uploads/download.ts';
+import type { Attempt } from '../uploads/attempt.ts';
 import type { Copy, Doubt } from '../uploads/find-copies.ts';
 import type { Version } from '../uploads/order-versions.ts';
 

@@ -2,14 +2,8 @@ import { UsageError } from '../../support/usage-error.ts';
 import { assignSubmissions, type Warning } from '../roster/assign.ts';
 import { compareTimes, tryParseTime } from '../deadlines/dates.ts';
 import { applyDeadline, type Deadline } from '../deadlines/deadline.ts';
-import {
-  isFromCanvas,
-  mayContainWork,
-  type Attempt,
-  type Download,
-  type Entrant,
-  type RefusedEntry,
-} from '../uploads/download.ts';
+import type { Attempt } from '../uploads/attempt.ts';
+import { isFromCanvas, mayContainWork, type Download, type Entrant, type RefusedEntry } from '../uploads/download.ts';
 import { extendsName } from '../file-name-key.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { groupBy } from '../../support/group-by.ts';

@@ -1,4 +1,4 @@
-import type { SubmissionTiming } from '../uploads/download.ts';
+import type { SubmissionTiming } from '../uploads/attempt.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
 import { sum } from '../../support/sum.ts';
 

@@ -4,55 +4,19 @@ import { compareTexts } from '../compare-texts.ts';
 import { compareTimes } from '../deadlines/dates.ts';
 import { fileNameKey } from '../file-name-key.ts';
 import { groupBy } from '../../support/group-by.ts';
-import type { Hold, RosterCell } from '../marking/holds.ts';
+import type { Hold } from '../marking/holds.ts';
 import type { Sender } from '../roster/identify.ts';
 import { feedbackName, parseSystemNames, type RosterMatchScorer, type SystemName } from '../roster/system-names.ts';
+import type { Attempt, Uploads } from './attempt.ts';
 import { GRADESCOPE_METADATA, NBGRADER_FOLDER, readSystemRecords, type AssignmentFolder } from './system-records.ts';
 
-/** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
-export interface Attempt {
-  readonly name: string;
-  /** Absolute path. */
-  readonly path: string;
-  readonly kind: 'folder' | 'zip' | 'file';
-  /** The name that the student gave the file. */
-  readonly file?: string;
-  /** The names directly in it, if it is a folder that was named by hand. */
-  readonly entries?: readonly string[];
-  /** The submission time as the course system wrote it; null if it gives none. */
-  readonly time: string | null;
-  /** The roster cell that `time` comes from, if it is a short date without a single meaning. */
-  readonly unclearTime?: RosterCell;
-  /** It is one of several assignments' folders, so a later one is not a resubmission. */
-  readonly isAssignmentFolder?: boolean;
-  /** The name under which the course system accepts feedback for it in a bulk upload. */
-  readonly feedbackFile?: string;
-  /** The course system has marked it as late. */
-  readonly isLate: boolean;
-  /** Set by `applyDeadline` if the time is known. */
-  readonly timing?: SubmissionTiming;
-  /** Set by `applyDeadline` if the time is missing or imprecise, and could change the mark. */
-  readonly hold?: Hold;
-}
-
-/** An attempt's submission time and late penalty. */
-export interface SubmissionTiming {
-  /** ISO time; it has no offset if no zone is known. */
-  readonly submitted: string;
-  /** Null without a deadline. */
-  readonly secondsLate: number | null;
-  readonly penaltyPercent: number;
-}
-
 /** A student or team that submitted work, with all their attempts. The id is a valid file name on every system. */
-export interface Entrant {
+export interface Entrant extends Uploads {
   readonly id: string;
   /** The authors as the course system names them, before they are matched to the roster. */
   readonly senders: readonly Sender[];
   readonly name?: string;
   readonly group?: string;
-  /** Oldest first. */
-  readonly attempts: readonly Attempt[];
   /** Doubts that concern all its authors. */
   readonly holds?: readonly Hold[];
   readonly isTimeFromRoster?: boolean;
@@ -60,20 +24,8 @@ export interface Entrant {
   readonly notes?: readonly string[];
   /** The due time with any extension, in ISO form. */
   readonly due?: string;
-  /** The first attempt's timing, if every attempt was left out for being late. */
-  readonly tooLate?: SubmissionTiming;
   /** The instructor takes the best of the versions that have no known order. */
   readonly takesBest?: true;
-  /** The files that the instructor has chosen to grade. */
-  readonly choices?: readonly FileChoice[];
-}
-
-/** A file that the instructor has chosen among a task's versions. */
-export interface FileChoice {
-  readonly submission: string;
-  readonly task: string;
-  /** Relative to the folder of submissions. */
-  readonly path: string;
 }
 
 /** An entry of the download that is not a submission, and why. */

@@ -3,7 +3,7 @@ import { checksumOf } from '../../progress/download-layout.ts';
 import type { Task } from '../../results/model.ts';
 import { ignoredAmong } from '../../runner/parent/ignored-files.ts';
 import { solutionFolder, taskFolder, taskIdOf } from '../../workbook/task-folders.ts';
-import type { Attempt } from './download.ts';
+import type { Attempt } from './attempt.ts';
 import { holds, type Hold } from '../marking/holds.ts';
 import { inspectCode, type CodeFacts } from './inspect-code.ts';
 import type { KnownSolution } from './known-solutions.ts';

@@ -9,7 +9,7 @@ import {
 import type { LoadProblem } from '../../results/model.ts';
 import { SOURCE_BYTES_MAX } from '../../runner/source/read-source.ts';
 import { messageOf } from '../../support/message-of.ts';
-import type { Attempt } from './download.ts';
+import type { Attempt } from './attempt.ts';
 import { folderTree } from './folder-tree.ts';
 import { holds, type Hold } from '../marking/holds.ts';
 import type { SubmissionTree } from './tree.ts';

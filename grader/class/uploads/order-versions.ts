@@ -1,4 +1,4 @@
-import type { Attempt, SubmissionTiming } from './download.ts';
+import type { Attempt, SubmissionTiming } from './attempt.ts';
 import type { Copy } from './find-copies.ts';
 import { groupBy } from '../../support/group-by.ts';
 

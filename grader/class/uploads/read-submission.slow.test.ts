@@ -8,7 +8,7 @@ import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
 import { discover } from '../../workbook/discover.ts';
 import { releasedVersionsOf } from '../../workbook/released-designs.ts';
-import type { Attempt } from './download.ts';
+import type { Attempt } from './attempt.ts';
 import { createSearchScope, readSubmission, type Submission } from './read-submission.ts';
 import { codeFor } from '../testing/fake-class.ts';
 import { zipOf, type ZipEntry } from '../testing/zip.ts';

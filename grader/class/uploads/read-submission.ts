@@ -1,6 +1,6 @@
 import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import type { Entrant } from './download.ts';
+import type { Uploads } from './attempt.ts';
 import { findCopies, type Copy, type Doubt, type Findings, type SearchScope } from './find-copies.ts';
 import { holds, type Hold } from '../marking/holds.ts';
 import { loadKnownSolutions } from './known-solutions.ts';
@@ -59,7 +59,7 @@ function isBuiltOn(id: string, tasks: readonly Task[], assigned: readonly string
 
 /** Finds the versions of each task in all uploads (attempts) of one student or team. */
 export async function readSubmission(
-  { attempts, tooLate, choices = [] }: Pick<Entrant, 'attempts' | 'tooLate' | 'choices'>,
+  { attempts, tooLate, choices = [] }: Uploads,
   scope: SearchScope,
   assigned: readonly string[],
 ): Promise<Submission> {

@@ -1,4 +1,5 @@
-import type { Entrant, FileChoice } from '../../../class/uploads/download.ts';
+import type { FileChoice } from '../../../class/uploads/attempt.ts';
+import type { Entrant } from '../../../class/uploads/download.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { createSearchScope, readSubmission } from '../../../class/uploads/read-submission.ts';
 import type { Task } from '../../../results/model.ts';
