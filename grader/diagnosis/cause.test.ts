@@ -34,9 +34,13 @@ test.each([
   ],
   ['a commented-out copy precedes it', 'f', ['/*', 'export function f() {}', '*/', 'export function f() {}'], 4],
   ['its object is wrapped', 'log.f', ['export const log = Object.freeze({', 'f() {},', '} satisfies Log);'], 2],
-  ['the file nests too deeply', 'f', ['export function f() {}', '('.repeat(100_000)], undefined],
-  ['parsing would take exponential time', 'f', ['export function f() {}', 'async <T>(a = '.repeat(40)], undefined],
+  ['its key is quoted', 'log.f', ['export const log = {', "a: 'f',", "'f': () => 1,", '};'], 3],
+  ['it shares a declaration', 'f', ['export const a = [b, f = 1],', 'f = () => 1;'], 2],
+  ['it is a shorthand member', 'log.f', ['function f() {}', 'export const log = { f };'], 2],
+  ['it is a generator', 'f', ['', 'export function* f() {}'], 2],
+  ['the file nests deeply', 'f', ['export function f() {}', '('.repeat(100_000)], 1],
+  ['the search would take too long', 'f', ['export function f() {}', "\\'".repeat(120_000)], undefined],
   ['it is only called', 'onBallot', ['onBallot(1);'], undefined],
-])('locates the declaration of a function when %s', async (_, name, lines, line) => {
-  expect((await withDeclarationLine(lines.join('\n'), { function: name })).line).toBe(line);
+])('locates the declaration of a function when %s', (_, name, lines, line) => {
+  expect(withDeclarationLine(lines.join('\n'), { function: name }).line).toBe(line);
 });

@@ -1,7 +1,13 @@
 import type { Failure } from '../harness/suite/outcome.ts';
 import type { Cause, TestResult } from '../results/model.ts';
 import { withReliableCause } from '../results/reliable-cause.ts';
+import { lineOfFunction } from '../support/line-of-function.ts';
+import { withTimeout } from '../support/with-timeout.ts';
 import type { ChangedGlobal } from './syntax/changed-globals.ts';
+
+/** `grade class` searches untrusted files in its main process, and crafted input can take quadratic time. */
+const SEARCH_TIMEOUT_MS = 1000;
+const SOURCE_LENGTH_MAX = 256 * 1024;
 
 /**
  * Blames the function that mutates module-level variables, if exactly one does. Rerunning with reference functions
@@ -23,25 +29,28 @@ export function causeWithLines({ cause, frame }: Failure): Cause | undefined {
   return frame && cause ? { ...cause, lines: frame.marks.map(({ line }) => line) } : cause;
 }
 
-/** Adds the line on which the function is declared, if the source contains it. */
-export async function withDeclarationLine(source: string, cause: Cause): Promise<Cause> {
-  // Imported lazily, so that passing runs don't load the compiler.
-  const { findDeclarationLine } = await import('./syntax/declaration-line.ts');
-  const line = findDeclarationLine(source, cause.function);
-  return { ...cause, ...(line !== undefined && { line }) };
+/** Adds the line on which the function is declared, unless the source lacks it or exceeds the limits of the search. */
+export function withDeclarationLine(source: string, cause: Cause): Cause {
+  if (source.length > SOURCE_LENGTH_MAX) return cause;
+  try {
+    const line = withTimeout(SEARCH_TIMEOUT_MS, () =>
+      lineOfFunction(source, cause.function, { followsAliases: false }),
+    );
+    return { ...cause, ...(line !== undefined && { line }) };
+  } catch {
+    return cause;
+  }
 }
 
 /** Drops unreliable causes from the tests and adds line numbers to the rest. `known` is the whole task's cause. */
 export function withReliableCauses(
   tests: readonly TestResult[],
   { source, known }: { readonly source: string; readonly known: Cause | undefined },
-): Promise<readonly TestResult[]> {
-  return Promise.all(
-    tests.map(async (test) => {
-      if (!test.failure?.cause) return test;
-      const failure = withReliableCause(test.failure, known);
-      const { cause } = failure;
-      return { ...test, failure: { ...failure, ...(cause && { cause: await withDeclarationLine(source, cause) }) } };
-    }),
-  );
+): readonly TestResult[] {
+  return tests.map((test) => {
+    if (!test.failure?.cause) return test;
+    const failure = withReliableCause(test.failure, known);
+    const { cause } = failure;
+    return { ...test, failure: { ...failure, ...(cause && { cause: withDeclarationLine(source, cause) }) } };
+  });
 }

@@ -49,7 +49,7 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
     const code = analyzed === undefined ? undefined : await readCodeForSignals(mistakes, analyzed);
     const counterexample = counterexampleOf(focused) ?? simplest;
     const found = causeWithLines(counterexample.failure);
-    const cause = found && source !== undefined ? await withDeclarationLine(source, found) : found;
+    const cause = found && source !== undefined ? withDeclarationLine(source, found) : found;
     return {
       ...result,
       tests: reattributeRules(result.tests),

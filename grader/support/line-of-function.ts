@@ -5,14 +5,20 @@ const STRING = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/g;
 /**
  * Returns the 1-based line on which a TypeScript file defines an exported function, or a method of an exported object,
  * such as `log.termAt`. Reads the text without a parser, so it also works on a file that doesn't compile.
+ * With `followsAliases`, a shorthand property or `export { a as b }` leads to the function that it names.
  */
-export function lineOfFunction(source: string, name: string): number | undefined {
-  const code = maskComments(source).replace(STRING, (text) => ' '.repeat(text.length));
+export function lineOfFunction(source: string, name: string, { followsAliases = true } = {}): number | undefined {
+  // A string of one word may be a method's name.
+  const code = maskComments(source).replace(STRING, (text) =>
+    /^.[\w$]+.$/.test(text) ? ` ${text.slice(1, -1)} ` : ' '.repeat(text.length),
+  );
   const [exported = '', method] = name.split('.');
-  const declaration = findDeclaration(code, localNameOf(code, exported));
+  const declaration = findDeclaration(code, followsAliases ? localNameOf(code, exported) : exported);
   const offset =
-    method === undefined || declaration === undefined ? declaration : findMethod(code, declaration, method);
-  return offset === undefined ? undefined : source.slice(0, offset).split('\n').length;
+    method === undefined || declaration === undefined
+      ? declaration
+      : findMethod(code, declaration, method, followsAliases);
+  return offset === undefined ? undefined : source.slice(0, offset).split(/\r\n|[\r\n\u2028\u2029]/).length;
 }
 
 /** Resolves `export { local as exported }`. */
@@ -23,23 +29,26 @@ function localNameOf(code: string, exported: string): string {
 
 /** Returns the offset of a top-level declaration. */
 function findDeclaration(code: string, name: string): number | undefined {
-  const declaration = String.raw`(?:async\s+)?(?:function|const|let|var)\s+${patternOf(name)}`;
+  const declaration = String.raw`(?:async\s+)?(?:function\s*\*\s*|(?:function|const|let|var)\s+)${patternOf(name)}`;
+  const afterComma = String.raw`${patternOf(name)}(?<=,\s*${patternOf(name)})\s*[=:]`;
   // `export` marks the top level even if the brackets before it are unbalanced.
   const exported = new RegExp(String.raw`\bexport\s+${declaration}`).exec(code);
-  return (exported ?? new RegExp(String.raw`\b${declaration}`).exec(maskNested(code)))?.index;
+  return (exported ?? new RegExp(String.raw`\b${declaration}|${afterComma}`).exec(maskNested(code)))?.index;
 }
 
 /** Returns the offset of a method in the object literal of the declaration at `start`. */
-function findMethod(code: string, start: number, name: string): number | undefined {
-  const opening = /^[^=]*=\s*\{/.exec(maskNested(code.slice(start)));
+function findMethod(code: string, start: number, name: string, followsAliases: boolean): number | undefined {
+  const valueStart = start + maskNested(code.slice(start)).indexOf('=') + 1;
+  // The literal may be in parentheses, or in a call such as `Object.freeze`.
+  const opening = /^(?:\s*[\w$.]*\()*\s*\{/.exec(code.slice(valueStart));
   if (!opening) return undefined;
-  const bodyStart = start + opening[0].length;
+  const bodyStart = valueStart + opening[0].length;
   const members = maskNested(code.slice(bodyStart));
   const member = new RegExp(String.raw`((?:^|,)\s*)(?:async\s+)?${patternOf(name)}\s*([(<:]|,|$)`).exec(members);
   if (!member) return undefined;
   const [, separator = '', next = ''] = member;
   const isShorthand = next === ',' || next === '';
-  return isShorthand ? findDeclaration(code, name) : bodyStart + member.index + separator.length;
+  return isShorthand && followsAliases ? findDeclaration(code, name) : bodyStart + member.index + separator.length;
 }
 
 /** Overwrites everything inside brackets with spaces, and ends the text at a bracket that closes none. */

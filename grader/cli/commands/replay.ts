@@ -282,13 +282,11 @@ async function locateCauses(result: RunResult, { submission }: Task, last: TaskR
   if (typeof source !== 'string') return result;
   return {
     ...result,
-    tasks: await Promise.all(
-      result.tasks.map(async (task) => ({
-        ...task,
-        ...(counterexample !== undefined && { counterexample }),
-        tests: await withReliableCauses(task.tests, { source, known }),
-      })),
-    ),
+    tasks: result.tasks.map((task) => ({
+      ...task,
+      ...(counterexample !== undefined && { counterexample }),
+      tests: withReliableCauses(task.tests, { source, known }),
+    })),
   };
 }
 
