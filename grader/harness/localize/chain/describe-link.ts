@@ -2,7 +2,6 @@ import type { LineRole } from '../path/call-path.ts';
 import { inEvaluationOrder, type Expression } from '../path/statements.ts';
 import { operandOf, type ExecutionGraph } from './execution-graph.ts';
 import type { Link } from './link.ts';
-import { describeWait } from './links-of.ts';
 
 /** The line of a statement that has the value which matters, and that value. */
 export interface LinkText {
@@ -36,12 +35,12 @@ export function describeLink(graph: ExecutionGraph, link: Link): LinkText {
 
 export function roleOf(
   graph: ExecutionGraph,
-  { step, skipped, isFromEarlierEvent, isLateWrite, note }: Link,
+  { step, skipped, isFromEarlierEvent, isLateWrite, isWait }: Link,
 ): LineRole | undefined {
   if (step.oddity !== undefined) return 'uses-undefined';
   if (isLateWrite) return 'writes-late';
   if (skipped) return 'skips';
-  if (graph.isInterrupted(step) && note === describeWait(step)) return 'is-interrupted';
+  if (isWait && graph.isInterrupted(step)) return 'is-interrupted';
   if (isFromEarlierEvent) return 'leaves-value';
   return step.statement.kind === 'condition' && step.isTruthy !== undefined ? 'passes' : undefined;
 }

@@ -24,6 +24,8 @@ export interface Link {
   readonly isFromEarlierEvent?: boolean;
   /** Set if it changed a value after a wait, during which another call read the old value. It may follow the fact. */
   readonly isLateWrite?: true;
+  /** Set if other code changed the state while it waited, and the note says how. */
+  readonly isWait?: boolean;
   /** The change or action that matters, as a note. */
   readonly note?: string | undefined;
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../node/node.ts';
 import type { RecordedAction } from '../path/recording.ts';
 import type { StatePath } from '../path/state-paths.ts';
-import { inEvaluationOrder, isVariable, MUTATORS, operandsOf, splitCall, type Statement } from '../path/statements.ts';
+import { inEvaluationOrder, MUTATORS, operandsOf, splitCall, variableOf, type Statement } from '../path/statements.ts';
 import { operandOf, type ExecutionGraph, type StateWrite, type Step } from './execution-graph.ts';
 import { inputsOf, type Input } from './inputs-of.ts';
 import { COST, type Link } from './link.ts';
@@ -33,7 +33,7 @@ export function linksOf(graph: ExecutionGraph, link: Link, originOf: OriginOf): 
 
 /** Whether a statement only assigns one variable to another, as `best = other` does. */
 function copiesVariable({ expression }: Statement): boolean {
-  return expression?.operator === '=' && operandsOf(expression).every(isVariable);
+  return expression?.operator === '=' && operandsOf(expression).every(variableOf);
 }
 
 /** Returns the guards and the call that let a step run, and a wait after which they may have been outdated. */
@@ -53,11 +53,11 @@ function controlLinks(
   if (caller && (isOccurrence || changes.length + actions.length > 0))
     links.push({ step: caller, cost: isOccurrence ? COST.decidingCaller : COST.caller, isOccurrence: true });
   const wait = graph.interruptionBefore(step);
-  if (wait) links.push({ step: wait, cost: COST.wait, isOccurrence: true, note: describeWait(wait) });
+  if (wait) links.push({ step: wait, cost: COST.wait, isOccurrence: true, isWait: true, note: describeWait(wait) });
   return links;
 }
 
-export function describeWait({ changesMeanwhile }: Step): string {
+function describeWait({ changesMeanwhile }: Step): string {
   const texts = new Set(changesMeanwhile.map(({ text }) => text));
   return `while it waits, ${[...texts].slice(0, WAIT_CHANGES_MAX).join(' and ')}`;
 }

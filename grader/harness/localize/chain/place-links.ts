@@ -1,4 +1,4 @@
-import { isVariable, splitCall } from '../path/statements.ts';
+import { splitCall, variableOf } from '../path/statements.ts';
 import type { Step } from './execution-graph.ts';
 import { passesOn, type Link } from './link.ts';
 
@@ -26,16 +26,16 @@ export function placeLinks(cheapestFirst: readonly Link[]): ReadonlyMap<Link, Li
 }
 
 function placesOf(link: Link): readonly Link[] {
-  const { step, note, cost, isFromEarlierEvent = false } = link;
+  const { step, note, cost, isFromEarlierEvent = false, isWait = false } = link;
   let site = step.caller;
   while (site && site.statement.function === step.statement.function) site = site.caller;
   if (!site || link.isLateWrite || note === undefined || site.turn !== step.turn) return [link];
-  const atCall = { step: site, note, cost, isFromEarlierEvent };
+  const atCall = { step: site, note, cost, isFromEarlierEvent, isWait };
   return sendsArgument(step) ? [atCall] : [link, atCall];
 }
 
 /** Whether a step only sends a message that was made elsewhere, so that its line says nothing about the message. */
 function sendsArgument({ actions, statement: { expression } }: Step): boolean {
   if (!actions.some(({ kind }) => kind === 'send') || expression?.kind !== 'call') return false;
-  return splitCall(expression).args.every(isVariable);
+  return splitCall(expression).args.every(variableOf);
 }

@@ -122,8 +122,9 @@ export function spansLine(
   return other !== undefined && line <= other && other <= lastLine;
 }
 
-export function isVariable({ kind, parts }: Expression): boolean {
-  return kind === 'name' && parts.length === 1;
+/** Returns the name of the variable that an expression consists of, if any. */
+export function variableOf({ kind, parts: [name, ...rest] }: Expression): string | undefined {
+  return kind === 'name' && typeof name === 'string' && rest.length === 0 ? name : undefined;
 }
 
 export function operandsOf({ parts }: Expression): readonly Expression[] {

@@ -4,7 +4,8 @@ import type { Link } from '../chain/link.ts';
 import type { Lead } from '../chain/start-links.ts';
 import { sourceOf } from '../path/describe-statement.ts';
 import { overlaps, pathKeyOf, type StatePath } from '../path/state-paths.ts';
-import { codeOf, expressionsOf, lineOf, variableOf, type Suspect } from './suspect.ts';
+import { variableOf } from '../path/statements.ts';
+import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Finds the change that the disk lacks, if its handler began its last write before it. */
 export function changesAfterPersist(graph: ExecutionGraph, { fact, node, turn }: Lead): readonly Suspect[] {

@@ -33,8 +33,3 @@ export function codeOf(expression: Expression): string {
 export function lineOf({ statement }: Step, expression: Expression | undefined): number {
   return expression?.line ?? statement.line;
 }
-
-/** Returns the name of the variable that an expression consists of, if any. */
-export function variableOf({ kind, parts: [name, ...rest] }: Expression): string | undefined {
-  return kind === 'name' && typeof name === 'string' && rest.length === 0 ? name : undefined;
-}

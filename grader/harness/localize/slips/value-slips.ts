@@ -1,8 +1,8 @@
 import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { sourceOf } from '../path/describe-statement.ts';
-import { operandsOf, type Expression } from '../path/statements.ts';
+import { operandsOf, variableOf, type Expression } from '../path/statements.ts';
 import type { Correction } from './correct-value.ts';
-import { codeOf, expressionsOf, lineOf, variableOf, type Suspect } from './suspect.ts';
+import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Log indices and terms start at 1, so a truth test is right for them, as it is for an amount. */
 const ZERO_MEANS_NONE = /(?<!find)index|term|count|length|size|compare/i;
