@@ -341,7 +341,7 @@ test('lists exactly the packages that its sources import, and none that only gra
   const imported = handoutFiles
     .filter((path) => /^grader\/.*\.(?:js|tsx?)$/.test(path))
     .flatMap((path) => ts.preProcessFile(read(path), true, true).importedFiles)
-    .filter(({ fileName }) => !/^[.#]/.test(fileName) && !isBuiltin(fileName))
+    .filter(({ fileName }) => /^[@\w]/.test(fileName) && !isBuiltin(fileName))
     .map(({ fileName }) => fileName.split('/', fileName.startsWith('@') ? 2 : 1).join('/'));
   const manifest = JSON.parse(read('package.json')) as Record<'dependencies' | 'devDependencies', object>;
   expect(new Set(Object.keys(manifest.dependencies))).toEqual(new Set(imported));
