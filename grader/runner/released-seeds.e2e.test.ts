@@ -48,3 +48,21 @@ test.each([
 ])('a fuzz seed of %s generates the released run: %i', async (task, seed, digest) => {
   expect(await digestOfRuns(task, 1, '--seed', String(seed), '--fuzz')).toBe(digest);
 });
+
+test('the JSON of a replay has each run as lines of text', async () => {
+  copyTask(book, 'task-01-log-replication');
+  const { out } = await grade(
+    'replay',
+    '1',
+    '--reference',
+    '--whole',
+    '--json',
+    '--seed',
+    '7',
+    '--test',
+    'through loss',
+  );
+  const [run] = (JSON.parse(out) as RunResult).tasks.flatMap(({ tests }) => tests.flatMap(({ told = [] }) => told));
+  expect(run?.lines).toContainEqual(expect.stringMatching(/^ +#1 +\d+ ms {2}\S/));
+  expect(run).not.toHaveProperty('entries');
+});

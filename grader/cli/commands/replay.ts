@@ -15,6 +15,8 @@ import { withReference } from '../actions/with-reference.ts';
 import { divergenceLines } from '../../report/terminal/divergence-lines.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
+// oxlint-disable-next-line no-restricted-imports -- The released JSON has transcripts as text.
+import { withTranscriptsAsLines } from '../../legacy/transcript-json.ts';
 import { jsonReport } from '../../report/json.ts';
 import { puzzleFixLines } from '../../report/terminal/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';
@@ -246,7 +248,7 @@ async function replay(
   const withCauses = await presentCauses(result, run, last);
   const reference = args.against ? await replayed(withReference(session.root, task)) : null;
   const { terminal, root } = session;
-  if (args.json) terminal.printRaw(jsonReport(result, root));
+  if (args.json) terminal.printRaw(jsonReport(withTranscriptsAsLines(result), root));
   else
     terminal.print(
       formatReplay(withCauses, reference, {
