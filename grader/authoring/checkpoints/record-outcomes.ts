@@ -6,7 +6,6 @@ import type { ManifestTest, Task, TaskResult, TaskStep } from '../../results/mod
 import { outcomesFile } from '../../workbook/task-folders.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
-import { loadCheckpoints } from './load-checkpoints.ts';
 
 interface SteppedTests<Test> {
   readonly steps?: readonly TaskStep[];
@@ -19,6 +18,8 @@ export async function outcomeVariants(
   { own: _own, ...task }: Task,
   folder: string,
 ): Promise<readonly Variant[]> {
+  // Imported on demand, because it loads the compiler.
+  const { loadCheckpoints } = await import('./load-checkpoints.ts');
   const variants: Variant[] = [];
   for (const [step, source] of ((await loadCheckpoints(root, task))?.sources ?? []).entries()) {
     const selectedTests = testsToRecord(task.manifest, step).map(({ name }) => name);
