@@ -123,7 +123,8 @@ export const mutants = [
     ],
   },
   {
-    mistake: 'L1-STALE-REJECT',
+    about: 'lowers matchIndex together with nextIndex after a rejection',
+    step: 4,
     edits: [
       {
         find: '} else if (request.prevLogIndex === nextIndex - 1 && request.prevLogIndex > matchIndex) {',
@@ -137,6 +138,7 @@ export const mutants = [
 `,
       },
     ],
+    checkpointEdits: [],
   },
   {
     mistake: 'L1-STALE-REJECT',
