@@ -28,7 +28,7 @@ export const mistake: Mistake = {
   signals: [
     {
       kind: 'test',
-      weight: 3,
+      weight: 4,
       says: 'the server awaits a write before it records its vote, and grants a second vote meanwhile',
       seen: ({ rows }) => rows({ kind: 'vote-during-write' }).length > 0,
     },
