@@ -13,26 +13,26 @@ import * as threshold from '../protocols/pbft/threshold/rows.ts';
 import { freshRaftState, type RaftState } from '../protocols/raft/state.ts';
 import { toJudgeResult, withJudge } from './row-judge.ts';
 
-export const wireRows = judgingAll(checksum.wireRows);
-export const classRow = judging(faultClasses.classRow);
-export const everyHistory = judgingAll(faultClasses.everyHistory);
-export const drawWrapperRow = judging(generatedWrapper.drawWrapperRow);
-export const hearsRow = judging(wrapper.hearsRow);
-export const repliesRow = judging(wrapper.repliesRow);
-export const sendsRow = judging(wrapper.sendsRow);
-export const entriesRow = judging(comparison.entriesRow);
-export const measureRow = judging(comparison.measureRow);
-export const searchRow = judging(paxosModels.searchRow);
-export const verdictRow = judging(paxosModels.verdictRow);
-export const rangeRow = judging(threshold.rangeRow);
-export const sizeRow = judging(threshold.sizeRow);
-export const verdictsRow = judging(threshold.verdictsRow);
+export const wireRows = addJudgesToBuilder(checksum.wireRows);
+export const classRow = addJudgeToBuilder(faultClasses.classRow);
+export const everyHistory = addJudgesToBuilder(faultClasses.everyHistory);
+export const drawWrapperRow = addJudgeToBuilder(generatedWrapper.drawWrapperRow);
+export const hearsRow = addJudgeToBuilder(wrapper.hearsRow);
+export const repliesRow = addJudgeToBuilder(wrapper.repliesRow);
+export const sendsRow = addJudgeToBuilder(wrapper.sendsRow);
+export const entriesRow = addJudgeToBuilder(comparison.entriesRow);
+export const measureRow = addJudgeToBuilder(comparison.measureRow);
+export const searchRow = addJudgeToBuilder(paxosModels.searchRow);
+export const verdictRow = addJudgeToBuilder(paxosModels.verdictRow);
+export const rangeRow = addJudgeToBuilder(threshold.rangeRow);
+export const sizeRow = addJudgeToBuilder(threshold.sizeRow);
+export const verdictsRow = addJudgeToBuilder(threshold.verdictsRow);
 
-function judging<Args extends unknown[]>(build: (...args: Args) => Row): (...args: Args) => Row {
+function addJudgeToBuilder<Args extends unknown[]>(build: (...args: Args) => Row): (...args: Args) => Row {
   return (...args) => withJudge(build(...args));
 }
 
-function judgingAll<Args extends unknown[]>(
+function addJudgesToBuilder<Args extends unknown[]>(
   build: (...args: Args) => readonly Row[],
 ): (...args: Args) => readonly Row[] {
   return (...args) => build(...args).map(withJudge);

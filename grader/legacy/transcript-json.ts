@@ -1,5 +1,5 @@
 import type { RunTranscript } from '../harness/suite/outcome.ts';
-import { linesByEvent } from '../report/views/transcript-columns.ts';
+import { transcriptAsLines } from '../report/views/transcript-columns.ts';
 import type { RunResult, TestResult } from '../results/model.ts';
 
 /** Format 1 of `grade replay --json` has each transcript as `lines` of text. */
@@ -10,5 +10,5 @@ export function withTranscriptsAsLines(result: RunResult): RunResult {
 
 function asLines(run: RunTranscript): RunTranscript {
   const { entries: _entries, ...rest } = run;
-  return { ...rest, lines: linesByEvent(run).flatMap((lines) => lines.map(({ margin, text }) => margin + text)) };
+  return { ...rest, lines: transcriptAsLines(run) };
 }

@@ -155,7 +155,7 @@ function formatChangedSlots<Item>(
   after: Readonly<Record<number, Item>> | undefined,
   commandOf: (item: Item) => unknown,
 ): string {
-  const changed = Object.entries(after ?? {}).filter(([slot, item]) => before?.[Number(slot)] !== item);
+  const changed = Object.entries(changedSlots<Item>(before ?? {}, after ?? {}));
   if (changed.length > 1) return `values in ${formatSlotNumbers(changed.map(([slot]) => slot))}`;
   return changed.map(([slot, item]) => `${commandText(commandOf(item))} in slot ${slot}`).join();
 }

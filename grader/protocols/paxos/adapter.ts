@@ -25,10 +25,10 @@ const isProposer = (state: StateCopy): boolean => 'lastBallot' in state && !('pr
 const isProposerStep = (step: StepEvent): step is StepEvent<ProposerTypes> => isProposer(step.after);
 
 const ballotFields = ['promised', 'acceptedN', 'lastBallot', 'ballot'];
-const MAX_VALUE_LENGTH = 60;
+const VALUE_LENGTH_MAX = 60;
 
 /** Strings keep their quotes, so that an empty one stays visible. */
-const proposalText = (value: unknown): string => clip(valueText(value), MAX_VALUE_LENGTH);
+const proposalText = (value: unknown): string => clip(valueText(value), VALUE_LENGTH_MAX);
 
 /** Formats a vote, for example `1.C2 "a"` or `nothing`. */
 function acceptedText({
@@ -138,7 +138,6 @@ function describeOutcome(reply: unknown): string | undefined {
 }
 
 export const emptyLabel = '–';
-const VALUE_LENGTH_MAX = 60;
 
 /** Quotes a string, as messages and lessons do. */
 const valueLabel = (value: unknown): string => fittedText(value, VALUE_LENGTH_MAX);

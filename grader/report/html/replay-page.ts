@@ -7,7 +7,7 @@ import { diagramDataElement, loadViewer } from './pictures.ts';
 import { plural } from '../../support/plural.ts';
 import type { ReplayedRun } from '../views/replayed-runs.ts';
 import { countRunEvents, isRunOfFailure, replayedRuns } from '../views/replayed-runs.ts';
-import { linesByEvent } from '../views/transcript-columns.ts';
+import { transcriptAsLines } from '../views/transcript-columns.ts';
 import { titleOf } from '../../results/test-title.ts';
 
 /**
@@ -49,9 +49,7 @@ function runView({ test, told, reference }: ReplayedRun): object {
     picture: diagrams.length > 0 ? diagramDataElement(diagrams) : '',
     told: sides.map(({ name, run }) => ({
       name: reference ? `${name}, every event` : 'Every event',
-      lines: linesByEvent(run)
-        .flat()
-        .map(({ margin, text }) => margin + escapeText(text)),
+      lines: transcriptAsLines(run).map(escapeText),
     })),
   };
 }

@@ -17,3 +17,7 @@ export function linesByEvent({ entries, lines }: RunTranscript): readonly (reado
     return [{ margin, text }, ...more.map((detail) => ({ margin: `${' '.repeat(margin.length)}  `, text: detail }))];
   });
 }
+
+export function transcriptAsLines(run: RunTranscript): readonly string[] {
+  return linesByEvent(run).flatMap((lines) => lines.map(({ margin, text }) => margin + text));
+}
