@@ -89,23 +89,20 @@ class Narrator {
   }
 
   /** Call it for each event in order. */
-  tell(selected: SelectedEvent, isMarked: boolean): Pick<KeyEvent, 'sentence' | 'details'> {
-    const {
-      event,
-      condensed: { more, notes = [] },
-    } = selected;
+  tell(selected: SelectedEvent, isMarked: boolean): Pick<KeyEvent, 'sentence' | 'details' | 'notes'> {
+    const { event, condensed } = selected;
     const effects = this.#effectsOf(selected, isMarked);
     const sentence = sentenceOfEvents(this.#nodes, [event, ...effects], this.#names, this.#untoldTitle(event));
     const fields =
-      event.kind === 'step' ? this.#detailsOf(event, selected, sentence, isMarked) : more.map(this.#names.rename);
+      event.kind === 'step'
+        ? this.#detailsOf(event, selected, sentence, isMarked)
+        : condensed.more.map(this.#names.rename);
     const prints = event.kind === 'step' && selected.isRequired ? printsOf(event) : [];
+    const notes = [...this.#describeArrival(event), ...(condensed.notes ?? [])].map(this.#names.rename);
     return {
       sentence,
-      details: [
-        ...fields,
-        ...prints,
-        ...[...this.#describeArrival(event), ...notes].map((note) => `(${this.#names.rename(note)})`),
-      ],
+      details: [...fields, ...prints, ...notes.map((note) => `(${note})`)],
+      ...(notes.length > 0 && { notes }),
     };
   }
 

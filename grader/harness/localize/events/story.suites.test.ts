@@ -117,6 +117,16 @@ test('a reply that was overtaken says when it was sent', async () => {
   expect(text).toMatch(/▶ (#\d+) S2 .* deletes entry[^]*receives success from S2.*\n +\(S2 sent this before \1\)/);
 });
 
+test('a duplicate is pointed out, also when the chain quotes its event', async () => {
+  const code = referenceOf('task-11')
+    .replace('if (promises[from]) return undefined;', '')
+    .replace('promises[from] = ', 'promises[Object.keys(promises).length] = ');
+  const { text } = await explain('task-11', code, /chooses one value despite crashes/);
+  expect(text).toMatch(
+    /(#\d+) C\d receives promise.*\n.*(#\d+) C\d receives promise.*\n +\(the same message as in \1\)[^]*In event \2, /,
+  );
+});
+
 test('two decisions come with the prevote that contradicts an earlier lock', async () => {
   const { text } = await explain(
     'task-20',
