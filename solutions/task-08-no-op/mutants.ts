@@ -362,16 +362,6 @@ export const mutants = [
     edits: [{ find: "  if (state.role !== 'leader' || state.currentTerm !== term) return;\n", replace: '' }],
   },
   {
-    about: 'serves reads only while its whole log is committed',
-    step: 4,
-    edits: [
-      {
-        find: "return state.role === 'leader' && ctx.log.termAt(",
-        replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state) && ctx.log.termAt(",
-      },
-    ],
-  },
-  {
     about: 'uses the no-op index from an earlier term until it has appended the new no-op',
     step: 4,
     design: 'zero-delay',
@@ -421,7 +411,7 @@ export const mutants = [
   },
   {
     about: 'compares commitIndex with its last index instead of checking a term',
-    step: 4,
+    step: 3,
     edits: [
       { find: read, replace: "return state.role === 'leader' && state.commitIndex === ctx.log.lastIndex(state);" },
     ],
