@@ -738,10 +738,21 @@ export const mutants = [
     mistake: 'L20-OWN-VOTE',
     design: 'locked-first',
     second: true,
-    edits: [{ find: 'ctx.sign(content);\n  messagesOf(state).push(message);', replace: 'ctx.sign(content);' }],
+    edits: [
+      {
+        find: 'ctx.sign(content);\n  messagesOf(state).push(message);',
+        replace: "ctx.sign(content);\n  if (content.type === 'proposal') messagesOf(state).push(message);",
+      },
+    ],
   },
 
   // Bugs that match no named mistake.
+  {
+    about: 'stores none of its own messages, so a proposer ignores its own proposal',
+    step: 1,
+    design: 'locked-first',
+    edits: [{ find: 'ctx.sign(content);\n  messagesOf(state).push(message);', replace: 'ctx.sign(content);' }],
+  },
   {
     about: 'timeouts don’t grow with the round',
     step: 3,
