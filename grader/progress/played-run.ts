@@ -20,16 +20,19 @@ export interface PlayedRun {
   readonly schedule: Schedule;
 }
 
-/** The most servers, and the most clients, that a playable cluster may have. */
+/** The most servers that a learner can choose for a cluster. */
 export const NODES_MAX = 9;
+
+/** The most servers, and the most clients, in a saved run. A failed test's cluster may be larger than a chosen one. */
+const SAVED_NODES_MAX = 100;
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const anyRecord = recordOf(v.unknown());
 
 const setupFields = v.strictObject({
   seed: v.optional(count),
-  servers: v.optional(v.pipe(count, v.minValue(1), v.maxValue(NODES_MAX))),
-  clients: v.optional(v.pipe(count, v.maxValue(NODES_MAX))),
+  servers: v.optional(v.pipe(count, v.minValue(1), v.maxValue(SAVED_NODES_MAX))),
+  clients: v.optional(v.pipe(count, v.maxValue(SAVED_NODES_MAX))),
   start: v.optional(recordOf(anyRecord)),
   adversaries: v.optional(recordOf(anyRecord)),
   clockRates: v.optional(recordOf(v.pipe(v.number(), v.gtValue(0)))),

@@ -70,15 +70,15 @@ test('the scorecard fits a narrow window', () => {
   expect(linesAt(40).join('\n')).toMatch(/Commit latency\n +80 ms +54 ms +50% more/);
 });
 
-test('a saved scorecard is read again, unless it is damaged', async () => {
+test('a saved scorecard is read again, and only it is left out if it is damaged', async () => {
   const folder = scratchFolder();
   const reread = async (scorecard: unknown) => {
     await saveLastRun(folder, { tasks: [{ ...resultWith('pass'), scorecard } as TaskResult] });
-    return (await readLastRun(folder, 'task-01-a'))?.result;
+    return (await readLastRun(folder, 'task-01-a')).result;
   };
+  const withoutScorecard = { ...resultWith('pass'), scorecard: undefined };
   expect((await reread(measurements))?.scorecard).toEqual(measurements);
   expect((await reread(ofTwoSystems))?.scorecard).toEqual(ofTwoSystems);
-  expect(await reread([{ ...ofTwoSystems[0], systems: 'Raft' }])).toBeUndefined();
-  expect(await reread(undefined)).toMatchObject({ points: 2 });
-  expect(await reread([{ label: 'Failover time', value: '1', reference: 1 }])).toBeUndefined();
+  expect(await reread([{ ...ofTwoSystems[0], systems: 'Raft' }])).toEqual(withoutScorecard);
+  expect(await reread([{ label: 'Failover time', value: '1', reference: 1 }])).toEqual(withoutScorecard);
 });

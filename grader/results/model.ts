@@ -243,6 +243,8 @@ export interface TaskResult {
   readonly reachedStep?: number;
   /** For a learner's own reports: the line of the lesson at which the current step begins. */
   readonly lessonLine?: number;
+  /** For a learner's own reports: set if the result was stored by another version of the workbook. */
+  readonly otherVersion?: 'earlier' | 'later';
   /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
   readonly diagnoses?: readonly Diagnosis[];
   /** A solved task's figures without points, if its suites measure any. Less is better, and times are simulated. */

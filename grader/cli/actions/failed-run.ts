@@ -9,6 +9,7 @@ import { shortId } from '../../workbook/task-id.ts';
 import { suiteOptionsForReplay } from '../options.ts';
 import { printMessage } from '../terminal/print-message.ts';
 import type { Session } from '../session.ts';
+import { describeMissingRun } from './describe-missing-run.ts';
 import { rerunTests } from './rerun-tests.ts';
 import { titleOf } from '../../results/test-title.ts';
 import { isClusterRun } from '../../results/featured-run.ts';
@@ -20,9 +21,9 @@ import { testsSoFar } from '../../results/current-step.ts';
  */
 export async function reproduceFailedRun(session: Session, task: Task): Promise<PlayOptions | ExitCode> {
   const taskName = shortId(task.id);
-  const last = (await readLastRunOf(session.root, task))?.result;
-  const lastResults = last?.tests ?? [];
-  const runs = lastResults.filter(
+  const saved = await readLastRunOf(session.root, task);
+  const last = saved.result;
+  const runs = (last?.tests ?? []).filter(
     (test) =>
       (test.suite !== 'unit' || isClusterRun(test)) &&
       test.failure &&
@@ -34,10 +35,10 @@ export async function reproduceFailedRun(session: Session, task: Task): Promise<
   const soFar = runs.filter((test) => last && testsSoFar(last).includes(test) && isClusterRun(test));
   const failed = reported ?? (soFar.length > 0 ? soFar : runs).sort((a, b) => scheduleLength(a) - scheduleLength(b))[0];
   if (!failed) {
-    printMessage(
-      session,
-      `${lastResults.length === 0 ? `${taskName} has not been graded yet` : `No run failed when ${taskName} was last graded`}. Grade it first: npx grade ${taskName}. Or play it from the start: npx grade play ${taskName}`,
-    );
+    const reason = saved.result
+      ? `No run failed when ${taskName} was last graded. Grade it first: npx grade ${taskName}`
+      : describeMissingRun(session, task.id, saved);
+    printMessage(session, `${reason}. Or play it from the start: npx grade play ${taskName}`);
     return exitCodes.failed;
   }
   const results = await rerunTests(session, task, [failed.name], suiteOptionsForReplay(failed.failure?.seed));

@@ -27,12 +27,13 @@ export async function withPlaceInLesson(
   return { ...run, tasks: run.tasks.map(place) };
 }
 
-/** Removes those fields, because result formats must not depend on earlier gradings or hide a diagnosis. */
+/** Removes those fields and `otherVersion`, because result formats must not depend on earlier gradings or hide a diagnosis. */
 export function withoutPlaceInLesson<Run extends Results>(run: Run): Run {
   return {
     ...run,
     tasks: run.tasks.map(
-      ({ isPlannedFailure: _planned, reachedStep: _reached, lessonLine: _line, ...result }) => result,
+      ({ isPlannedFailure: _planned, reachedStep: _reached, lessonLine: _line, otherVersion: _version, ...result }) =>
+        result,
     ),
   };
 }

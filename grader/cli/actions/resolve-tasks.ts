@@ -7,6 +7,7 @@ import { readLastRun, readLastRunOf } from '../../progress/last-run.ts';
 import type { Task } from '../../results/model.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { describeMissingRun } from './describe-missing-run.ts';
 import type { Session } from '../session.ts';
 import { suchAs } from './edition-examples.ts';
 
@@ -86,9 +87,13 @@ export async function resolveFailedTask(
   const task = await resolveTask(session, args.task, example);
   if (!args.fuzz) return task;
   const [fuzzed, id] = [withFuzzing(session, task), shortId(task.id)];
-  if (args.seed === undefined && !(await readLastRunOf(session.root, fuzzed)))
-    throw new UsageError(`${id} has no failure from fuzzing. To search for one: npx grade fuzz ${id}`);
-  return fuzzed;
+  const last = await readLastRunOf(session.root, fuzzed);
+  if (args.seed !== undefined || last.result) return fuzzed;
+  throw new UsageError(
+    last.reason === 'not-graded'
+      ? `${id} has no failure from fuzzing. To search for one: npx grade fuzz ${id}`
+      : describeMissingRun(session, task.id, last, `npx grade fuzz ${id}`),
+  );
 }
 
 /** Adds the fuzz test to a task, or throws if the task has no targets. */
@@ -104,10 +109,14 @@ export function withFuzzing({ root }: Session, task: Task): Task {
  */
 const SAME_GRADING_MS = 1000;
 
-async function findLastGraded({ root, loadTasks }: Session): Promise<readonly Task[]> {
+async function findLastGraded(session: Session): Promise<readonly Task[]> {
+  const { root, loadTasks } = session;
   const { tasks } = await loadTasks();
   const runs = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
-  const stored = runs.flatMap(({ task, last }) => (last ? [{ task, ...last }] : []));
+  const stored = runs.flatMap(({ task, last }) => (last.result ? [{ task, ...last }] : []));
+  const unusable = runs.find(({ last }) => !last.result && last.reason !== 'not-graded');
+  if (stored.length === 0 && unusable && !unusable.last.result)
+    throw new UsageError(describeMissingRun(session, unusable.task.id, unusable.last));
   const latest = Math.max(...stored.map(({ savedAtMs }) => savedAtMs));
   const lastBatch = stored.filter(({ savedAtMs }) => latest - savedAtMs < SAME_GRADING_MS);
   return [lastBatch.find(({ result }) => result.points < result.maxPoints) ?? lastBatch[0]].flatMap((run) =>

@@ -21,7 +21,10 @@ export async function saveResult(
 ): Promise<boolean> {
   const { tasks } = await loadTasks();
   let hasDiskSpace = true;
-  for (const failure of [await saveProgress(root, tasks, result, hashes), await saveWithDiagrams(root, result)]) {
+  for (const failure of [
+    await saveProgress(root, tasks, result, hashes),
+    await saveWithDiagrams(root, result, hashes),
+  ]) {
     if (failure === null) continue;
     terminal.note(failure.sentence);
     if (failure.isDiskFull) hasDiskSpace = false;
@@ -37,6 +40,10 @@ export async function saveResult(
 }
 
 /** Saves the last run, with diagrams in place of its traces. */
-export async function saveWithDiagrams(root: string, { tasks }: Results): Promise<SaveFailure | null> {
-  return saveLastRun(root, { tasks: await Promise.all(tasks.filter(isConclusive).map(withDiagrams)) });
+export async function saveWithDiagrams(
+  root: string,
+  { tasks }: Results,
+  hashes?: ByTask<string>,
+): Promise<SaveFailure | null> {
+  return saveLastRun(root, { tasks: await Promise.all(tasks.filter(isConclusive).map(withDiagrams)) }, hashes);
 }

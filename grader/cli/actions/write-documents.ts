@@ -6,6 +6,7 @@ import { escapeWorkflowCommands } from '../../report/formats/github.ts';
 import { removeFile, replaceFile } from '../../support/replace-file.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { gradesReferences } from '../../results/grades-references.ts';
+import { withoutOutdatedLines } from '../../results/other-version.ts';
 import { escapeText } from '../../support/escape.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { classroomSubmission } from './classroom-submission.ts';
@@ -64,7 +65,9 @@ function createRenderer(
               }),
           };
     const isForLearner = format.name === 'html' || format.name === 'markdown';
-    const result = isForLearner ? graded.result : withoutPlaceInLesson(graded.result);
+    const result = isForLearner
+      ? { ...graded.result, tasks: graded.result.tasks.map(withoutOutdatedLines) }
+      : withoutPlaceInLesson(graded.result);
     return format.write({
       ...graded,
       result,

@@ -13,6 +13,7 @@ import type { Limits } from '../../runner/limits.ts';
 import { simulatedTestNames } from '../../workbook/manifest.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
+import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { interruptible } from '../terminal/interruptible.ts';
 import { reportLoadError } from '../actions/report-load-error.ts';
@@ -91,7 +92,8 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
   const { seed, test } = args;
   const tests = resolveTestNames(task, test);
   const [name = ''] = tests;
-  const last = (await readLastRunOf(session.root, task))?.result;
+  const saved = await readLastRunOf(session.root, task);
+  const last = saved.result;
   const lastResults = last?.tests ?? [];
   if (test !== undefined || hasFuzzTest(task.manifest))
     return targetNamed(task, name, seed ?? lastResults.find((one) => one.name === name)?.failure?.seed);
@@ -104,14 +106,10 @@ async function resolveTarget(session: Session, task: Task, args: TargetArguments
     tests.length === 0 && describeWithheldTests(task) !== null
       ? 'a test with --test.'
       : `a seed or a test: npx grade debug ${taskName} --seed 7`;
-  const reason =
-    lastResults.length === 0
-      ? `${taskName} has not been graded yet`
-      : `Nothing failed when ${taskName} was last graded`;
-  printMessage(
-    session,
-    `${reason}, so there is no failure to debug. Grade it first: npx grade ${taskName}. Or name ${alternative}`,
-  );
+  const reason = saved.result
+    ? `Nothing failed when ${taskName} was last graded, so there is no failure to debug. Grade it first: npx grade ${taskName}`
+    : describeMissingRun(session, task.id, saved);
+  printMessage(session, `${reason}. Or name ${alternative}`);
   return exitCodes.failed;
 }
 

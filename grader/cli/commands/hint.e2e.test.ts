@@ -1,6 +1,7 @@
 import { readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { WORKBOOK_VERSION } from '../../results/other-version.ts';
 import { saveLastRun } from '../../progress/last-run.ts';
 import type { Diagnosis, TaskResult, TestResult } from '../../results/model.ts';
 import { fixtureWorkbook } from '../../testing/workbook.ts';
@@ -199,7 +200,8 @@ test('gives no hint for unwritten code or an interrupted run', async () => {
       failure: undefined,
     })),
   };
-  writeFileSync(join(book.root, '.grade/last/task-02-bad.json'), JSON.stringify({ version: 1, result: interrupted }));
+  const saved = { version: 1, workbookVersion: WORKBOOK_VERSION, result: interrupted };
+  writeFileSync(join(book.root, '.grade/last/task-02-bad.json'), JSON.stringify(saved));
   expect(await hint('2')).toContain('ended before anything had failed');
 });
 
@@ -237,7 +239,7 @@ test('handles a removed mistake, corrupt state files and a file edited since gra
   book.write('.grade/hints.json', '}{');
   expect(await hint('2')).toContain('hint 1 of 3');
   book.write('.grade/last/task-02-bad.json', '}{');
-  expect(await hint('2')).toContain('has not been graded yet');
+  expect(await hint('2')).toContain('is damaged');
   await saveFailingRun({ failure: { summary: 'wrong' } }, 'X-ONE');
   utimesSync(join(book.root, 'tasks/task-02-bad/part.ts'), 4e9, 4e9);
   expect((await grade('hint', '2')).err).toContain('saved after its last grading');

@@ -1,12 +1,16 @@
 import { adviceFor } from '../../diagnosis/advice.ts';
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { advanceHintLevel } from '../../progress/hint-store.ts';
-import { readLastRunOf, type LastRun } from '../../progress/last-run.ts';
+import { readLastRunOf, type SavedRun } from '../../progress/last-run.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { Task } from '../../results/model.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import { adviceLines, allHintLines, hintLevelLines, unwrittenStepLines } from '../../report/terminal/hint-lines.ts';
 import type { ReportOptions } from '../../report/terminal/paint.ts';
+import { wrap } from '../../report/terminal/wrap.ts';
+import { otherVersionNotice } from '../../report/views/other-version-notice.ts';
+import { withoutOutdatedLines } from '../../results/other-version.ts';
+import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { hintsFor } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { hintedStep } from '../../report/views/hinted-step.ts';
@@ -55,18 +59,19 @@ export async function nextHint(
   inWatchMode = false,
 ): Promise<HintFormatter> {
   const last = await readLastRunOf(session.root, task);
-  if (last) return nextHintForRun(session, task, last, all, inWatchMode);
-  return () => [`${shortId(task.id)} has not been graded yet. Grade it first: npx grade ${shortId(task.id)}`];
+  if (last.result) return nextHintForRun(session, task, last, all, inWatchMode);
+  return ({ width }) => wrap(describeMissingRun(session, task.id, last, inWatchMode ? 'key r' : undefined), width);
 }
 
 async function nextHintForRun(
   { root, terminal }: Session,
   task: Task,
-  last: LastRun,
+  last: SavedRun,
   all: boolean,
   inWatchMode: boolean,
 ): Promise<HintFormatter> {
-  const { result } = last;
+  const result = withoutOutdatedLines(last.result);
+  if (result.otherVersion) terminal.note(wrap(otherVersionNotice(result), terminal.width).join('\n'));
   const advice = adviceFor(result);
   if (hasFuzzTest(result)) {
     if (await wasSavedAfter(task, last.savedAtMs))
@@ -92,7 +97,7 @@ async function nextHintForRun(
     return (options) => unwrittenStepLines(result, walkthrough, level, options, inWatchMode);
   }
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample')
-    return (options) => adviceLines(result, advice, options);
+    return (options) => adviceLines(result, advice, options, inWatchMode);
   const loadMistakes = async (): Promise<readonly LoadedMistake[]> =>
     (await import('../../diagnosis/load-mistakes.ts')).loadMistakes(root);
   const hints = await hintsFor(result, advice, {

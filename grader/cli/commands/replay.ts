@@ -217,7 +217,7 @@ async function replay(
     );
   const run = args.reference ? withReference(session.root, task) : task;
   const tests = resolveTestNames(task, args.test);
-  const last = (await readLastRunOf(session.root, task))?.result;
+  const last = (await readLastRunOf(session.root, task)).result;
   const seed = args.seed ?? (last && lastFailingSeed(last, tests));
   const [page] = resolveDocuments(session, { html: args.html === '' ? join(session.root, DEFAULT_PAGE) : args.html });
   // Runs that were shrunk independently can't be compared.

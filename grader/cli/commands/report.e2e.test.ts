@@ -58,7 +58,7 @@ test('warns about outdated and missing results', async () => {
   expect(code).toBe(0);
   expect(out.split('\r\n')).toHaveLength(3);
   expect(err).toMatch(
-    /^task-01 was saved after its last grading.*\ntask-03 has not been graded yet: npx grade task-03\n$/,
+    /^task-01 was saved after its last grading.*\ntask-03 has not been graded yet\. Grade it first: npx grade task-03\n$/,
   );
 });
 

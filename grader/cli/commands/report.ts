@@ -1,10 +1,12 @@
-import { readLastRun } from '../../progress/last-run.ts';
+import { readLastRunOf, type LastRun } from '../../progress/last-run.ts';
+import type { Task } from '../../results/model.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { withWithheldPoints } from '../../results/withheld-points.ts';
 import { countedTasks, shortId } from '../../workbook/task-id.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTasks } from '../actions/resolve-tasks.ts';
 import { resolveDocuments, type DocumentArguments } from '../actions/documents.ts';
+import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { openPage } from '../actions/open-page.ts';
 import { formatOptions, pageOptions, tasksArgument } from '../options.ts';
 import { hasChanged } from '../../progress/changed-files.ts';
@@ -52,24 +54,45 @@ async function report(session: Session, { tasks: selectors, open, ...args }: Rep
   const discovery = await session.loadTasks();
   const defaultTasks = isWorkbook ? discovery.tasks : countedTasks(discovery.tasks);
   const tasks = selectors.length > 0 ? await resolveTasks(session, selectors) : defaultTasks;
-  const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRun(root, task.id) })));
-  const graded = stored.flatMap(({ task, last }) => (last ? [withWithheldPoints(last.result, task)] : []));
+  const stored = await Promise.all(tasks.map(async (task) => ({ task, last: await readLastRunOf(root, task) })));
+  const graded = stored.flatMap(({ task, last }) => (last.result ? [withWithheldPoints(last.result, task)] : []));
+  const problems = describeProblems(session, stored, selectors.length > 0 && graded.length > 0);
   if (graded.length === 0 && !isWorkbook)
     throw new UsageError(
-      `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
+      problems.join('\n') ||
+        `There is nothing to report yet. Grade a task first: npx grade ${shortId(tasks[0]?.id ?? 'task-01')}`,
     );
   const progress = await readProgress(root);
   for (const { task, last } of stored) {
-    const gradeCommand = `npx grade ${shortId(task.id)}`;
-    if (last && (await hasChanged(root, task, progress)))
+    if (last.result && (await hasChanged(root, task, progress)))
       terminal.note(
-        `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: ${gradeCommand}`,
+        `${shortId(task.id)} was saved after its last grading, so this report may be outdated. To grade it again: npx grade ${shortId(task.id)}`,
       );
-    if (!last && selectors.length > 0) terminal.note(`${shortId(task.id)} has not been graded yet: ${gradeCommand}`);
   }
+  for (const line of problems) terminal.note(line);
   const contents = { result: { tasks: graded }, ...(selectors.length === 0 && { discovery }) };
   if (!(await writeDocuments(session, documents, contents))) return exitCodes.graderError;
   if (open && page !== null && !(await openPage(page, process.env)))
     terminal.note(`No browser could be opened. Open this file in a browser: ${page}`);
   return exitCodes.passed;
+}
+
+/** Explains the results that are missing or of another version. Many tasks may share a reason, so it is given once. */
+function describeProblems(
+  session: Session,
+  stored: readonly { readonly task: Task; readonly last: LastRun }[],
+  namesUngraded: boolean,
+): readonly string[] {
+  const lines = new Map<string, string>();
+  const unmentioned: string[] = [];
+  for (const { task, last } of stored) {
+    if (last.result) {
+      if (last.result.otherVersion) unmentioned.push(shortId(task.id));
+    } else if (last.reason === 'not-graded') {
+      if (namesUngraded) lines.set(task.id, describeMissingRun(session, task.id, last));
+    } else if (!lines.has(last.reason)) lines.set(last.reason, describeMissingRun(session, task.id, last));
+    else if (last.reason !== 'unwritable') unmentioned.push(shortId(task.id));
+  }
+  const summary = `Some results are missing or from another version. To update them: npx grade ${unmentioned.join(' ')}`;
+  return [...lines.values(), ...(unmentioned.length > 0 ? [summary] : [])];
 }

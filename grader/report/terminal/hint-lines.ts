@@ -16,6 +16,13 @@ import { taskFolder } from '../../workbook/task-folders.ts';
 
 type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
 
+/** In watch mode, the report is above the advice, and keys replace the commands. */
+const WATCH_ADVICE: Readonly<Partial<Record<OtherAdvice['kind'], string>>> = {
+  'passed': 'All tests pass, so there is nothing to hint at. Key n goes to the next task.',
+  'not-loaded': 'There are no hints until your file loads. Fix the error above, then save.',
+  'unfinished': 'The last grading ended before anything had failed. Key r grades again.',
+};
+
 /** The part of a lesson that tells how to write a step's code. */
 export interface Walkthrough {
   readonly step: HintedStep;
@@ -99,8 +106,15 @@ export function allHintLines(
 }
 
 /** Formats the advice for a result that has no hints. */
-export function adviceLines(result: TaskResult, advice: OtherAdvice, { width }: ReportOptions): readonly string[] {
-  return sentencesFor(result, advice).flatMap((sentence) => wrap(escapeText(sentence), width));
+export function adviceLines(
+  result: TaskResult,
+  advice: OtherAdvice,
+  { width }: ReportOptions,
+  isWatchMode = false,
+): readonly string[] {
+  const inWatchMode = isWatchMode ? WATCH_ADVICE[advice.kind] : undefined;
+  const sentences = inWatchMode === undefined ? sentencesFor(result, advice) : [inWatchMode];
+  return sentences.flatMap((sentence) => wrap(escapeText(sentence), width));
 }
 
 function sentencesFor(result: TaskResult, advice: OtherAdvice): readonly string[] {

@@ -11,6 +11,7 @@ import { escapeText } from '../../support/escape.ts';
 import { counterexampleView, type CounterexampleView } from './counterexample-view.ts';
 import { failureView, isRun, type FailureView } from './failure-view.ts';
 import { nextView, plannedNextView, type NextView } from './next-view.ts';
+import { otherVersionNotice } from './other-version-notice.ts';
 import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
@@ -60,6 +61,8 @@ export interface TaskView {
   /** Whether tests are still running, so that the totals are unknown. */
   readonly isPartial: boolean;
   readonly isReference: boolean;
+  /** Says that another version of the workbook graded the result, or is empty. */
+  readonly versionNotice: string;
   /** What remains untested although every test of this edition passes, or empty. */
   readonly withheldNotice: string;
   /** The reason that the submission couldn't be loaded. If set, `results` is empty. */
@@ -189,6 +192,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     isPartial: task.isPartial === true,
     isCached: task.cached === true,
     isReference: task.reference === true,
+    versionNotice: otherVersionNotice(task),
     withheldNotice: withheldNotice(task),
     problem,
     notRun,

@@ -112,6 +112,32 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(problems).toEqual([]);
   });
 
+  test('says that a stored result is of an earlier version, and points at no line', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    await grade(page, edited('  void ctx.persist();\n}', '}'));
+    expect(await text(page, '.result')).not.toContain('earlier version');
+    // Releases up to 1.2.0 stored a grading without their version.
+    const removeVersion = `(async () => {
+      const done = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
+      const { name } = (await indexedDB.databases()).find(({ name }) => !name.endsWith(' sources'));
+      const store = (await done(indexedDB.open(name))).transaction('gradings', 'readwrite').objectStore('gradings');
+      const { workbookVersion, ...grading } = (await done(store.get('${TASK}'))) ?? {};
+      if (workbookVersion) store.put(grading, '${TASK}');
+      await new Promise((resolve) => (store.transaction.oncomplete = resolve));
+      return Boolean(workbookVersion);
+    })()`;
+    await expect.poll(() => page.evaluate(removeVersion)).toBe(true);
+    await page.reload();
+    await openTab(page, 'Result');
+    await click(page, 'Hint');
+    await click(page, /^Next hint/);
+    const shown = await text(page, '.result');
+    expect(shown).toMatch(/\d+ of 20 points[^]*graded by an earlier version[^]*Hint 2 of 3/);
+    expect(await page.locator('.result').textContent()).not.toMatch(/\blines? \d|\.ts:\d/);
+    expect(await page.locator('.result [data-line], .cm-suspect-line, .cm-chain-line').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
   test('marks a suspect line, also after a reload, until the code changes', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = startingWith('state.missing.field = 1;');

@@ -6,6 +6,7 @@ import { progressAfterRun } from '../../../progress/scores.ts';
 import { stepRecordOf } from '../../../progress/step-arrival.ts';
 import { formatTaskRecords, getOwn, parseTaskRecords, type ByTask } from '../../../progress/task-records.ts';
 import { withDiagnosedMistakes, withForgottenCard, withQuizOutcome } from '../../../progress/weak-spots.ts';
+import { withGradingVersion, withoutOutdatedLines, WORKBOOK_VERSION } from '../../../results/other-version.ts';
 import { isConclusive } from '../../../results/is-conclusive.ts';
 import { databaseOpener, sourceDatabaseOpener } from './database.ts';
 import { openGradingMarkers } from './grading-marker.ts';
@@ -64,11 +65,18 @@ export function createWorkspace(site: string): Workspace {
     const { task } = grading.result;
     unstoredGradings.set(task, grading);
     try {
-      await (await database()).put('gradings', grading, task);
+      await (await database()).put('gradings', { ...grading, workbookVersion: WORKBOOK_VERSION }, task);
       if (unstoredGradings.get(task) === grading) unstoredGradings.delete(task);
     } catch {
       await orUndefined(async () => (await database()).delete('gradings', task));
     }
+  };
+
+  const loadGrading = async (task: string): Promise<Grading | undefined> => {
+    const stored = await (await database()).get('gradings', task);
+    if (!stored) return undefined;
+    const { source, result, workbookVersion } = stored;
+    return { source, result: withoutOutdatedLines(withGradingVersion(result, workbookVersion)) };
   };
 
   const refresh = (): void => {
@@ -121,8 +129,7 @@ export function createWorkspace(site: string): Workspace {
       return starts.some((startedAt) => graded.every(({ savedAt }) => savedAt < startedAt));
     },
     lastGrading: async (taskId) => {
-      const last =
-        unstoredGradings.get(taskId) ?? (await orUndefined(async () => (await database()).get('gradings', taskId)));
+      const last = unstoredGradings.get(taskId) ?? (await orUndefined(() => loadGrading(taskId)));
       if (!last || last.source === sources.records.get(taskId)?.text) return last;
       return read('progress')[taskId]?.sourceHash === digestOf(last.source) ? last : undefined;
     },

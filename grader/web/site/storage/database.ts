@@ -11,7 +11,7 @@ interface Schema extends DBSchema {
   /** Keyed by task id and the hash of the text. */
   versions: { key: [string, string]; value: Version };
   /** The last grading of each task. */
-  gradings: { key: string; value: Grading };
+  gradings: { key: string; value: Grading & { readonly workbookVersion?: string } };
 }
 
 interface SourceSchema extends DBSchema {

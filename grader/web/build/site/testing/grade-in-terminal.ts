@@ -26,7 +26,7 @@ export async function gradeInTerminal(repository: string): Promise<GradeTasks> {
     return Promise.all(
       ids.map(async (id) => {
         const last = await readLastRun(book.root, id);
-        if (!last) throw new Error(`No result was stored:\n${out}${err}`);
+        if (!last.result) throw new Error(`No result was stored:\n${out}${err}`);
         const [result] = withoutPlaceInLesson({ tasks: [last.result] }).tasks;
         return JSON.parse(JSON.stringify(result).replaceAll(book.root, '/workbook')) as TaskResult;
       }),
