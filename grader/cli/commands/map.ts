@@ -28,9 +28,10 @@ export async function readMap({ root, terminal, loadTasks }: Session): Promise<W
     readStandings(root, discovery.tasks, progress),
   ]);
   const options = reportOptions(root, terminal);
-  const { lines, rows } = taskMap(discovery, progress, options, changed, standings);
+  const { lines, list, rows } = taskMap(discovery, progress, options, changed, standings);
   return {
     lines: [...lines, ...introductionLines(progress, options), ...routeLines(options)],
+    list,
     rows,
     notes: damaged === null ? [] : [damaged],
     hasBrokenTask: discovery.broken.length > 0,

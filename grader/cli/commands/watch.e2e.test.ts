@@ -72,10 +72,10 @@ test('clears the screen and regrades on each save', async () => {
   await waitForText(/^part\.ts saved, 1 line changed: graded in[^]*1 test fixed\./);
   expect(screen()).toContain('2 of 2 tests');
   expect(screen()).toMatch(/Next: task-02 A fixture +key n/);
-  // Each of the two reports cleared the screen, as did the early failure and the notice of the fixed test.
-  expect(clearCount()).toBe(4);
+  // Each of the two reports cleared the screen, as did the early failure, the old screen and the notice of the fixed test.
+  expect(clearCount()).toBe(5);
   save(`${right}\nexport const more = (=>`);
-  await waitForText(/^part\.ts saved, 2 lines changed/);
+  await waitForText(/^part\.ts saved, 2 lines changed: graded/);
   expect(screen()).toContain('does not compile');
   save(wrong);
   await waitForText(/^part\.ts saved, 3 lines changed: graded in[^]*1 test broken\./);
@@ -155,6 +155,47 @@ test('recovers from an infinite loop by timeout or on the next save', async () =
   await withoutTimeout.waitForText('2 of 2 tests');
 });
 
+test('marks the old screen during a grading, acknowledges a key, and skips no hint', async () => {
+  const { waitForText, press, screen, statusLine } = await startWatch(right, { limits: { heartbeatTimeoutMs: 1e7 } });
+  await waitForText('2 of 2 tests');
+  save(hanging);
+  await waitForText(/^part\.ts saved, 1 line changed: grading… The screen below is old\.\n[^]*2 of 2 tests/);
+  for (const key of 'hlhh') press(key);
+  expect(statusLine()).toContain('Key h: the hint follows this grading.');
+  // This save interrupts the grading, so the key waits for the next one.
+  save(wrong);
+  await waitForText(/boom[^]*hint 1 of 3/);
+  for (const key of 'hhhd') press(key);
+  await waitForText(/Key h shows a hint|npx grade debug/);
+  press('h');
+  await waitForText(/hint \d of 3|last hint/);
+  expect(screen()).toContain('hint 3 of 3');
+});
+
+test('wraps a syntax error and messages at words, and advises a save', async () => {
+  const { waitForText, press, resize, screen } = await startWatch(`${right}export const ${'long'.repeat(15)} = (=>`);
+  await waitForText('does not compile');
+  resize({ columns: 44, rows: 60 });
+  for (const [key, text] of [
+    ['h', /Fix the error above, then\ssave/],
+    ['p', /No run\sfailed/],
+  ] as const) {
+    press(key);
+    await waitForText(text);
+    expect(screen()).not.toMatch(/.{45}/);
+    expect(screen().match(/does\s+not\s+compile/g)).toHaveLength(1);
+  }
+});
+
+test('g goes to the task that is typed', async () => {
+  const { waitForText, press } = await startWatch(wrong);
+  await waitForText('q quit');
+  for (const key of 'g9\r') press(key);
+  await waitForText('There is no task');
+  for (const key of 'g2\r') press(key);
+  await waitForText(/task-02 A fixture +1 of 1 test/);
+});
+
 test('handles a file that is replaced, briefly missing or deleted', async () => {
   const { waitForText, clearCount } = await startWatch(wrong);
   await waitForText('boom');
@@ -164,7 +205,7 @@ test('handles a file that is replaced, briefly missing or deleted', async () => 
   rmSync(file);
   save(wrong);
   await waitForText('boom');
-  expect(clearCount()).toBe(6);
+  expect(clearCount()).toBe(8);
   rmSync(file);
   await waitForText(/^part\.ts was deleted\n[^]*does not exist/);
   save(right);
@@ -209,7 +250,7 @@ test('responds to the keyboard shortcuts', async () => {
   press('h');
   await waitForText('hint 1 of 3');
   press('d');
-  await waitForText(/ {1,2}npx grade (hint|debug) task-01\n\nn next/);
+  await waitForText(/(Key h shows a hint\.|npx grade debug task-01)\n\nn next/);
   press('p');
   await waitForText('No run failed when task-01 was last graded');
   press('l');

@@ -17,6 +17,8 @@ const RESERVED_ROWS = 2;
 export interface RunStatusLine {
   readonly onTest: NonNullable<RunListener['onTest']>;
   readonly redraw: () => void;
+  /** Shows this text in place of the running test's name from now on. */
+  readonly setNotice: (text: string) => void;
   /** Shows as much of a report as fits the window, because rows that scroll away can't be erased. */
   readonly showAbove: (report: readonly Block[]) => void;
 }
@@ -39,15 +41,20 @@ export function createRunStatus(
   const tests = tasks.flatMap(namesOf).filter((name) => wanted(name)).length;
   let above: readonly string[] = [];
   let activity = '';
+  let notice: string | undefined;
   let writtenAt = 0;
   let done = 0;
   const endedByTask = new Map<Task, number>();
   const redraw = (): void => {
     writtenAt = Date.now();
-    terminal.status(`${progressBar(done, tests)}  ${escapeText(activity)}`, above);
+    terminal.status(`${progressBar(done, tests)}  ${escapeText(notice ?? activity)}`, above);
   };
   return {
     redraw,
+    setNotice: (text) => {
+      notice = text;
+      redraw();
+    },
     showAbove: (report) => {
       const { size, paint } = terminal;
       if (size) [above = []] = pagesOf(report, { ...size, rows: size.rows - RESERVED_ROWS }, paint, false);

@@ -12,6 +12,7 @@ export interface FakeTerminal {
   readonly screen: () => string;
   /** Returns the lines that are shown above the status line. */
   readonly aboveStatus: () => string;
+  readonly statusLine: () => string;
   /** Waits until the screen matches. */
   readonly waitForText: (expected: string | RegExp) => Promise<void>;
   /** Returns how many times the screen was cleared. */
@@ -22,6 +23,7 @@ export interface FakeTerminal {
 export function createFakeTerminal(): FakeTerminal {
   let text = '';
   let aboveStatus = '';
+  let statusLine = '';
   let clears = 0;
   let press: ((key: string) => void) | null = null;
   let size: WindowSize | null = null;
@@ -45,7 +47,8 @@ export function createFakeTerminal(): FakeTerminal {
     note: (line) => {
       text += `${line}\n`;
     },
-    status: (_line, lines = []) => {
+    status: (line, lines = []) => {
+      statusLine = line ?? '';
       aboveStatus = lines.join('\n');
     },
     clear: () => {
@@ -71,6 +74,7 @@ export function createFakeTerminal(): FakeTerminal {
     },
     screen: () => text,
     aboveStatus: () => aboveStatus,
+    statusLine: () => statusLine,
     clearCount: () => clears,
     waitForText: (expected) => expect.poll(() => text, { interval: 10 }).toMatch(expected),
     isListening: () => press !== null,

@@ -3,8 +3,9 @@ export interface Inbox<T> {
   readonly put: (item: T) => void;
   /** Removes and returns the first matching item, waiting for one if necessary. */
   readonly take: <S extends T>(matches: (item: T) => item is S) => Promise<S>;
-  readonly drop: (matches: (item: T) => boolean) => void;
-  /** Runs `work` and aborts its signal as soon as the queue has an urgent item. `onItem` sees each new item. All stay queued. */
+  /** Removes and returns the matching items. */
+  readonly drop: (matches: (item: T) => boolean) => readonly T[];
+  /** Runs `work` and aborts its signal as soon as the queue has an urgent item. `onItem` sees each new item. All stay queued, unless it drops them. */
   readonly runUntil: <R>(
     isUrgent: (item: T) => boolean,
     work: (signal: AbortSignal) => Promise<R>,
@@ -32,7 +33,9 @@ export function createInbox<T>(): Inbox<T> {
         onPut();
       }),
     drop: (matches) => {
+      const dropped = queue.filter(matches);
       queue.splice(0, queue.length, ...queue.filter((item) => !matches(item)));
+      return dropped;
     },
     runUntil: async (isUrgent, work, onItem) => {
       const abort = new AbortController();

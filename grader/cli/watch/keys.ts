@@ -1,7 +1,7 @@
 import { hashSubmissions } from '../../progress/changed-files.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { run } from '../../runner/run-once.ts';
-import { readProgress } from '../../progress/progress.ts';
+import { readProgress, selectTaskIfNoneInProgress } from '../../progress/progress.ts';
 import { coreFirst } from '../../study/next-question.ts';
 import { readQuestions } from '../../study/questions.ts';
 import type { Task } from '../../results/model.ts';
@@ -24,6 +24,8 @@ import { createRunStatus } from '../terminal/run-status.ts';
 import { showSolution } from '../commands/solution.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchSession } from './watch-session.ts';
+import { createDeferredKey } from './deferred-key.ts';
+import { resolveTask } from '../actions/resolve-tasks.ts';
 import { message, question } from './watch-screen.ts';
 import { CTRL_C, isUrgent, type WatchEvent, type WatchContext } from './watch-context.ts';
 import { countedTasks } from '../../workbook/task-id.ts';
@@ -43,7 +45,7 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
     await screen.turnPage();
     return null;
   },
-  h: async ({ session }, { task, screen }) => {
+  h: async ({ session, inbox }, { task, screen }) => {
     const notes: string[] = [];
     const format = await nextHint(captureOutput(session, notes), task, false, true);
     const options = reportOptions(session.root, session.terminal);
@@ -51,14 +53,18 @@ export const keyActions: Readonly<Record<string, KeyAction | undefined>> = {
       name: 'the hint',
       lines: () => [...format(options), ...notes.flatMap((note) => wrap(note, options.width))],
     });
+    // The learner pressed these before this hint appeared, so the next one would replace it unread.
+    inbox.drop((event) => event.kind === 'key' && event.key === 'h');
     return null;
   },
   l: async ({ session }, { task, screen }) => {
-    const { lines, rows, notes } = await readMap(session);
-    const body = [...lines.slice(1), ...notes];
-    await screen.showList({ title: lines.slice(0, 1), body, currentRow: rows.get(task.id) });
+    const { list, rows, notes } = await readMap(session);
+    const title = [...list.slice(0, 1), 'Key g goes to a task of your choice.'];
+    const body = [...list.slice(1).filter(Boolean), ...notes.flatMap((note) => wrap(note, session.terminal.width))];
+    await screen.showList({ title, body, currentRow: rows.get(task.id) });
     return null;
   },
+  g: chooseTask,
   c: gradeAll,
   r: async (_, { grade }) => {
     await grade('again');
@@ -100,6 +106,17 @@ async function goToNextTask(
   return null;
 }
 
+async function chooseTask({ session, inbox }: WatchContext, { task, screen }: WatchSession): Promise<WatchOutcome> {
+  const answer = await readLine({ session, inbox }, 'Type a task’s number or name, then Enter: ');
+  const chosen = answer?.trim() ? await resolveTask(session, answer.trim(), '7') : task;
+  if (chosen.id === task.id) {
+    await screen.respond(message([]));
+    return null;
+  }
+  await selectTaskIfNoneInProgress(session.root, (await session.loadTasks()).tasks, chosen);
+  return chosen;
+}
+
 async function gradeAll(
   { session, watchOptions, inbox }: WatchContext,
   { task, screen }: WatchSession,
@@ -109,17 +126,22 @@ async function gradeAll(
   const { options, limits, host } = watchOptions;
   const hashes = await hashSubmissions(tasks);
   terminal.status('all tasks  starting');
-  const result = await inbox.runUntil(isUrgent, (signal) =>
-    run({
-      root,
-      tasks,
-      options,
-      toolkit,
-      signal,
-      onTest: createRunStatus(terminal, tasks).onTest,
-      ...(limits && { limits }),
-      ...(host && { host }),
-    }),
+  const status = createRunStatus(terminal, tasks);
+  const deferredKey = createDeferredKey(inbox);
+  const result = await inbox.runUntil(
+    isUrgent,
+    (signal) =>
+      run({
+        root,
+        tasks,
+        options,
+        toolkit,
+        signal,
+        onTest: status.onTest,
+        ...(limits && { limits }),
+        ...(host && { host }),
+      }),
+    () => deferredKey.collect(status),
   );
   terminal.status(null);
   if (result.interrupted) return null;
@@ -128,6 +150,7 @@ async function gradeAll(
   const currentRow = body[result.tasks.findIndex((graded) => graded.task === task.id)];
   await screen.showList({ title: [], body, currentRow });
   await saveResult(session, await withPlaceInLesson(session, withDiagnoses, hashes), hashes);
+  deferredKey.release();
   return null;
 }
 
@@ -159,14 +182,8 @@ async function practiseInterviewQuestions(
   screen.clear();
   await runDrill(session, { questions: coreFirst(await readQuestions([task])) }, async (prompt, isComplete) => {
     terminal.note(prompt.trimEnd());
-    for (let text = ''; ; terminal.status(`  ${text}`)) {
-      const key = await takeKey(inbox);
-      if (key === null) return { kind: 'interrupted' };
-      if (key !== '\r') text = key === BACKSPACE ? text.slice(0, -1) : text + key;
-      if (key !== '\r' && !isComplete?.(text)) continue;
-      terminal.status(null);
-      return { kind: 'line', text };
-    }
+    const text = await readLine({ session, inbox }, '  ', isComplete);
+    return text === null ? { kind: 'interrupted' } : { kind: 'line', text };
   });
   terminal.print(['', ...keyHelp()]);
   return null;
@@ -199,6 +216,23 @@ async function chooseAndShowSolution(
   await renderSolution(chosen);
   show(lines);
   return null;
+}
+
+/** Reads keys up to Enter, and echoes them after `prompt` in the status line. Returns null if it is interrupted. */
+async function readLine(
+  { session: { terminal }, inbox }: Pick<WatchContext, 'session' | 'inbox'>,
+  prompt: string,
+  isComplete?: (text: string) => boolean,
+): Promise<string | null> {
+  let text = '';
+  for (;;) {
+    terminal.status(prompt + text);
+    const key = await takeKey(inbox);
+    if (key !== null && key !== '\r') text = key === BACKSPACE ? text.slice(0, -1) : text + key;
+    if (key !== null && key !== '\r' && !isComplete?.(text)) continue;
+    terminal.status(null);
+    return key === null ? null : text;
+  }
 }
 
 /** Waits for a key. On Ctrl-C or a signal, returns null and requeues the event for the main loop. */

@@ -9,7 +9,7 @@ import {
 import type { Task } from '../../results/model.ts';
 import { titleNamed } from '../../results/test-title.ts';
 import { type EarlyFailureOptions, type EarlyFailure, createEarlyFailure } from '../actions/early-failure.ts';
-import { createRunStatus } from '../terminal/run-status.ts';
+import { createRunStatus, type RunStatusLine } from '../terminal/run-status.ts';
 import { reportOptions } from '../terminal/terminal.ts';
 import type { WatchContext } from './watch-context.ts';
 
@@ -23,6 +23,7 @@ export interface LiveReportOptions extends Pick<EarlyFailureOptions, 'worker' | 
 }
 
 export interface LiveReport {
+  readonly status: RunStatusLine;
   readonly onTest: (line: TestLine) => void;
   readonly early?: EarlyFailure;
   /** Fits the explained failure, if there is one yet, to the window's new size. */
@@ -39,7 +40,7 @@ export function createLiveReport(
 ): LiveReport {
   const { root, terminal } = session;
   const status = createRunStatus(terminal, [task]);
-  if (!hasKeys) return { onTest: (line) => status.onTest(task, line) };
+  if (!hasKeys) return { status, onTest: (line) => status.onTest(task, line) };
   const header = triggerLine(task, trigger, null);
   let hasFailure = false;
   let hasPrinted = false;
@@ -66,6 +67,7 @@ export function createLiveReport(
     status.showAbove([{ kind: 'trigger', lines: [header] }, blankLine(), ...report()]);
   };
   return {
+    status,
     early: createEarlyFailure(session, { worker, hashes, show }),
     onResize: () => shown && show(shown),
     onTest: (line) => {

@@ -1,13 +1,15 @@
+import { stripVTControlCharacters } from 'node:util';
 import { blankLine, linesOf, paragraphBlocks, type Block } from '../../report/terminal/blocks.ts';
-import { pagesOf, type WindowSize } from '../../report/terminal/pages.ts';
+import { pagesOf, rowsOf, type WindowSize } from '../../report/terminal/pages.ts';
 import { listPages } from '../../report/terminal/watch-lines.ts';
+import { widthOf, wrap, wrapAfter } from '../../report/terminal/wrap.ts';
 import type { WatchContext } from './watch-context.ts';
 
 /** The output of a key, such as a hint. It is formatted again when the window is resized. */
 export interface KeyResponse {
   /** Names it if the window is too short for it. */
   readonly name: string;
-  readonly lines: () => readonly string[];
+  readonly lines: (width: number) => readonly string[];
   /** The next key is its answer, so the screen offers no other keys. */
   readonly isQuestion?: true;
 }
@@ -31,13 +33,22 @@ export interface WatchScreen {
   readonly turnPage: () => Promise<void>;
   /** Fits the report or list to the window's new size, unless other output has replaced it. */
   readonly onResize: () => Promise<void>;
+  /** Dims the page that was shown last, below a notice that says why. */
+  readonly markAsOld: (notice: string) => void;
   /** Clears the screen for other output. */
   readonly clear: () => void;
 }
 
-/** Returns a response whose lines don't depend on the window's width. */
+/** Returns a response of fixed lines. One that is wider than the window is wrapped, and loses its colours. */
 export function message(lines: readonly string[]): KeyResponse {
-  return { name: 'the message', lines: () => lines };
+  return { name: 'the message', lines: (width) => lines.flatMap((line) => wrapIfWide(line, width)) };
+}
+
+function wrapIfWide(line: string, width: number): readonly string[] {
+  const text = stripVTControlCharacters(line);
+  if (widthOf(text) <= width) return [line];
+  const words = text.trimStart();
+  return wrapAfter(text.slice(0, text.length - words.length), words, width);
 }
 
 export function question(lines: readonly string[]): KeyResponse {
@@ -53,11 +64,13 @@ export function createWatchScreen(
   let list: TaskList | undefined;
   /** Null while the screen shows something else. */
   let page: number | null = null;
+  let shownLines: readonly string[] = [];
 
   const show = (pages: readonly (readonly string[])[], wanted: number): void => {
     page = wanted % pages.length;
+    shownLines = pages[page] ?? [];
     terminal.clear();
-    terminal.print(pages[page] ?? []);
+    terminal.print(shownLines);
   };
 
   // The cursor takes the last row.
@@ -78,7 +91,10 @@ export function createWatchScreen(
     const blocks: readonly Block[] = [
       ...(await report()),
       ...(response
-        ? [{ kind: 'response', lines: [''] } as const, ...paragraphBlocks(response.lines(), 'response', response.name)]
+        ? [
+            { kind: 'response', lines: [''] } as const,
+            ...paragraphBlocks(response.lines(terminal.width), 'response', response.name),
+          ]
         : []),
       ...(offersKeys ? [blankLine(), { kind: 'keys', section: 'the keys', lines: keyHelp() } as const] : []),
     ];
@@ -101,6 +117,15 @@ export function createWatchScreen(
     turnPage: () => (page === null ? draw(0) : redraw(page + 1)),
     onResize: async () => {
       if (page !== null) await redraw(0);
+    },
+    markAsOld: (notice) => {
+      const { width, paint } = terminal;
+      const old = shownLines.map((line) => paint.dim(stripVTControlCharacters(line)));
+      const lines = [...wrap(notice, width).map(paint.warn), ...old];
+      const size = pageSize();
+      while (size && lines.length > 1 && rowsOf(lines, size) > size.rows) lines.pop();
+      terminal.clear();
+      terminal.print(lines);
     },
     clear: () => {
       page = null;

@@ -14,10 +14,12 @@ import {
   watchFooterLines,
   isConclusive,
   keyLines,
+  regradingLine,
   triggerLine,
   type GradingTrigger,
   type WatchFooter,
 } from '../../report/terminal/watch-lines.ts';
+import { wrap } from '../../report/terminal/wrap.ts';
 import { runView } from '../../report/views/view.ts';
 import { openRunner } from '../../runner/node-runner.ts';
 import { reportFooter } from '../actions/report-footer.ts';
@@ -27,6 +29,7 @@ import { designsIn } from '../../workbook/designs-in.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';
 import { saveResult } from '../actions/save-result.ts';
 import { reportOptions } from '../terminal/terminal.ts';
+import { createDeferredKey } from './deferred-key.ts';
 import { createLiveReport } from './live-report.ts';
 import { isUrgent, type WatchContext } from './watch-context.ts';
 import { watchFile, type FileWatch } from './watch-file.ts';
@@ -68,7 +71,7 @@ export async function openWatchSession(
     for (const test of result?.tests ?? [])
       if (isConclusive(test)) previousVerdicts.set(test.name, isNotWritten(test) ? 'not-written' : test.verdict);
   };
-  recordVerdicts((await readLastRun(root, task.id))?.result);
+  recordVerdicts((await readLastRun(root, task.id)).result);
   const runner = openRunner({
     root,
     tasks: [task],
@@ -88,8 +91,9 @@ export async function openWatchSession(
   const read = (): Promise<string | null> => readFile(file, 'utf8').catch(() => null);
   let gradedText: string | null = null;
   let last: RunResult | null = null;
-  /** Set once partial results of a newer run have replaced the last report on screen. */
+  /** Set once a newer run has replaced the last report on screen, or marked it as old. */
   let isOutdated = false;
+  const deferredKey = createDeferredKey(inbox);
 
   const keyHelp: WatchSession['keyHelp'] = () =>
     keyLines(
@@ -130,17 +134,23 @@ export async function openWatchSession(
       const prepareDiagnosis = diagnosisWorker?.listener([task]);
       const running = inbox.runUntil(
         isUrgent,
-        (signal) =>
-          runner.grade({
+        async (signal) => {
+          const result = await runner.grade({
             signal,
             onCounterexample: (partial) => live.early?.offer(partial),
             onTest: (one, line) => {
               live.onTest(line);
               prepareDiagnosis?.(one, line);
             },
-          }),
+          });
+          clearTimeout(preloadTimer);
+          await live.early?.finish(result);
+          if (result.interrupted) return null;
+          return withPlaceInLesson(session, await addDiagnoses(session, result, diagnosisWorker), hashes);
+        },
         (event) => {
           if (event.kind === 'resized') live.onResize?.();
+          if (event.kind === 'key') deferredKey.collect(live.status);
         },
       );
       // Compute the diff while the child processes are already running.
@@ -149,13 +159,15 @@ export async function openWatchSession(
         { session, hasKeys },
         { task, previousVerdicts, trigger, hashes, worker: diagnosisWorker, onReplace: () => (isOutdated = true) },
       );
-      const result = await running;
-      clearTimeout(preloadTimer);
-      await live.early?.finish(result);
-      if (result.interrupted) return terminal.status(null);
-      last = await withPlaceInLesson(session, await addDiagnoses(session, result, diagnosisWorker), hashes);
+      if (hasKeys && last) {
+        screen.markAsOld(regradingLine(task, trigger));
+        isOutdated = true;
+      }
+      deferredKey.collect(live.status);
+      const graded = await running;
       terminal.status(null);
-      const graded = last;
+      if (!graded) return;
+      last = graded;
       const footer = { before: new Map(previousVerdicts), whyPolled: watcher.whyPolled() };
       const header = triggerLine(task, trigger, performance.now() - startedAt);
       recordVerdicts(graded.tasks[0]);
@@ -165,7 +177,8 @@ export async function openWatchSession(
         () => reportBlocks({ session, hasKeys }, header, graded, footer),
         notes.length > 0 ? message(notes) : undefined,
       );
-      await saveResult(session, last, hashes);
+      await saveResult(session, graded, hashes);
+      deferredKey.release();
       void runner.warmUp().catch(() => undefined);
     },
     close: async () => {
@@ -186,7 +199,7 @@ async function reportBlocks(
   const view = runView(run, session.root);
   const changes = run.tasks.flatMap((result) => watchFooterLines({ ...footer, result }, layout));
   return [
-    { kind: 'trigger', lines: [header] },
+    { kind: 'trigger', lines: wrap(header, layout.width) },
     blankLine(),
     ...view.tasks.flatMap((task) => screenBlocks(task, layout, hasKeys)),
     { kind: 'headline', section: 'the failure', lines: runFooterLines(view, layout) },

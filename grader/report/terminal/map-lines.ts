@@ -17,6 +17,8 @@ import { taskFolder } from '../../workbook/task-folders.ts';
 
 export interface TaskMap {
   readonly lines: readonly string[];
+  /** The first of `lines`: the total and the tasks, without the advice that follows. */
+  readonly list: readonly string[];
   /** The line that names each task, by its id. */
   readonly rows: ReadonlyMap<string, string>;
 }
@@ -55,13 +57,12 @@ export function taskMap(
       ...electives.flatMap((row) => taskLines(row, electives)),
     );
   for (const { message } of broken) lines.push('', ...wrap(message, width).map(paint.bad));
-  lines.push(
-    '',
+  const advice = [
     ...nextLines(rows, standings, options),
     ...electiveLines(statuses, options),
     ...changedLines(changed, options),
-  );
-  return { lines, rows: rowLines };
+  ];
+  return { lines: [...lines, '', ...advice], list: lines, rows: rowLines };
 }
 
 function rowLine(

@@ -1,3 +1,4 @@
+import { fitFrame } from './fit-frame.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { causeLines } from './cause-lines.ts';
 import { frameLines } from './counterexample-lines.ts';
@@ -84,9 +85,9 @@ function withheldLines({ withheldNotice }: TaskView, { width, paint }: ReportOpt
 function problemLines({ message, frame, conclusion }: ProblemView, { width, paint }: ReportOptions): readonly string[] {
   return [
     ...wrap(message, width - 4).map((line, index) => `  ${index === 0 ? paint.bad('✗') : ' '} ${line}`),
-    ...frame.map((line) => `${DETAIL_INDENT}${line.slice(0, Math.max(width - 6, 20))}`),
+    ...fitFrame(frame, Math.max(width - DETAIL_INDENT.length, 20)).map((line) => DETAIL_INDENT + line),
     '',
-    `  ${paint.strong(conclusion)}`,
+    ...wrapAfter('  ', conclusion, width).map(paint.strong),
   ];
 }
 

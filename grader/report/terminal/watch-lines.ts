@@ -3,7 +3,6 @@ import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
-import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { paragraphBlocks } from './blocks.ts';
@@ -25,6 +24,11 @@ export type GradingTrigger =
 export function triggerLine(task: Task, trigger: GradingTrigger, tookMs: number | null): string {
   const took = tookMs === null || trigger.kind === 'deleted' ? '' : `: graded in ${(tookMs / 1000).toFixed(2)} s`;
   return `${describeTrigger(task, trigger)}${took}`;
+}
+
+/** Formats the header above the previous screen, while a grading runs. */
+export function regradingLine(task: Task, trigger: GradingTrigger): string {
+  return `${describeTrigger(task, trigger)}: grading… The screen below is old.`;
 }
 
 function describeTrigger({ submission }: Task, trigger: GradingTrigger): string {
@@ -228,5 +232,5 @@ export function debugLines(result: TaskResult): readonly string[] {
   if (debug) return ['To stop in a debugger before the failure, run this in another terminal:', `  ${debug.command}`];
   if (replay) return ['To see the failing run again, run this in another terminal:', `  ${replay.command}`];
   if (hasNoFailure(result)) return ['No test fails, so there is nothing to debug.'];
-  return [`No failure has a seed to replay. For a hint: npx grade hint ${shortId(result.task)}`];
+  return ['No failure has a seed to replay. Key h shows a hint.'];
 }

@@ -51,7 +51,7 @@ export function firstLines(text: string, width: number, maxLines: number): reado
 }
 
 /** Fits text on one line, ending with an ellipsis if truncated. */
-function cut(text: string, width: number): string {
+export function cut(text: string, width: number): string {
   const line = text.replaceAll('\n', ' ');
   return widthOf(line) <= width ? line : `${prefixWithin(line, Math.max(width - 1, 1)).trimEnd()}…`;
 }

@@ -253,10 +253,11 @@ function changeFor(
   const isOnChain = failure.path?.excerpt.some(({ lines }) => lines.some(({ line }) => line === typeError?.line));
   if (typeError && isOnChain !== false)
     return `Fix the ${typeError.kind === 'slip' ? 'slip' : 'type error'} on line ${typeError.line} first, because it may cause this failure: ${toSentence(typeError.message)}`;
-  if (quotes?.walkthrough !== undefined) return `From the walkthrough of step ${quotes.step}: ${quotes.walkthrough}`;
-  return isEndlessLoop(failure)
-    ? 'Make every path through the loop bring it closer to its end. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx.'
-    : undefined;
+  if (isEndlessLoop(failure))
+    return 'Make every path through the loop bring it closer to its end. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx.';
+  return quotes?.walkthrough === undefined
+    ? undefined
+    : `From the walkthrough of step ${quotes.step}: ${quotes.walkthrough}`;
 }
 
 function nextActionFor({ step, failure }: FailedTestResult, { lesson, wholePath }: Pointers): string {
