@@ -10,7 +10,7 @@ export const checkpoints = [
         replace: '/** Starts or restarts the retry timer. */\nfunction scheduleRetry(',
       },
     ],
-    shows: [/retry at the same moment, so they can preempt each other again/],
+    shows: [/C1 and C2 have preempted each other 4 times in turn/],
   },
   {
     step: 5,

@@ -15,12 +15,14 @@ import {
   simulateAll,
   simulationOf,
   test,
+  traces,
   wait,
   writesOvertaken,
   type Scenario,
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
+import { findCommonWait } from '#harness/unstable';
 import type { NodeId } from '#tasks/task-11-paxos-prepare';
 
 const checkers = [
@@ -555,9 +557,34 @@ const simultaneousRejections = scripted(
   { servers: 1, clients: 31, network: { delayMsMin: 5, delayMsMax: 5 }, disk: { writeMsMin: 0, writeMsMax: 0 } },
 );
 
+/**
+ * C2 starts half a wait after C1. A round trip takes a little longer than that, so each prepare arrives just before the
+ * rival's accept request.
+ */
+function duelOf(waitMs: number): Scenario {
+  const delayMs = Math.round(0.28 * waitMs);
+  return scripted(
+    `C1 and C2 compete on a slow network, where every message takes ${delayMs} ms`,
+    [asks('C1', 'a'), wait(Math.round(waitMs / 2)), asks('C2', 'b'), wait(4 * waitMs)],
+    { network: { delayMsMin: delayMs, delayMsMax: delayMs }, disk: { writeMsMin: 0, writeMsMax: 0 } },
+  );
+}
+
+/**
+ * Two random waits can be equal by chance, so the verdict comes from many proposers. Their run is hard to follow. Code
+ * that fails it is therefore shown a duel of two, unless its timers avoid that duel.
+ */
+async function expectRandomWaits(): Promise<void> {
+  const runs = await traces({ scenario: simultaneousRejections, checkers: [], seeds: 1 });
+  const waitMs = runs.map(findCommonWait).find((ms) => ms !== undefined);
+  if (waitMs === undefined) return;
+  await simulate({ scenario: duelOf(waitMs), checkers: ['DUEL'], seeds: 1 });
+  await simulate({ scenario: simultaneousRejections, checkers: ['RANDOM-WAIT'], seeds: 1 });
+}
+
 test('gets a value chosen despite rejections and lost messages', async () => {
   await runScenarios([singleProposer, oneAcceptorDown, initiallyIsolated, competitorCrashed, bothLearn]);
-  await simulate({ scenario: simultaneousRejections, checkers: ['RANDOM-WAIT'], seeds: 1 });
+  await expectRandomWaits();
 });
 
 test('chooses one value despite crashes, lost messages and other proposers', async () => {

@@ -1,5 +1,6 @@
 import { agreement } from './agreement.ts';
 import { ballotUnique } from './ballot-unique.ts';
+import { duel } from './duel.ts';
 import { paxosDurability } from './durability.ts';
 import { oneValue } from './one-value.ts';
 import { promiseKept } from './promise-kept.ts';
@@ -16,4 +17,5 @@ export const paxosCheckers = {
   P2C: safeProposals,
   AGREE: agreement,
   'RANDOM-WAIT': randomWait,
+  DUEL: duel,
 } as const satisfies Record<string, Checker>;
