@@ -1,6 +1,7 @@
 import type { Message } from '../node/node.ts';
 import type { Subject } from '../trace/subject.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
+import type { BeginEvent } from '../trace/typed-events.ts';
 import type { ProtocolAdapter } from './adapter.ts';
 import type { LaterCode, RunFailure } from './later-code.ts';
 import type { ObservationInput } from './observations.ts';
@@ -22,6 +23,8 @@ export interface ProtocolPresentation {
   readonly subjectsOf?: (events: readonly TraceEvent[], isStall: boolean) => readonly Subject[];
   /** Selects events to show for the violation with which `events` end, before those that the harness selects. */
   readonly explainViolation?: (events: readonly TraceEvent[]) => readonly TraceEvent[];
+  /** Returns a sentence for a run that has more faulty nodes than the protocol tolerates, which says why it may. */
+  readonly explainExcessFaults?: (begin: BeginEvent) => string | undefined;
   /** For a whole node: finds the lesson step whose code a failing run used. `events` end at the failure. */
   readonly findLaterCode?: (events: readonly TraceEvent[], failure: RunFailure) => LaterCode | undefined;
   /**

@@ -4,6 +4,7 @@ import { outcomesOf } from '../../diagram/node-state.ts';
 import { drawPicture } from '../../diagram/picture.ts';
 import { ValueNames, messageIn } from '../../diagram/value-names.ts';
 import type { NodeId } from '../../node/node.ts';
+import { presentationOfTrace } from '../../protocol/registry.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { describeBehaviour } from '../../transcript/narrate-behaviour.ts';
 import type { CondensedEvent } from '../../transcript/condense-trace.ts';
@@ -52,7 +53,7 @@ export function tellStory(
   const aliases = names.aliases
     .filter(({ name }) => words.has(name))
     .map(({ name, value }) => `${name} stands for “${value}”.`);
-  const premises = [...describeFaultyNodes(run[0]), ...aliases];
+  const premises = [...describeFaultyNodes(run[0]), ...explainExcessFaults(run), ...aliases];
   return {
     keyEvents,
     ...(premises.length > 0 && { premises }),
@@ -70,6 +71,12 @@ function describeFaultyNodes(begin: TraceEvent | undefined): readonly string[] {
   return [...nodesByBehaviour].map(
     ([text, nodes]) => `${nodes.length > 1 ? 'Each of ' : ''}${nodes.join(', ')} is faulty: ${text}.`,
   );
+}
+
+function explainExcessFaults(run: readonly TraceEvent[]): readonly string[] {
+  const [begin] = run;
+  if (begin?.kind !== 'begin' || !begin.adversaries) return [];
+  return [attempt(() => presentationOfTrace(run).explainExcessFaults?.(begin)) ?? []].flat();
 }
 
 class Narrator {
