@@ -197,7 +197,7 @@ const unusualRows = [
       accept(3, 'a'),
     ],
     because:
-      'Any majority of promises is enough. In the promises of S1 and S3, "a" is the value with the highest ballot.',
+      'It is enough that some majority allows the value. In the promises of S1 and S3, "a" is the value with the highest ballot.',
     explains: ['P2C'],
   }),
   validRow({
