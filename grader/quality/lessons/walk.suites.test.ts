@@ -1,0 +1,53 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
+import { gradeIn } from '../../cli/testing/grade-in.ts';
+import { readLastRun } from '../../progress/last-run.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import { copyTask } from '../../testing/copy-task.ts';
+import { isSelected } from '../../testing/task-selection.ts';
+import { emptyWorkbook } from '../../testing/workbook.ts';
+import { shortId } from '../../workbook/task-id.ts';
+import { releasedTasks } from './released-tasks.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
+
+const book = emptyWorkbook();
+const { grade } = gradeIn(book);
+for (const { id } of releasedTasks) copyTask(book, id);
+const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
+
+test.for(releasedTasks.filter(isSelected).map((task) => [task.id, task] as const))(
+  '%s: a learner who follows the lesson gets a result, hints and a report at every step',
+  { timeout: 900_000 },
+  async ([id, task]) => {
+    const { file, steps = [] } = task.manifest;
+    const sources = await checkpointSources(book.root, task);
+    expect(sources).toHaveLength(steps.length + 1);
+    for (const [index, source] of sources.slice(0, -1).entries()) {
+      const [step, name] = [index + 1, shortId(id)];
+      const heading = `Step ${step} of ${steps.length}`;
+      book.write(`${taskFolder(id)}/${file}`, source);
+      const screen = await grade(name);
+      expect.soft(screen, heading).toEqual({ code: 1, out: expect.stringContaining(heading) as unknown, err: '' });
+
+      const stored = JSON.parse(read(`.grade/last/${id}.json`)) as { result: unknown };
+      const { result } = await readLastRun(book.root, id);
+      expect.soft(result, heading).toEqual(stored.result);
+
+      const walkthrough = `the walkthrough of step ${step}`;
+      const hints =
+        result && counterexampleOf(result)
+          ? ['hint 1 of 3', 'hint 2 of 3', 'hint 3 of 3', walkthrough]
+          : [`step ${step} is not`, walkthrough];
+      for (const title of hints) {
+        const { code, out, err } = await grade('hint', name);
+        expect.soft([code, out.split('\n')[0], err], heading).toEqual([0, expect.stringContaining(title), '']);
+      }
+
+      expect.soft(await grade('report', name, '--html', '--markdown'), heading).toMatchObject({ code: 0, err: '' });
+      for (const page of ['.grade/report.html', '.grade/report.md'])
+        expect.soft(read(page), heading).toContain(heading);
+    }
+  },
+);
