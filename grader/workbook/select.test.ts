@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
@@ -20,6 +20,23 @@ test('a task is named by number, short name, slug, folder or path', () => {
     expect(select([word]).ids, word).toEqual(['task-03-commitment']);
   }
   expect(select(['.'], '/book/tasks/task-10-capstone/hidden').ids).toEqual(['task-10-capstone']);
+});
+
+test('a path names a task whose folder is a symbolic link, or is reached through one', () => {
+  const [root, elsewhere] = [scratchFolder(), scratchFolder()];
+  const [target, shortcut] = [join(elsewhere, 'my work'), join(elsewhere, 'shortcut')];
+  mkdirSync(join(root, 'tasks/task-10-capstone'), { recursive: true });
+  mkdirSync(target);
+  symlinkSync(target, join(root, 'tasks/task-03-commitment'), 'junction');
+  symlinkSync(root, shortcut, 'junction');
+  const selected = (word: string, cwd: string, book = root): readonly string[] =>
+    selectTasks([word], ids, { root: book, cwd }).ids;
+  expect(selected('.', target)).toEqual(['task-03-commitment']);
+  expect(selected('not-written.ts', target)).toEqual(['task-03-commitment']);
+  expect(selected('tasks/task-03-commitment', root)).toEqual(['task-03-commitment']);
+  expect(selected('shortcut/tasks/task-10-capstone', elsewhere)).toEqual(['task-10-capstone']);
+  expect(selected('.', join(root, 'tasks/task-10-capstone'), shortcut)).toEqual(['task-10-capstone']);
+  expect(selected('..', target)).toEqual([]);
 });
 
 test('returns tasks in workbook order without duplicates', () => {

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { commandWords } from './command-words.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
+import { resolveSymlinks } from '../support/resolve-symlinks.ts';
 import { isCopyOf, isCounted, shortId, slugOf } from './task-id.ts';
 import { taskFolder, taskIdOf } from './task-folders.ts';
 
@@ -35,7 +36,13 @@ export function selectTasks(
 function matchesNumberOrPath(id: string, word: string, { root, cwd }: { root: string; cwd: string }): boolean {
   const digits = /^(?:task-?)?(\d+)$/.exec(word)?.[1];
   if (digits !== undefined) return shortId(id) === `task-${digits.padStart(2, '0')}`;
-  const inFolder = relative(resolve(root, taskFolder(id)), resolve(cwd, word));
+  const [folder, path] = [resolve(root, taskFolder(id)), resolve(cwd, word)];
+  // The operating system reports the current folder with its links resolved.
+  return contains(folder, path) || contains(resolveSymlinks(folder), resolveSymlinks(path));
+}
+
+function contains(folder: string, path: string): boolean {
+  const inFolder = relative(folder, path);
   return inFolder !== '..' && !inFolder.startsWith(`..${sep}`) && !isAbsolute(inFolder);
 }
 

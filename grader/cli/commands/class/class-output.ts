@@ -1,5 +1,5 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
-import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { groupByMistake } from '../../../class/marking/class-results.ts';
 import type { ClassRow } from '../../../class/marking/class-rows.ts';
 import { FEEDBACK_ZIP, feedbackUploads } from '../../../class/output/feedback.ts';
@@ -14,6 +14,7 @@ import { escapeText } from '../../../support/escape.ts';
 import { plural } from '../../../support/plural.ts';
 import { wrap } from '../../../report/terminal/wrap.ts';
 import { shortId } from '../../../workbook/task-id.ts';
+import { resolveSymlinks } from '../../../support/resolve-symlinks.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { requireFormat } from '../../actions/documents.ts';
 import type { Session } from '../../session.ts';
@@ -49,7 +50,7 @@ export async function resolveOutputFolder(
   argument: string,
   inputs: readonly string[],
 ): Promise<string> {
-  const out = await resolveSymlinks(resolve(cwd, argument));
+  const out = resolveSymlinks(resolve(cwd, argument));
   for (const input of inputs) {
     const relativePath = relative(await realpath(input), out);
     if (relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath))
@@ -60,11 +61,6 @@ export async function resolveOutputFolder(
   if ((await readSettings(out)) === null && names.length > 0)
     throw new UsageError(`--out ${argument} contains other files. Choose a new folder.`);
   return out;
-}
-
-/** Like `realpath`, but the path need not exist. */
-async function resolveSymlinks(path: string): Promise<string> {
-  return realpath(path).catch(async () => join(await resolveSymlinks(dirname(path)), basename(path)));
 }
 
 /**
