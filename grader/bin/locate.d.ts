@@ -1,4 +1,5 @@
 export function isInstalledPackage(root: string): boolean;
+export function isCopiedGrader(root: string): boolean;
 export function findEnclosingWorkbook(folder: string): string | null;
 export function installCommand(root: string): string;
 export function ignoresEnclosingWorkbook(argv: readonly string[]): boolean;

@@ -6,6 +6,14 @@ export function isInstalledPackage(root) {
   return basename(dirname(root)) === 'node_modules';
 }
 
+/**
+ * Whether `root`, the parent of the grader's folder, holds a mere copy of that folder. npm links `file:grader` into
+ * node_modules, but Yarn and Bun copy it. A copy has no tasks, and misses later changes.
+ */
+export function isCopiedGrader(root) {
+  return basename(root) === 'node_modules';
+}
+
 /** Returns the workbook that contains `folder`, or null. */
 export function findEnclosingWorkbook(folder) {
   const hasWorkbookFiles = existsSync(join(folder, 'grader/bin/grade.js')) && existsSync(join(folder, 'tasks'));

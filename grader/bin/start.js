@@ -6,6 +6,7 @@ import {
   findEnclosingWorkbook,
   ignoresEnclosingWorkbook,
   installCommand,
+  isCopiedGrader,
   isInstalledPackage,
   editionLacksCommand,
 } from './locate.js';
@@ -13,12 +14,19 @@ import {
 /** Locates the workbook, builds the grader if necessary and runs the CLI. */
 export async function start() {
   const root = fileURLToPath(new URL('../..', import.meta.url));
+  if (isCopiedGrader(root)) {
+    // The copy's location decides, because the current folder may be in a workbook that is not trusted.
+    const owner = findEnclosingWorkbook(root);
+    if (owner !== null) await startGraderOf(owner);
+    else fail(`The grader in ${root} belongs to no workbook. In your workbook's folder, run \`npm run grade\`.`);
+    return;
+  }
   const argv = process.argv.slice(2);
   const isPackage = isInstalledPackage(root);
   const workbook = isPackage && canDelegate(argv) ? findEnclosingWorkbook(process.cwd()) : null;
   if (workbook !== null && !editionLacksCommand(argv, workbook)) {
     // A workbook's tests need the version of the grader that came with them.
-    await import(pathToFileURL(join(workbook, 'grader/bin/grade.js')).href);
+    await startGraderOf(workbook);
     return;
   }
   if (!isPackage && !existsSync(join(root, 'node_modules', 'esbuild'))) {
@@ -34,6 +42,10 @@ export async function start() {
   }
   const { main } = await import(pathToFileURL(join(bundle, 'cli.js')).href);
   process.exitCode = await main({ root, bundle, argv });
+}
+
+async function startGraderOf(workbook) {
+  await import(pathToFileURL(join(workbook, 'grader/bin/grade.js')).href);
 }
 
 /** An instructor may be in a student's workbook, whose grader is untrusted too. */

@@ -1,0 +1,36 @@
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { scratchFolder } from '../testing/scratch.ts';
+
+/** Creates a workbook whose grader only prints `name`. */
+function stubWorkbook(name: string): string {
+  const root = scratchFolder();
+  for (const folder of ['tasks', 'grader/bin']) mkdirSync(join(root, folder), { recursive: true });
+  writeFileSync(join(root, 'grader/bin/grade.js'), `console.log('${name}');`);
+  return root;
+}
+
+/** Copies the launcher into `folder`, as a package manager would, and runs that copy. */
+function runCopy(folder: string, cwd: string): SpawnSyncReturns<string> {
+  cpSync(import.meta.dirname, join(folder, 'bin'), { recursive: true });
+  cpSync(join(import.meta.dirname, '../package.json'), join(folder, 'package.json'));
+  return spawnSync(process.execPath, [join(folder, 'bin/grade.js')], { cwd, encoding: 'utf8' });
+}
+
+test.each(['node_modules/grader', 'node_modules/.pnpm/grader@file+grader/node_modules/grader'])(
+  'a copy in %s starts the grader of its own workbook, whatever the current folder',
+  (path) => {
+    expect(runCopy(join(stubWorkbook('own'), path), stubWorkbook('other'))).toMatchObject({
+      status: 0,
+      stdout: 'own\n',
+    });
+  },
+);
+
+test('a copy outside a workbook names a command that works', () => {
+  const { status, stderr } = runCopy(join(scratchFolder(), 'node_modules/grader'), stubWorkbook('other'));
+  expect(status).toBe(3);
+  expect(stderr).toContain('npm run grade');
+});
