@@ -168,7 +168,7 @@ function noImport(regex, message) {
 /** Where several overrides set a rule for a file, the last one counts. */
 export default defineConfig({
   options: { typeAware: true },
-  ignorePatterns: ['**/*.js', '**/*.mjs', '.grade/**'],
+  ignorePatterns: ['**/*.js', '**/*.cjs', '**/*.mjs', '.grade/**'],
   plugins: ['typescript', 'import'],
   // Only what is listed.
   categories: { correctness: 'off' },

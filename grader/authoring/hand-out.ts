@@ -69,6 +69,8 @@ const LEARNER_FILES: FilePatterns = {
     '.editorconfig',
     '.gitignore',
     '.gitattributes',
+    '.pnpmfile.cjs',
+    '.yarnrc.yml',
     '.vscode/{launch,settings}.json',
     'tasks/tsconfig.json',
     'tasks/README.md',
@@ -90,6 +92,18 @@ const LEARNER_MANUALS = [
   'grader/docs/PLATFORMS.md',
   'grader/docs/UPDATING.md',
 ];
+
+/** The text of the repository's .gitignore, which npm leaves out of a package. */
+const IGNORE_FILE = `node_modules/
+.grade/
+
+# Written by pnpm, Yarn and Bun
+/pnpm-lock.yaml
+/pnpm-workspace.yaml
+/yarn.lock
+/.yarn/
+/bun.lock
+`;
 
 export interface HandoutOptions {
   /** Include only the public test suites. */
@@ -196,7 +210,7 @@ async function collectPlainFiles(
   const manifest = manifestForLearners(await readFile(join(root, 'package.json'), 'utf8'), sources);
   for (const path of PACKED_SOURCES) files.set(path, await packSource(await readFile(join(root, path), 'utf8')));
   files.set('package.json', `${JSON.stringify(manifest, null, 2)}\n`);
-  if (isPackage) files.set('.gitignore', 'node_modules/\n.grade/\n');
+  if (isPackage) files.set('.gitignore', IGNORE_FILE);
   else await edit('package-lock.json', (text) => pruneLockFile(manifest, text));
   // Unpacking an update removes no file, so the compiler must skip any sources whose packages are not installed.
   await edit('tsconfig.json', (text) =>

@@ -69,7 +69,8 @@ test('creates a workbook, grades in it, and never overwrites it', () => {
   );
   const file = join(book, 'tasks/task-01-log-replication/log-replication.ts');
   expect(readFileSync(file, 'utf8')).toContain('notWritten');
-  expect(readFileSync(join(book, '.gitignore'), 'utf8')).toContain('.grade/');
+  for (const name of ['.gitignore', '.pnpmfile.cjs', '.yarnrc.yml'])
+    expect(readFileSync(join(book, name), 'utf8')).toBe(readFileSync(join(repository, name), 'utf8'));
   expect(grade(book, 'task-01')).toEqual(outcome(3, 'run `npm install`'));
   linkPackages(book);
   expect(grade(join(book, 'tasks'), 'task-01')).toEqual(outcome(1, 'Not written yet'));

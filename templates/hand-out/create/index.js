@@ -41,6 +41,7 @@ function firstTask(folder) {
 function commandsOf(agent) {
   if (agent.startsWith('pnpm')) return { install: 'pnpm install', grade: 'pnpm grade' };
   if (agent.startsWith('yarn')) return { install: 'yarn install', grade: 'yarn grade' };
+  if (agent.startsWith('bun')) return { install: 'bun install', grade: 'bun run grade' };
   return { install: 'npm ci', grade: 'npx grade' };
 }
 
