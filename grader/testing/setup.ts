@@ -4,7 +4,8 @@ import { runCleanups } from './cleanup.ts';
 
 // Errors in explanations are thrown instead of hidden, also in child processes.
 process.env['GRADE_STRICT'] = '1';
-// Reading extra certificates triples the start-up time of every Node.js child, and no test uses TLS.
+// Reading extra certificates triples the start-up time of every Node.js child. Only `package-managers.ts` needs them.
+if (process.env['NODE_EXTRA_CA_CERTS']) process.env['SAVED_EXTRA_CA_CERTS'] = process.env['NODE_EXTRA_CA_CERTS'];
 delete process.env['NODE_EXTRA_CA_CERTS'];
 // Commands under test must not open pages on the developer's desktop.
 delete process.env['DISPLAY'];

@@ -1,0 +1,77 @@
+// Downloads pnpm, Yarn, Bun and the workbook's packages from the registry that npm is configured with.
+import { execFileSync } from 'node:child_process';
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { installPackageManagers, type RunCommand } from '../testing/package-managers.ts';
+import { scratchFolder } from '../testing/scratch.ts';
+
+const repository = join(import.meta.dirname, '../..');
+const SUBMISSION = 'task-01-log-replication/log-replication.ts';
+const MARKER = "This is the workbook's own grader.";
+
+/** Grading task 1 reads none of these thousands of files. */
+const UNNEEDED = /^grader\/(quality\/|.*\.test\.ts$|.*\/golden\/)|^tasks\/(task-(?!01)|electives\/|figures\/)/;
+
+const sources = { 'clone': scratchFolder(), 'hand-out': scratchFolder() };
+let run: RunCommand;
+
+function git(cwd: string, ...args: string[]): string {
+  return execFileSync('git', args, { cwd, encoding: 'utf8' });
+}
+
+/** Copies what a clone would have once the present changes are committed. */
+function copyRepository(folder: string): void {
+  const paths = git(repository, 'ls-files', '-z', '--cached', '--others', '--exclude-standard').split('\0');
+  for (const path of paths)
+    if (path !== '' && !UNNEEDED.test(path) && existsSync(join(repository, path)))
+      cpSync(join(repository, path), join(folder, path));
+}
+
+/** Replaces the file, so that a hard link to it keeps the old text. */
+function markGrader(book: string): void {
+  const file = join(book, 'grader/cli/cli.ts');
+  const text = readFileSync(file, 'utf8');
+  rmSync(file);
+  writeFileSync(file, `${text}console.error(${JSON.stringify(MARKER)});\n`);
+}
+
+async function outputOf(command: string, cwd: string): Promise<string> {
+  const { succeeded, output } = await run(command, cwd);
+  expect(succeeded, `\`${command}\` failed:\n${output}`).toBe(true);
+  return output;
+}
+
+beforeAll(async () => {
+  const installing = installPackageManagers();
+  copyRepository(sources.clone);
+  const handOut = ['grader/bin/grade.js', 'handout', sources['hand-out'], '--tasks', '1'];
+  execFileSync(process.execPath, handOut, { cwd: repository });
+  for (const folder of Object.values(sources)) {
+    cpSync(join(repository, 'solutions', SUBMISSION), join(folder, 'tasks', SUBMISSION));
+    git(folder, 'init', '--quiet');
+    git(folder, 'add', '--all');
+  }
+  run = await installing;
+});
+
+describe.concurrent.each(['clone', 'hand-out'] as const)('in a %s', (source) => {
+  test.concurrent.each([
+    ['yarn', 'yarn grade', 'yarn exec grade'],
+    ['pnpm', 'pnpm grade', 'pnpm exec grade'],
+    ['bun', 'bun run grade', 'bunx grade'],
+  ])("%s installs, leaves Git nothing to report, and runs the workbook's own grader", async (name, ...commands) => {
+    const book = scratchFolder('my book ');
+    cpSync(sources[source], book, { recursive: true });
+    await outputOf(`${name} install`, book);
+    expect(git(book, 'ls-files', '--modified', '--others', '--exclude-standard')).toBe('');
+    // Without this file, `bunx` would download an unrelated package.
+    expect(existsSync(join(book, 'node_modules/.bin/grade'))).toBe(true);
+    markGrader(book);
+    for (const command of commands) {
+      const output = await outputOf(`${command} task-01 --seeds 1`, book);
+      expect(output).toContain(MARKER);
+      expect(output).toMatch(/20 ?(\/|of) ?20/);
+    }
+  });
+});
