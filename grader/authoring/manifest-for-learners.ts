@@ -22,7 +22,8 @@ export function manifestForLearners(text: string, sources: readonly string[]): M
     sources.flatMap((source) => Array.from(source.matchAll(PACKAGE_IMPORT), ([, name]) => name)),
   );
   const packages = Object.entries(manifest.dependencies).filter(([name]) => imported.has(name));
-  const tools = ['typescript', '@types/node', ...packages.map(([name]) => `@types/${name}`)];
+  // Without a lock file, Bun links a workspace's command only if the project depends on that workspace.
+  const tools = ['grader', 'typescript', '@types/node', ...packages.map(([name]) => `@types/${name}`)];
   return {
     ...manifest,
     // The workspace puts `grade` into node_modules/.bin. The repository has no workspace, because npm can't install

@@ -1,13 +1,19 @@
 // Downloads pnpm, Yarn, Bun and the workbook's packages from the registry that npm is configured with.
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { installPackageManagers, type RunCommand } from '../testing/package-managers.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 
 const repository = join(import.meta.dirname, '../..');
 const SUBMISSION = 'task-01-log-replication/log-replication.ts';
+const GRADE_COMMANDS = {
+  yarn: ['yarn grade', 'yarn exec grade'],
+  pnpm: ['pnpm grade', 'pnpm exec grade'],
+  bun: ['bun run grade', 'bunx grade'],
+};
 const MARKER = "This is the workbook's own grader.";
 
 /** Grading task 1 reads none of these thousands of files. */
@@ -55,23 +61,32 @@ beforeAll(async () => {
   run = await installing;
 });
 
-describe.concurrent.each(['clone', 'hand-out'] as const)('in a %s', (source) => {
-  test.concurrent.each([
-    ['yarn', 'yarn grade', 'yarn exec grade'],
-    ['pnpm', 'pnpm grade', 'pnpm exec grade'],
-    ['bun', 'bun run grade', 'bunx grade'],
-  ])("%s installs, leaves Git nothing to report, and runs the workbook's own grader", async (name, ...commands) => {
+// Yarn takes longest, so it starts first. Only Bun reads npm's lock file, which is missing after `grade init`.
+test.concurrent.each([
+  { manager: 'yarn', source: 'clone', hasLockFile: true },
+  { manager: 'pnpm', source: 'clone', hasLockFile: true },
+  { manager: 'bun', source: 'clone', hasLockFile: true },
+  { manager: 'yarn', source: 'hand-out', hasLockFile: true },
+  { manager: 'pnpm', source: 'hand-out', hasLockFile: true },
+  { manager: 'bun', source: 'hand-out', hasLockFile: true },
+  { manager: 'bun', source: 'hand-out', hasLockFile: false },
+] as const)(
+  '$manager installs a $source and runs its own grader (lock file: $hasLockFile)',
+  async ({ manager, source, hasLockFile }) => {
     const book = scratchFolder('my book ');
-    cpSync(sources[source], book, { recursive: true });
-    await outputOf(`${name} install`, book);
+    await cp(sources[source], book, { recursive: true });
+    if (!hasLockFile) git(book, 'rm', '--force', 'package-lock.json');
+    await outputOf(`${manager} install`, book);
     expect(git(book, 'ls-files', '--modified', '--others', '--exclude-standard')).toBe('');
-    // Without this file, `bunx` would download an unrelated package.
+    // Without this file, `bunx` would download and run an unrelated package.
     expect(existsSync(join(book, 'node_modules/.bin/grade'))).toBe(true);
     markGrader(book);
-    for (const command of commands) {
+    for (const command of GRADE_COMMANDS[manager]) {
       const output = await outputOf(`${command} task-01 --seeds 1`, book);
       expect(output).toContain(MARKER);
       expect(output).toMatch(/20 ?(\/|of) ?20/);
     }
-  });
-});
+    // Removing thousands of files is slow, so it overlaps with the other tests.
+    await rm(join(book, 'node_modules'), { recursive: true });
+  },
+);
