@@ -94,8 +94,13 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
 
 function ownDeadline(id: string, deadline: Deadline, extensions: readonly string[]): Deadline {
   const granted = deadline.extensions.filter(({ submission }) => submission === id).map(({ due }) => due);
-  const { latePenalty } = deadline.penalties?.find(({ submission }) => submission === id) ?? deadline;
+  const latePenalty = latePenaltyOf(id, deadline);
   return { ...deadline, due: [...extensions, ...granted].reduce(later, deadline.due), latePenalty };
+}
+
+/** The submission's own penalty, or else the class's. */
+export function latePenaltyOf(id: string, deadline: Deadline): number | null {
+  return (deadline.penalties?.find(({ submission }) => submission === id) ?? deadline).latePenalty;
 }
 
 function isDateUpTo({ text, readings }: RosterCell, { due, zone }: Deadline): boolean {

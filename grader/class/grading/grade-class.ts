@@ -7,7 +7,15 @@ import type { RunResult, Task, TaskResult, TestResult } from '../../results/mode
 import type { RunListener } from '../../runner/parent/round.ts';
 import { fingerprintResult } from '../storage/fingerprint.ts';
 import { currentGrader, type GraderVersion } from '../storage/grader-version.ts';
-import { readAllStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from '../storage/stored.ts';
+import { inferTimedCode, withFirstCode } from '../deadlines/timed-code.ts';
+import {
+  hasSameAuthors,
+  readAllStored,
+  removeStored,
+  writeStored,
+  type StoredSubmission,
+  type StoredTask,
+} from '../storage/stored.ts';
 import { createSearchScope, readSubmission } from '../uploads/read-submission.ts';
 import type { SearchScope } from '../uploads/find-copies.ts';
 import { settleSubmission, settleUntested, type Outcomes } from './settle-submission.ts';
@@ -37,6 +45,8 @@ export interface ClassRequest {
   readonly mistakes: readonly LoadedMistake[];
   /** Returns the results that a submission may reuse. Defaults to its own in `out`. */
   readonly readEarlier?: (id: string) => Promise<readonly StoredSubmission[]>;
+  /** Returns the results that show which code a submission had before, by precedence. Defaults to those it may reuse. */
+  readonly readHistory?: (id: string) => Promise<readonly StoredSubmission[]>;
   /** Returns another grader's suite fingerprints. A result that has them is kept, unless some of the code is new. */
   readonly keptFingerprints?: ((earlier: StoredSubmission) => Promise<ReadonlyMap<string, string>>) | undefined;
   /** Whether an author's mark was set by hand. The submission is then stored even if its tests can't be run. */
@@ -205,7 +215,7 @@ export async function openClass(request: ClassRequest): Promise<OpenClass> {
 
 /** Reads a submission, and the results that earlier runs have stored for it. */
 async function openSubmission(
-  { out, chosen, suiteFingerprints, options, readEarlier, keptFingerprints }: ClassRequest,
+  { out, chosen, suiteFingerprints, options, readEarlier, readHistory, keptFingerprints }: ClassRequest,
   scope: SearchScope,
   entrant: Entrant,
   { jobs, results }: GradingState,
@@ -216,6 +226,7 @@ async function openSubmission(
   const earlier = await (readEarlier?.(id) ?? readAllStored(out, [id]));
   for (const { print, result } of earlier.flatMap(({ tasks }) => tasks)) results.set(print, result);
   const compared = earlier.flatMap((stored) => stored.compared ?? []);
+  const history = (await readHistory?.(id)) ?? earlier;
 
   const settleWith = (
     fingerprints: ReadonlyMap<string, string>,
@@ -237,12 +248,17 @@ async function openSubmission(
       const points = compared.find((other) => other.print === print)?.points ?? resultOf(task)?.result.points;
       return points === undefined ? undefined : { print, points };
     };
-    const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf });
-    return settled && { ...(gradedBy && { gradedBy }), ...settled };
+    const counted: Task[] = [];
+    const countedResultOf: Outcomes['resultOf'] = (task) => {
+      counted.push(task);
+      return resultOf(task);
+    };
+    const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf: countedResultOf });
+    return settled && { ...(gradedBy && { gradedBy }), ...withHistory(settled, history, counted, options) };
   };
   const settleWithoutTests = (): StoredSubmission => ({
     gradedBy: currentGrader,
-    ...settleUntested(entrant, submission, chosen, holds.untested()),
+    ...withHistory(settleUntested(entrant, submission, chosen, holds.untested()), history, [], options),
   });
   for (const stored of earlier) {
     const kept = keptFingerprints && settleWith(await keptFingerprints(stored), stored.gradedBy);
@@ -260,6 +276,24 @@ async function openSubmission(
     settleWithoutTests,
   };
   return pending;
+}
+
+/** Keeps the code that each submission time first came with. `counted` are the graded tasks, with their code. */
+function withHistory(
+  current: StoredSubmission,
+  history: readonly StoredSubmission[],
+  counted: readonly Task[],
+  options: SuiteOptions,
+): StoredSubmission {
+  const earlierCode = history
+    .filter((earlier) => hasSameAuthors(earlier, current))
+    .flatMap((earlier) => {
+      const prints = [...earlier.tasks, ...(earlier.compared ?? [])].map(({ print }) => print);
+      const isSameText = ({ result, suites }: StoredTask): boolean =>
+        counted.some((task) => task.id === result.task && prints.includes(fingerprintResult(task, suites, options)));
+      return earlier.timedCode ?? inferTimedCode(earlier, current, isSameText);
+    });
+  return withFirstCode(current, earlierCode);
 }
 
 /** Adds the likely mistakes and the diagrams of failing runs. */

@@ -3,6 +3,7 @@ import { missingFileProblem } from '../../runner/source/read-source.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { chooseVersion, type Choice, type GradedVersion } from './choose-version.ts';
+import { listTimedCode } from '../deadlines/timed-code.ts';
 import type { Entrant } from '../uploads/download.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { outweighsUnsearched } from './harmless-doubts.ts';
@@ -133,6 +134,12 @@ function metadataOf(
     choices.some(({ version: { copy } }) => copy.attempt === attempt && assigned.includes(copy.task.id)),
   );
   const feedbackFile = [...attempts, ...uploads].findLast((one) => one.feedbackFile)?.feedbackFile;
+  const timedCode = listTimedCode(
+    attempts,
+    [...assigned, ...submission.tasks.map(({ task }) => task.id)],
+    submission.copies,
+    choices.map(({ version }) => version),
+  );
   return {
     ...identity,
     ...(feedbackFile !== undefined && { feedbackFile }),
@@ -145,5 +152,6 @@ function metadataOf(
     entrantPrint: fingerprintEntrant(entrant, assigned),
     problem: submission.problem,
     ignored: submission.ignored,
+    ...(timedCode.length > 0 && { timedCode }),
   };
 }

@@ -1,4 +1,6 @@
 import { shortId } from '../../workbook/task-id.ts';
+import { latePenaltyOf } from '../deadlines/deadline.ts';
+import { hasChangedAtSameTime } from '../deadlines/timed-code.ts';
 import type { Warning } from '../roster/assign.ts';
 import { describeRow, type ClassRow } from './class-rows.ts';
 import { describeGrader } from '../storage/grader-version.ts';
@@ -27,6 +29,8 @@ export interface WarningGroup {
 const NO_CODE = 'Something was handed in, but no code that can be graded. Look at it before you enter a zero.';
 const MARKED_LATE =
   'Canvas marks it as LATE, but gives no time, so --due was not applied and it is graded in full. Use Canvas’s late policy, or enter the time in a column "Submission Time".';
+const CHANGED_AT_SAME_TIME =
+  'The code has changed since an earlier run, but its submission time has not, so it may be later than it seems. Unless you changed it yourself, download the submissions and the roster again, and pass --people.';
 
 /** Leaves out the submissions that only wait to be graded. */
 export function groupHolds(rows: readonly ClassRow[]): readonly HoldGroup[] {
@@ -61,7 +65,9 @@ export function collectWarnings(
     ...[...new Set(decided)].flatMap((submission) => {
       const { id, problem, tooLate, isMarkedLate } = submission;
       const isUnpenalized = deadline && deadline.latePenalty !== 0 && isMarkedLate && !timingOf(submission);
+      const isTimeRelevant = deadline !== undefined && latePenaltyOf(id, deadline) !== 0;
       return [
+        ...(isTimeRelevant && hasChangedAtSameTime(submission) ? [CHANGED_AT_SAME_TIME] : []),
         ...(submission.warnings ?? []),
         ...(problem !== null && !tooLate ? [NO_CODE] : []),
         ...describeZeros(submission),

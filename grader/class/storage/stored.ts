@@ -34,7 +34,19 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> 
   readonly warnings?: readonly string[];
   /** Every graded version of the tasks that have several. */
   readonly compared?: readonly ComparedVersion[];
+  /** Absent if no submission time is known, and in the results of earlier releases. */
+  readonly timedCode?: readonly TimedCode[];
   readonly tasks: readonly StoredTask[];
+}
+
+/** The code of one task at one submission time. The hashes are of the text, whatever its line endings. */
+export interface TimedCode {
+  readonly task: string;
+  readonly submitted: string;
+  /** The files that this time had when it was first graded. For a result of an earlier release, its `codeHash`. */
+  readonly firstHashes: readonly string[];
+  /** The file that counts now, if it has this time. */
+  readonly countedHash?: string;
 }
 
 export interface ComparedVersion extends Pick<StoredTask, 'print'> {
@@ -113,6 +125,11 @@ export function findChangedTasks(before: StoredSubmission, after: StoredSubmissi
       );
     })
     .map(({ result }) => result.task);
+}
+
+/** Whether two results are of the same student or team, even if the submission has been renamed. */
+export function hasSameAuthors(a: StoredSubmission, b: StoredSubmission): boolean {
+  return a.id === b.id || (a.name !== undefined && a.name === b.name);
 }
 
 /** Whether all of the submission's results come from the suites with these fingerprints. */

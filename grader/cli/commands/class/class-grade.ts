@@ -49,12 +49,13 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
 
   const options = { firstSeed: settings.firstSeed, seeds: settings.seeds };
   const source = args.settings === undefined ? out : resolve(cwd, args.settings);
-  const [rootEntries, suiteFingerprints, mistakes, readEarlier] = await Promise.all([
+  const [rootEntries, suiteFingerprints, mistakes, readEarlier, readHistory] = await Promise.all([
     readdir(root),
     fingerprintSuites(root, tasks),
     tryLoadMistakes(session),
     // A late file moves submissions to other shards, which find their results in the merged folder.
     createEarlierReader(settings.shard && !isAppeal ? [out, source] : [out], settings.submissions),
+    source === out ? undefined : createEarlierReader([source, out], settings.submissions),
   ]);
   const fingerprintsFor = createFingerprintsFor(root, tasks);
   const hasManualMark = (id: string): boolean => manualMarksOf(settings, id).some(Boolean);
@@ -74,6 +75,7 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     options,
     mistakes,
     readEarlier,
+    ...(readHistory && { readHistory }),
     hasManualMark,
     ...(lacksSandbox && { keptFingerprints: fingerprintsFor }),
     ...(args.mark !== undefined && { keptFingerprints: withStoredFingerprints(fingerprintsFor, tasks) }),

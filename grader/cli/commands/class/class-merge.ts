@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
-import { createFingerprintsFor } from '../../../class/storage/earlier-results.ts';
+import { createEarlierReader, createFingerprintsFor } from '../../../class/storage/earlier-results.ts';
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { attemptedIn } from '../../../class/marking/mark-totals.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
+import { withFirstCode } from '../../../class/deadlines/timed-code.ts';
 import {
   findDifferences,
   NO_MERGE_BASE,
@@ -15,7 +16,7 @@ import { mergeShards, type ShardFolder } from '../../../class/storage/merge.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
 import { formatSeedOptions, readSettings, writeSettings } from '../../../class/storage/settings.ts';
 import { mergeTimes } from '../../../class/grading/stopwatch.ts';
-import { writeStored } from '../../../class/storage/stored.ts';
+import { hasSameAuthors, writeStored } from '../../../class/storage/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { readGradedTasks, requireSameAssignment } from './class-assignment.ts';
@@ -77,10 +78,22 @@ export async function mergeClassResults(
     if (names) printNotices(session, [`Check: The parts replace ${names} in ${outArgument}.`]);
     printNotices(session, describeLostExtensions(earlier.roster, merged.settings));
   }
+  const readEarlier = await createEarlierReader([out], merged.settings.submissions);
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   await writeMergeBase(out, NO_MERGE_BASE);
-  for (const submission of merged.submissions) await writeStored(root, out, submission);
+  for (const submission of merged.submissions) {
+    // A shard that was graded without --settings doesn't know the earlier code.
+    const replaced = (await readEarlier(submission.id)).filter((one) => hasSameAuthors(one, submission));
+    await writeStored(
+      root,
+      out,
+      withFirstCode(
+        submission,
+        replaced.flatMap(({ timedCode = [] }) => timedCode),
+      ),
+    );
+  }
   // A read-only shard can still be merged.
   await Promise.allSettled(
     shards
