@@ -1,5 +1,6 @@
 import type { Mistake } from '../../diagnosis/mistake.ts';
-import type { Results, Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
+import type { Results, Task, TaskResult } from '../../results/model.ts';
+import { stopReasonOf, type StopReason } from '../../results/stop-reason.ts';
 import { maxPointsOf } from '../../results/total-points.ts';
 import type { Warning } from '../roster/assign.ts';
 import { classRows, type ClassRow } from './class-rows.ts';
@@ -40,8 +41,6 @@ export interface MistakeGroup {
   /** The submissions for which this mistake is the top diagnosis. */
   readonly submissions: readonly StoredSubmission[];
 }
-
-const CRASH_OR_LIMIT_VERDICTS: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
 
 export async function classResults(
   settings: ClassSettings,
@@ -136,10 +135,8 @@ export function groupByMistake(
 /** The submission's tests that crashed or exceeded a limit. */
 export function stoppedTests(
   submission: StoredSubmission,
-): readonly { readonly task: string; readonly test: TestResult }[] {
-  return submission.tasks.flatMap(({ result }) =>
-    result.tests
-      .filter(({ verdict }) => CRASH_OR_LIMIT_VERDICTS.has(verdict))
-      .map((test) => ({ task: result.task, test })),
+): readonly { readonly task: string; readonly reason: StopReason }[] {
+  return submission.tasks.flatMap(({ result: { task, tests } }) =>
+    tests.flatMap((test) => stopReasonOf(test) ?? []).map((reason) => ({ task, reason })),
   );
 }

@@ -166,7 +166,7 @@ export function classView(results: ClassResults, mistakes: readonly Mistake[]): 
     ),
     stopped: submissions.flatMap((submission) => {
       const tests = stoppedTests(submission);
-      const text = [...new Set(tests.map(({ task, test }) => `${shortId(task)}: ${test.verdict}`))].join(', ');
+      const text = [...new Set(tests.map(({ task, reason }) => `${shortId(task)}: ${reason}`))].join(', ');
       return tests.length === 0 ? [] : [{ student: linkTo(submission), what: text }];
     }),
     notes: submissions.flatMap((submission) => {

@@ -117,8 +117,8 @@ function remarks({ decision, submission, isPending }: ClassRow, tasks: readonly 
 function stoppedTestRemarks(submission: StoredSubmission): readonly string[] {
   const tests = stoppedTests(submission);
   return [...new Set(tests.map(({ task }) => task))].map((task) => {
-    const verdicts = tests.filter((one) => one.task === task).map(({ test }) => test.verdict);
-    return `${shortId(task)}: ${plural(verdicts.length, 'test')} had to be stopped (${[...new Set(verdicts)].join(', ')}).`;
+    const reasons = tests.filter((one) => one.task === task).map(({ reason }) => reason);
+    return `${shortId(task)}: ${plural(reasons.length, 'test')} had to be stopped (${[...new Set(reasons)].join(', ')}).`;
   });
 }
 

@@ -5,6 +5,7 @@ import { gradesReferences, REFERENCES_NOTICE } from '../../results/grades-refere
 import { isUngraded } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Results, ReplacedPart, TaskResult, TestResult, Verdict } from '../../results/model.ts';
+import { countedLimitOf } from '../../results/stop-reason.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { causeView, type CauseView } from './cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
@@ -326,7 +327,10 @@ function testView(test: TestResult, anchor: string): TestView {
     points: `${isPassed(test) ? points : 0} of ${points}`,
     ...markOf(test),
     // `reach` holds the test's coverage counters, which include incomplete model-checking searches.
-    note: isPassed(test) && test.reach?.[INCOMPLETE_EXPLORATIONS] ? 'search cut short' : notes[verdict],
+    note:
+      isPassed(test) && test.reach?.[INCOMPLETE_EXPLORATIONS]
+        ? 'search cut short'
+        : (countedLimitOf(test) ?? notes[verdict]),
     failure: null,
     replay: '',
     seed: test.failure?.seed ?? null,
