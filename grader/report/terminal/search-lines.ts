@@ -10,6 +10,8 @@ import { proseLines } from './prose-lines.ts';
 import { firstLines, readingWidth, wrapAfter } from './wrap.ts';
 
 const EXCERPT_LINES_MAX = 2;
+/** For a section that is the best answer, since no command prints it. */
+const PASSAGE_LINES_MAX = 8;
 const INDENT = '   ';
 const KIND_NAMES = { card: 'interview card', term: 'glossary', comparison: 'comparison', section: 'lesson' };
 
@@ -20,7 +22,7 @@ export function bestAnswersLines(
   bestText?: string,
 ): readonly string[] {
   const blocks = [
-    ...answers.map((hit, i) => hitLines(hit, `${i + 1}. `, options, i === 0 ? bestText : undefined)),
+    ...answers.map((hit, i) => hitLines(hit, `${i + 1}. `, options, i === 0 ? { text: bestText } : undefined)),
     ...(section ? [hitLines(section, 'See also: ', options)] : []),
   ];
   if (blocks.length === 0) return [];
@@ -28,16 +30,22 @@ export function bestAnswersLines(
   return [heading, ...blocks.flatMap((lines) => ['', ...lines])];
 }
 
-function hitLines(hit: SearchHit<BookEntry>, marker: string, options: ReportOptions, text?: string): readonly string[] {
+function hitLines(
+  hit: SearchHit<BookEntry>,
+  marker: string,
+  options: ReportOptions,
+  best?: { readonly text: string | undefined },
+): readonly string[] {
   const { title, place, kind } = hit.entry;
   const width = readingWidth(options.width);
-  const excerpt = firstLines(escapeText(excerptOf(hit)), width - INDENT.length, EXCERPT_LINES_MAX);
+  const linesMax = best && kind === 'section' ? PASSAGE_LINES_MAX : EXCERPT_LINES_MAX;
+  const excerpt = firstLines(escapeText(excerptOf(hit, linesMax * width)), width - INDENT.length, linesMax);
   const label = kind === 'section' && place ? place : KIND_NAMES[kind];
   return [
     ...wrapAfter(marker, escapeText(`${title} (${label})`), width).map(options.paint.strong),
-    ...(text === undefined
+    ...(best?.text === undefined
       ? excerpt.filter((line) => line !== '').map((line) => INDENT + line)
-      : proseLines(text, options, INDENT)),
+      : proseLines(best.text, options, INDENT)),
     INDENT + options.paint.dim(escapeText(pointerTo(hit.entry))),
   ];
 }

@@ -1,6 +1,8 @@
 import { sum } from '../../support/sum.ts';
 import { keyOf, wordsOf } from '../words.ts';
 import { parseQuery, type Keyword, type Expansion } from './parse-query.ts';
+import { asksForDefinition } from './is-question.ts';
+import { hasPhrase, partsOf, type EntryParts } from './passages.ts';
 import { PhraseIndex } from './phrase-index.ts';
 import type { GlossaryNames, SearchEntry } from './search-entry.ts';
 import { listSynonyms } from './synonyms.ts';
@@ -23,17 +25,19 @@ export type Search<Entry> = (query: string) => readonly SearchHit<Entry>[];
 const EXPANSION_WEIGHTS: Readonly<Record<Expansion['kind'], number>> = {
   word: 1,
   correction: 0.8,
-  synonym: 0.8,
+  synonym: 0.7,
   completion: 0.5,
 };
 const VAGUE_WEIGHT = 0.4;
-/** For two neighbouring keywords that are close in the entry too. */
-const PAIR_WEIGHT = 0.3;
-/** For a title that says no more than the query. */
-const TITLE_BONUS = 0.4;
+/** For a passage that has the whole query. The same words say less if they are scattered over the entry. */
+const PASSAGE_BONUS = 1;
+/** For a heading that has the whole query, and no other words. */
+const HEADING_BONUS = 1.5;
+/** For a definition, if the query asks for something else. Definitions are short and full of the book's names. */
+const DEFINITION_WEIGHT = 0.85;
 /** The start of a title names its entry only if it has this many words. */
 const TITLE_START_WORDS_MIN = 5;
-const LEVEL_WEIGHTS = { overview: 1.15, detail: 0.8 };
+const LEVEL_WEIGHTS = { overview: 1.1, detail: 0.7 };
 
 interface Match extends Expansion {
   readonly score: number;
@@ -50,21 +54,25 @@ export function createSearch<Entry extends SearchEntry>(
 ): Search<Entry> {
   const index = new PhraseIndex(entries);
   const synonyms = listSynonyms(glossary);
+  const parts = new Map(entries.map((entry) => [entry, partsOf(entry)]));
   return (query) => {
     const keywords = parseQuery(query, index, synonyms);
     const matches = keywords.map((keyword) => matchKeyword(keyword, index));
-    const pairScores = scorePairs(keywords, index);
-    const nameRankOf = createNameRanking(query, keywords);
+    const wantsDefinition = asksForDefinition(query);
+    const nameRankOf = createNameRanking(query, wantsDefinition ? keywords : undefined);
     return entries
       .filter((entry) => matches.some(({ byEntry }) => byEntry.has(entry)))
-      .map((entry) => ({ hit: hitOf(entry, matches, pairScores.get(entry)), rank: nameRankOf(entry) }))
+      .map((entry) => {
+        const hit = hitOf(entry, parts.get(entry) ?? partsOf(entry), matches, index);
+        return { hit: { ...hit, score: hit.score * kindWeightOf(entry, wantsDefinition) }, rank: nameRankOf(entry) };
+      })
       .sort((a, b) => a.rank - b.rank || b.hit.score - a.hit.score)
       .map(({ hit }) => hit);
   };
 }
 
 function matchKeyword({ term, expansions }: Keyword, index: PhraseIndex): KeywordMatches {
-  const rarity = index.rarityOf(index.find([term]).size);
+  const rarity = index.rarityOfTerm(term);
   const singleWords = expansions.filter(({ span }) => span === 1);
   const sharedRarity = index.rarityOf(
     new Set(singleWords.flatMap(({ phrase }) => [...index.find(phrase).keys()])).size,
@@ -86,48 +94,46 @@ function weightOf(phrase: readonly string[]): number {
   return phrase.every(isVague) ? VAGUE_WEIGHT : 1;
 }
 
-function scorePairs(keywords: readonly Keyword[], index: PhraseIndex): ReadonlyMap<SearchEntry, number> {
-  const termSets = keywords.map(
-    ({ expansions }) =>
-      new Set(expansions.flatMap(({ phrase, span }) => (phrase.length === 1 && span === 1 ? phrase : []))),
-  );
-  const scores = new Map<SearchEntry, number>();
-  for (const [i, terms] of termSets.entries()) {
-    const found = index.findNear(terms, termSets[i + 1] ?? new Set());
-    const weight = PAIR_WEIGHT * index.rarityOf(found.size);
-    for (const [entry, strength] of found) scores.set(entry, (scores.get(entry) ?? 0) + weight * strength);
-  }
-  return scores;
+function kindWeightOf({ level, names }: SearchEntry, wantsDefinition: boolean): number {
+  return (level ? LEVEL_WEIGHTS[level] : 1) * (names && !wantsDefinition ? DEFINITION_WEIGHT : 1);
 }
 
 function hitOf<Entry extends SearchEntry>(
   entry: Entry,
+  { headings, passages }: EntryParts,
   allMatches: readonly KeywordMatches[],
-  pairScore = 0,
+  index: PhraseIndex,
 ): SearchHit<Entry> {
   const keywords = allMatches.map(({ importance, byEntry }) => ({ importance, matches: byEntry.get(entry) ?? [] }));
   const terms = keywords.flatMap(({ matches }) => matches.flatMap(({ phrase }) => phrase));
-  const covered = keywords.filter(({ matches }) => matches.some(({ kind }) => kind !== 'correction'));
-  const coverage = sum(covered.map(({ importance }) => importance)) / sum(keywords.map(({ importance }) => importance));
+  const shareOfQuery = (valueOf: (match: Match) => number): number =>
+    sum(keywords.map(({ importance, matches }) => importance * Math.max(0, ...matches.map(valueOf)))) /
+    sum(keywords.map(({ importance }) => importance));
+  const shareIn = (part: readonly string[]): number =>
+    shareOfQuery(({ phrase, kind }) => (hasPhrase(part, phrase) ? EXPANSION_WEIGHTS[kind] : 0));
+  const importanceOf = (part: readonly string[]): number =>
+    sum(part.map((term) => index.rarityOfTerm(term) * weightOf([term])));
+  const matchedShareOf = (heading: readonly string[]): number =>
+    heading.length === 0 ? 0 : importanceOf(heading.filter((term) => terms.includes(term))) / importanceOf(heading);
+
   const wordScore = sum(keywords.map(({ matches }) => Math.max(0, ...matches.map(({ score }) => score))));
-  const title = termsOf(entry.title);
-  const titleShare = title.filter((term) => terms.includes(term)).length / (title.length + 1);
-  const weight = (1 + coverage) * (1 + TITLE_BONUS * titleShare) * (entry.level ? LEVEL_WEIGHTS[entry.level] : 1);
+  const passageFit = Math.max(...passages.map(shareIn));
+  const headingFit = Math.max(...headings.map((heading) => shareIn(heading) * matchedShareOf(heading)));
   return {
     entry,
-    score: (wordScore + pairScore) * weight,
+    score: wordScore * (1 + PASSAGE_BONUS * passageFit) * (1 + HEADING_BONUS * headingFit),
     terms,
-    coverage,
+    coverage: shareOfQuery(({ kind }) => Number(kind !== 'correction')),
     hasAllWords: keywords.every(({ matches }) => matches.some(({ kind }) => kind === 'word' || kind === 'completion')),
   };
 }
 
 /** Ranks the entries that the query names first, because a common word such as “term” gives its definition a low score. */
-function createNameRanking(query: string, keywords: readonly Keyword[]): (entry: SearchEntry) => number {
+function createNameRanking(query: string, keywords: readonly Keyword[] | undefined): (entry: SearchEntry) => number {
   const key = keyOf(query);
   const isLong = wordsOf(query).length >= TITLE_START_WORDS_MIN;
   const subject = keywords
-    .flatMap(({ term, expansions }) => expansions.find(({ kind }) => kind === 'correction')?.phrase ?? term)
+    ?.flatMap(({ term, expansions }) => expansions.find(({ kind }) => kind === 'correction')?.phrase ?? term)
     .join();
   return ({ title, names = [] }) => {
     const [keys, subjects] = [names.map(keyOf), names.map((name) => termsOf(name).join())];
@@ -137,8 +143,8 @@ function createNameRanking(query: string, keywords: readonly Keyword[]): (entry:
       keys.includes(key),
       keyOf(title) === key,
       isLong && keyOf(title).startsWith(key),
-      subjects[0] === subject,
-      subjects.includes(subject),
+      subject !== undefined && subjects[0] === subject,
+      subject !== undefined && subjects.includes(subject),
     ];
     return [...tiers, true].indexOf(true);
   };

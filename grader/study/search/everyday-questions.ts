@@ -130,7 +130,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'Is an entry lost if the leader dies before it is replicated or committed, halfway through?',
   ],
   'leadercommit': ['How do followers find out, or learn, that an entry is committed?'],
-  'lease': ['Does Raft depend on synchronized clocks?', 'What if a clock is wrong, out of sync or jumps?'],
+  'lease': ['What if a clock is wrong, out of sync or jumps?'],
   'linearizability': ['What does it mean to behave like a single copy, where every read sees the latest write?'],
   'log-reads-readindex-leases-how-do-you-choose': [
     'How can I make reads fast or cheap, and still fresh?',

@@ -1,5 +1,15 @@
 import { isJoiningWord, wordsOf } from '../words.ts';
-import { isStopWord } from './terms.ts';
+import { isStopWord, termsOf } from './terms.ts';
+
+const NAME_TERMS_MAX = 3;
+/** Asks for a reason, a condition, an amount or a yes or no. */
+const OTHER_QUESTION =
+  /^\W*(?:is|are|do|does)\b|\b(?:why|when|where|who|which|can|should|must|if|happens?|into|how (?:many|much|long|often|to|do (?:i|you|we)))\b/i;
+
+/** Whether a definition can be the answer, as for `quorum`, `what is a quorum` and `how does Paxos work`. */
+export function asksForDefinition(query: string): boolean {
+  return !OTHER_QUESTION.test(query.replace(/^\W*can you\b/i, '')) && termsOf(query).length <= NAME_TERMS_MAX;
+}
 
 /** Whether the query reads as a sentence, unlike the names `raft vs paxos` and `difference between 2PC and Paxos`. */
 export function isQuestion(query: string): boolean {

@@ -1,7 +1,7 @@
-import { correctTypo, wordsOf } from '../words.ts';
+import { correctTypo } from '../words.ts';
 import type { PhraseIndex } from './phrase-index.ts';
 import type { Synonym } from './synonyms.ts';
-import { isStopWord, stemOf } from './terms.ts';
+import { isStopWord, searchWordsOf, stemOf } from './terms.ts';
 
 /** In a longer query, a word that exists is taken to be finished. */
 const UNFINISHED_QUERY_WORDS_MAX = 2;
@@ -9,6 +9,7 @@ const UNFINISHED_QUERY_WORDS_MAX = 2;
 const QUESTION_FRAME = /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain) \w+|(?<=\bhow .*) works?\W*$/gi;
 /** Asks for an explanation of any subject. As keywords, these rare words would outweigh the subject. */
 const REQUEST = /\b(?:\w+ (?:me|us)|walk) ?through\b|\bdescribe\b|\bgive (?:me|us)\b/gi;
+const AMOUNT = /^(?:many|three|four|five|seven|\d?f\+1)$/;
 
 /** A word of the query that carries meaning. */
 export interface Keyword {
@@ -25,10 +26,12 @@ export interface Expansion {
 }
 
 export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly Synonym[]): readonly Keyword[] {
-  const words = wordsOf(query.replaceAll(REQUEST, ' ').replaceAll(QUESTION_FRAME, ' '));
+  const words = searchWordsOf(query.replaceAll(REQUEST, ' ').replaceAll(QUESTION_FRAME, ' '));
   const isKnown = ({ phrase }: Expansion): boolean => index.find(phrase).size > 0;
   return words.flatMap((word, position) => {
     if (isStopWord(word)) return [];
+    const amounts = amountsAt(position, words, index, synonyms).filter(isKnown);
+    if (amounts.length > 0) return { term: stemOf(word), expansions: amounts };
     const expansions = [
       expansionOf('word', word),
       ...compoundsAt(position, words),
@@ -48,6 +51,21 @@ export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly
 
 function expansionOf(kind: Expansion['kind'], word: string, span = 1): Expansion {
   return { kind, phrase: [stemOf(word)], span };
+}
+
+/** `how many replicas` is answered by an amount of them, such as `three servers` or `3f + 1 replicas`. */
+function amountsAt(
+  position: number,
+  words: readonly string[],
+  index: PhraseIndex,
+  synonyms: readonly Synonym[],
+): readonly Expansion[] {
+  const noun = words[position + 1];
+  if (words[position - 1] !== 'how' || words[position] !== 'many' || noun === undefined) return [];
+  const nouns = [expansionOf('word', noun), ...synonymsAt(position + 1, words, synonyms)];
+  return index.words
+    .filter((word) => AMOUNT.test(word))
+    .flatMap((amount) => nouns.map((one) => ({ ...one, phrase: [stemOf(amount), ...one.phrase] })));
 }
 
 /** Joins a word to each neighbour, so that `match index` finds `matchIndex`. */

@@ -8,13 +8,12 @@ import { termsOf } from './terms.ts';
 const SATURATION = 1.6;
 /** How much a long field's matches are discounted: BM25's b. */
 const LENGTH_PENALTY = 0.6;
-const NEAR_OFFSETS = [-1, 1, 2];
 
 /** `usualLength` is in terms. */
 const FIELDS: readonly { textOf: (entry: SearchEntry) => string; weight: number; usualLength: number }[] = [
   { textOf: ({ title }) => title, weight: 2.2, usualLength: 6 },
   { textOf: ({ names = [] }) => names.slice(1).join(' '), weight: 1.5, usualLength: 6 },
-  { textOf: ({ askedAs = '' }) => askedAs, weight: 2, usualLength: 12 },
+  { textOf: ({ askedAs = '' }) => askedAs, weight: 2.5, usualLength: 12 },
   { textOf: ({ place = '' }) => place, weight: 0.7, usualLength: 6 },
   { textOf: ({ text = '', answer = '' }) => `${text} ${answer}`, weight: 1, usualLength: 60 },
 ];
@@ -33,6 +32,7 @@ export class PhraseIndex {
   readonly words: readonly string[];
   readonly #entryCount: number;
   readonly #occurrences = new Map<string, Occurrence[]>();
+  readonly #rarities = new Map<string, number>();
 
   constructor(entries: readonly SearchEntry[]) {
     this.#entryCount = entries.length;
@@ -51,16 +51,15 @@ export class PhraseIndex {
     return strengthsOf(starts.filter(({ terms, position }) => phrase.every((term, i) => terms[position + i] === term)));
   }
 
-  /** Returns the entries in which one of the first terms stands close to one of the second. */
-  findNear(first: ReadonlySet<string>, second: ReadonlySet<string>): ReadonlyMap<SearchEntry, number> {
-    const isNear = ({ terms, position }: Occurrence): boolean =>
-      NEAR_OFFSETS.some((offset) => second.has(terms[position + offset] ?? ''));
-    return strengthsOf([...first].flatMap((term) => this.#occurrences.get(term) ?? []).filter(isNear));
-  }
-
   /** The inverse document frequency, damped because the book's most common words, such as “leader”, still matter. */
   rarityOf(matchCount: number): number {
     return 1 + Math.log((this.#entryCount + 1) / (matchCount + 1));
+  }
+
+  rarityOfTerm(term: string): number {
+    const rarity = this.#rarities.get(term) ?? this.rarityOf(this.find([term]).size);
+    this.#rarities.set(term, rarity);
+    return rarity;
   }
 
   #addField(entry: SearchEntry, terms: readonly string[], weight: number): void {

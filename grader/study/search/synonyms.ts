@@ -1,6 +1,5 @@
-import { wordsOf } from '../words.ts';
 import type { GlossaryNames } from './search-entry.ts';
-import { stemOf, termsOf } from './terms.ts';
+import { searchWordsOf, stemOf, termsOf } from './terms.ts';
 
 /** Each line has words that may stand for each other, in any form. Technical names belong in the glossary. */
 const EVERYDAY_SYNONYMS = `
@@ -91,6 +90,7 @@ const EVERYDAY_SYNONYMS = `
   phase, stage, round
   same time, simultaneous, at once, concurrent
   immediately, right away, straight away, as soon as, right after
+  in flight, in progress, halfway, midway, middle
   permanently, for good, forever
   real systems, real world, in practice, production, products, companies, industry
   alternative, something else, instead, overkill, not use
@@ -113,13 +113,13 @@ export interface Synonym {
 /** A glossary entry's other names lead to its term, but not back, because many are only examples of it. */
 export function listSynonyms(glossary: GlossaryNames): readonly Synonym[] {
   const synonym = (typed: string, meant: string): Synonym => ({
-    typed: wordsOf(typed).map(stemOf),
+    typed: searchWordsOf(typed).map(stemOf),
     phrase: termsOf(meant),
   });
   const everyday = EVERYDAY_SYNONYMS.split('\n').flatMap((line) => {
     const group = line.split(',');
     // Without its stop words, a phrase such as `not use` means something else.
-    const searchable = group.filter((meant) => termsOf(meant).length >= Math.min(2, wordsOf(meant).length));
+    const searchable = group.filter((meant) => termsOf(meant).length >= Math.min(2, searchWordsOf(meant).length));
     return group.flatMap((typed) =>
       searchable.filter((meant) => meant !== typed).map((meant) => synonym(typed, meant)),
     );

@@ -19,7 +19,8 @@ const VAGUE_WORDS = `
   better both bother call care case come consider deal depend describe each end enough every exactly example find fine
   give good handle help idea important instead itself keep kind know let like look lot main matter never no now off ok
   okay only other out over part people point possible problem purpose put reason rely require right say see solve still
-  stuff suppose sure system take talk think through too try understand up use useful without work wrong yet`;
+  stuff suppose sure system take talk think through too try understand up use useful without work wrong yet
+  basic during exist necessary one same time whole`;
 
 /** The forms that the stemmer doesn't connect, after their base form. */
 const IRREGULAR_FORMS = `
@@ -29,6 +30,9 @@ const IRREGULAR_FORMS = `
   lie lies lied lying liar liars, long longer longest, lose lost loss, old older oldest, add added adding,
   overwrite overwritten overwrote, prove proof proven, recover recovery, safe safety, see saw seen, send sent,
   slow slower slowest slowly, take took taken, write wrote written, determinism deterministic, expire expiry`;
+
+/** As a word of its own, `down` would mean a crash. */
+const STEP_DOWN = /\bstep(?:s|ped|ping)?[\s-]+down\b/gi;
 
 const baseForms = new Map(
   IRREGULAR_FORMS.split(',').flatMap((group) => {
@@ -55,9 +59,14 @@ export function isStopWord(word: string): boolean {
   return STOP_WORDS.has(word);
 }
 
+/** Like `wordsOf`, but `steps down` is one word. */
+export function searchWordsOf(text: string): readonly string[] {
+  return wordsOf(text.replaceAll(STEP_DOWN, 'stepdown'));
+}
+
 /** Returns the stems of the words that carry the text's meaning. */
 export function termsOf(text: string): readonly string[] {
-  return wordsOf(text)
+  return searchWordsOf(text)
     .filter((word) => !isStopWord(word))
     .map(stemOf);
 }
