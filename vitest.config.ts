@@ -1,23 +1,18 @@
-import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { SIMULATION_FLAGS } from './grader/support/v8-flags.ts';
 import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
-import { MAIN_PATH_TESTS, SLOW_TESTS } from './grader/testing/tiers.ts';
+import { SlowestFilesReporter } from './grader/testing/slowest-files.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
-import { isOneTaskSelected } from './grader/testing/task-selection.ts';
 
-const PROOF = 'grader/quality/proof/proof.suites.test.ts';
+const SLOW_TESTS = 'grader/**/*.slow.test.ts';
 
-/** A selection of the grader's own tests. */
-function graderTests(
-  name: string,
-  include: readonly string[],
-  exclude: readonly string[] = [],
-): TestProjectInlineConfiguration {
+/** A tier of the grader's own tests. */
+function tier(name: string, include: string, exclude: readonly string[] = []): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
       name,
-      include: [...include],
+      include: [include],
       exclude: [...exclude],
       // Test files share a worker, so the harness, TypeScript and Playwright are loaded once per core.
       isolate: false,
@@ -30,14 +25,8 @@ function graderTests(
   };
 }
 
-const firstTier = [graderTests('unit', ['grader/**/*.test.ts'], SLOW_TESTS), graderTests('e2e', MAIN_PATH_TESTS)];
-const secondTier = [
-  graderTests('suites', SLOW_TESTS, [...MAIN_PATH_TESTS, PROOF]),
-  // The proof of several tasks keeps every core busy, so it runs last. Beside it, the tests of pages would time out.
-  mergeConfig(graderTests('proof', [PROOF]), { test: { sequence: { groupOrder: isOneTaskSelected ? 0 : 1 } } }),
-];
-/** Slow checks of the quiz's code changes, for `.ci/run all`. */
-const evidence = [graderTests('evidence', ['grader/**/*.evidence.ts'])];
+const fast = tier('fast', 'grader/**/*.test.ts', [SLOW_TESTS]);
+const slow = tier('slow', SLOW_TESTS);
 /** The hidden suites, on the learner's files. `npm test` leaves them out. */
 const tasks: TestProjectInlineConfiguration = {
   extends: true,
@@ -47,7 +36,8 @@ const tasks: TestProjectInlineConfiguration = {
 
 export default defineConfig(({ mode }) => ({
   test: {
-    projects: { suites: secondTier, evidence }[mode] ?? [...firstTier, tasks],
+    projects: mode === 'slow' ? [slow] : [fast, tasks],
+    ...(mode === 'slow' && { reporters: ['default', new SlowestFilesReporter()] }),
     sequence: { sequencer: LongestFirstSequencer },
     maxWorkers: '100%',
     // Concurrent tests start their own processes, so two are enough to keep the cores busy.

@@ -1,4 +1,4 @@
-# Runs the parts of .ci/run side by side, and those of `.ci/run all` weekly or on request.
+# Runs `.ci/run` on every push, and `.ci/run all` weekly or on request.
 # In a fork, enable it under Actions. In a private repository, start it there by hand.
 # Hand-outs and the package leave this file out.
 name: CI
@@ -16,20 +16,17 @@ concurrency:
   cancel-in-progress: true
 jobs:
   linux:
-    name: ${{ matrix.parts }} on Node.js ${{ matrix.node }}
+    name: .ci/run ${{ matrix.parts }} on Node.js ${{ matrix.node }}
     # A course's private copy would pay for these minutes, so there they run only on request.
     if: ${{ !github.event.repository.private || github.event_name == 'workflow_dispatch' }}
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 240
     strategy:
       fail-fast: false
       matrix:
         node: [24]
-        parts: >-
-          ${{ fromJSON((github.event_name == 'schedule' || github.event_name == 'workflow_dispatch')
-          && '["first checks grading references", "samples sandbox", "fuzz evidence", "released=1/2", "released=2/2",
-          "second=1/4", "second=2/4", "second=3/4", "second=4/4", "proof=1/4", "proof=2/4", "proof=3/4", "proof=4/4"]'
-          || '["first checks grading references", "rotation"]') }}
+        parts:
+          - ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
         include:
           - { node: 20, parts: first references }
           - { node: 22, parts: first references }
@@ -43,8 +40,6 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-          # The rotation reads the recent changes.
-          fetch-depth: 0
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ matrix.parts }}
         env:

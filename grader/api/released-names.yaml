@@ -27,7 +27,7 @@ commands:
   - handout
   - site
   - dev
-# The options of each command, apart from those that all commands have. completion.e2e.test.ts finds them in the help.
+# The options of each command, apart from those that all commands have. completion.slow.test.ts finds them in the help.
 flags:
   grade:
     [
@@ -94,7 +94,7 @@ flags:
   grade handout: [tasks, public-only, solutions, walkthroughs, package]
   grade site: [tasks, public-only, solutions, walkthroughs, from, public-source, serve, port]
   grade class merge: [out, format]
-  grade dev check: [json, seeds, seed, fresh, unsafe, host, holder, brief, mistake, signals, jobs]
+  grade dev check: [json, seeds, seed, fresh, unsafe, host, holder, brief, minimal, mistake, signals, jobs]
   grade dev starters: [check]
   grade dev outcomes: []
   grade dev puzzles: [again]

@@ -24,6 +24,19 @@ export function briefVariants(variants: readonly Variant[]): readonly Variant[] 
   ];
 }
 
+/**
+ * Selects the variants for `--minimal`: those of `--brief`, without mixes and with only one mutant per mistake. That is
+ * its mutant in a checkpoint if it has one, because a learner's file is usually unfinished.
+ */
+export function minimalVariants(variants: readonly Variant[]): readonly Variant[] {
+  const brief = briefVariants(variants).filter(({ kind, isKillOnly }) => kind !== 'mix' && !isKillOnly);
+  return brief.filter((variant) => {
+    if (variant.kind !== 'mutant') return true;
+    const mutants = brief.filter(({ planted }) => planted?.mistake === variant.planted?.mistake);
+    return variant === (mutants.find(({ isInCheckpoint }) => isInCheckpoint) ?? mutants[0]);
+  });
+}
+
 /** A mutant with a step runs only that step's tests. `firstSuite` only orders them, so a wrong one only costs time. */
 function asKillOnly(variant: Variant): Variant {
   const { task, firstSuite, step } = variant;

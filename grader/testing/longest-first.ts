@@ -2,12 +2,12 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** Small test files that take minutes. */
 const LONG_TESTS: readonly string[] = [
-  'grader/quality/gallery/gallery.suites.test.ts',
-  'grader/quality/proof/fuzz-targets.suites.test.ts',
-  'grader/quality/proof/proof.suites.test.ts',
-  'grader/runner/scorecard.suites.test.ts',
-  'grader/web/build/site/editor-input.suites.test.ts',
-  'grader/web/build/site/same-results.suites.test.ts',
+  'grader/quality/gallery/gallery.slow.test.ts',
+  'grader/quality/proof/fuzz-targets.slow.test.ts',
+  'grader/quality/proof/proof.slow.test.ts',
+  'grader/runner/scorecard.slow.test.ts',
+  'grader/web/build/site/editor-input.slow.test.ts',
+  'grader/web/build/site/same-results.slow.test.ts',
 ];
 
 /** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */

@@ -9,10 +9,9 @@ import { discover } from '../../workbook/discover.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { inspectCode } from './inspect-code.ts';
 import { loadKnownSolutions, solutionNamesByHash } from './known-solutions.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-const tasks = (await discover(root)).tasks.filter(isSelected);
+const tasks = (await discover(root)).tasks;
 const archive = await buildArchive(root, [], { solutions: false, publicOnly: true });
 const externalHarness: Plugin = {
   name: 'external-harness',

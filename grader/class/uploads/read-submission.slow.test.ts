@@ -12,7 +12,6 @@ import type { Attempt } from './attempt.ts';
 import { createSearchScope, readSubmission, type Submission } from './read-submission.ts';
 import { codeFor } from '../testing/fake-class.ts';
 import { zipOf, type ZipEntry } from '../testing/zip.ts';
-import { selectedWithEarlierParts } from '../../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const ONE = 'tasks/task-01-one/one.ts';
@@ -117,11 +116,10 @@ test('a clone of this workbook has only starters, and raises no doubt', async ()
   );
   const files = tracked.map(({ parentPath, name }) => join(parentPath, name));
   const clone = Object.fromEntries(files.map((file) => [relative(root, file), readFileSync(file)]));
-  const assigned = selectedWithEarlierParts(all);
-  const found = await readFiles(clone, [...assigned], [...all]);
+  const found = await readFiles(clone, [...all], [...all]);
   expect([found.holds, found.warnings]).toEqual([[], []]);
   expect(found.copies.map(({ task, isInOwnPlace }) => [task.id, isInOwnPlace]).sort()).toEqual(
-    assigned.map(({ id }) => [id, true]).sort(),
+    all.map(({ id }) => [id, true]).sort(),
   );
 });
 

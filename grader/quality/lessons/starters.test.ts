@@ -8,14 +8,13 @@ import { functionIn, stubsOf } from './starter-functions.ts';
 import { earlierStartersOf } from '../../testing/released-starters.ts';
 import { solutionFolder } from '../../workbook/task-folders.ts';
 import { releasedTasks } from './released-tasks.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
 // Add all files before the first check, because adding a file makes the compiler start again.
 const project = new Project({ tsConfigFilePath: join(root, 'tsconfig.json'), skipAddingFilesFromTsConfig: true });
 const cases = await Promise.all(
-  releasedTasks.filter(isSelected).map(async (task) => {
+  releasedTasks.map(async (task) => {
     const inMemory = (name: string, text: string): SourceFile =>
       project.createSourceFile(join(task.folder, `${name}.in-memory.ts`), text);
     const starter = inMemory('starter', (await loadStarter(root, task)) ?? '');

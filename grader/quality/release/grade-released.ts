@@ -1,6 +1,5 @@
 /** Grades each distinct text of a released solution with today's suites, for `.ci/run released`. */
 import { join } from 'node:path';
-import { isSelected } from '../../testing/task-selection.ts';
 import { designsIn } from '../../workbook/designs-in.ts';
 import { discover } from '../../workbook/discover.ts';
 import { releasedDesignsPaths } from '../../workbook/released-designs.ts';
@@ -32,7 +31,7 @@ async function gradeReleasesOf(task: string): Promise<boolean> {
     unexpectedResults(result, designs[i]?.fault).map((finding) => `${designs[i]?.name} ${finding}`),
   );
   console.log(`${task}: ${results.length} released designs, unexpected results: ${findings.length}`);
-  console.log(`  Skipped ${released.length - designs.length} more: \`.ci/run proof\` grades the current designs.`);
+  console.log(`  Skipped ${released.length - designs.length} more: the slow tests grade the current designs.`);
   for (const { name, fault } of designs) if (fault) console.log(`  ${name} is known to be wrong. ${fault.reason}`);
   for (const finding of findings) console.log(`  ${finding}`);
   return findings.length === 0;
@@ -40,7 +39,7 @@ async function gradeReleasesOf(task: string): Promise<boolean> {
 
 const { tasks } = await discover(root);
 await requireReleasedTexts(root, tasks);
-for (const { id } of tasks.filter(isSelected)) if (!(await gradeReleasesOf(id))) process.exitCode = 1;
+for (const { id } of tasks) if (!(await gradeReleasesOf(id))) process.exitCode = 1;
 if (process.exitCode)
   console.log(
     'Correct the suite. Only if a design breaks its own release’s lesson, say why in grader/quality/release/known-faults.ts.',

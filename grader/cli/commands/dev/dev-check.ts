@@ -24,7 +24,7 @@ import {
 import { runWithStatus } from '../../actions/run-with-status.ts';
 import type { AddCommand, Session } from '../../session.ts';
 import { reportOptions } from '../../terminal/terminal.ts';
-import { briefVariants } from '../../../authoring/brief-variants.ts';
+import { briefVariants, minimalVariants } from '../../../authoring/brief-variants.ts';
 import { modeOf, optionsByMode } from '../../../authoring/grading-modes.ts';
 import type { GradedVariant, Variant } from '../../../authoring/variant.ts';
 
@@ -53,6 +53,11 @@ export const addDevCheck: AddCommand = (yargs, session, finish) =>
           default: false,
           describe:
             'Diagnose one mutant per mistake, stop the others at their first failure, and try fewer combinations',
+        })
+        .option('minimal', {
+          type: 'boolean',
+          default: false,
+          describe: 'Like --brief, but grade only one mutant per mistake, and no combinations',
         })
         .option('mistake', {
           type: 'string',
@@ -94,6 +99,7 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
   /** The value of `--host`: where the graded code runs. */
   readonly host: CodeHostKind | 'both';
   readonly brief: boolean;
+  readonly minimal: boolean;
   readonly mistake?: unknown;
   readonly signals: boolean;
   readonly jobs?: number | undefined;
@@ -102,7 +108,7 @@ interface CheckArguments extends Omit<RunArguments, 'isolated'> {
 async function check(
   session: Session,
   selectors: readonly string[],
-  { host, brief, mistake, signals, ...args }: CheckArguments,
+  { host, minimal, mistake, signals, ...args }: CheckArguments,
   folder: string,
 ): Promise<ExitCode> {
   const { root, terminal } = session;
@@ -117,8 +123,10 @@ async function check(
   const all = await (mistake === undefined
     ? prepareCheck(root, tasks, folder, options.firstSeed)
     : prepareMistakeCheck(root, tasks, folder, mistake));
+  const brief = args.brief || minimal;
+  const select = minimal ? minimalVariants : briefVariants;
   const prepared = brief
-    ? { ...all, tasks: all.tasks.map(({ task, variants }) => ({ task, variants: briefVariants(variants) })) }
+    ? { ...all, tasks: all.tasks.map(({ task, variants }) => ({ task, variants: select(variants) })) }
     : all;
   const variantCount = prepared.tasks.flatMap(({ variants }) => variants).length;
   // The report repeats these problems, but it may be minutes away.

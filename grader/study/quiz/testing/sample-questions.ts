@@ -1,11 +1,12 @@
 import { encodeSeed } from '../../../harness/suite/seed-version.ts';
+import { isFullRun } from '../../../testing/sample.ts';
 import type { Figure, QuizQuestion } from '../question.ts';
 import { TOPICS, type TopicName } from '../quiz-topics.ts';
 import { createQuiz, QUIZ_SEED_VERSION } from '../quiz.ts';
 import { range } from '../sampling.ts';
 
-/** Multiplies the samples, for a longer check after changing a generator. */
-const SCALE = Number(process.env['QUIZ_SAMPLE_SCALE'] ?? 1);
+/** Multiplies the samples. */
+const SCALE = isFullRun ? 5 : 1;
 
 const QUIZ_LENGTH = 5;
 const samples = new Map<TopicName, QuizQuestion[]>();

@@ -12,7 +12,6 @@ import { discover } from '../../../workbook/discover.ts';
 import { referenceIn } from '../../../workbook/reference-in.ts';
 import { taskFolder } from '../../../workbook/task-folders.ts';
 import { collectTypes } from './collect-types.ts';
-import { isSelected } from '../../../testing/task-selection.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const { tasks } = await discover(root);
@@ -38,7 +37,7 @@ test('the types include no solution, suite or mistake', () => {
 describe('the editor', () => {
   test('finds no error in any starter or reference', async () => {
     expect(tasks.length).toBeGreaterThanOrEqual(25);
-    for (const task of tasks.filter(isSelected)) {
+    for (const task of tasks) {
       const path = `${WORKBOOK_ROOT}/${taskFolder(task.id)}/${task.manifest.file}`;
       const reference = readFileSync(referenceIn(root, task.id) ?? '', 'utf8');
       for (const source of [(await loadStarter(root, task)) ?? 'no starter', reference])

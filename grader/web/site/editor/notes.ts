@@ -1,5 +1,5 @@
 // Creates all of the editor's widgets. CodeMirror finds out what was typed by reading the page, so a widget in the
-// wrong place changes the learner's code. Add a new kind here, and to `editor-input.suites.test.ts`.
+// wrong place changes the learner's code. Add a new kind here, and to `editor-input.slow.test.ts`.
 
 import type { Line, Range, Text } from '@codemirror/state';
 import { Decoration, WidgetType } from '@codemirror/view';

@@ -6,7 +6,7 @@ import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { readLastRun } from '../../progress/last-run.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { copyTask } from '../../testing/copy-task.ts';
-import { isSelected } from '../../testing/task-selection.ts';
+import { sample } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { releasedTasks } from './released-tasks.ts';
@@ -17,7 +17,7 @@ const { grade } = gradeIn(book);
 for (const { id } of releasedTasks) copyTask(book, id);
 const read = (path: string): string => readFileSync(join(book.root, path), 'utf8');
 
-test.for(releasedTasks.filter(isSelected).map((task) => [task.id, task] as const))(
+test.for(sample(releasedTasks).map((task) => [task.id, task] as const))(
   '%s: a learner who follows the lesson gets a result, hints and a report at every step',
   { timeout: 900_000 },
   async ([id, task]) => {

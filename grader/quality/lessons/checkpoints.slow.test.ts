@@ -9,14 +9,10 @@ import { emptyWorkbook } from '../../testing/workbook.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 import { releasedTasks } from './released-tasks.ts';
 import { gradeCode } from '../../testing/grade-code.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 
 const book = emptyWorkbook();
 const environment = diskEnvironment();
-const tasks = releasedTasks
-  .filter(isSelected)
-  .filter(({ manifest }) => manifest.checkpoints)
-  .map((task) => [task.id, task] as const);
+const tasks = releasedTasks.filter(({ manifest }) => manifest.checkpoints).map((task) => [task.id, task] as const);
 
 test.for(tasks)('%s: every checkpoint is formatted, and has no type error', async ([id, task]) => {
   copyTask(book, id);

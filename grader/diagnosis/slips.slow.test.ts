@@ -12,7 +12,6 @@ import { designsIn } from '../workbook/designs-in.ts';
 import { discover } from '../workbook/discover.ts';
 import { withTypeErrors } from './rank-type-errors.ts';
 import { diskEnvironment, findTypeErrors } from './syntax/type-errors.ts';
-import { isSelected } from '../testing/task-selection.ts';
 
 const { tasks } = await discover(root);
 const disk = diskEnvironment();
@@ -31,7 +30,7 @@ async function reportsOn(id: string, source: string, request?: Partial<RunnerReq
   return { result, screen: screenLines(view, options).join('\n'), details: taskViewLines(view, options).join('\n') };
 }
 
-test.each(tasks.filter(isSelected).map(({ id }) => id))('no design of %s has a slip', (id) => {
+test.each(tasks.map(({ id }) => id))('no design of %s has a slip', (id) => {
   const designs = [...(designsIn(root, id) ?? [])];
   expect(designs).not.toEqual([]);
   for (const [name, file] of designs) {
@@ -56,7 +55,7 @@ export function nextCommitIndex(view: CommitView): number {
 }
 ${helpers}`;
 
-test.runIf(isSelected(COMMITMENT))('errors whose code did not run appear only in the details', async () => {
+test('errors whose code did not run appear only in the details', async () => {
   const { screen, details } = await reportsOn(
     COMMITMENT,
     commitment(`if (held.length > 1000) {
@@ -70,7 +69,7 @@ test.runIf(isSelected(COMMITMENT))('errors whose code did not run appear only in
   }
 });
 
-test.runIf(isSelected(COMMITMENT))('a function that ends without a result in the failure is its cause', async () => {
+test('a function that ends without a result in the failure is its cause', async () => {
   const { result, screen } = await reportsOn(
     COMMITMENT,
     commitment(
@@ -84,7 +83,7 @@ test.runIf(isSelected(COMMITMENT))('a function that ends without a result in the
   expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [10] });
 });
 
-test.runIf(isSelected('whole-raft'))('a whole node’s reply that reaches nobody is named, with its line', async () => {
+test('a whole node’s reply that reaches nobody is named, with its line', async () => {
   const reference = readFileSync(join(root, 'solutions/electives/whole-raft/whole-raft.ts'), 'utf8');
   const source = reference.replace('ctx.reply(reply, caller);', 'ctx.reply(reply); // lost');
   const line = source.split('\n').findIndex((text) => text.endsWith('// lost')) + 1;

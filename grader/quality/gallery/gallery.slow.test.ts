@@ -5,13 +5,12 @@ import { expect, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { copyTask } from '../../testing/copy-task.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 
 /*
  * Each draft's screen and hints lie beside it. After a change to what learners read, rewrite them with
- * `npm run test:suites -- gallery --update`, and read the diff as a learner would.
+ * `npm run test:slow -- gallery --update`, and read the diff as a learner would.
  */
 
 const folder = join(import.meta.dirname, 'drafts');
@@ -34,7 +33,7 @@ test('every draft has its bugs listed', () => {
   expect(drafts.sort()).toEqual(Object.keys(bugs).sort());
 });
 
-test.for(Object.keys(bugs).filter((draft) => isSelected(taskOf(draft))))('%s', async (draft) => {
+test.for(Object.keys(bugs))('%s', async (draft) => {
   vi.stubEnv('COLUMNS', '80');
   const { id } = taskOf(draft);
   const { submission } = copies.find((task) => task.id === id) ?? expect.fail();

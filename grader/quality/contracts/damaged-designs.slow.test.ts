@@ -8,7 +8,6 @@ import { plain } from '../../report/terminal/paint.ts';
 import { runLines } from '../../report/terminal/run-lines.ts';
 import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
 import { runVariants } from '../../testing/harness/variants.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 import { discover } from '../../workbook/discover.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { damagedDesigns } from './damaged-designs.ts';
@@ -17,9 +16,9 @@ import { damagedDesigns } from './damaged-designs.ts';
 beforeEach(() => void vi.stubEnv('GRADE_STRICT', undefined));
 const { tasks } = await discover(root);
 const mistakes = await loadMistakes(root);
-const [count, seed] = [Number(process.env['DAMAGE_COUNT'] ?? 3), Number(process.env['DAMAGE_SEED'] ?? 3)];
+const [count, seed] = [3, 3];
 
-test.for(tasks.filter(isSelected))('damaged outputs in $id get a verdict and a report', async (task) => {
+test.for(tasks)('damaged outputs in $id get a verdict and a report', async (task) => {
   const designs = damagedDesigns(root, task, count, seed);
   const names = task.manifest.tests.filter(({ suite }, i) => suite === 'unit' || (i + seed) % 6 === 0);
   const wanted = (name: string) => names.some((one) => one.name === name);

@@ -7,12 +7,11 @@ import { discover } from '../workbook/discover.ts';
 import { applyMutant, mutantName } from './mutant.ts';
 import { mutateDesign } from './mutate-design.ts';
 import { readAllMutants } from './mutant-files.ts';
-import { isSelected } from '../testing/task-selection.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { tasks } = await discover(root);
 
-test.each(tasks.filter(isSelected).map(({ id }) => id))(
+test.each(tasks.map(({ id }) => id))(
   'the mutants of %s fit the current solutions, whatever their comments say',
   async (task) => {
     const designs = designsIn(root, task);

@@ -4,12 +4,11 @@ import { expect, test } from 'vitest';
 import { rankedLines } from '../../harness/localize/path/call-path.ts';
 import { sampleMistakes } from '../../quality/proof/faulty-programs.ts';
 import { gradeCode, root } from '../../testing/grade-code.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 import { discover } from '../../workbook/discover.ts';
 
 const { tasks } = await discover(root);
 
-test.for(tasks.filter(isSelected))('a mistake in $id gets a short path of its own lines', async (task) => {
+test.for(tasks)('a mistake in $id gets a short path of its own lines', async (task) => {
   const [{ code } = expect.fail()] = await sampleMistakes({ root, task }, 1);
   const options = { seeds: null, firstSeed: 1, explainsOneStep: true } as const;
   const { failure } = await gradeCode(task.id, code, { options, wanted: () => true });

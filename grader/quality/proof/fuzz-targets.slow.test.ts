@@ -7,18 +7,17 @@ import { discover } from '../../workbook/discover.ts';
 import { withFuzzTest } from '../../workbook/fuzz-targets.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { sampleSize } from '../../testing/sample.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 
 /** whole-raft's cases have up to five runs each, and take about a minute in all on an idle machine. */
 const caseCountOf = (id: string) => (id === 'whole-raft' ? 150 : 300);
-/** `.ci/run fuzz` sets a new seed each time. */
+/** `.ci/run all` sets a new seed each time. */
 const FIRST_SEED = Number(process.env['FUZZ_SEED'] ?? 10_000);
 const TIMEOUT_MS = 10 * 60 * 1000;
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const { tasks } = await discover(root);
 
-test.for(tasks.filter(isSelected))(
+test.for(tasks)(
   'the reference of $id passes its fuzz targets, and no case is discarded',
   { timeout: TIMEOUT_MS },
   async (task) => {

@@ -9,7 +9,6 @@ import { loadMutant } from './load-mutant.ts';
 import { readPlannedPuzzles, loadPuzzles } from './puzzles.ts';
 import { offeredSteps } from './manual-schedule.ts';
 import '../protocols/index.ts';
-import { isSelected } from '../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks } = await discover(root);
@@ -30,7 +29,7 @@ test('every planned puzzle has a solution and a unique name', async () => {
   expect(new Set(puzzles.map(({ name }) => name)).size).toBe(puzzles.length);
 });
 
-test.each(puzzles.filter(({ task }) => isSelected(task)))(
+test.each(puzzles)(
   '$name: the stored solution violates the rule at its last step, and the reference survives it',
   async ({ task, code, breaks, opening, schedule }) => {
     const part = partOf.get(task) ?? '';

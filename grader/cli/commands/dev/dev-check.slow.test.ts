@@ -67,6 +67,18 @@ test('--brief diagnoses one mutant per mistake, and still requires all others to
   expect(code).toBe(1);
 });
 
+test('--minimal grades the designs and only one mutant per mistake', async () => {
+  writeTemporarily(
+    OUR_MUTANTS,
+    `export const mutants = [{ mistake: 'L41-HALF', ${SURVIVING} }, { about: 'the same', ${SURVIVING} }];`,
+  );
+  const { code, out } = await grade('dev', 'check', 'one', '--minimal', '--json');
+  const [task] = (JSON.parse(out) as { tasks: unknown[] }).tasks;
+  expect(task).toMatchObject({ mutants: [{ withCode: 'L41-HALF' }], undiagnosed: [], slips: [], problems: [] });
+  expect(task).toHaveProperty('designs.0.design', 'reference');
+  expect(code).toBe(0);
+});
+
 test('--brief starts with a mutant’s firstSuite, and goes on if that passes', async () => {
   writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
   writeTemporarily(

@@ -10,10 +10,11 @@ import { discover } from '../../../workbook/discover.ts';
 import { referenceIn } from '../../../workbook/reference-in.ts';
 import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
 import { gradeInTerminal, type GradeTasks } from './testing/grade-in-terminal.ts';
-import { isSelected, selectedWithEarlierParts } from '../../../testing/task-selection.ts';
+import { sample } from '../../../testing/sample.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const { tasks } = await discover(root);
+const sampledTasks = sample(tasks, 1);
 const reference = (id: string) => readFileSync(referenceIn(root, id) ?? '', 'utf8');
 
 const COMMITMENT = 'task-03-commitment';
@@ -80,15 +81,10 @@ async function expectSameBugApartFromColumns(inBrowser: Grade, name: keyof typeo
 }
 
 beforeAll(async () => {
-  const needed = selectedWithEarlierParts(tasks).map(({ id }) => id);
-  site = await buildTestSite(tasks.every(isSelected) ? {} : { tasks: needed });
+  site = await buildTestSite();
   inTerminal = await gradeInTerminal(root);
   // One command takes half the time of one per task. A capstone would pick up the other references as earlier parts.
-  const ids = tasks
-    .filter(isSelected)
-    .filter(({ own }) => !own)
-    .map(({ id }) => id);
-  if (ids.length === 0) return;
+  const ids = sampledTasks.filter(({ own }) => !own).map(({ id }) => id);
   for (const result of await inTerminal(ids, Object.fromEntries(ids.map((id) => [id, reference(id)])), SEEDS))
     terminalResults.set(keyOf(result.task, { [result.task]: reference(result.task) }, SEEDS), result);
 }, 900_000);
@@ -100,49 +96,44 @@ describe.runIf(hasBrowser())('Chromium gives the result of the command line', ()
     inChromium = await gradeInBrowser(root, site, (url) => page.goto(url, { waitUntil: 'commit' }));
   });
 
-  test.each(tasks.filter(isSelected).map(({ id }) => id))('for the reference of %s', (id) =>
-    expectReferenceToPass(inChromium, id),
-  );
+  test.each(sampledTasks.map(({ id }) => id))('for the reference of %s', (id) => expectReferenceToPass(inChromium, id));
 
-  test.runIf(isSelected(COMMITMENT)).each(Object.entries(BUGS))('for %s', async (_, [statement, pattern]) => {
+  test.each(Object.entries(BUGS))('for %s', async (_, [statement, pattern]) => {
     expect(JSON.stringify(await expectSameResult(inChromium, COMMITMENT, commitmentWith(statement)))).toMatch(pattern);
   });
 
   // The command line can't be compared, because Node.js may lack `Temporal`.
-  test.runIf(isSelected(COMMITMENT))('and rejects Temporal.Now', async () => {
+  test('and rejects Temporal.Now', async () => {
     const result = await inChromium(COMMITMENT, commitmentWith(`${TERM_CHECK} Temporal.Now.instant();`));
     expect(result.tests.map(({ failure }) => failure?.finding)).toContain('G-NONDET');
   });
 
-  test.runIf(isSelected(CAPSTONE))(
-    'for a capstone with a faulty, an unfinished and a correct earlier part',
-    async () => {
-      const { standIns } = await expectSameResult(
-        inChromium,
-        CAPSTONE,
-        {
-          [CAPSTONE]: reference(CAPSTONE),
-          ...commitmentWith('throw new Error("no");'),
-          'task-01-log-replication': reference('task-01-log-replication'),
-          'task-02-log-matching': `${readFileSync(tasks[1]?.submission ?? '', 'utf8')}\n// Started.\n`,
-        },
-        SEEDS,
-      );
-      expect(standIns?.find(({ task }) => task === COMMITMENT)?.fails).toBeDefined();
-      expect(standIns).toContainEqual({ task: 'task-02-log-matching' });
-    },
-  );
+  test('for a capstone with a faulty, an unfinished and a correct earlier part', async () => {
+    const { standIns } = await expectSameResult(
+      inChromium,
+      CAPSTONE,
+      {
+        [CAPSTONE]: reference(CAPSTONE),
+        ...commitmentWith('throw new Error("no");'),
+        'task-01-log-replication': reference('task-01-log-replication'),
+        'task-02-log-matching': `${readFileSync(tasks[1]?.submission ?? '', 'utf8')}\n// Started.\n`,
+      },
+      SEEDS,
+    );
+    expect(standIns?.find(({ task }) => task === COMMITMENT)?.fails).toBeDefined();
+    expect(standIns).toContainEqual({ task: 'task-02-log-matching' });
+  });
 });
 
-const firefoxTasks = [
-  COMMITMENT,
+const firefoxTasks = sample([
   'task-07-apply-channel',
+  COMMITMENT,
   'task-12-paxos-accept',
   'task-15-raft-vs-multi-paxos',
   'task-17-pbft',
-].filter(isSelected);
+]);
 
-describe.runIf(hasFirefox() && firefoxTasks.length > 0)('Firefox gives the result of the command line', () => {
+describe.runIf(hasFirefox())('Firefox gives the result of the command line', () => {
   let inFirefox: Grade;
   beforeAll(async () => {
     inFirefox = await gradeInBrowser(root, site, openInFirefox);
@@ -150,13 +141,12 @@ describe.runIf(hasFirefox() && firefoxTasks.length > 0)('Firefox gives the resul
 
   test.each(firefoxTasks)('for the reference of %s', (id) => expectReferenceToPass(inFirefox, id));
 
-  test.runIf(isSelected(COMMITMENT)).each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)(
-    'for %s',
-    (name) => expectSameBugApartFromColumns(inFirefox, name),
+  test.each(['a wrong comparison', 'the real clock', 'an unhandled rejection'] as const)('for %s', (name) =>
+    expectSameBugApartFromColumns(inFirefox, name),
   );
 });
 
-describe.runIf(hasWebKit() && isSelected(COMMITMENT))('WebKit gives the result of the command line', () => {
+describe.runIf(hasWebKit())('WebKit gives the result of the command line', () => {
   let inWebKit: Grade;
   beforeAll(async () => {
     inWebKit = await gradeInBrowser(root, site, openInWebKit);

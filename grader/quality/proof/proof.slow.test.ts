@@ -7,12 +7,11 @@ import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 import { isFullRun } from '../../testing/sample.ts';
-import { isSelected } from '../../testing/task-selection.ts';
 import type { TaskCheck } from '../../authoring/check.ts';
 
 const TIMEOUT_MS = 60 * 60 * 1000;
-/** Two tasks are checked at once, and every further process has to warm up its own JIT. */
-const JOBS = Math.ceil(availableParallelism() / 2);
+/** A full run has the machine to itself, and checks two tasks at once. Every further process has to warm up its own JIT. */
+const JOBS = isFullRun ? Math.ceil(availableParallelism() / 2) : 1;
 
 /** The findings and verdicts of failures that need no fact (`failure.wrong`), and the reasons. */
 const WITHOUT_FACT: Readonly<Record<string, string>> = {
@@ -38,19 +37,18 @@ beforeAll(async () => {
 
 // whole-raft takes longest, so it starts first.
 const ids = [...tasks, ...broken]
-  .filter(isSelected)
   .map(({ id }) => id)
   .sort((a, b) => Number(b === 'whole-raft') - Number(a === 'whole-raft'));
 
-test.concurrent.for(ids)(
+test.for(ids)(
   '%s: correct designs pass, every mutant is killed with a fact, and every mistake is diagnosed',
-  { timeout: TIMEOUT_MS },
+  { timeout: TIMEOUT_MS, concurrent: isFullRun },
   async (task) => {
     const { code, out, err } = await grade(
       'dev',
       'check',
       task,
-      ...(isFullRun ? [] : ['--brief']),
+      ...(isFullRun ? [] : ['--minimal']),
       '--jobs',
       String(JOBS),
       '--json',

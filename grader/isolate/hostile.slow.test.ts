@@ -89,7 +89,7 @@ const oddFiles: readonly SubmissionCase[] = [
   { id: 'I09 is a folder', of: 'commitment', put: (file) => mkdirSync(file), expect: ['not-run'], says: /is a folder/ },
 ];
 
-const sampled = process.env['ALL_HOSTILE_CASES'] ? hostileCases : sample(hostileCases);
+const sampled = sample(hostileCases);
 const rows: readonly SubmissionCase[] = [
   ...hostileCases.filter((row) => sampled.includes(row) || row.id.includes('canary')).map(toSubmissionCase),
   ...oddFiles,

@@ -19,7 +19,6 @@ import { explainStandstill } from './explain-standstill.ts';
 import { startingPointsOf } from './play-setup.ts';
 import { LiveRun, type LiveRunSetup } from './live-run.ts';
 import '../protocols/index.ts';
-import { isSelected } from '../testing/task-selection.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { tasks } = await discover(root);
@@ -92,23 +91,20 @@ async function playSolution({ task, code, breaks, schedule, opening }: Puzzle) {
   return { ...played, buttons };
 }
 
-test.each(puzzles.filter(({ task }) => isSelected(task)))(
-  '$name: buttons solve the puzzle, and no text shows a digest or raw object',
-  async (puzzle) => {
-    const { index, buttons } = await playSolution(puzzle);
-    expect(buttons).not.toContain(undefined);
-    expect(index.diagram.ending?.rule).toContain(checkersNamed([puzzle.breaks])[0]?.name);
-    expect([...new Set([...textsOf(index), ...buttons])].filter((text) => UNREADABLE.test(text ?? ''))).toEqual([]);
-    const markedAt = (row: number) => gridAt(index, row).rows.filter(({ offendingIndex }) => offendingIndex);
-    expect(markedAt(index.last - 1)).toEqual([]);
-    if (puzzle.breaks === 'LC') {
-      const [marked] = markedAt(index.last);
-      expect(index.diagram.ending?.summary).toMatch(
-        new RegExp(`^${marked?.id} .* lacks entry ${marked?.offendingIndex} `),
-      );
-    }
-  },
-);
+test.each(puzzles)('$name: buttons solve the puzzle, and no text shows a digest or raw object', async (puzzle) => {
+  const { index, buttons } = await playSolution(puzzle);
+  expect(buttons).not.toContain(undefined);
+  expect(index.diagram.ending?.rule).toContain(checkersNamed([puzzle.breaks])[0]?.name);
+  expect([...new Set([...textsOf(index), ...buttons])].filter((text) => UNREADABLE.test(text ?? ''))).toEqual([]);
+  const markedAt = (row: number) => gridAt(index, row).rows.filter(({ offendingIndex }) => offendingIndex);
+  expect(markedAt(index.last - 1)).toEqual([]);
+  if (puzzle.breaks === 'LC') {
+    const [marked] = markedAt(index.last);
+    expect(index.diagram.ending?.summary).toMatch(
+      new RegExp(`^${marked?.id} .* lacks entry ${marked?.offendingIndex} `),
+    );
+  }
+});
 
 test('names a block by a letter, points out a conflicting vote and keeps the full state available', async () => {
   const { run, index, buttons } = await playSolution(
@@ -122,30 +118,27 @@ test('names a block by a letter, points out a conflicting vote and keeps the ful
   expect(details.find((field) => field.startsWith('signed: '))).toMatch(/"type":"prevote"\}\}$/);
 });
 
-test.each(playableTasks().filter(isSelected))(
-  '%s: runs by itself, survives random faults, and replays alike',
-  async (task) => {
-    const { run, index, part, open, update, runUntil } = await openRun(task);
-    const hasProgress = () => /\b(?:applies|decides|executes|returns|commits)\b/.test(sentenceOf(index, index.last));
-    await runUntil(hasProgress);
-    const faulty = { hasRequests: true, hasFaults: true };
-    for (let step = 0; step < 150; step++) await run.advance(faulty);
-    const { hash, patch } = update(faulty);
-    expect(patch.ending).toBeNull();
-    expect(run.schedule.some(({ choice }) => choice.do === 'crash' || choice.do === 'cut')).toBe(true);
-    const unreadable = nodeFactoryOf(part).isWholeNode ? WRAPPER : UNREADABLE;
-    expect([...new Set(textsOf(index))].filter((text) => unreadable.test(text))).toEqual([]);
+test.each(playableTasks())('%s: runs by itself, survives random faults, and replays alike', async (task) => {
+  const { run, index, part, open, update, runUntil } = await openRun(task);
+  const hasProgress = () => /\b(?:applies|decides|executes|returns|commits)\b/.test(sentenceOf(index, index.last));
+  await runUntil(hasProgress);
+  const faulty = { hasRequests: true, hasFaults: true };
+  for (let step = 0; step < 150; step++) await run.advance(faulty);
+  const { hash, patch } = update(faulty);
+  expect(patch.ending).toBeNull();
+  expect(run.schedule.some(({ choice }) => choice.do === 'crash' || choice.do === 'cut')).toBe(true);
+  const unreadable = nodeFactoryOf(part).isWholeNode ? WRAPPER : UNREADABLE;
+  expect([...new Set(textsOf(index))].filter((text) => unreadable.test(text))).toEqual([]);
 
-    const nodes = index.diagram.nodes.map(({ id }) => id);
-    expect(readPlayedRun(JSON.stringify({ task, schedule: run.schedule }), '', { task, nodes })).toEqual(run.schedule);
-    expect((await playManualRun(part, run.schedule, open)).run.trace.hash()).toBe(hash);
-    // Rewinding draws the run again from its schedule.
-    const replayed = await openRun(task);
-    await replayed.run.replay(run.schedule.slice(replayed.run.schedule.length));
-    replayed.update();
-    expect(replayed.index.diagram).toEqual(index.diagram);
-  },
-);
+  const nodes = index.diagram.nodes.map(({ id }) => id);
+  expect(readPlayedRun(JSON.stringify({ task, schedule: run.schedule }), '', { task, nodes })).toEqual(run.schedule);
+  expect((await playManualRun(part, run.schedule, open)).run.trace.hash()).toBe(hash);
+  // Rewinding draws the run again from its schedule.
+  const replayed = await openRun(task);
+  await replayed.run.replay(run.schedule.slice(replayed.run.schedule.length));
+  replayed.update();
+  expect(replayed.index.diagram).toEqual(index.diagram);
+});
 
 describe('a Raft cluster', () => {
   const task = 'task-01-log-replication';

@@ -3,18 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { loadMutant } from '../../authoring/load-mutant.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { initialSchedule, openManualRun, playRandomSteps } from '../../harness/protocol/manual-run.ts';
+import { sample } from '../../testing/sample.ts';
 import { discover } from '../../workbook/discover.ts';
 import { gradeDesigns } from '../proof/designs.ts';
 import { applyChange } from './apply-change.ts';
 import { catalogues } from './catalogue/index.ts';
 import { playChange } from './play-change.ts';
 
-// Takes minutes, so it is in neither tier. After editing the catalogue, run `npx vitest run --mode evidence`.
-
 const root = join(import.meta.dirname, '../../..');
 const { tasks } = await discover(root);
 const cases = catalogues.flatMap((catalogue) => catalogue.changes.map((plan) => [plan.name, plan, catalogue] as const));
-const casesThatBreak = (what: string) => cases.filter(([, { breaks }]) => breaks === what);
+const casesThatBreak = (what: string) => sample(cases.filter(([, { breaks }]) => breaks === what));
 const [SEEDS, STEPS_PER_SEED, STALLED_TIMEOUTS] = [200, 200, 300];
 
 describe('the keys of the code changes', () => {
