@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { installPackageManagers, type RunCommand } from '../testing/package-managers.ts';
 import { scratchFolder } from '../testing/scratch.ts';
+import { isFullRun } from '../testing/sample.ts';
 
 const repository = join(import.meta.dirname, '../..');
 const SUBMISSION = 'task-01-log-replication/log-replication.ts';
@@ -62,15 +63,19 @@ beforeAll(async () => {
 });
 
 // Yarn takes longest, so it starts first. Only Bun reads npm's lock file, which is missing after `grade init`.
-test.concurrent.each([
-  { manager: 'yarn', source: 'clone', hasLockFile: true },
+const ONE_CASE_PER_MANAGER = [
+  { manager: 'yarn', source: 'hand-out', hasLockFile: true },
   { manager: 'pnpm', source: 'clone', hasLockFile: true },
   { manager: 'bun', source: 'clone', hasLockFile: true },
-  { manager: 'yarn', source: 'hand-out', hasLockFile: true },
+] as const;
+const FURTHER_CASES = [
+  { manager: 'yarn', source: 'clone', hasLockFile: true },
   { manager: 'pnpm', source: 'hand-out', hasLockFile: true },
   { manager: 'bun', source: 'hand-out', hasLockFile: true },
   { manager: 'bun', source: 'hand-out', hasLockFile: false },
-] as const)(
+] as const;
+
+test.concurrent.each([...ONE_CASE_PER_MANAGER, ...(isFullRun ? FURTHER_CASES : [])])(
   '$manager installs a $source and runs its own grader (lock file: $hasLockFile)',
   async ({ manager, source, hasLockFile }) => {
     const book = scratchFolder('my book ');

@@ -12,6 +12,7 @@ import { designsIn } from '../workbook/designs-in.ts';
 import { discover } from '../workbook/discover.ts';
 import { withTypeErrors } from './rank-type-errors.ts';
 import { diskEnvironment, findTypeErrors } from './syntax/type-errors.ts';
+import { sample } from '../testing/sample.ts';
 
 const { tasks } = await discover(root);
 const disk = diskEnvironment();
@@ -30,7 +31,7 @@ async function reportsOn(id: string, source: string, request?: Partial<RunnerReq
   return { result, screen: screenLines(view, options).join('\n'), details: taskViewLines(view, options).join('\n') };
 }
 
-test.each(tasks.map(({ id }) => id))('no design of %s has a slip', (id) => {
+test.each(sample(tasks, 4).map(({ id }) => id))('no design of %s has a slip', (id) => {
   const designs = [...(designsIn(root, id) ?? [])];
   expect(designs).not.toEqual([]);
   for (const [name, file] of designs) {

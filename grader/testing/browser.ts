@@ -16,7 +16,14 @@ const DISABLED_FEATURES = [
   // This list overrides Playwright's own, so it repeats the entries that prevent lost input and background requests.
   'PaintHolding,MediaRouter,OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch',
 ];
-const FLAGS = ['--disable-gpu', '--disable-software-rasterizer', `--disable-features=${DISABLED_FEATURES.join()}`];
+/** Optimising esbuild's WebAssembly takes two seconds of CPU time in each page, which a test never gains back. */
+const JS_FLAGS = '--js-flags=--liftoff --no-wasm-tier-up --no-wasm-dynamic-tiering';
+const FLAGS = [
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  JS_FLAGS,
+  `--disable-features=${DISABLED_FEATURES.join()}`,
+];
 const LAUNCH_OPTIONS = { args: FLAGS, ...(executable !== undefined && { executablePath: executable }) };
 
 let started: Promise<Browser> | undefined;

@@ -6,6 +6,7 @@ import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { fakeTask } from '../../testing/fake-task.ts';
 import { scratchFolder } from '../../testing/scratch.ts';
+import { sample } from '../../testing/sample.ts';
 import { discover } from '../../workbook/discover.ts';
 import { releasedVersionsOf } from '../../workbook/released-designs.ts';
 import type { Attempt } from './attempt.ts';
@@ -116,10 +117,11 @@ test('a clone of this workbook has only starters, and raises no doubt', async ()
   );
   const files = tracked.map(({ parentPath, name }) => join(parentPath, name));
   const clone = Object.fromEntries(files.map((file) => [relative(root, file), readFileSync(file)]));
-  const found = await readFiles(clone, [...all], [...all]);
+  const assigned = sample(all, 2);
+  const found = await readFiles(clone, [...assigned], [...all]);
   expect([found.holds, found.warnings]).toEqual([[], []]);
   expect(found.copies.map(({ task, isInOwnPlace }) => [task.id, isInOwnPlace]).sort()).toEqual(
-    all.map(({ id }) => [id, true]).sort(),
+    assigned.map(({ id }) => [id, true]).sort(),
   );
 });
 

@@ -11,6 +11,7 @@ import { runVariants } from '../../testing/harness/variants.ts';
 import { discover } from '../../workbook/discover.ts';
 import { referenceIn } from '../../workbook/reference-in.ts';
 import { damagedDesigns } from './damaged-designs.ts';
+import { sample } from '../../testing/sample.ts';
 
 // Narration and diagnosis are allowed to give up on malformed data.
 beforeEach(() => void vi.stubEnv('GRADE_STRICT', undefined));
@@ -18,7 +19,7 @@ const { tasks } = await discover(root);
 const mistakes = await loadMistakes(root);
 const [count, seed] = [3, 3];
 
-test.for(tasks)('damaged outputs in $id get a verdict and a report', async (task) => {
+test.for(sample(tasks, 2))('damaged outputs in $id get a verdict and a report', async (task) => {
   const designs = damagedDesigns(root, task, count, seed);
   const names = task.manifest.tests.filter(({ suite }, i) => suite === 'unit' || (i + seed) % 6 === 0);
   const wanted = (name: string) => names.some((one) => one.name === name);

@@ -5,10 +5,11 @@ import { rankedLines } from '../../harness/localize/path/call-path.ts';
 import { sampleMistakes } from '../../quality/proof/faulty-programs.ts';
 import { gradeCode, root } from '../../testing/grade-code.ts';
 import { discover } from '../../workbook/discover.ts';
+import { sample } from '../../testing/sample.ts';
 
 const { tasks } = await discover(root);
 
-test.for(tasks)('a mistake in $id gets a short path of its own lines', async (task) => {
+test.for(sample(tasks, 3))('a mistake in $id gets a short path of its own lines', async (task) => {
   const [{ code } = expect.fail()] = await sampleMistakes({ root, task }, 1);
   const options = { seeds: null, firstSeed: 1, explainsOneStep: true } as const;
   const { failure } = await gradeCode(task.id, code, { options, wanted: () => true });

@@ -10,7 +10,7 @@ import { discover } from '../../../workbook/discover.ts';
 import { referenceIn } from '../../../workbook/reference-in.ts';
 import { gradeInBrowser, type Grade } from './testing/grade-in-browser.ts';
 import { gradeInTerminal, type GradeTasks } from './testing/grade-in-terminal.ts';
-import { sample } from '../../../testing/sample.ts';
+import { isFullRun, sample } from '../../../testing/sample.ts';
 
 const root = join(import.meta.dirname, '../../../..');
 const { tasks } = await discover(root);
@@ -19,8 +19,9 @@ const reference = (id: string) => readFileSync(referenceIn(root, id) ?? '', 'utf
 
 const COMMITMENT = 'task-03-commitment';
 const CAPSTONE = 'task-10-linearizable-kv';
-/** Further seeds repeat the same code, so only the bugs of task 3 get the default seeds. */
+/** Further seeds repeat the same code, so only the bugs of task 3 get the default seeds, and only in a full run. */
 const SEEDS = 1;
+const BUG_SEEDS = isFullRun ? undefined : SEEDS;
 const TERM_CHECK = 'if (termAt(quorumIndex) !== currentTerm) return commitIndex;';
 
 function commitmentWith(statement: string) {
@@ -73,7 +74,10 @@ async function expectReferenceToPass(inBrowser: Grade, id: string) {
 async function expectSameBugApartFromColumns(inBrowser: Grade, name: keyof typeof BUGS) {
   const [statement, pattern] = BUGS[name];
   const sources = commitmentWith(statement);
-  const [result, expected] = [await inBrowser(COMMITMENT, sources), await terminalResult(COMMITMENT, sources)];
+  const [result, expected] = [
+    await inBrowser(COMMITMENT, sources, BUG_SEEDS),
+    await terminalResult(COMMITMENT, sources, BUG_SEEDS),
+  ];
   const withoutColumns = (one: TaskResult) =>
     JSON.parse(JSON.stringify(one).replace(/"column":\d+/g, '"column":0')) as unknown;
   expect(withoutColumns(result)).toEqual(withoutColumns(expected));
@@ -99,12 +103,14 @@ describe.runIf(hasBrowser())('Chromium gives the result of the command line', ()
   test.each(sampledTasks.map(({ id }) => id))('for the reference of %s', (id) => expectReferenceToPass(inChromium, id));
 
   test.each(Object.entries(BUGS))('for %s', async (_, [statement, pattern]) => {
-    expect(JSON.stringify(await expectSameResult(inChromium, COMMITMENT, commitmentWith(statement)))).toMatch(pattern);
+    expect(
+      JSON.stringify(await expectSameResult(inChromium, COMMITMENT, commitmentWith(statement), BUG_SEEDS)),
+    ).toMatch(pattern);
   });
 
   // The command line can't be compared, because Node.js may lack `Temporal`.
   test('and rejects Temporal.Now', async () => {
-    const result = await inChromium(COMMITMENT, commitmentWith(`${TERM_CHECK} Temporal.Now.instant();`));
+    const result = await inChromium(COMMITMENT, commitmentWith(`${TERM_CHECK} Temporal.Now.instant();`), SEEDS);
     expect(result.tests.map(({ failure }) => failure?.finding)).toContain('G-NONDET');
   });
 
