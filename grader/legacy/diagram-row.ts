@@ -1,6 +1,11 @@
 import type { DiagramNode, DiagramRow } from '../harness/diagram/diagram.ts';
-import { isClient } from '../harness/node/node.ts';
-import type { Opening } from '../harness/transcript/opening.ts';
+import {
+  internalTimerOpening,
+  requestOpening,
+  RPC_TIMEOUT_OPENING,
+  WRITE_OPENING,
+  type Opening,
+} from '../harness/transcript/opening.ts';
 import { guessChange } from './guess-change.ts';
 
 /** Completes a row that was stored before version 1.2, from its labels and lines. */
@@ -26,17 +31,12 @@ function openingOf({ mark, label }: DiagramRow, node: string | undefined): Openi
     case 'message':
       return { kind: 'arrival' };
     case 'timer':
-      if (label === 'RPC times out') return { kind: 'phrase', text: 'gives up waiting for a reply' };
-      return label.endsWith(' timer')
-        ? { kind: 'timer', text: label }
-        : { kind: 'fallback', text: `continues (${label})` };
+      if (label === 'RPC times out') return RPC_TIMEOUT_OPENING;
+      return label.endsWith(' timer') ? { kind: 'timer', text: label } : internalTimerOpening(label);
     case 'client':
-      return {
-        kind: 'phrase',
-        text: `is asked ${isClient(node) ? '' : 'by a client '}to ${label.replace(/^client: /, '')}`,
-      };
+      return requestOpening(node, label.replace(/^client: /, ''));
     case 'write':
-      return { kind: 'phrase', text: 'finishes writing to its disk' };
+      return WRITE_OPENING;
     default:
       return { kind: mark === 'other' && label !== 'starts' ? 'fallback' : 'phrase', text: label };
   }

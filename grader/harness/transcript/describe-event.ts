@@ -17,7 +17,7 @@ import {
   describeRequest,
 } from './describe.ts';
 import { describeBehaviour } from './narrate-behaviour.ts';
-import type { Opening } from './opening.ts';
+import { internalTimerOpening, requestOpening, RPC_TIMEOUT_OPENING, WRITE_OPENING, type Opening } from './opening.ts';
 
 /** The words for one event. Transcripts, summaries, diagrams and stories select from them. */
 export interface EventDescription {
@@ -35,10 +35,7 @@ type LabelledDescription = EventDescription & { readonly label: string };
 
 const networkFaults = { lost: 'lost', cut: 'link cut', doubled: 'duplicated', held: 'held back' } as const;
 
-const WRITE_COMPLETION = {
-  label: 'written',
-  opening: { kind: 'phrase', text: 'finishes writing to its disk' },
-} as const;
+const WRITE_COMPLETION = { label: 'written', opening: WRITE_OPENING } as const;
 
 export function descriptionOf(event: TraceEvent): EventDescription {
   switch (event.kind) {
@@ -110,7 +107,7 @@ function describeTrigger(node: NodeId, event: NodeEvent): EventDescription {
       return {
         headline: `client ──${request}──▶ ${node}`,
         label: isClient(node) ? request : `client: ${request}`,
-        opening: { kind: 'phrase', text: `is asked ${isClient(node) ? '' : 'by a client '}to ${request}` },
+        opening: requestOpening(node, request),
       };
     }
     case 'start':
@@ -125,16 +122,12 @@ export function describeTimer(node: NodeId, name: string): LabelledDescription {
   const internal = (subject: string, label: string): LabelledDescription => ({
     headline: `${subject} ${label}`,
     label,
-    opening: { kind: 'fallback', text: `continues (${label})` },
+    opening: internalTimerOpening(label),
   });
   if (name.startsWith('work ')) return internal(`${node}'s`, 'state machine finishes');
   if (name.startsWith('soon ')) return internal(node, 'continues immediately');
   if (name.startsWith('after ')) return internal(`${node}'s`, 'delay ends');
-  if (name === 'rpc timeout')
-    return {
-      ...internal(`${node}'s`, 'RPC times out'),
-      opening: { kind: 'phrase', text: 'gives up waiting for a reply' },
-    };
+  if (name === 'rpc timeout') return { ...internal(`${node}'s`, 'RPC times out'), opening: RPC_TIMEOUT_OPENING };
   const label = `${name} timer`;
   return { headline: `${node}: its ${label} fires`, label, opening: { kind: 'timer', text: label } };
 }
