@@ -4,6 +4,7 @@ import { TraceBuilder } from '../../../testing/harness/trace-builder.ts';
 import type { Run } from '../../cluster/simulation.ts';
 import type { Message } from '../../node/node.ts';
 import type { TraceEvent } from '../../trace/events.ts';
+import { WRITE_OPENING } from '../../transcript/opening.ts';
 import { explainStall } from '../explain-stall.ts';
 import { storyOf } from './key-events.ts';
 
@@ -31,9 +32,12 @@ describe('a waiting client', () => {
       .step('S1', {}, from('C2', readBy('C2')));
 
   test('is explained by the event in which the leader handled its own request', () => {
-    expect(textOf(stalled(ignored(), 'C1'))).toMatch(
-      /^S1, .* from C1\.\nits state stays the same, and it sends nothing$/,
-    );
+    const run = stalled(ignored(), 'C1');
+    expect(storyOf(run).keyEvents?.map(({ nodes }) => nodes)).toEqual([['S1', 'C1']]);
+    expect(textOf(run)).toMatchInlineSnapshot(`
+      "S1, the leader of term 1, receives read k (C1, request 1) from C1.
+      its state stays the same, and it sends nothing"
+    `);
   });
 
   test.each([
@@ -56,20 +60,27 @@ test('finds the request that a violation names', () => {
 });
 
 test('marks a completed write only if it gives an entry its majority', () => {
-  const storyWith = (S2: number) => {
+  const runWith = (S2: number) => {
     const trace = new TraceBuilder({ S1: leader })
       .stepAndPersist('S1', { log: [{ term: 1, command: { op: 'noop' } }], matchIndex: { S2, S3: 0 } })
       .step('S1', {}, { event: { kind: 'durable' } });
-    return textOf(stalled(trace, 'S1'), [1]);
+    return stalled(trace, 'S1');
   };
-  expect(storyWith(1)).toContain('S1 finishes writing to its disk.\nits state stays the same');
-  expect(storyWith(0)).not.toContain('finishes writing');
+  expect(textOf(runWith(1), [1])).toContain(WRITE_OPENING.text);
+  expect(textOf(runWith(0), [1])).not.toContain(WRITE_OPENING.text);
+  expect(textOf(runWith(1), [1])).toMatchInlineSnapshot(`
+    "At S1, the leader of term 1, the test timer fires, so it appends entry 1 of term 1.
+    S1 finishes writing to its disk.
+    its state stays the same, and it sends nothing"
+  `);
 });
 
 test('a throw comes with the event in which the sender stored NaN', () => {
   const trace = new TraceBuilder({ S1: leader, S2: {} }).step('S1', { nextIndex: { S2: NaN } });
   const run = { trace, error: { node: 'S2', ...from('S1', { type: 'Ping' }) } } as unknown as Run;
-  expect(textOf(run)).toContain('(S1 stores NaN in nextIndex.S2)');
+  const notes = storyOf(run).keyEvents?.flatMap((event) => event.notes ?? []);
+  expect(notes).toEqual([expect.stringMatching(/S1 .*NaN.*nextIndex\.S2/)]);
+  expect(textOf(run)).toContain(notes?.[0]);
 });
 
 describe('a server of unknown design', () => {
@@ -85,10 +96,12 @@ describe('a server of unknown design', () => {
       .step('S1', {}, from('C1', readBy('C1')))
       .reply('S1', 'C1', readBy('C1'), { type: 'error', code: 11 })
       .step('S1', status(true));
-    expect(explainStall(stalled(trace, 'S1'))?.lines[0]).not.toMatch(/error 11|heard from|sent nothing/);
+    expect(explainStall(stalled(trace, 'S1'))?.lines[0]).toMatchInlineSnapshot(
+      `"S1 leads term 1, with lastApplied 9. Its last timer fired at 0 ms. It is the only server, so it is a majority by itself."`,
+    );
     const stall = explainStall(stalled(trace.step('S1', {}, asked(readBy('D1'))), 'S1'));
     expect(stall?.unanswered).toBe(3);
-    expect(stall?.lines[1]).toBe('Volatile fields: isReady false, queue []');
+    expect(stall?.lines[1]).toMatch(/: isReady false, queue \[\]$/);
   });
 
   test('has its log drawn after the snapshot’s index', () => {

@@ -86,15 +86,19 @@ test('the election scene says what the screen shows', async () => {
   expect(guide.beat.text).toContain('S1’s will run out first');
   expect(screen()).toEqual(['S1 follower term 0 []', 'S2 follower term 0 []', 'S3 follower term 0 []']);
 
-  expect(await proceed()).toMatch(/^S1.*stands for election.*\n.*sends RequestVote.* to S2, S3\.$/);
+  expect(await proceed()).toMatchInlineSnapshot(`
+    "S1’s election timer fires, so it stands for election in term 1.
+    S1 finishes writing to its disk and sends RequestVote(term 1, last entry 0 of term 0) to S2, S3."
+  `);
+  expect(screen()[0]).toBe('S1 candidate term 1 []');
   expect(guide.beat.text).toContain('S1 has timed out, so it is a candidate in term 1');
 
-  expect((await proceed()).match(/S1 receives vote.*/g)).toEqual([expect.stringContaining('sends heartbeat')]);
+  expect((await proceed()).match(/^S1 .*vote.*/gm)).toEqual([expect.stringContaining('heartbeat')]);
   expect(guide.beat.text).toMatch(/^One “yes”.*S1 is the leader of term 1/);
 
-  expect((await proceed()).match(/S\d(?= receives heartbeat)/g)).toEqual(['S2', 'S3']);
+  expect((await proceed()).match(/^S\d(?= .*heartbeat.* S1)/gm)).toEqual(['S2', 'S3']);
 
-  expect(await proceed()).toContain('S3 receives vote(term 2) from S2, becomes the leader');
+  expect(await proceed()).toMatch(/^S3 .*vote\(term 2\).* S2.* leader/m);
   expect(guide.beat.text).toContain('S3 timed out, and has won term 2 with S2’s vote');
   expect(screen()).toEqual(['S1 down []', 'S2 follower term 2 []', 'S3 leader term 2 []']);
   expect(guide.beat.next).toBeUndefined();
@@ -109,16 +113,20 @@ test('the write scene says what the screen shows', async () => {
       ?.join(' ') ?? '';
   expect([guide.beat.text.slice(0, 16), logs()]).toEqual(['S1 is the leader', '[] [] []']);
 
-  expect(await proceed()).toContain('sends AppendEntries(entry 1) to S2, S3');
+  expect(await proceed()).toMatch(/AppendEntries\(entry 1\).* S2, S3/);
   expect(logs()).toBe('[1] [] []');
 
-  expect(await proceed()).toMatch(/S2 finishes writing to its disk and sends success to S1\.$/);
+  expect((await proceed()).split('\n').at(-1)).toMatchInlineSnapshot(
+    `"S2 finishes writing to its disk and sends success to S1."`,
+  );
   expect(guide.beat.text).toContain('S2 has written entry 1');
   expect(logs()).toBe('[1] [1] [1?]');
 
-  expect((await proceed()).match(/S1 receives.*/g)).toEqual([
-    expect.stringMatching(/commits entry 1, applies entry 1.*replies to the client.*: ok/),
-  ]);
+  expect((await proceed()).match(/^S1 .*/gm)).toMatchInlineSnapshot(`
+    [
+      "S1 receives success from S2, commits entry 1, applies entry 1, put x1: ok, and replies to the client's put x1: ok.",
+    ]
+  `);
   expect(logs()).toBe('[1*] [1] [1]');
 
   expect((await proceed()).match(/S\d(?= .*applies entry 1)/g)).toEqual(['S2', 'S3']);
@@ -149,7 +157,7 @@ test('the partition scene says what the screen shows', async () => {
   events += await proceed();
   expect(guide.beat.text).toContain('S1 saw a higher term and stepped down, and S2’s entry 2');
   expect(screen()).toEqual(['S1 follower term 2 [1* 2*]', ...majority('[1* 2*]')]);
-  expect(events.match(/^S1 .*replies to the client.*/gm)).toEqual([expect.stringContaining(': not ok')]);
+  expect(events.match(/^S1 .*client.*\bok\b.*/gm)).toEqual([expect.stringContaining(': not ok')]);
   expect(guide.beat.next).toBeUndefined();
 });
 
