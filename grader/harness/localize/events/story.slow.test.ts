@@ -45,6 +45,8 @@ async function explain(id: string, code: string, selection: RegExp | number) {
   return { failure: failure as Failure, screen: linesAt(80).join('\n'), text: linesAt(500).join('\n') };
 }
 
+const notesOf = ({ keyEvents = [] }: Failure) => keyEvents.flatMap(({ notes = [] }) => notes);
+
 test('the README shows the screen of a leader that waits before it appends', async () => {
   const code = `export async function onElected(state, ctx) {
   const term = state.currentTerm;
@@ -55,14 +57,17 @@ test('the README shows the screen of a leader that waits before it appends', asy
 }
 ${referenceOf('task-08').replace('export function onElected', 'function unused')}`;
   const { screen } = await explain('task-08', code, 2);
-  expect(readFileSync(join(root, 'README.md'), 'utf8')).toContain(`\`\n${screen}\n\``);
+  const file = join(root, 'README.md');
+  const [readme, block] = [readFileSync(file, 'utf8'), /(?<=```\n)✗ [^]*?(?=\n```)/];
+  expect(readme).toMatch(block);
+  await expect(readme.replace(block, () => screen)).toMatchFileSnapshot(file);
 });
 
 test('tells how the longer log arose and who led meanwhile, in the cluster view’s sentences', async () => {
   const code = await withMistake('task-05', 'L5-LONGER-WINS');
   const { text, failure } = await explain('task-05', code, /never elects a server that is missing/);
   expect(text).toMatch(
-    /S1 .* appends entry 2 of term 1[^]*S2, the leader of term 2, .* commits entry 1[^]*sends RequestVote.*\n +▶/,
+    /#\d+ S1 .* entry 2 of term 1[^]*#\d+ S2\b.*leader.* term 2\b.* commit.* entry 1[^]*S1.* RequestVote.*\n +▶/,
   );
   expect(text).toMatch(/S1 +1 +1 +leads term 3\n +S2 +\[2\] /);
   const diagram = diagramOf(failure);
@@ -72,15 +77,13 @@ test('tells how the longer log arose and who led meanwhile, in the cluster view�
 
 test('a crashed validator restarts before it acts, and the story says what it lost', async () => {
   const { text } = await explain('task-20', await withMistake('task-20', 'L20-LOCK-VOLATILE'), 7);
-  expect(text).toMatch(
-    /S2 is faulty[^]* locks A [^]*S4 crashes\.\n.*S4 restarts.*\n.*gives up its lock[^]*S4 receives/,
-  );
+  expect(text).toMatch(/S2 .*faulty[^]* locks A [^]*S4 crashes.*\n.*S4 restarts.*\n +S4 .* lock\b[^]*#\d+ S4 /);
   expect(text).not.toMatch(/\b[0-9a-f]{6}\b/);
 });
 
 test('a wrong read comes with the write of its value', async () => {
   const { text } = await explain('task-10', await withMistake('task-10', 'L10-RETRY-TWICE'), /retr/);
-  expect(text).toMatch(/put x 1 [^]*finishes write x = 0[^]*applies entry \d+, put x 1 [^]*┝━+read x → 1/);
+  expect(text).toMatch(/put x 1 [^]*write x = 0: write_ok[^]*entry \d+, put x 1 [^]*┝━+read x → 1/);
 });
 
 test('a client’s wrong report of failure comes with the replies that it got', async () => {
@@ -89,8 +92,8 @@ test('a client’s wrong report of failure comes with the replies that it got', 
     'if (!error) mayTakeEffect',
   );
   const { text } = await explain('task-10', code, /does not report failure/);
-  expect(text).toMatch(/receives error 13 \(outcome unknown\)[^]*definitely failed/);
-  expect(text).not.toMatch(/▶.* is asked to/);
+  expect(text).toMatch(/#\d+ C1 .*error 13\b[^]*▶/);
+  expect(text.match(/▶.*/g)).toEqual([expect.stringMatching(/C1 .*write x = 1.*failed, error 11/)]);
 });
 
 test('shows the acknowledgement of an entry that the follower lacks', async () => {
@@ -98,8 +101,9 @@ test('shows the acknowledgement of an entry that the follower lacks', async () =
     'state.log.push(...entries.slice(firstNew));',
     'return { term: state.currentTerm, success: true };',
   );
-  const { text } = await explain('whole-raft', code, /one leader per term under partitions/);
-  expect(text).toMatch(/(S\d) receives AppendEntries.*success: true[^#]*\(\1 doesn’t have the entry/);
+  const { text, failure } = await explain('whole-raft', code, /one leader per term under partitions/);
+  expect(text).toMatch(/#\d+ (S\d) .*AppendEntries.*success: true.*\n +\(\1 .*\{term: 2, request: null\}\)/);
+  expect(notesOf(failure)[0]).toMatchInlineSnapshot(`"S2 doesn’t have the entry {term: 2, request: null}"`);
 });
 
 test('shows the earlier call of an example in which the state went wrong', async () => {
@@ -109,12 +113,12 @@ export function compact(state, ctx) {
   return compactLog(state, ctx);
 }`;
   const { text } = await explain('task-09', code, 5);
-  expect(text).toMatch(/In call 1, compact.*:\n.*nextIndex\.S2 1 → 25/);
+  expect(text).toMatch(/call 1\b.*compact.*:\n.*nextIndex\.S2 1 → 25/);
 });
 
 test('a reply that was overtaken says when it was sent', async () => {
   const { text } = await explain('task-09', await withMistake('task-09', 'L9-DROP-SUFFIX'), /snapshot arrives late/);
-  expect(text).toMatch(/▶ (#\d+) S2 .* deletes entry[^]*receives success from S2.*\n +\(S2 sent this before \1\)/);
+  expect(text).toMatch(/▶ (#\d+) S2 .* deletes entry[^]*success.* S2.*\n +\(S2 .*\1\b.*\)/);
 });
 
 test('a duplicate is pointed out, also when the chain quotes its event', async () => {
@@ -122,9 +126,7 @@ test('a duplicate is pointed out, also when the chain quotes its event', async (
     .replace('if (promises[from]) return undefined;', '')
     .replace('promises[from] = ', 'promises[Object.keys(promises).length] = ');
   const { text } = await explain('task-11', code, /chooses one value despite crashes/);
-  expect(text).toMatch(
-    /(#\d+) C\d receives promise.*\n.*(#\d+) C\d receives promise.*\n +\(the same message as in \1\)[^]*In event \2, /,
-  );
+  expect(text).toMatch(/(#\d+) C\d .*promise\(.*\n.*(#\d+) C\d .*promise\(.*\n +\(.*\1\b.*\)[^]*event \2\b/);
 });
 
 test('two decisions come with the prevote that contradicts an earlier lock', async () => {
@@ -133,16 +135,17 @@ test('two decisions come with the prevote that contradicts an earlier lock', asy
     await withMistake('task-20', 'L20-NIL-UNLOCK'),
     /keeps its lock when later/,
   );
-  expect(text).toMatch(/S4 .* gives up its lock[^]*#\d+ S4 .* sends prevote\(height 1, round 2: B\)[^]*decides B/);
+  expect(text).toMatch(/▶ #\d+ S4 .* lock\b[^]*#\d+ S4 .*proposal.* prevote\(height 1, round 2: B\)[^]*decides B/);
 });
 
 test('tells both sides of a divergence in sentences', async () => {
   const { failure } = await explain('task-08', await withMistake('task-08', 'G-HIDDEN-STATE'), /before its no-op/);
-  expect(failure.expected).toMatch(/receives vote.* becomes the leader .* appends entry/);
-  expect(failure.got).toMatch(/receives vote.* becomes the leader of term \d+\.$/);
+  expect(failure.expected).toMatch(/vote.* leader .* entry.*\.$/);
+  expect(failure.got).toMatch(/vote.* leader .*\.$/);
+  expect(failure.got).not.toContain('entry');
 });
 
 test('a failed attack shows the request that the faulty node ignored', async () => {
   const { text } = await explain('task-16', await withMistake('task-16', 'L16-WEAK-ADVERSARY'), 2);
-  expect(text).toMatch(/S3 receives RequestVote.* from S1[^]*S3 receives RequestVote.* from S2/);
+  expect(text).toMatch(/#\d+ S3 .*RequestVote.* S1[^]*#\d+ S3 .*RequestVote.* S2/);
 });

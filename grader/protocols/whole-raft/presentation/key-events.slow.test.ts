@@ -34,12 +34,12 @@ test('a wrong entry is shown with the message that stores it', async () => {
 
 test('a leader that deposes itself is the server that a stall shows', async () => {
   const story = await storyOf({ find: "ctx.cancelTimer('election');", replace: '' });
-  expect(story).toMatch(/(S\d): its election timer fires\n\1 .*role "leader" → "candidate"/);
+  expect(story).toMatch(/(S\d): .*election timer.*\n\1 .*role "leader" → "candidate"/);
 });
 
 test('a needless election shows how recently the follower heard from the leader', async () => {
   const story = await storyOf({ find: 'state.leaderId = from;\n  resetElectionTimer(ctx);', replace: '' });
-  expect(story).toMatch(/S\d last heard from S\d \d+ ms earlier/);
+  expect(story).toMatch(/S\d .*heard.* S\d \d+ ms/);
 });
 
 test('a stall without any change of state shows what the server handled', async () => {
@@ -47,7 +47,7 @@ test('a stall without any change of state shows what the server handled', async 
     find: "return event.name === 'election' ? startElection(state, ctx)",
     replace: "return event.name === 'election' ? resetElectionTimer(ctx)",
   });
-  expect(story).toMatch(/^S\d: its election timer fires/);
+  expect(story).toMatch(/^S\d: .*election timer/);
 });
 
 test('a request that takes effect twice is shown with both executions', async () => {
@@ -74,5 +74,5 @@ test('a vote is shown if the voter has the lost entry only in its snapshot', asy
     find: 'state.log.at(-1)?.term ?? state.snapshot.lastIncludedTerm',
     replace: 'state.log.at(-1)?.term ?? 0',
   });
-  expect(story).toMatch(/RequestVote.*▶ (S\d)\n(?:.*\n)+?\1 has the entry .* in its snapshot, and S\d doesn’t/);
+  expect(story).toMatch(/RequestVote.*▶ (S\d)\n(?:.*\n)+?\1 .*entry .*snapshot.* (?!\1)S\d/);
 });

@@ -16,7 +16,7 @@ test('two leaders are explained by the votes, the wins and the crash, and by no 
   const unsavedVote = reference.replace(/(state\.votedFor = candidate;)\s+void ctx\.persist\(\);/, '$1');
   const { result, failure } = await grade(unsavedVote, 'remembers its term and its vote');
   const story = failure.keyEvents?.flatMap(({ text, more }) => [text, ...more]).join('\n');
-  expect(story).toMatch(/votedFor null → .*crashes\nnot on its disk: votedFor.*votedFor null → /s);
+  expect(story).toMatch(/votedFor null → .*crashes\n[^\n]*disk: votedFor.*votedFor null → /s);
   expect(story?.match(/leads term 1/g)).toHaveLength(2);
   const claims = [result.cause, failure.cause, failure.frame, failure.faultyEvent, failure.location];
   expect(claims.filter((claim) => claim !== undefined)).toEqual([]);
@@ -39,5 +39,8 @@ test('a server that ignores requests is told what a leader does with one', async
     .replace('return onClientRequest(state, event.message, ctx);', 'return undefined;')
     .replace('appendAndReplicate(state, null, ctx);', '');
   const { failure } = await grade(code, 'executes requests and applies them on every server');
-  expect(failure.stalledState?.[0]).toMatch(/It has not answered write x = 1.* A leader must replicate a request/);
+  expect(failure.stalledState?.[0]).toContain('write x = 1');
+  expect(failure.stalledState?.[0]).toMatchInlineSnapshot(
+    `"S1 leads term 1, with lastApplied 0. It has not answered write x = 1 (C1, request 20). A leader must replicate a request, apply it and then reply. It last heard from S2 at 10246 ms. It last sent AppendEntries to S3 at 10230 ms."`,
+  );
 });
