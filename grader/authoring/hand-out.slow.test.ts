@@ -11,6 +11,7 @@ import glob from 'fast-glob';
 import { ts } from 'ts-morph';
 import { expect, onTestFinished, test } from 'vitest';
 import { gradeIn } from '../cli/testing/grade-in.ts';
+import { readLastRun } from '../progress/last-run.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { scratchFolder } from '../testing/scratch.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
@@ -162,7 +163,7 @@ test('gives a learner starters, grading, hints and replays', async () => {
   writeFileSync(join(out, file), reference.replace('termAt(quorumIndex) !== currentTerm', 'false'));
   const graded = await grade('task-03', '--seeds', '1');
   expect(graded.code).toBe(1);
-  expect(graded.out).toContain('This failure is planned');
+  expect((await readLastRun(out, 'task-03-commitment')).result?.isPlannedFailure).toBe(true);
   expect((await grade('hint', 'task-03')).out).toMatch(/Most likely: [^]*\?/);
   const replayed = await grade(
     'replay',

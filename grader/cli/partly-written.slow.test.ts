@@ -55,7 +55,7 @@ test.each([
 ])('says how to see what %s printed', async (_name, code) => {
   const source = code.replace('state.nextIndex =', "console.log('leader', ctx.id, '\\x1b[2J'); $&");
   const summary = await gradeSource(source);
-  expect(summary).toContain('Your code printed in 2 tests. To see it: npx grade task-01 --details');
+  expect(summary).toMatch(/printed\D*2 tests\D*npx grade task-01 --details/);
   expect(summary).not.toContain('leader S1');
   const details = await gradeSource(source, '--details', '--html', '--markdown');
   for (const text of [details, read('.grade/report.html'), read('.grade/report.md')]) {

@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 import { buildArchive } from '../authoring/build-archive.ts';
 import { checkpointSources } from '../authoring/checkpoints/checkpoint-sources.ts';
 import { loadKnownSolutions } from '../class/uploads/known-solutions.ts';
+import { readLastRun } from '../progress/last-run.ts';
 import { readPractice } from '../progress/practice-store.ts';
+import { plannedView } from '../report/views/planned-view.ts';
 import type { RunResult, Task } from '../results/model.ts';
 import { copyTask } from '../testing/copy-task.ts';
 import { emptyWorkbook } from '../testing/workbook.ts';
@@ -29,26 +31,34 @@ function gradeSource(source: string, ...flags: string[]): Promise<string> {
   return output('7', '--seeds', '1', ...flags);
 }
 
+/** Returns the notice of the last grading, whose failure must be planned. */
+async function plannedNotice(): Promise<string> {
+  const { result } = await readLastRun(root, TASK);
+  return (result && plannedView(result))?.notice ?? expect.fail('The failure is not planned.');
+}
+
 test('a finished step is good news until the next is begun, and a trap is a question', async () => {
   const finished = await gradeSource(step1);
-  expect(finished).toMatch(/Step 2 of 3.*Step 1 passes\. Step 2 is next.*[Rr]equest 101 got no reply/);
+  expect(finished).toMatch(/Step 2 of 3.*Step 1 passes.*[Rr]equest 101 got no reply/);
+  expect(finished).toContain(await plannedNotice());
   expect(finished).toContain(`README.md:${lineOf(read(`tasks/${TASK}/README.md`), '# Step 2')} read step 2`);
   expect(finished).not.toContain('✗');
   expect(await gradeSource(step1.replace('ctx.apply(', 'state.waiting = []; $&'))).toMatch(/Step 2 of 3.*✗/);
 
   const answer = 'duplicate requests are not detected';
   const trap = await gradeSource(step2, '--markdown', '--html');
+  const notice = await plannedNotice();
   // The first hint names the mistake, and is closed.
   const [page = ''] = read('.grade/report.html')
     .replaceAll(/<details class="hint">[^]*?<\/details>/g, '')
     .split('id="mistakes"');
   for (const text of [trap, read('.grade/report.md'), page]) {
-    expect(text).toMatch(/This failure is planned[^]*What must a server remember/);
+    expect(text.split(notice)[1]).toContain('What must a server remember');
     expect(text).not.toContain(answer);
   }
-  expect(trap).toMatch(/What must a server remember.*In event #\d+, \w+ on S\d/);
+  expect(trap).toMatch(/What must a server remember.*#\d+, \w+ on S\d/);
   expect(trap).not.toMatch(/✗|> \d+ \|/);
-  expect(await gradeSource(step2.replace('ctx.apply(', 'console.log(1); $&'))).toContain('This failure is planned');
+  expect(await gradeSource(step2.replace('ctx.apply(', 'console.log(1); $&'))).toContain(notice);
   expect(await output('hint', '7')).toContain(answer);
   await output('hint', '7');
   const [, command = ''] = /npx grade (solution .*) $/.exec(await output('hint', '7')) ?? [];
@@ -76,7 +86,10 @@ test('a name of #harness that is not imported is reported as that', async () => 
   const screen = await gradeSource(step1.replace('void applyLoop', 'resetElectionTimer(ctx);\n$&'));
   expect(screen).toContain("resetElectionTimer is not imported. Add `import { resetElectionTimer } from '#harness';`");
   expect(screen).not.toContain('Cannot find name');
-  expect(await output('hint', '7')).toContain('does your file import it?');
+  expect((await grade('hint', '7')).out.split('\n\n')[1]?.replace(/line \d+/, 'line N')).toMatchInlineSnapshot(`
+    "  Look at line N. Where does each name on that line come from, and does your
+      file import it?"
+  `);
 });
 
 test('a step’s solution shows only that step, after a warning', async () => {

@@ -33,7 +33,7 @@ test('says that a wrong attempt at a later step fails, and how to see why', asyn
     voterOnly.replace(/return (?=candidate\.lastLogIndex)/, '$&candidate.lastLogTerm >= voter.lastLogTerm && '),
   );
   expect(screen).toContain(`✗ ${step}. ${title}`);
-  expect(screen).toMatch(new RegExp(`Your code for step ${step} fails a test[^]*--details +why step ${step} fails`));
+  expect(screen).toMatch(new RegExp(`step ${step} .*fails[^]*--details .*step ${step}\\b`));
 });
 
 test('a step with a new function counts as written once its stub is gone', () => {

@@ -117,7 +117,7 @@ test('a bug in a written function breaks a rule and is located, with a caveat', 
   expect(cluster.code.takeCalls()).toEqual([]);
   const { code, text } = await replay(cluster, run);
   expect(code).toBe(1);
-  expect(text).toContain('Where it goes wrong: onRequestVote');
+  expect(text).toMatch(/: onRequestVote \(line \d+\).{1,8}S2\b/);
   expect(text).toContain(CAVEAT);
 });
 

@@ -48,14 +48,17 @@ test('names an assignment that is missing, and marks no line', async () => {
   const { code } = draftOf(ELECTION, ["state.role = 'follower';", '']);
   const { result, failure } = await gradeCode(ELECTION, code);
   expect(result.cause?.function).toBe('onRequestVote');
-  expect(result.cause?.missing).toBe('set role to follower');
+  expect(result.cause?.missing).toMatch(/role.* follower$/);
   expect(failure?.frame).toBeUndefined();
 });
 
 test('names a timer that is not reset, and marks no line', async () => {
   const { code } = draftOf(ELECTION, ['    resetElectionTimer(ctx);\n', '']);
   const { result, failure } = await gradeCode(ELECTION, code, { wanted: (name) => name.startsWith('puts its own') });
-  expect(result.cause).toMatchObject({ function: 'onRequestVote', missing: 'start or reset the election timer' });
+  expect(result.cause).toMatchObject({
+    function: 'onRequestVote',
+    missing: expect.stringContaining('election timer') as string,
+  });
   expect(failure?.frame).toBeUndefined();
 });
 

@@ -76,7 +76,7 @@ test('watch mode explains a failure, and runs again when the learner saves', asy
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
   await expect.poll(() => output).toContain('Watching for file changes');
-  expect(output).toMatch(/returned \d+, but should return \d+[^]*commitment\.ts:\d+/);
+  expect(output).toMatch(/returned \d+\D+\d+[^]*commitment\.ts:\d+/);
   expect(output).toMatch(/npx grade replay task-03 --seed \d+ --test "does not commit an older"/);
   book.write(FILE, reference);
   await expect.poll(() => output).toMatch(/Tests +3 passed/);

@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readLastRun } from '../../progress/last-run.ts';
+import { likelyMistakeId } from '../../results/likely-mistake.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { gradeIn } from '../testing/grade-in.ts';
@@ -17,7 +19,8 @@ test("shows TypeScript's error for a misspelt field with the runtime error it ca
   expect(out).toMatch(
     /TypeError[^]*TypeScript says at commitment\.ts:\d+: Property 'matchindex' does not exist[^]*Did you mean\s+'matchIndex'\?/,
   );
-  expect(out).not.toContain('Most likely');
+  const { result } = await readLastRun(book.root, task);
+  expect(likelyMistakeId(result ?? expect.fail('No result was saved.'))).toBeUndefined();
 });
 
 test('ignores type errors in code that passes the tests', async () => {

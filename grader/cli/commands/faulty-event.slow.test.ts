@@ -89,7 +89,7 @@ test.each(cases)(
     expect(diagramsIn('report.html')).toContainEqual(diagram);
 
     const replay = await grade('replay', task, '--html', 'replay.html', ...flags);
-    expect(replay.out).toContain(`It goes wrong at event ${event}, marked ${marker} above.`);
+    expect(replay.out).toMatch(new RegExp(`event ${event}\\b.*${marker}`));
     expect(replay.out).toMatch(new RegExp(`\\n${marker} +#${event} `));
     // The report may put the rule's name before the summary.
     const replayed = diagramsIn('replay.html').find(

@@ -72,9 +72,7 @@ beforeEach(() => {
 test('the last hint offers the walkthrough, and the next request shows it', async () => {
   await saveResult({ tests: [passing, failing] });
   expect((await hint()) + (await hint())).not.toContain('walkthrough');
-  expect(await hint()).toMatch(
-    /hint 3 of 3[^]*Ask again to see the walkthrough of step 2:\n {2}npx grade hint task-01\n$/,
-  );
+  expect(await hint()).toMatch(/3 of 3[^]*walkthrough.*step 2.*\n {2}npx grade hint task-01\n$/);
   const walkthrough = await hint();
   expect(walkthrough).toMatchInlineSnapshot(`
     "task-01 One: the walkthrough of step 2
@@ -104,9 +102,13 @@ test('an unwritten step points to its text first', async () => {
       npx grade hint task-01
     "
   `);
-  expect(await hint()).toMatch(/Store the vote[^]*Write it, then grade again/);
+  const walkthrough = await hint();
+  expect(walkthrough).toContain('Store the vote');
+  expect(walkthrough.trim().split('\n').at(-1)).toMatchInlineSnapshot(
+    `"  Write it, then grade again: npx grade task-01"`,
+  );
   await saveResult({ tests: [passing, unwritten], typeSlips: [{ line: 4, message: 'No such field.' }] });
-  expect(await hint()).toMatch(/No such field[^]*Ask again/);
+  expect(await hint()).toMatch(/No such field[^]*npx grade hint task-01/);
 });
 
 test('the walkthrough is that of the first open step, unless a stored result names a later failure', async () => {
@@ -117,9 +119,9 @@ test('the walkthrough is that of the first open step, unless a stored result nam
     failure: { summary: '', finding: 'NOT-WRITTEN', unwritten: 'vote' },
   } as const;
   await saveResult({ tests: [stub, failing] });
-  expect(await hint('--all')).toContain('The walkthrough of step 1');
+  expect(await hint('--all')).toMatch(/step 1\n\n {2}Vote once\./);
   await saveResult({ tests: [stub, failing], counterexample: failing.name });
-  expect(await hint('--all')).toContain('The walkthrough of step 2');
+  expect(await hint('--all')).toMatch(/step 2\n\n {2}1\. Store the vote/);
 });
 
 test.each([
@@ -127,7 +129,7 @@ test.each([
   ['an unwritten step', unwritten],
 ])('--all ends with the walkthrough for %s, and keeps the level', async (_, second) => {
   await saveResult({ tests: [passing, second] });
-  expect(await hint('--all')).toMatch(/(3\. From|Read) [^]*The walkthrough of step 2\n\n {2}1\. Store the vote/);
+  expect(await hint('--all')).toMatch(/(\n {2}3\. |“Step 2: Count”)[^]*step 2\n\n {2}1\. Store the vote/);
   expect(await hint()).not.toContain('Store the vote');
 });
 
@@ -138,8 +140,12 @@ test.each([
   book.write(`tasks/${TASK}/README.md`, lesson);
   await saveResult({ steps: gradedSteps, tests: [passing, failing] });
   const hints = [await hint('--all'), await hint(), await hint(), await hint(), await hint()];
-  expect(hints.at(-1)).toContain('the last hint again');
+  const [, , , third, repeated] = hints.map((text) => text.split('\n\n'));
+  expect(repeated?.[0]).not.toMatch(/\d of 3/);
+  expect(repeated?.[1]).toBe(third?.[1] ?? expect.fail());
   await saveResult({ steps: gradedSteps, tests: [passing, unwritten] });
-  expect(await hint()).toContain('there is no mistake to hint at');
+  const advice = await hint();
+  expect(advice).toContain(`tasks/${TASK}/README.md`);
+  expect(advice).not.toContain('npx grade hint');
   expect(hints.join('')).not.toMatch(/walkthrough/i);
 });

@@ -88,15 +88,22 @@ const hint = async (...args: string[]): Promise<string> => {
 
 test('gives no hint before grading or after a pass', async () => {
   expect(await grade('hint')).toMatchObject({ code: 2, err: expect.stringContaining('Name one task') as unknown });
-  expect(await hint('1')).toBe('task-01 has not been graded yet. Grade it first: npx grade task-01\n');
+  expect(await hint('1')).toMatchInlineSnapshot(`
+    "task-01 has not been graded yet. Grade it first: npx grade task-01
+    "
+  `);
   await grade('1');
-  expect(await hint('1')).toContain('task-01 passed when it was graded last');
+  expect(await hint('1')).toMatchInlineSnapshot(`
+    "task-01 passed when it was graded last: there is nothing to hint at. npx grade
+    shows what comes next.
+    "
+  `);
   expect(await hint()).toBe(await hint('1'));
 });
 
 test('shows the load error instead of a hint', async () => {
   await grade('3');
-  expect(await hint('3')).toMatch(/no test was run\.\n.*part\.ts:1:22 does not compile/);
+  expect(await hint('3')).toMatch(/^.*task-03.*\n.*part\.ts:1:22 does not compile/);
 });
 
 test('gives three hints for the most likely mistake, then repeats the last with the fix', async () => {
@@ -109,8 +116,8 @@ test('gives three hints for the most likely mistake, then repeats the last with 
       The next hint: npx grade hint task-02
     "
   `);
-  expect(await hint('2')).toContain('hint 2 of 3, the rule\n\n  The rule of X-ONE.');
-  expect(await hint('2')).toContain('hint 3 of 3, the fix\n\n  Fix X-ONE.');
+  expect(await hint('2')).toMatch(/2 of 3.*rule\n\n {2}The rule of X-ONE\./);
+  expect(await hint('2')).toMatch(/3 of 3.*fix\n\n {2}Fix X-ONE\./);
   const last = await hint('2');
   expect(last).toMatchInlineSnapshot(`
     "task-02 A fixture: the last hint again, and the fix in short
@@ -183,12 +190,16 @@ test("shows the failure's details when no known mistake matches", async () => {
     "
   `);
   await saveFailingRun({ verdict: 'timeout', failure: { summary: 'Nothing came back.' } });
-  expect(await hint('2', '--all')).toContain('The test is “b” (Raft §5).');
+  expect(await hint('2', '--all')).toMatch(/1\. .*“b” \(Raft §5\)/);
 });
 
 test('gives no hint for unwritten code or an interrupted run', async () => {
   await saveFailingRun({ verdict: 'learner-error', failure: { summary: 'not yet', finding: 'NOT-WRITTEN' } });
-  expect(await hint('2')).toContain('not written yet');
+  expect(await hint('2')).toMatchInlineSnapshot(`
+    "task-02 is not written yet, or only in part, so there is no mistake to hint at.
+    What to write: tasks/task-02-bad/README.md
+    "
+  `);
   const { result } = JSON.parse(readFileSync(join(book.root, '.grade/last/task-02-bad.json'), 'utf8')) as {
     result: TaskResult;
   };
@@ -202,7 +213,11 @@ test('gives no hint for unwritten code or an interrupted run', async () => {
   };
   const saved = { version: 1, workbookVersion: WORKBOOK_VERSION, result: interrupted };
   writeFileSync(join(book.root, '.grade/last/task-02-bad.json'), JSON.stringify(saved));
-  expect(await hint('2')).toContain('ended before anything had failed');
+  expect(await hint('2')).toMatchInlineSnapshot(`
+    "The last grading of task-02 ended before anything had failed. Grade it again:
+    npx grade task-02
+    "
+  `);
 });
 
 test('gives three hints about the faulty function when no known mistake matches', async () => {
@@ -223,13 +238,21 @@ test('gives three hints about the faulty function when no known mistake matches'
     },
   });
   const [question, place, last] = [await hint('2'), await hint('2'), await hint('2')];
-  expect(question.replaceAll(/\s+/g, ' ')).toContain('The test is “b” (Raft §5). In which event');
-  expect(place).toContain('It goes wrong in part (line 4).');
-  expect(last.replaceAll(/\s+/g, ' ')).toContain('what to do next Work through this case on paper');
+  expect(question).toMatch(/“b” \(Raft §5\)[^]*event[^]*\?/);
+  expect(place).toContain('part (line 4)');
+  expect(last).toMatchInlineSnapshot(`
+    "task-02 A fixture: hint 3 of 3, what to do next
+
+      Work through this case on paper, following the lesson:
+      tasks/task-02-bad/README.md
+
+      That was the last hint. Fix it, then grade again: npx grade task-02
+    "
+  `);
   expect(question + place + last).not.toMatch(/term (becomes|stays)/);
   // The second hint for a known mistake also names the faulty function.
   await saveFailingRun({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');
-  expect(await hint('2', '--all')).toContain('It goes wrong in part (line 4). The rule of X-TWO.');
+  expect(await hint('2', '--all')).toMatch(/2\. .*part \(line 4\).*The rule of X-TWO\./);
 });
 
 test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {
@@ -258,5 +281,5 @@ test.each([
 
 test("accepts a task's folder as the argument", async () => {
   const { out } = await finish(start(['hint', '.'], join(book.root, 'tasks/task-01-good')));
-  expect(out).toContain('task-01 passed');
+  expect(out).toBe(await hint('1'));
 });

@@ -58,7 +58,9 @@ test('an updated hand-out has no walkthrough, and mentions none', async () => {
   symlinkSync(join(repository, 'node_modules'), join(out, 'node_modules'), 'junction');
   const learner = gradeIn({ ...book, root: out });
   await learner.grade('12');
-  expect((await learner.grade('hint', '12', '--all')).out).toContain('there is no mistake to hint at');
+  const { out: advice } = await learner.grade('hint', '12', '--all');
+  expect(advice).toContain(LESSON);
+  expect(advice).not.toMatch(/walkthrough/i);
 
   const site = ['site', scratchFolder(), '--from', out];
   expect((await grade(...site, '--public-source')).err).toMatch(/the\swalkthroughs/);

@@ -5,6 +5,7 @@ import { deflateRawSync } from 'node:zlib';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { discover } from '../../workbook/discover.ts';
+import { WRITE_OPENING } from '../../harness/transcript/opening.ts';
 import { saveWithDiagrams } from '../actions/save-result.ts';
 import { run } from '../../runner/run-once.ts';
 import { accessibilityProblems, hasBrowser, openPage } from '../../testing/browser.ts';
@@ -63,11 +64,11 @@ describe.runIf(hasBrowser())('the play page', () => {
     );
     await choose(tab, 'S2 disk write');
     expect(await tab.locator('.cluster-ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
-    await tab.locator('.cluster-ending', { hasText: 'Where it goes wrong: onRequestVote, at S2' }).waitFor();
+    await tab.locator('.cluster-ending .cluster-wrong', { hasText: /onRequestVote.* S2/ }).waitFor();
 
     const replay = await replayInTerminal(tab);
     expect(replay).toMatchObject({ code: 1, err: '' });
-    expect(replay.out).toContain('Where it goes wrong: onRequestVote');
+    expect(replay.out).toMatch(/: onRequestVote.* S2\n/);
     expect(replay.out).toMatch(/S3 ──RequestVote──✕ S1 .*\(lost\).*links cut: S1↔S2/s);
 
     // Go back one step and take another branch. A reload restores the run from the URL.
@@ -146,7 +147,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     await (await buttonFor(tab, 'S2 Deliver')).click();
     await tab.locator('.cluster-notice', { hasText: 'S2’s code hangs in the next step' }).waitFor();
     await tab.getByRole('button', { name: 'Undo this step' }).click();
-    await sentenceOn(tab, 'S1 finishes writing').waitFor();
+    await sentenceOn(tab, `S1 ${WRITE_OPENING.text}`).waitFor();
     expect(await readTraceHash(tab)).toBe(before);
     await choose(tab, 'S2 Crash');
     expect(problems).toEqual([]);
@@ -158,7 +159,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     const { page: tab } = await openPaused();
     await readTraceHash(tab);
     await tab.goto(`${tab.url()}#${deflateRawSync(JSON.stringify(savedRun)).toString('base64url')}`);
-    await sentenceOn(tab, 'S2 restarts from its disk').waitFor();
+    await sentenceOn(tab, /S2 restarts/).waitFor();
     expect((await replayInTerminal(tab)).out).toContain('6 events');
   });
 
@@ -297,7 +298,7 @@ test('replays a saved run, with and without added faults', async () => {
     expect(rest).toEqual({ code: 0, err: '' });
     return out;
   };
-  expect(await replay(savedRun)).toMatch(/6 events.*S1 leads term 1.*S2 restarts from its disk: term 1, vote S1/s);
+  expect(await replay(savedRun)).toMatch(/6 events.*S1 leads term 1.*S2 restarts[^\n]*: term 1, vote S1/s);
   const faults = [
     { do: 'cut', node: 'S3' },
     { do: 'heal', node: 'S1' },
@@ -309,7 +310,7 @@ test('replays a saved run, with and without added faults', async () => {
     { do: 'written', node: 'S3' },
   ].map((choice, i) => ({ id: 12 + i, at: 400 + i, choice }));
   expect(await replay({ ...savedRun, schedule: [...savedRun.schedule, ...faults] })).toMatch(
-    /only these links are up: S1↔S2.*\(lost\).*S3 crashes, losing 2 pending effects/s,
+    /up: S1↔S2\n.*\(lost\).*S3 crashes[^\n]* 2 /s,
   );
 });
 

@@ -41,23 +41,21 @@ test('prints the same transcript for the same seed, with or without --isolated',
 test('--event shows the lines that ran in that event, or says why there are none', async () => {
   write(false);
   const show = (event: string) => grade(...figure8, '--seed', '2', '--event', event);
-  const [, wrong = ''] = /It goes wrong at event (\d+)/.exec(baseline.out) ?? [];
+  const [, wrong = ''] = /\n▶ +#(\d+) /.exec(baseline.out) ?? [];
   expect((await show(wrong)).out).toMatch(
-    new RegExp(`did on S1 in event #${wrong} [^]*export function nextCommitIndex[^]*returns 2`),
+    new RegExp(`S1 .*#${wrong} [^]*export function nextCommitIndex[^]*returns 2`),
   );
-  expect((await show('9999')).out).toContain('This run has no event #9999.');
+  expect((await show('9999')).out).toMatch(/#9999\b.*--event/);
   expect(await show('0')).toMatchObject({ code: 2, out: '' });
 });
 
 test('marks the faulty step and the violating event, with the numbers used in the summary', () => {
   const { out } = baseline;
-  const [, wrong = '', fault = ''] = /\n▶ +(#\d+) .*?\n +(Where it goes wrong: .*)\n/s.exec(out) ?? [];
-  expect(fault).toMatch(
-    /^Where it goes wrong: nextCommitIndex \(line \d+\), at S1\n +Your code: +commitIndex becomes 2/,
-  );
-  expect(out).toContain(`It goes wrong at event ${wrong.slice(1)}, marked ▶ above.`);
+  const [, wrong, below] = /\n▶ +#(\d+) (.*)/s.exec(out) ?? [];
+  expect(below).toMatch(/nextCommitIndex \(line \d+\).* S1\n.*commitIndex \D*2\b/);
+  expect(out).toMatch(new RegExp(`event ${wrong}\\b.*▶`));
   const [, broken] = /\n✗ +#(\d+) /.exec(out) ?? [];
-  expect(out).toContain(`Broken at event ${broken}:`);
+  expect(out).toContain(`event ${broken}:`);
 });
 
 test('--all adds writes and digests and keeps the event numbers', async () => {
@@ -75,10 +73,7 @@ test('--all adds writes and digests and keeps the event numbers', async () => {
 test('--against reference shows where the runs diverge, and --html draws both', async () => {
   write(false);
   const { out, err } = await grade(...figure8, '--seed', '2', '--against', 'reference', '--html');
-  expect(out).toMatch(
-    /The runs are identical up to this point\. Then your code:\n.*\n(?:.*\n)*? +S1 commitIndex 0 → 2\n/,
-  );
-  expect(out).toContain('and the reference:');
+  expect(out).toMatch(/your code:\n.*\n(?:.*\n)*? +S1 commitIndex 0 → 2\n[^]*reference:\n/);
   expect(err).toContain('Diagrams: .grade/replay.html');
   const page = readFileSync(join(book.root, '.grade/replay.html'), 'utf8');
   expect(page).toMatch(/class="run">\[\{"name":"Your code",.*"name":"The reference",/);

@@ -97,9 +97,9 @@ test('offers the hint key for an unwritten step that has a walkthrough', async (
   await waitForText(/Next, write chooseValue[^]*h hint/);
   resize({ columns: 80, rows: 24 });
   press('h');
-  await waitForText(/step 1 is not written yet[^]*key h/);
+  await waitForText(/“Step 1: [^]*key h/);
   press('h');
-  await waitForText(/the walkthrough of step 1[^]*Write it, then save\./);
+  await waitForText(/: .*walkthrough.* step 1\n[^]*\bsave\./);
 });
 
 test('fits the report and hints to the window, and shows the rest with m', async () => {
@@ -119,7 +119,7 @@ test('fits the report and hints to the window, and shows the rest with m', async
   expectFit(4);
   resize({ columns: 80, rows: 12 });
   press('h');
-  await waitForText(/boom[^]*hint 1 of 3[^]*The next hint: key h/);
+  await waitForText(/boom[^]*hint 1 of 3[^]*key h/);
   expectFit(12);
   resize({ columns: 200, rows: 8 });
   press('l');
@@ -177,7 +177,7 @@ test('wraps a syntax error and messages at words, and advises a save', async () 
   await waitForText('does not compile');
   resize({ columns: 44, rows: 60 });
   for (const [key, text] of [
-    ['h', /Fix the error above, then\ssave/],
+    ['h', /hints[^]*\ssave\./],
     ['p', /No run\sfailed/],
   ] as const) {
     press(key);

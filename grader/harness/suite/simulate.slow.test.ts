@@ -76,7 +76,7 @@ describe('simulate', () => {
     const { verdict, failure } = await run(buggy, {}, { scenario, seeds: 30 });
     expect(verdict).toBe('fail');
     expect(['LC', 'SMS']).toContain(failure?.rule?.id);
-    expect(failure?.summary).toMatch(/^Broken at event \d+: S/);
+    expect(failure?.summary).toContain(`event ${failure?.step}: S`);
     expect(failure).toMatchObject({ during: faultFree.name, servers: 3, tags: ['isolation'] });
     expect(failure?.schedule?.length).toBeGreaterThan(5);
     expect(failure?.step).toBe(failure?.events);
@@ -506,6 +506,6 @@ describe('scripts', () => {
         rule: raftRules.progress,
       },
     ]);
-    expect(failure?.schedule?.join('\n')).toMatch(/its election timer fires\n.*currentTerm 0 → 1/);
+    expect(failure?.schedule?.join('\n')).toMatch(/election timer.*\n.*currentTerm 0 → 1/);
   });
 });

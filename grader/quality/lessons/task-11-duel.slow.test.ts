@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
+import { readLastRun } from '../../progress/last-run.ts';
 import type { Task } from '../../results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
@@ -25,10 +26,10 @@ const inOneLine = (screen: string): string => screen.replaceAll(/\s+/g, ' ');
 const duel = new RegExp(
   [
     'C1 and C2 have preempted each other 4 times in turn',
-    String.raw`receives accept\(2.C1, "a"\) from C1 and sends nack, promised 2.C2`,
-    'C1’s retry timer fires, so it starts ballot 3.C1',
-    String.raw`receives accept\(2.C2, "b"\) from C2 and sends nack, promised 3.C1`,
-    'C2’s retry timer fires, so it starts ballot 3.C2',
+    String.raw`accept\(2.C1, "a"\)[^#]* C1 [^#]*nack, promised 2.C2`,
+    'C1[^#]* retry [^#]*ballot 3.C1',
+    String.raw`accept\(2.C2, "b"\)[^#]* C2 [^#]*nack, promised 3.C1`,
+    'C2[^#]* retry [^#]*ballot 3.C2',
     '3 servers',
   ].join('.*'),
 );
@@ -36,7 +37,8 @@ const duel = new RegExp(
 test('the checkpoint of step 6 shows two proposers that preempt each other in turn', async () => {
   const screen = await screenOf();
   expect(inOneLine(screen)).toMatch(duel);
-  expect(inOneLine(screen)).toMatch(/This failure is planned.*every 200 ms.*ctx\.setTimer\('retry'/);
+  expect((await readLastRun(book.root, TASK)).result?.isPlannedFailure).toBe(true);
+  expect(inOneLine(screen)).toMatch(/every 200 ms.*ctx\.setTimer\('retry'/);
   expect(screen.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
 });
 

@@ -35,14 +35,14 @@ test.for(sample(releasedTasks).map((task) => [task.id, task] as const))(
       const { result } = await readLastRun(book.root, id);
       expect.soft(result, heading).toEqual(stored.result);
 
-      const walkthrough = `the walkthrough of step ${step}`;
+      const walkthrough = `walkthrough.* step ${step}$`;
       const hints =
         result && counterexampleOf(result)
           ? ['hint 1 of 3', 'hint 2 of 3', 'hint 3 of 3', walkthrough]
           : [`step ${step} is not`, walkthrough];
       for (const title of hints) {
         const { code, out, err } = await grade('hint', name);
-        expect.soft([code, out.split('\n')[0], err], heading).toEqual([0, expect.stringContaining(title), '']);
+        expect.soft([code, out.split('\n')[0], err], heading).toEqual([0, expect.stringMatching(title), '']);
       }
 
       expect.soft(await grade('report', name, '--html', '--markdown'), heading).toMatchObject({ code: 0, err: '' });

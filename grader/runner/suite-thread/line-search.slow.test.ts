@@ -32,10 +32,12 @@ test('shows a wrong comparison in a helper, and gives three different hints abou
   const advice = adviceFor(result);
   if (advice.kind !== 'counterexample') throw new Error(advice.kind);
   const [question, place, last] = hintsForCounterexample(advice, result).hints;
-  expect(question).toMatch(/what this example should return/);
+  expect(question).toMatchInlineSnapshot(
+    `"The test is “requires more than half of the servers in any cluster size” (Raft §5.3). Work out by hand what this example should return. At which value does your code first differ?"`,
+  );
   const quotes = rankedLines(failure?.path).map(({ line, notes }) => `line ${line}: ${notes[0]}.`);
   expect(quotes.filter((quote) => place.includes(quote))).toHaveLength(2);
-  expect(last).toContain('step 1 of the lesson');
+  expect(last).toMatch(/step 1 .*task-03-commitment\/README\.md/);
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {

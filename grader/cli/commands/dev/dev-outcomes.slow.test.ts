@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkpointSources } from '../../../authoring/checkpoints/checkpoint-sources.ts';
 import { withPublicTests } from '../../../authoring/hand-out.ts';
+import { readLastRun } from '../../../progress/last-run.ts';
 import type { Task } from '../../../results/model.ts';
 import { copyTask } from '../../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../../testing/workbook.ts';
@@ -25,7 +26,7 @@ async function isPlanned(source: string): Promise<boolean> {
   book.write(`tasks/${TASK}/log-replication.ts`, source);
   const { out } = await grade('1');
   expect(out).toContain('Step 5 of 6');
-  return out.includes('This failure is planned');
+  return (await readLastRun(book.root, TASK)).result?.isPlannedFailure === true;
 }
 
 test('replaces damaged outcomes, which then tell the simple version from a bug', async () => {
