@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { WRITE_OPENING } from '../../../harness/transcript/opening.ts';
 import { accessibilityProblems, hasBrowser } from '../../../testing/browser.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
@@ -46,7 +47,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
   test('shows a failing run’s lines at the events in which they ran', async () => {
     const { page, problems } = await openSitePage(site, `tasks/${TASK}/`, { viewport });
     await grade(page, LATE_NO_OP);
-    await page.locator('.result li', { hasText: 'finishes writing' }).getByText('Show its code').first().click();
+    await page.locator('.result li', { hasText: WRITE_OPENING.text }).getByText('Show its code').first().click();
     expect(await notesOf(page, /when a write ended at \d+ ms/)).toContain('log [1] → [1 2]');
 
     await click(page, 'Watch this run');
