@@ -71,7 +71,7 @@ export function createSearch<Entry extends SearchEntry>(
   };
 }
 
-function matchKeyword({ term, expansions }: Keyword, index: PhraseIndex): KeywordMatches {
+function matchKeyword({ term, weight: keywordWeight, expansions }: Keyword, index: PhraseIndex): KeywordMatches {
   const rarity = index.rarityOfTerm(term);
   const singleWords = expansions.filter(({ span }) => span === 1);
   const sharedRarity = index.rarityOf(
@@ -83,11 +83,11 @@ function matchKeyword({ term, expansions }: Keyword, index: PhraseIndex): Keywor
     // Neither a rare synonym nor a rare word for a common thing, such as “computer”, may outweigh the other keywords.
     const rarityMax = expansion.span === 1 ? (Math.min(rarity, index.rarityOf(found.size)) + sharedRarity) / 2 : rarity;
     const cappedRarity = Math.min(rarityMax, index.rarityOf(found.size) / Math.sqrt(expansion.span));
-    const weight = EXPANSION_WEIGHTS[expansion.kind] * cappedRarity * weightOf(expansion.phrase);
+    const weight = keywordWeight * EXPANSION_WEIGHTS[expansion.kind] * cappedRarity * weightOf(expansion.phrase);
     for (const [entry, strength] of found)
       byEntry.set(entry, [...(byEntry.get(entry) ?? []), { score: weight * strength, ...expansion }]);
   }
-  return { importance: ((rarity + sharedRarity) / 2) * weightOf([term]), byEntry };
+  return { importance: keywordWeight * ((rarity + sharedRarity) / 2) * weightOf([term]), byEntry };
 }
 
 function weightOf(phrase: readonly string[]): number {

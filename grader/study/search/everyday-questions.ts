@@ -277,7 +277,7 @@ export const EVERYDAY_QUESTIONS: Readonly<Record<string, readonly string[]>> = {
     'Could a server forget its vote in a reboot, and vote twice?',
   ],
   'when-an-entry-conflicts-why-does-everything-after-it-have-to-go': [
-    "How is a follower's log repaired if it disagrees with the leader's, or has extra or wrong entries?",
+    "What if a follower's log has extra or wrong entries?",
   ],
   'when-does-a-raft-server-restart-its-election-timer': ['When does a follower reset its timeout?'],
   'when-exactly-is-a-raft-log-entry-committed': [

@@ -1,5 +1,5 @@
 import { isJoiningWord, wordsOf } from '../words.ts';
-import { isStopWord, termsOf } from './terms.ts';
+import { isStopWord, searchWordsOf, termsOf } from './terms.ts';
 
 const NAME_TERMS_MAX = 3;
 /** Asks for a reason, a condition, an amount or a yes or no. */
@@ -8,6 +8,7 @@ const OTHER_QUESTION =
 
 /** Whether a definition can be the answer, as for `quorum`, `what is a quorum` and `how does Paxos work`. */
 export function asksForDefinition(query: string): boolean {
+  if (searchWordsOf(query).includes('not')) return false;
   return !OTHER_QUESTION.test(query.replace(/^\W*can you\b/i, '')) && termsOf(query).length <= NAME_TERMS_MAX;
 }
 

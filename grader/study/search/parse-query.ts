@@ -1,7 +1,7 @@
 import { correctTypo } from '../words.ts';
 import type { PhraseIndex } from './phrase-index.ts';
 import type { Synonym } from './synonyms.ts';
-import { isStopWord, searchWordsOf, stemOf } from './terms.ts';
+import { isProduct, isStopWord, isVague, searchWordsOf, stemOf } from './terms.ts';
 
 /** In a longer query, a word that exists is taken to be finished. */
 const UNFINISHED_QUERY_WORDS_MAX = 2;
@@ -9,11 +9,20 @@ const UNFINISHED_QUERY_WORDS_MAX = 2;
 const QUESTION_FRAME = /\bthe (?:point|purpose|role|job) of\b|\bin (?:simple|plain) \w+|(?<=\bhow .*) works?\W*$/gi;
 /** Asks for an explanation of any subject. As keywords, these rare words would outweigh the subject. */
 const REQUEST = /\b(?:\w+ (?:me|us)|walk) ?through\b|\bdescribe\b|\bgive (?:me|us)\b/gi;
+const NUMBER_WORDS = 'zero one two three four five six seven eight nine'.split(' ');
+/** The book spells out amounts. Its digits are labels, as in `Figure 8`, or parts of examples. */
+const DIGIT_AMOUNT =
+  /(?<![\w.+-]|\+ |\b(?:figure|phase|task|step|day|term|index|slot|round|view) )\d(?![\w+]|\.\d| \+)/gi;
+/** With this many other keywords, a lone product is only the setting, as in `how do I replace a disk in etcd`. */
+const SUBJECT_KEYWORDS_MIN = 2;
+const SETTING_WEIGHT = 0.4;
 const AMOUNT = /^(?:many|three|four|five|seven|\d?f\+1)$/;
 
 /** A word of the query that carries meaning. */
 export interface Keyword {
   readonly term: string;
+  /** Scales all its matches. */
+  readonly weight: number;
   readonly expansions: readonly Expansion[];
 }
 
@@ -26,12 +35,20 @@ export interface Expansion {
 }
 
 export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly Synonym[]): readonly Keyword[] {
-  const words = searchWordsOf(query.replaceAll(REQUEST, ' ').replaceAll(QUESTION_FRAME, ' '));
+  const words = searchWordsOf(
+    query
+      .replaceAll(REQUEST, ' ')
+      .replaceAll(QUESTION_FRAME, ' ')
+      .replaceAll(DIGIT_AMOUNT, (digit) => NUMBER_WORDS[Number(digit)] ?? digit),
+  );
+  const setting = settingOf(words);
   const isKnown = ({ phrase }: Expansion): boolean => index.find(phrase).size > 0;
   return words.flatMap((word, position) => {
     if (isStopWord(word)) return [];
+    const term = stemOf(word);
+    const weight = term === setting ? SETTING_WEIGHT : 1;
     const amounts = amountsAt(position, words, index, synonyms).filter(isKnown);
-    if (amounts.length > 0) return { term: stemOf(word), expansions: amounts };
+    if (amounts.length > 0) return { term, weight, expansions: amounts };
     const expansions = [
       expansionOf('word', word),
       ...compoundsAt(position, words),
@@ -43,10 +60,19 @@ export function parseQuery(query: string, index: PhraseIndex, synonyms: readonly
       );
     const correction = expansions.length === 0 ? correctTypo(word, index.words) : null;
     return {
-      term: stemOf(word),
+      term,
+      weight,
       expansions: correction === null ? expansions : [expansionOf('correction', correction)],
     };
   });
+}
+
+/** Returns the product that the query names in passing. Its rare name would outweigh the subject. */
+function settingOf(words: readonly string[]): string | undefined {
+  const terms = words.filter((word) => !isStopWord(word)).map(stemOf);
+  const products = terms.filter(isProduct);
+  const others = terms.filter((term) => !isProduct(term) && !isVague(term));
+  return products.length === 1 && others.length >= SUBJECT_KEYWORDS_MIN ? products[0] : undefined;
 }
 
 function expansionOf(kind: Expansion['kind'], word: string, span = 1): Expansion {

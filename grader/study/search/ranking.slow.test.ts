@@ -57,6 +57,14 @@ test.each([
   ['why is my etcd leader flapping', /leader keeps changing|Slow disks/],
   ['when can multi-paxos skip the prepare phase', /skip phase 1|Phase 1 skip|Multi-Paxos save/],
   ['why do timeouts increase in tendermint', /timeouts grow/],
+  ['is a 6 node cluster better than a 5 node one', /odd size|How many servers/],
+  ['should i run 3 or 5 consul servers', /odd size|How many servers/],
+  ['2 of my 3 etcd members died what do i do', /Two of three servers are down|Lost quorum/],
+  ['what does figure 8 show', /Figure 8|earlier term/],
+  ['should i pick etcd or zookeeper for my project', /etcd differ/],
+  ['how do i do leader election with zookeeper', /with ZooKeeper/],
+  ['what must a raft node write to disk before it answers an rpc', /must a (Raft )?(server|follower) persist/],
+  ['how does the leader repair an inconsistent follower log', /million entries|^nextIndex/],
 ])('“%s” gets an answer first', (query, titles) => {
   expect(firstAnswerTo(query)?.title).toMatch(titles);
 });
@@ -72,4 +80,13 @@ test.each([
   ['define quorum', 'quorum'],
 ])('“%s” gets the definition first', (query, title) => {
   expect(firstAnswerTo(query)).toMatchObject({ kind: 'term', title });
+});
+
+test.each([
+  ["why isn't a majority enough", 'why isnt a majority enough'],
+  ['the leader can’t reach its followers', 'the leader cannot reach its followers'],
+  ['why five servers and not four', 'why 5 servers and not 4'],
+])('“%s” and “%s” get the same answers', (query, variant) => {
+  const scoresOf = (text: string) => search(text).map(({ entry, score }) => [entry.title, score]);
+  expect(scoresOf(variant)).toEqual(scoresOf(query));
 });

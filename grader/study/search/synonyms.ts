@@ -40,6 +40,7 @@ const EVERYDAY_SYNONYMS = `
   reject, refuse, deny, turn down
   apply, execute, run
   command, request, operation
+  rpc, message
   entry, record
   write, update
   value, data
@@ -103,6 +104,13 @@ const EVERYDAY_SYNONYMS = `
   crash fault, cft
   byzantine, bft`;
 
+/** Phrases that lead to the book's word after the colon, but not back. An even amount leads to why sizes are odd. */
+const PARAPHRASES = `
+  write to disk, store on disk, keep on disk, be on disk, survive a restart, survive a crash: persist
+  in sync: synchronized
+  four, six, eight: odd
+  not reach, not talk to, not hear from: partition`;
+
 export interface Synonym {
   /** The stems of the words that a query may have, with its stop words. */
   readonly typed: readonly string[];
@@ -124,5 +132,15 @@ export function listSynonyms(glossary: GlossaryNames): readonly Synonym[] {
       searchable.filter((meant) => meant !== typed).map((meant) => synonym(typed, meant)),
     );
   });
-  return [...everyday, ...glossary.flatMap(([term = '', ...others]) => others.map((name) => synonym(name, term)))];
+  const paraphrases = PARAPHRASES.trim()
+    .split('\n')
+    .flatMap((line) => {
+      const [phrases = '', meant = ''] = line.split(':');
+      return phrases.split(',').map((typed) => synonym(typed, meant));
+    });
+  return [
+    ...everyday,
+    ...paraphrases,
+    ...glossary.flatMap(([term = '', ...others]) => others.map((name) => synonym(name, term))),
+  ];
 }

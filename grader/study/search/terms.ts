@@ -4,13 +4,13 @@ import { wordsOf } from '../words.ts';
 /** Words that shape a question, but say nothing about its subject. */
 const STOP_WORDS = new Set(
   wordsOf(`
-    a about actually am an and any anything anyway are aren as at be because been being between but by can cannot cant
-    could couldn d define definition did didn do does doesn doesnt doing don dont else even ever explain for from get
-    gets getting go goes going got had happen happened happens has hasn have having he her his how i if in into is isn
-    it its just ll m make makes may me mean meaning means meant might much must my need needed needs not of on or our
-    please re really s shall she should shouldn simply so some someone something such t tell than that the their them
-    then there these they thing things this those to us ve versus very vs want was wasn way we were what whats when
-    where whether which while who whose why will with won would wouldn you your`),
+    a about actually am an and any anything anyway are as at be because been being between but by can could d define
+    definition did do does doing else even ever explain for from get gets getting go goes going got had happen
+    happened happens has have having he her his how i if im in into is it its ive just ll m make makes may me mean
+    meaning means meant might much must my need needed needs not of on or our please re really s shall she should
+    simply so some someone something such t tell than that thats the their them then there theres these they thing
+    things this those to us ve versus very vs want was way we were what whats when where whether which while who whose
+    why will with would you your`),
 );
 
 /** Words that fit a question on any subject. The book seldom uses them, which would make them look important. */
@@ -22,17 +22,25 @@ const VAGUE_WORDS = `
   stuff suppose sure system take talk think through too try understand up use useful without work wrong yet
   basic during exist necessary one same time whole`;
 
+/** Systems that people run, and name in questions that apply to any of them. */
+const PRODUCTS = 'etcd ZooKeeper Consul Kubernetes CockroachDB TiKV';
+
 /** The forms that the stemmer doesn't connect, after their base form. */
 const IRREGULAR_FORMS = `
   agree agreement, come came, throw threw thrown, break broke broken, big bigger biggest, choose chose chosen choice, decide decision,
   die dies died dying dead, fail failure failures, fall fell fallen, fast faster fastest, forget forgot forgotten,
   freeze froze frozen, high higher highest, hold held, index indices, keep kept, know knew known, large larger largest,
   lie lies lied lying liar liars, long longer longest, lose lost loss, old older oldest, add added adding,
-  overwrite overwritten overwrote, prove proof proven, recover recovery, safe safety, see saw seen, send sent,
-  slow slower slowest slowly, take took taken, write wrote written, determinism deterministic, expire expiry`;
+  overwrite overwritten overwrote, prove proof proven, recover recovery, safe safer safest safety, see saw seen, send sent,
+  slow slower slowest slowly, take took taken, write wrote written, determinism deterministic, expire expiry,
+  cheap cheaper cheapest, quick quicker quickest, short shorter shortest, small smaller smallest, hear heard, win won`;
 
 /** As a word of its own, `down` would mean a crash. */
 const STEP_DOWN = /\bstep(?:s|ped|ping)?[\s-]+down\b/gi;
+
+/** People often leave out the apostrophe. */
+const NEGATED_VERB =
+  /\b(?:(?:is|are|was|were|do|does|did|has|have|had|ca|wo|could|should|would|must|need)n['’]?t|cannot)\b/gi;
 
 const baseForms = new Map(
   IRREGULAR_FORMS.split(',').flatMap((group) => {
@@ -43,12 +51,17 @@ const baseForms = new Map(
 
 const stems = new Map<string, string>();
 const vagueTerms = new Set(termsOf(VAGUE_WORDS));
+const productTerms = new Set(termsOf(PRODUCTS));
 
 /** Returns what all forms of a lowercase word have in common, in British and American spelling. */
 export function stemOf(word: string): string {
   const stem = stems.get(word) ?? stemmer(baseForms.get(word) ?? word.replace(/(?<=.{5})is(?=e|a|ing)/, 'iz'));
   stems.set(word, stem);
   return stem;
+}
+
+export function isProduct(term: string): boolean {
+  return productTerms.has(term);
 }
 
 export function isVague(term: string): boolean {
@@ -59,9 +72,9 @@ export function isStopWord(word: string): boolean {
   return STOP_WORDS.has(word);
 }
 
-/** Like `wordsOf`, but `steps down` is one word. */
+/** Like `wordsOf`, but `steps down` is one word, and `doesn't` is `not`. */
 export function searchWordsOf(text: string): readonly string[] {
-  return wordsOf(text.replaceAll(STEP_DOWN, 'stepdown'));
+  return wordsOf(text.replaceAll(STEP_DOWN, 'stepdown').replaceAll(NEGATED_VERB, 'not'));
 }
 
 /** Returns the stems of the words that carry the text's meaning. */
