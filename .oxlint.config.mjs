@@ -97,12 +97,16 @@ const layers = [
   ['diagnosis', 'progress', 'runner'],
   ['study'],
   ['report'],
+  ['report/terminal'],
+  ['report/html'],
+  ['report/formats'],
   ['play'],
   ['authoring'],
   ['class', 'maelstrom', 'vitest', 'web'],
   ['web/build'],
   ['cli'],
-  // Live code needs an exemption, with a reason, for each import from here.
+  // Only an entry point of old data or old calls imports from here, with an exemption that gives the reason.
+  // `legacy/unused-by-shipped-tasks.slow.test.ts` checks that no shipped task passes such a point.
   ['legacy'],
   ['quality', 'testing'],
 ];

@@ -13,8 +13,7 @@ import { defineTable } from '../harness/suite/table.ts';
 import '../protocols/index.ts';
 import type { SuiteBinding } from '../harness/suite/binding.ts';
 import { withValidation } from './validation/with-validation.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released names of #harness/suite.
-import { withDeprecatedVerbs } from '../legacy/deprecated-suite.ts';
+import { withDeprecatedVerbs } from './deprecated-verbs.ts';
 
 /**
  * Creates the functions that a task's hidden test suite imports from `#harness/suite` (its "verbs": `table`,

@@ -2,7 +2,6 @@
 //
 // Editors ignore `@internal`, and any tag on a whole export statement, so each name is tagged as deprecated.
 // The linter allows the names whose tag starts with "Internal".
-/* oxlint-disable no-restricted-imports -- Re-exports released names. */
 
 export {
   /** @deprecated Internal to the grader. */
@@ -261,7 +260,7 @@ export type {
   DeprecatedVerbs,
   /** @deprecated Internal to the grader. */
   withDeprecatedVerbs,
-} from '../legacy/deprecated-suite.ts';
+} from './deprecated-verbs.ts';
 export {
   /** @deprecated Internal to task 16. */
   wireRows,
@@ -291,7 +290,7 @@ export {
   sizeRow,
   /** @deprecated Internal to task 19. */
   verdictsRow,
-} from '../legacy/judged-rows.ts';
+} from './judged-rows.ts';
 
 // Names that have a replacement
 /* oxlint-disable typescript/no-deprecated */
@@ -301,6 +300,7 @@ export {
   /** @deprecated Use `expectTolerance`. */
   besiege,
 } from './bind-suite.ts';
-export { mismatch } from '../legacy/row-judge.ts';
-export { checkedSteps, judgeCallByCall, type CheckedStep, type JudgedCall } from '../legacy/judged-rows.ts';
-export type { Assault, Besieged } from '../legacy/deprecated-suite.ts';
+export { mismatch } from '../harness/suite/row-judge.ts';
+// oxlint-disable-next-line no-restricted-imports -- Courses' suites may call these.
+export { checkedSteps, judgeCallByCall, type CheckedStep, type JudgedCall } from '../legacy/judged-steps.ts';
+export type { Assault, Besieged } from './deprecated-verbs.ts';

@@ -77,7 +77,7 @@ test('reports no problems when designs pass and mutants are killed and diagnosed
 
 test('requires an unnamed mutant to be killed, but not diagnosed', () => {
   const unnamedMutant = (verdicts: readonly Verdict[]): GradedVariant =>
-    gradedVariant({ kind: 'slip', design: 'other', about: 'asks one too many' }, verdicts);
+    gradedVariant({ kind: 'unnamed-mutant', design: 'other', about: 'asks one too many' }, verdicts);
   const found = checkTask(taskInput(starter, reference, unnamedMutant(['fail', 'pass'])));
   expect(found.problems).toEqual([]);
   expect(found.slips).toEqual([{ about: 'asks one too many', design: 'other', killedBy: ['unit'] }]);

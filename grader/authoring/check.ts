@@ -36,7 +36,7 @@ export interface TaskCheck {
   readonly mutants: readonly MutantCheck[];
   /** With `--brief`: the named mutants after each mistake's first, which only have to fail. */
   readonly undiagnosed: readonly MutantOutcome[];
-  /** Results of the mutants that correspond to no catalogued mistake. */
+  /** Results of the mutants that correspond to no catalogued mistake. `--json` has released this name. */
   readonly slips: readonly UnnamedMutantCheck[];
   /** The mutants whose reported failure doesn't say in data what is wrong. That is no problem for a course's checks. */
   readonly withoutFacts: readonly FailureWithoutFact[];
@@ -136,7 +136,7 @@ function variantProblems(graded: GradedVariant): readonly string[] {
         .filter((test) => !isNotWritten(test))
         .map((test) => `The starter should fail “${test.name}” as not written; it ${describeVerdict(test)}.`);
     case 'mutant':
-    case 'slip':
+    case 'unnamed-mutant':
       return (
         [survivalProblems, ownStepProblems, diagnosisProblems]
           .map((check) => check(name, graded))
@@ -276,7 +276,7 @@ function mutantCheck({ variant: { design, planted }, result, alone, withCode }: 
 }
 
 function failureWithoutFact({ variant, result }: GradedVariant): readonly FailureWithoutFact[] {
-  const shown = variant.kind === 'mutant' || variant.kind === 'slip' ? counterexampleOf(result) : undefined;
+  const shown = variant.kind === 'mutant' || variant.kind === 'unnamed-mutant' ? counterexampleOf(result) : undefined;
   if (!shown || shown.failure.wrong) return [];
   const { name, verdict, failure } = shown;
   return [

@@ -56,6 +56,11 @@ test('a mistake affects functions that the learner writes', () => {
   ).toEqual([expect.stringContaining(`${file}: \`affects\` names append`)]);
 });
 
+test('a mistake without affects has fixes only for functions that the learner writes', () => {
+  const mistake = { id: 'A', file: 'a.ts', fixes: { 'log.termAt': 'a fix', termAt: 'another' } };
+  expect(affectsProblems([mistake], ['log.termAt'])).toEqual([expect.stringContaining('a.ts: `fixes` names termAt')]);
+});
+
 test('requires a comparison to have a title, a well-formed table, a verdict, a measurement and sources', async () => {
   const validPage =
     '# A, B\n\n| | A | B |\n|---|---|---|\n| cost | 1 | 2 |\n\n**Verdict.** A.\n\n## Measure it\n\n## Sources\n';

@@ -14,6 +14,7 @@ export interface MistakeFile {
   readonly id: string;
   readonly file: string;
   readonly affects?: readonly string[];
+  readonly fixes?: Readonly<Record<string, string>>;
 }
 
 /** The mistake that a mutant contains. `second` marks another way to write that mistake. */
@@ -151,11 +152,13 @@ export function missingMutantProblems(
   });
 }
 
-/** Reports names in a mistake's `affects` that the task doesn't export, since no failure can be traced to them. */
+/** Reports names in `affects` or `fixes` that the task doesn't export, since no failure can be traced to them. */
 export function affectsProblems(mistakes: readonly MistakeFile[], exported: readonly string[]): readonly string[] {
-  return mistakes.flatMap(({ file, affects = [] }) => {
-    const unknown = affects.filter((name) => !exported.includes(name));
-    return unknown.map((name) => `${file}: \`affects\` names ${name}, which is not among the exports in task.json.`);
+  return mistakes.flatMap(({ file, affects, fixes = {} }) => {
+    // Loading has checked that `affects`, if there is one, includes the keys of `fixes`.
+    const field = affects ? 'affects' : 'fixes';
+    const unknown = (affects ?? Object.keys(fixes)).filter((name) => !exported.includes(name));
+    return unknown.map((name) => `${file}: \`${field}\` names ${name}, which is not among the exports in task.json.`);
   });
 }
 

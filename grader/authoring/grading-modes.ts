@@ -7,7 +7,7 @@ type GradingMode = 'allFailures' | 'asLearner' | 'verdictsOnly' | 'killOnly';
 export function modeOf({ kind, step, isKillOnly, task }: Variant): GradingMode {
   if (isKillOnly) return 'killOnly';
   if (!task.manifest.checkpoints || (kind === 'mutant' && step === undefined)) return 'allFailures';
-  return kind === 'do-nothing' || kind === 'slip' ? 'verdictsOnly' : 'asLearner';
+  return kind === 'do-nothing' || kind === 'unnamed-mutant' ? 'verdictsOnly' : 'asLearner';
 }
 
 export function optionsByMode(options: SuiteOptions, isBrief: boolean): Readonly<Record<GradingMode, SuiteOptions>> {

@@ -1,8 +1,9 @@
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { expect, onTestFailed, test } from 'vitest';
 import type { OpenNode } from '../harness/cluster/hosted-node.ts';
 import { openManualRun, initialSchedule, playManualRun } from '../harness/protocol/manual-run.ts';
 import { playableTasks } from '../harness/protocol/registry.ts';
+import { adviseUpdate } from '../testing/update-advice.ts';
 import { discover } from '../workbook/discover.ts';
 import { solvePuzzle } from './solve-puzzle.ts';
 import { loadMutant } from './load-mutant.ts';
@@ -24,6 +25,7 @@ function loadReference(part: string): Promise<OpenNode> {
 }
 
 test('every planned puzzle has a solution and a unique name', async () => {
+  onTestFailed((context) => adviseUpdate(context, /deeply equal/, 'puzzles'));
   const planned = (await Promise.all(playableTasks().map((task) => readPlannedPuzzles(root, task)))).flat();
   expect(puzzles.map(({ name }) => name)).toEqual(planned.map(({ plan }) => plan.name));
   expect(new Set(puzzles.map(({ name }) => name)).size).toBe(puzzles.length);
@@ -32,6 +34,7 @@ test('every planned puzzle has a solution and a unique name', async () => {
 test.each(puzzles)(
   '$name: the stored solution violates the rule at its last step, and the reference survives it',
   async ({ task, code, breaks, opening, schedule }) => {
+    onTestFailed((context) => adviseUpdate(context, /^expected/, 'puzzles'));
     const part = partOf.get(task) ?? '';
     const run = await openManualRun(part, await loadMutant(root, part, code), { checkers: [breaks] });
     await run.play(initialSchedule(part));

@@ -27,9 +27,9 @@ export async function isStarterOf(root: string, task: Task, text: string): Promi
   if (text === (await loadStarter(root, task))) return true;
   const reference = await readReference(root, task);
   if (reference === null) return false;
-  // oxlint-disable-next-line no-restricted-imports -- A course’s contract may not document its exports.
-  const { starterFromReference } = await import('../legacy/starter-from-reference.ts');
-  return text === starterFromReference(reference, { id: task.id, title: task.manifest.title });
+  const { makeStarter } = await import('./make-starter.ts');
+  // Without a contract, the starter is cut from the reference.
+  return text === makeStarter({ id: task.id, manifest: task.manifest, contract: '', reference });
 }
 
 async function readReference(root: string, task: Task): Promise<string | null> {

@@ -5,13 +5,21 @@ import type { Task, TaskResult } from '../results/model.ts';
  * - `starter`: the stub that learners get; must fail as not written.
  * - `reference`, `accepted`: the official solution or an alternative, together called designs; must pass.
  * - `mutant`: a design with a catalogued mistake injected; must fail with that diagnosis.
- * - `slip`: an unnamed mutant, whose bug is not catalogued; must fail.
+ * - `unnamed-mutant`: a mutant whose bug is not catalogued; must fail.
  * - `mix`: the reference combined with designs of the earlier tasks that it builds on; must pass.
  * - `checkpoint`: the reference as it is after a step; must pass exactly the steps so far.
  * - `do-nothing`: empty bodies, constants or returned arguments; must earn no points.
  */
 export interface Variant {
-  readonly kind: 'starter' | 'reference' | 'accepted' | 'mutant' | 'slip' | 'mix' | 'checkpoint' | 'do-nothing';
+  readonly kind:
+    | 'starter'
+    | 'reference'
+    | 'accepted'
+    | 'mutant'
+    | 'unnamed-mutant'
+    | 'mix'
+    | 'checkpoint'
+    | 'do-nothing';
   /**
    * `reference`, or a file name in `accepted/` without its extension. For a mix, a list of the earlier tasks' designs.
    */

@@ -113,7 +113,7 @@ async function mutantVariants(
   if ('problem' in mutated) return [`${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`];
   const label: Pick<Variant, 'kind' | 'about' | 'planted'> =
     'about' in mutant
-      ? { kind: 'slip', about: mutant.about }
+      ? { kind: 'unnamed-mutant', about: mutant.about }
       : { kind: 'mutant', planted: { mistake: mutant.mistake, second: mutant.second ?? false } };
   const { step: mistakeStep = 1 } = mistakes.find(({ id }) => id === label.planted?.mistake) ?? {};
   const isEarly = (mutant.step ?? Infinity) < mistakeStep;

@@ -9,7 +9,7 @@ if (supported) {
 } else {
   process.stderr.write(
     `The grader needs Node.js 20.19, 22.12 or 24 and later; this is ${process.versions.node}. ` +
-      'Install a newer one from https://nodejs.org and try again.\n',
+      'Install Node.js 24 from https://nodejs.org and try again.\n',
   );
   process.exitCode = 2;
 }

@@ -29,19 +29,19 @@ async function output(...args: string[]): Promise<string> {
 const markdown = () => output('report', '5', '--format', 'markdown', '--out', '-');
 const json = async () => (await grade('report', '5', '--format', 'json', '--out', '-')).out;
 
-test('a result of an earlier version says so, points at no line, and is exported whole', async () => {
-  const LINE = /\blines? \d|\.ts:\d|\d+ \\?\| /i;
+test('a result of an earlier version says so, points at no place, and is exported whole', async () => {
+  const PLACE = /your isUpToDate in event|\blines? \d|\.ts:\d|\d+ \\?\| /i;
   const explanations = async () => [
     await output('hint', '5', '--all'),
     (await markdown()).split('### task-05')[1]?.replace(/\| \| test[^]*?\*\*/, '') ?? '',
   ];
   book.write(SAVED, saved);
   const exported = await json();
-  for (const text of await explanations()) expect(text).toMatch(LINE);
+  for (const text of await explanations()) expect(text).toMatch(PLACE);
   book.write(SAVED, saved.replace(/"workbookVersion":.*?"result"/, '"result"'));
   for (const text of await explanations()) {
     expect(text).toContain('graded by an earlier version');
-    expect(text).not.toMatch(LINE);
+    expect(text).not.toMatch(PLACE);
   }
   await grade('report');
   expect(read('.grade/report.html')).toContain('graded by an earlier version');

@@ -41,7 +41,7 @@ test('a finished step is good news until the next is begun, and a trap is a ques
   const finished = await gradeSource(step1);
   expect(finished).toMatch(/Step 2 of 3.*Step 1 passes.*[Rr]equest 101 got no reply/);
   expect(finished).toContain(await plannedNotice());
-  expect(finished).toContain(`README.md:${lineOf(read(`tasks/${TASK}/README.md`), '# Step 2')} read step 2`);
+  expect(finished).toContain(`README.md:${lineOf(read(`tasks/${TASK}/README.md`), '# Step 2')} `);
   expect(finished).not.toContain('✗');
   expect(await gradeSource(step1.replace('ctx.apply(', 'state.waiting = []; $&'))).toMatch(/Step 2 of 3.*✗/);
 

@@ -1,4 +1,3 @@
-import type { Failure } from '../harness/suite/outcome.ts';
 import type { Cause, TestResult } from '../results/model.ts';
 import { withReliableCause } from '../results/reliable-cause.ts';
 import { lineOfFunction } from '../support/line-of-function.ts';
@@ -22,11 +21,6 @@ export function findHiddenStateCause(changedGlobals: readonly ChangedGlobal[]): 
     did: `changes ${names.join(', ')}, outside the state`,
     should: 'remembers nothing outside the state',
   };
-}
-
-/** Returns a failure's cause together with its marked lines. */
-export function causeWithLines({ cause, frame }: Failure): Cause | undefined {
-  return frame && cause ? { ...cause, lines: frame.marks.map(({ line }) => line) } : cause;
 }
 
 /** Adds the line on which the function is declared, unless the source lacks it or exceeds the limits of the search. */

@@ -1,8 +1,8 @@
 import { counterexampleOf } from '../results/counterexample.ts';
 import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts';
-import { withThrownLine } from '../results/thrown-line.ts';
+import { withPlace } from '../results/place.ts';
 import { withBlamedStep } from './blamed-step.ts';
-import { causeWithLines, withDeclarationLine, findHiddenStateCause } from './cause.ts';
+import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
 import { findFailingLaterStep } from './failing-later-step.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
@@ -33,7 +33,7 @@ export async function diagnoseTask(result: TaskResult, options: TaskDiagnosisOpt
   const ownMistakes = options.mistakes.filter(({ task }) => task === result.task);
   const named = withBlamedStep(await withMistakes(result, options), ownMistakes);
   const diagnosed = withTypeErrors(named, options.typeErrors ?? []);
-  return withThrownLine(withLeftoverStubs(diagnosed, options.source), options.source);
+  return withPlace(withLeftoverStubs(diagnosed, options.source), options.source);
 }
 
 async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): Promise<TaskResult> {
@@ -48,7 +48,7 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
     const focused = analyzed === undefined ? result : await focusOnHiddenState(result, analyzed);
     const code = analyzed === undefined ? undefined : await readCodeForSignals(mistakes, analyzed);
     const counterexample = counterexampleOf(focused) ?? simplest;
-    const found = causeWithLines(counterexample.failure);
+    const found = counterexample.failure.cause;
     const cause = found && source !== undefined ? withDeclarationLine(source, found) : found;
     return {
       ...result,

@@ -10,8 +10,7 @@ import type { ObservationInput, TestTrace, WrongRow } from '../harness/protocol/
 import { protocols, type DeclaredProtocol } from '../protocols/index.ts';
 import type { ThrownError } from '../harness/cluster/code-error.ts';
 import { isEqual } from '../harness/kernel/plain.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released signals may filter by text.
-import { matchesSummary, matchesText, parseRowText, type TextFilter } from '../legacy/text-evidence.ts';
+import { matchesText, parseRowText, type TextFilter } from './row-text.ts';
 
 /** The facts that protocols derive from failing tests, as the intersection of all protocols' types. */
 type Observations = ObservationConsumer<DeclaredProtocol> extends (traces: infer All) => void ? All : never;
@@ -104,7 +103,7 @@ export function readEvidence({ task, tests, problem, cause }: TaskResult): Evide
     broke: (rule) => failures.some(({ failure }) => failure.rule?.id === rule),
     failedScenario: (tag) => failures.some(({ failure }) => failure.tags?.includes(tag)),
     errors: thrown.flatMap(({ error }) => error ?? []),
-    threw: (pattern) => matchesSummary(thrown, pattern),
+    threw: (pattern) => thrown.some(({ summary }) => pattern.test(summary)),
     found: (finding) => failures.some((one) => one.failure.finding === finding),
     cause,
   };

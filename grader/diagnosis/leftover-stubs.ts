@@ -5,20 +5,20 @@ import type { TaskResult, TypeDiagnostic } from '../results/model.ts';
 import { maskComments } from '../support/mask-comments.ts';
 
 /**
- * Adds a slip for each call of `notWritten` that stops the current step although its function has other code. This reads
+ * Adds a lint warning for each call of `notWritten` that stops the current step although its function has other code. This reads
  * the text, because a file whose tests all stop at stubs is not worth loading the compiler for.
  */
 export function withLeftoverStubs(result: TaskResult, source: string | undefined): TaskResult {
   if (source === undefined || counterexampleOf(result)) return result;
-  const slips = new Map<number, TypeDiagnostic>();
+  const warnings = new Map<number, TypeDiagnostic>();
   for (const { failure } of testsSoFar(result)) {
     const { unwritten, location } = failure ?? {};
     if (unwritten === undefined || !location || basename(location.file) !== basename(result.file)) continue;
     const { line } = location;
     const message = `${unwritten} still calls \`notWritten\` here, which stops the test. Delete the call, or replace it with the code for this case.`;
-    if (hasOtherCode(source, line)) slips.set(line, { line, kind: 'slip', message });
+    if (hasOtherCode(source, line)) warnings.set(line, { line, kind: 'slip', message });
   }
-  return slips.size === 0 ? result : { ...result, typeSlips: [...slips.values(), ...(result.typeSlips ?? [])] };
+  return warnings.size === 0 ? result : { ...result, typeSlips: [...warnings.values(), ...(result.typeSlips ?? [])] };
 }
 
 /** Whether the line has a call of `notWritten` that is not a function's whole body. */

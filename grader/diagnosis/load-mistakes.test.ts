@@ -11,6 +11,7 @@ const validFields = {
   why: `'w'`,
   fix: `'f'`,
   hints: `['a question', 'the rule', 'the fix']`,
+  fixes: `{ compact: 'the fix in compact' }`,
   source: `'Raft §7'`,
   affects: `['compact']`,
   signals: `[{ kind: 'test', weight: 3, says: 'seen', seen: () => true }]`,
@@ -52,6 +53,9 @@ test.each([
   ['a missing field', { why: 'undefined' }, '`why` must be a non-empty string'],
   ['two hints', { hints: `['a', 'b']` }, '`hints` must be three strings'],
   ['a function that is no name', { affects: `'compact'` }, '`affects` must name functions'],
+  ['fixes in a list', { fixes: `['the fix']` }, '`fixes` must map function names to non-empty strings'],
+  ['an empty entry in fixes', { fixes: `{ compact: ' ' }` }, '`fixes` must map function names to non-empty strings'],
+  ['a fix for an unaffected function', { fixes: `{ trim: 't' }` }, '`fixes` names trim, which is not in `affects`'],
   ['no signals', { signals: '[]' }, 'at least one of kind test, rule or trace'],
   [
     'signals in the code alone',
@@ -73,6 +77,11 @@ test.each([
   const loading = loadMistakes(workbook({ [MISTAKE_PATH]: mistakeFile(fields) }));
   await expect(loading).rejects.toThrow(`tasks/${MISTAKE_PATH}: `);
   await expect(loading).rejects.toThrow(message);
+});
+
+test('keeps the fixes, which may name any function if there is no affects', async () => {
+  const source = mistakeFile({ affects: 'undefined', fixes: `{ trim: 't' }` });
+  expect(await loadMistakes(workbook({ [MISTAKE_PATH]: source }))).toMatchObject([{ fixes: { trim: 't' } }]);
 });
 
 test('reports all problems in one error', async () => {

@@ -63,7 +63,7 @@ const textFields = ['id', 'title', 'symptom', 'why', 'fix', 'source'] as const s
 function validateMistake(value: unknown): readonly string[] {
   if (typeof value !== 'object' || value === null) return ['export the mistake as `mistake`.'];
   const mistake = value as Partial<Record<keyof Mistake, unknown>>;
-  const { hints, affects, fitsChain, signals, step = 1 } = mistake;
+  const { hints, fixes, affects, fitsChain, signals, step = 1 } = mistake;
   const problems = textFields
     .filter((field) => !isText(mistake[field]))
     .map((field) => `\`${field}\` must be a non-empty string.`);
@@ -74,6 +74,7 @@ function validateMistake(value: unknown): readonly string[] {
   if (affects !== undefined && (!Array.isArray(affects) || affects.length === 0 || !affects.every(isText))) {
     problems.push('`affects` must name functions of the contract; omit it if any function can be affected.');
   }
+  if (fixes !== undefined) problems.push(...validateFixes(fixes, affects));
   if (fitsChain !== undefined && typeof fitsChain !== 'function') problems.push('`fitsChain` must be a function.');
   if (
     !Array.isArray(signals) ||
@@ -88,6 +89,15 @@ function validateMistake(value: unknown): readonly string[] {
     );
   }
   return problems;
+}
+
+function validateFixes(fixes: unknown, affects: unknown): readonly string[] {
+  if (typeof fixes !== 'object' || fixes === null || Array.isArray(fixes) || !Object.values(fixes).every(isText)) {
+    return ['`fixes` must map function names to non-empty strings.'];
+  }
+  // Without `affects`, any function can be affected.
+  const unaffected = Array.isArray(affects) ? Object.keys(fixes).filter((name) => !affects.includes(name)) : [];
+  return unaffected.map((name) => `\`fixes\` names ${name}, which is not in \`affects\`.`);
 }
 
 function isSignal(value: unknown): boolean {

@@ -23,8 +23,8 @@ const PROTOCOLS = [
 ];
 
 /** Leaves out `why`, which may say that a habit comes from another protocol. */
-function textsOf({ title, symptom, fix, hints, source }: LoadedMistake): readonly string[] {
-  return [title, symptom, fix, ...hints, source];
+function textsOf({ title, symptom, fix, hints, fixes = {}, source }: LoadedMistake): readonly string[] {
+  return [title, symptom, fix, ...hints, ...Object.values(fixes), source];
 }
 
 function lineCountOf(text: string): number {
@@ -42,18 +42,31 @@ test('a mistake uses no word of another protocol', () => {
 
 test('a hint has at most six lines', () => {
   expect(lineCountOf('word '.repeat(91).trim())).toBe(HINT.lines + 1);
-  const long = mistakes.flatMap(({ id, hints }) =>
-    hints.flatMap((hint, i) => (lineCountOf(hint) > HINT.lines ? `${id}, hint ${i + 1}` : [])),
+  const long = mistakes.flatMap(({ id, hints, fixes = {} }) =>
+    [...hints, ...Object.values(fixes)].flatMap((hint) => (lineCountOf(hint) > HINT.lines ? `${id}: ${hint}` : [])),
   );
   expect(long).toEqual([]);
 });
 
-test('a title or hint names no function of a later step', () => {
-  const early = mistakes.flatMap(({ id, task, step = Infinity, title, hints }) => {
+test('a title, hint or fix names no function of a later step', () => {
+  const early = mistakes.flatMap(({ id, task, step = Infinity, title, fix, hints }) => {
     const { steps = [] } = tasks.find((one) => one.id === task)?.manifest ?? {};
     // A name such as `compact` is also an ordinary word.
-    const names = [title, ...hints].join(' ').match(/\b[a-z]+[A-Z]\w*/g) ?? [];
+    const names = [title, fix, ...hints].join(' ').match(/\b[a-z]+[A-Z]\w*/g) ?? [];
     return names.filter((name) => firstStepOf(name, steps) > step).map((name) => `${id}: ${name}`);
   });
   expect(early).toEqual([]);
+});
+
+test('an entry of fixes is for an exported function, and names none of a later step than its own', () => {
+  const problems = mistakes.flatMap(({ id, task, step = Infinity, fixes = {} }) => {
+    const { steps = [], exports = [] } = tasks.find((one) => one.id === task)?.manifest ?? {};
+    return Object.entries(fixes).flatMap(([key, text]) => {
+      if (!exports.includes(key)) return `${id}: ${key} is not exported`;
+      const earliest = Math.max(step, firstStepOf(key, steps));
+      const names = text.match(/\b[a-z]+[A-Z]\w*/g) ?? [];
+      return names.filter((name) => firstStepOf(name, steps) > earliest).map((name) => `${id}, ${key}: ${name}`);
+    });
+  });
+  expect(problems).toEqual([]);
 });

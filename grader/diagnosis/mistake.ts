@@ -1,6 +1,5 @@
 import type { ChainFacts } from '../harness/localize/path/call-path.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
-import type { Code, Place } from '../legacy/code-signals/code.ts';
+import type { Code, Place } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 
 export type { WrongRow } from '../harness/protocol/observations.ts';
@@ -19,6 +18,11 @@ export interface Mistake extends DeprecatedFields {
   readonly fix: string;
   /** Three hint levels: a guiding question, the rule with its paper and section, and a concrete fix without code. */
   readonly hints: readonly [question: string, rule: string, fix: string];
+  /**
+   * The last hint by exported function, for a mistake that can be made in several. The report uses the entry of the
+   * function that is proven faulty.
+   */
+  readonly fixes?: Readonly<Record<string, string>>;
   /** The paper and section of the violated rule. */
   readonly source: string;
   /**
@@ -65,7 +69,6 @@ export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;
 
 // Deprecated names, which instructors' files may use.
 
-// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
 export type {
   /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
   Call,
@@ -77,11 +80,11 @@ export type {
   Place,
   /** @deprecated Only code signals use this. Write an `EvidenceSignal` instead. */
   Write,
-} from '../legacy/code-signals/code.ts';
+} from './syntax/code.ts';
 
 /**
  * A signal found in the source code. It can support a diagnosis, but is never enough by itself.
- * One with a positive weight must match no correct design. `code.ts` describes the queries.
+ * One with a positive weight must match no correct design. `syntax/code.ts` describes the queries.
  *
  * @deprecated Use `EvidenceSignal`: tag a table row that the mistake fails, and look for it with `rows({ tag })`.
  */

@@ -3,8 +3,7 @@ import { localNameOf } from '../harness/localize/path/statements.ts';
 import type { FailedRow, Failure } from '../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../results/counterexample.ts';
 import type { Diagnosis, TaskResult } from '../results/model.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
-import type { Code } from '../legacy/code-signals/code.ts';
+import type { Code } from './syntax/code.ts';
 import { readEvidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 import { rankMistakes, type EvidenceFor } from './rank-mistakes.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Code } from '../legacy/code-signals/code.ts';
+import type { Code } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 import type { Mistake, Weight } from './mistake.ts';
 import { rankMistakes } from './rank-mistakes.ts';

@@ -1,7 +1,6 @@
 import { attempt } from '../harness/localize/attempt.ts';
 import type { Diagnosis, MatchedSignal } from '../results/model.ts';
-// oxlint-disable-next-line no-restricted-imports -- Released mistakes may have code signals.
-import type { Code } from '../legacy/code-signals/code.ts';
+import type { Code } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 

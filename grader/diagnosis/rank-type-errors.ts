@@ -67,18 +67,8 @@ export function rankTypeErrors(errors: readonly FoundTypeError[], result: TaskRe
     );
 }
 
-/** Makes a type error's line the only suspect, because whatever else was observed follows from it. */
-function blameTypeError(result: TaskResult, { line, kind, functions = [] }: TypeDiagnostic): TaskResult {
-  const counterexample = counterexampleOf(result);
-  const { missing: _, function: name = functions[0], ...cause } = result.cause ?? {};
-  if (!counterexample || name === undefined) return result;
-  const { frame, ...rest } = counterexample.failure;
-  // The line that throws, with its values, shows what a slip leads to.
-  const keepsFrame = frame && kind === 'slip' && frame.marks.every((mark) => mark.line === rest.location?.line);
-  const failure = keepsFrame ? counterexample.failure : rest;
-  return {
-    ...result,
-    cause: { ...cause, function: name, lines: [line] },
-    tests: result.tests.map((test) => (test === counterexample ? { ...test, failure } : test)),
-  };
+/** Blames a type error's function, because whatever else was observed follows from the error. */
+function blameTypeError(result: TaskResult, { functions = [] }: TypeDiagnostic): TaskResult {
+  const { missing: _missing, isDoubtful: _isDoubtful, function: name = functions[0], ...cause } = result.cause ?? {};
+  return name === undefined ? result : { ...result, cause: { ...cause, function: name } };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { DiagramIndex } from '../harness/diagram/diagram-index.ts';
 import { drawRun } from '../harness/diagram/draw-run.ts';
 import type { NodeEvent } from '../harness/node/node.ts';
 import type { StepEvent } from '../harness/trace/typed-events.ts';
+import { shownDiagram } from '../report/diagram/shown-diagram.ts';
 import { exampleRun } from '../testing/example-run.ts';
 import '../protocols/index.ts';
 
@@ -22,5 +22,5 @@ test('restores the fields that rows lacked before version 1.2', () => {
     { kind: 'note', at: 20, text: 'S1 wins' },
   ]);
   const moments = drawn.moments.map(({ opening: _opening, effectKind: _kind, prints: _prints, ...row }) => row);
-  expect(new DiagramIndex({ ...drawn, moments, ending: null }).diagram.moments).toEqual(drawn.moments);
+  expect(shownDiagram({ ...drawn, moments, ending: null }, {}).moments).toEqual(drawn.moments);
 });

@@ -3,7 +3,7 @@ import { DiagramIndex } from '../harness/diagram/diagram-index.ts';
 import { drawRun } from '../harness/diagram/draw-run.ts';
 import { sentenceOf } from '../harness/diagram/sentence.ts';
 import { normalizeProtocol, type Protocol } from '../harness/protocol/protocol.ts';
-import { useProtocols } from '../harness/protocol/registry.ts';
+import { presentationOfTrace, useProtocols } from '../harness/protocol/registry.ts';
 import type { TraceFormatter } from '../harness/protocol/trace-formatter.ts';
 import { condenseTrace } from '../harness/transcript/condense-trace.ts';
 import { describeMessageFrom, describeReplyAfter } from '../harness/transcript/describe.ts';
@@ -50,6 +50,13 @@ test.each<[string, Protocol]>([
   ],
 ])('describes a run alike with %s', (_, protocol) => {
   expect(describeWith(protocol)).toEqual(describeWith(raft));
+});
+
+// Diagnosis gives a protocol the traces whose registered presentation is its own.
+test('registers the same presentation that the converted protocol has', () => {
+  const protocol = normalizeProtocol(withFormatter({}));
+  useProtocols([protocol]);
+  expect(presentationOfTrace(run)).toBe(protocol.presentation);
 });
 
 test('accepts the first field names without a presentation', () => {

@@ -1,10 +1,10 @@
-/** Until version 1.1, a protocol had a formatter and a diagram adapter, and its formatter returned finished lines. */
-import type { Message } from '../harness/node/node.ts';
+/** Converts between a protocol's adapter and the formatter and diagram adapter that it had until version 1.1. */
 import type { ProtocolAdapter, ReplyText } from '../harness/protocol/adapter.ts';
 import type { DiagramAdapter } from '../harness/protocol/diagram-adapter.ts';
 import type { ProtocolPresentation } from '../harness/protocol/presentation.ts';
 import { formatChange, type StateChange } from '../harness/protocol/state-change.ts';
-import type { ProtocolTypes, StepEvent } from '../harness/trace/typed-events.ts';
+import type { Presentation, Telling, TraceFormatter } from '../harness/protocol/trace-formatter.ts';
+import type { StepEvent } from '../harness/trace/typed-events.ts';
 import { guessChange } from './guess-change.ts';
 
 const diagramMembers = [
@@ -21,48 +21,12 @@ const diagramMembers = [
   'replyToken',
 ] as const;
 
-interface LineFormats<Types extends ProtocolTypes> {
-  readonly changes: (event: StepEvent<Types>) => string[];
-  readonly briefChanges?: (event: StepEvent<Types>, names: readonly string[]) => string[];
-  readonly rawChanges?: (event: StepEvent<Types>) => string[];
-  readonly message: (message: Message) => string | undefined;
-  readonly reply?: (request: Message, reply: unknown) => string | undefined;
-}
-
-/** Superseded by `ProtocolAdapter`. */
-export interface TraceFormatter<Types extends ProtocolTypes = ProtocolTypes>
-  extends
-    LineFormats<Types>,
-    Omit<ProtocolAdapter<Types>, keyof LineFormats<Types> | (typeof diagramMembers)[number] | 'appliedOutcome'> {}
-
-/** Superseded by `ProtocolPresentation`. */
-export interface Presentation extends Omit<ProtocolPresentation, 'adapter'> {
-  readonly formatter: TraceFormatter;
-  readonly diagram: DiagramAdapter;
-  /** @deprecated Has no effect, because only the selected events are described. */
-  readonly stallEventsMax?: number;
-}
-
-/** A presentation with the field names of the first release. */
-export interface Telling {
-  readonly knows: Presentation['recognizes'];
-  readonly lore: TraceFormatter;
-  readonly look: DiagramAdapter;
-  readonly read: NonNullable<Presentation['observe']>;
-}
-
 export function presentationOfTelling({ knows, lore, look, read }: Telling): Presentation {
   return { recognizes: knows, formatter: lore, diagram: look, observe: read };
 }
 
-/** @deprecated Use `defineAdapter`. */
-export function defineFormatter<Types extends ProtocolTypes>(formatter: TraceFormatter<Types>): TraceFormatter {
-  return formatter;
-}
-
 /** A presentation may have both shapes, if it copies a shipped one and replaces its formatter or its diagram. */
 export function withAdapter(presentation: ProtocolPresentation | Presentation): ProtocolPresentation {
-  if (!('formatter' in presentation) && !('diagram' in presentation)) return presentation;
   const { formatter, diagram, ...rest } = {
     ...('adapter' in presentation && splitAdapter(presentation.adapter)),
     ...presentation,

@@ -1,5 +1,6 @@
 import { isRecord } from '../harness/kernel/plain.ts';
 import { errorCodes } from '../harness/node/kv.ts';
+import { tryParseJson } from '../support/try-parse-json.ts';
 
 /**
  * A message in Maelstrom's wire protocol, sent as one JSON object per line. See doc/protocol.md in
@@ -37,12 +38,8 @@ export function parseLine(line: string): ParsedLine {
 
 /** Like `parseLine`, but a message to one of `servers` may have any body. */
 export function parseEnvelope(line: string, servers: readonly string[]): ParsedLine<unknown> {
-  let value: unknown;
-  try {
-    value = JSON.parse(line);
-  } catch {
-    return { problem: 'it is not JSON' };
-  }
+  const value = tryParseJson(line);
+  if (value === undefined) return { problem: 'it is not JSON' };
   if (!isRecord(value)) return { problem: 'it is not a JSON object' };
   const { src, dest, body } = value;
   const problem = validateEnvelope(value, servers);

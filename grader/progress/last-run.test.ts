@@ -106,6 +106,16 @@ test('an invalid optional part costs only that part', async () => {
     expect(await failureAfter('"seed":7', `"seed":7,${part}`), part).toEqual(whole.tests[0]?.failure);
 });
 
+test('leaves out a diagram with a damaged row', async () => {
+  const edited = await savedAndEdited();
+  const diagramWith = async (row: object) => {
+    const diagram = JSON.stringify({ nodes: [], eras: [], moments: [row], arrows: [], partitions: [] });
+    return (await edited('"runs":1', `"runs":1,"diagram":${diagram}`)).result?.tests[0]?.diagram;
+  };
+  expect(await diagramWith({ label: 'starts', lines: [] })).toBeDefined();
+  expect(await diagramWith({ label: 'starts' })).toBeUndefined();
+});
+
 test('keeps a failing run with more nodes than a learner can choose', async () => {
   const failure = { summary: 'No value is chosen', playable: { stage: { servers: 13, clients: 31 }, schedule: [] } };
   const edited = await savedAndEdited({ tests: [{ ...failing, failure }] });

@@ -41,8 +41,10 @@ const measurement = v.object({
   relation: v.optional(text),
 });
 
-const cause = v.object({ function: text });
+const contrast = v.object({ fields: texts, did: text, should: text });
+const cause = v.object({ function: text, contrasts: v.optional(v.array(contrast)) });
 const calls = v.array(v.object({ functions: texts, lines: v.array(v.object({ line: number, text, notes: texts })) }));
+const moments = v.array(v.object({ label: text, effect: v.optional(text), lines: texts }));
 
 const resultParts: OptionalParts<TaskResult> = {
   cause,
@@ -59,7 +61,7 @@ const testParts: OptionalParts<TestResult> = {
   title: text,
   step: number,
   output: texts,
-  diagram: v.object({ nodes: records, eras: texts, moments: records, arrows: records, partitions: records }),
+  diagram: v.object({ nodes: records, eras: texts, moments, arrows: records, partitions: records }),
 };
 
 const failureParts: OptionalParts<Failure> = {
@@ -67,6 +69,7 @@ const failureParts: OptionalParts<Failure> = {
   seed: number,
   playable: playableRun,
   cause,
+  place: v.object({ kind: v.picklist(['line', 'call', 'function']), proof: text, line: v.optional(number) }),
   path: v.object({ excerpt: calls, calls, uncalled: texts, usedFields: texts }),
   frame: v.object({ marks: v.array(v.object({ line: number, notes: texts })), source: records }),
   location: v.object({ file: text, line: number }),

@@ -17,6 +17,11 @@ function plannedIn(gradings: readonly (readonly [source: string, TaskResult])[],
 const atStep2 = steppedResult('+ - . -');
 const atTrap = steppedResult('+ + + -+', 'TRAP');
 
+function withCode(result: TaskResult, stepDigest: string): TaskResult {
+  const tests = result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, stepDigest } } : one));
+  return { ...result, tests };
+}
+
 test('a step is not begun until the file changes', () => {
   expect(
     plannedIn([
@@ -44,22 +49,18 @@ test('a file that does not load keeps the learner at their step', () => {
 test.each([atStep2, atTrap])(
   'a failure is planned until its step’s code changes, even if it stays the same (%#)',
   (result) => {
-    const withCode = (stepDigest: string) => ({
-      ...result,
-      tests: result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, stepDigest } } : one)),
-    });
     expect(
       plannedIn([
-        ['a', withCode('old')],
-        ['with a print', withCode('old')],
-        ['c', withCode('new')],
+        ['a', withCode(result, 'old')],
+        ['with a print', withCode(result, 'old')],
+        ['c', withCode(result, 'new')],
       ]),
     ).toEqual([true, true, false]);
     // Version 1.0.0 stored no digest of the code.
     expect(
       plannedIn([
         ['a', result],
-        ['a', withCode('old')],
+        ['a', withCode(result, 'old')],
       ]),
     ).toEqual([true, true]);
   },
@@ -123,6 +124,22 @@ test('with recorded outcomes, a trap is planned whenever the file behaves as the
   ).toEqual([false, false, true, false]);
   const earlier = { best: 3, last: 3, step: { number: 4, plannedFailure: 'of an earlier version' } };
   expect(plannedIn([['a', simple]], { [atTrap.task]: earlier })).toEqual([true]);
+});
+
+test.each([
+  ['on arriving from the step before', ['a + + . -', 'b trap', 'b trap'], [false, false, false]],
+  ['after an edit at the trap', ['a + + . -', 'b trap', 'c trap', 'c trap'], [false, false, true, true]],
+  ['in a whole file that is graded at once', ['a trap'], [true]],
+])('whether a trap that fails as the simple version may be attempted, %s', (_, gradings, expected) => {
+  let progress: Progress = {};
+  const attempted = gradings.map((grading) => {
+    const [source, marks] = [grading.slice(0, 1), grading.slice(2)];
+    const graded = marks === 'trap' ? withCode(recordedTrap(atTrap), source) : steppedResult(marks);
+    const result = withStepHistory(graded, progress[graded.task], source);
+    progress = withGraded(progress, [result], { [result.task]: source });
+    return result.mayBeAttempted === true;
+  });
+  expect(attempted).toEqual(expected);
 });
 
 test('with recorded outcomes, a first grading tells a step that is not begun from an attempt', () => {

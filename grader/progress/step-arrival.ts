@@ -28,10 +28,14 @@ export function withStepHistory(result: TaskResult, stored: TaskProgress | undef
  */
 function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   if (!mayBePlannedFailure(result)) return result;
-  if (isAtRecordedTrap(result))
-    return behavesAsCheckpoint(result, stepOf(result)) ? { ...result, isPlannedFailure: true } : result;
   const isUnchanged = keysOf(result, sourceHash).some((key) => key === stored?.step?.plannedFailure);
-  return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
+  if (!isAtRecordedTrap(result))
+    return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
+  if (!behavesAsCheckpoint(result, stepOf(result))) return result;
+  // A wrong attempt may behave just as the simple version does. A learner who still has stubs has not run ahead.
+  const previous = stored?.step?.number ?? 0;
+  const isNew = previous === stepOf(result) - 1 || (previous < stepOf(result) && result.tests.some(isNotWritten));
+  return { ...result, isPlannedFailure: true, ...(!isNew && !isUnchanged && { mayBeAttempted: true }) };
 }
 
 /**
@@ -50,7 +54,7 @@ export function isPlannedUndecided(result: TaskResult, stored: TaskProgress | un
 export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProgress, 'step'> {
   if (result.problem || !hasCheckpoints(result.steps)) return {};
   const planned = result.isPlannedFailure &&
-    !isAtRecordedTrap(result) && { plannedFailure: keysOf(result, sourceHash)[0] };
+    !result.mayBeAttempted && { plannedFailure: keysOf(result, sourceHash)[0] };
   // The steps before a blamed one may never have passed.
   const reached = result.reachedStep ?? (result.blamedStep && firstFailedStep(result));
   const setback = reached !== undefined && { reached };

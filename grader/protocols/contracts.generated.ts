@@ -1,4 +1,4 @@
-// Generated from each task's contract.ts. To update it: npm run test:slow -- generate-contracts -u
+// Generated from each task's contract.ts. To update it: npm run update -- contracts
 import type { ContractTypes, Shapes } from '../harness/suite/contract/shapes.ts';
 
 export const contracts: Readonly<Record<string, ContractTypes>> = {

@@ -186,7 +186,7 @@ test('Tendermint: tells whose votes are missing, and what the first of them did 
     ctx.id === 'S1' ? tendermint.onPrevote(state, vote, ctx) : undefined;
   const { keyEvents } = await stallOf({ tendermint }, 'tendermint', { onPrevote }, { servers: 4, settleWithinMs: 500 });
   expect(keyEvents.flatMap(({ notes = [] }) => notes)).toEqual(['no such precommit is ever sent by S2 or S3 or S4']);
-  expect(keyEvents.map(({ sentence }) => sentence)).toContainEqual(expect.stringMatching(/^S2 .* sends prevote/));
+  expect(keyEvents.map(({ sentence }) => sentence)).toContainEqual(expect.stringMatching(/^S2 .*sends prevote/));
 });
 
 describe('Viewstamped Replication', () => {

@@ -15,6 +15,10 @@ import type { Diagram } from '../harness/diagram/diagram.ts';
 /** Contents of a task's `task.json`. */
 export interface TaskManifest {
   readonly title: string;
+  /** What a learner has built by solving the task, as a noun phrase. A finished workbook's report lists these. */
+  readonly product?: string;
+  /** The protocol or family under which the overview of all tasks shows this one. Defaults to `subtrack`. */
+  readonly track?: string;
   /** The group of related tasks under which this one is listed. */
   readonly subtrack: string;
   readonly difficulty: 'intermediate' | 'advanced';
@@ -239,6 +243,8 @@ export interface TaskResult {
   readonly failingLaterStep?: number;
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
   readonly isPlannedFailure?: true;
+  /** Set beside that if the learner may have attempted the trap's step, so that the report must not call it planned. */
+  readonly mayBeAttempted?: true;
   /** For a learner's own reports, if an edit has broken a step that passed: the step that was current before. */
   readonly reachedStep?: number;
   /** For a learner's own reports: the line of the lesson at which the current step begins. */
@@ -264,7 +270,7 @@ export interface TypeDiagnostic {
   /** 1-based. Depending on `kind`, the line of the object literal, the call or the function's declaration. */
   readonly line: number;
   readonly message: string;
-  /** Absent if the message is TypeScript's own. A `slip` is JavaScript that doesn't do what it appears to. */
+  /** Absent if the message is TypeScript's own. `slip` is the released name of a lint warning: code that doesn't do what it appears to. */
   readonly kind?: 'missing-field' | 'missing-await' | 'missing-import' | 'async-function' | 'slip';
   /** The exported functions that contain the line, themselves or in a private helper. */
   readonly functions?: readonly string[];
@@ -283,7 +289,7 @@ export interface FoundTypeError extends TypeDiagnostic {
 export interface Cause extends FoundCause {
   /** The 1-based line on which the function starts in the graded file. */
   readonly line?: number;
-  /** Up to three lines that most likely cause the failure, best first. They may be in a helper. */
+  /** The proven line, which may be in a helper. Results of earlier releases have up to three suspects. */
   readonly lines?: readonly number[];
 }
 

@@ -38,11 +38,12 @@ function causeWithoutLines({ line: _line, lines: _lines, order: _order, ...cause
 
 function testWithoutLines(test: TestResult): TestResult {
   if (!test.failure) return test;
-  const { path: _path, frame: _frame, location: _location, cause, ...failure } = test.failure;
+  const { path: _path, frame: _frame, place: _place, location: _location, cause, ...failure } = test.failure;
+  const place = cause && !cause.isDoubtful && ({ kind: 'function', proof: 'trial', function: cause.function } as const);
   const { diagram } = test;
   return {
     ...test,
-    failure: { ...failure, ...(cause && { cause: causeWithoutLines(cause) }) },
+    failure: { ...failure, ...(cause && { cause: causeWithoutLines(cause) }), ...(place && { place }) },
     ...(diagram?.fault && { diagram: withoutFault(diagram) }),
   };
 }

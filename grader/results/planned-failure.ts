@@ -15,9 +15,9 @@ export function mayBePlannedFailure(result: TaskResult): boolean {
   const step = steps[number - 1];
   const shown = counterexampleOf(result);
   if (!step?.hasCheckpoint || !shown || typeSlips.some(({ isCause }) => isCause)) return false;
-  // A trap is about its own mistake, so a slip that fails its example is another bug.
-  const isSlipInTrap = step.question !== undefined && step.plannedMistakes?.length && shown.failure.path?.slip;
-  if ((diagnoses.length > 0 || isSlipInTrap) && !hasPlannedMistake(result)) return false;
+  // The simple version has no slip, so one that fails the trap's example comes from an attempt or from another bug.
+  if (step.question !== undefined && step.plannedMistakes?.length && shown.failure.path?.slip) return false;
+  if (diagnoses.length > 0 && !hasPlannedMistake(result)) return false;
   const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
   const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));
   if (!extendsFunction(number, steps) || (introduced.length > 0 && !hasStub)) return false;

@@ -8,6 +8,7 @@ import type { Cause } from './model.ts';
  */
 export function withReliableCause(failure: Failure, taskCause: Cause | undefined): Failure {
   const { cause, faultyEvent: _, ...rest } = failure;
+  if (cause?.isDoubtful) return rest;
   if (!cause || !taskCause) return failure;
   if (cause.function === taskCause.function)
     return { ...failure, cause: { ...(taskCause.line !== undefined && { line: taskCause.line }), ...cause } };

@@ -11,7 +11,7 @@ const LIMITS_BY_FINDING: ReadonlyMap<string | undefined, CountedLimit> = new Map
   ['LIVELOCK', 'livelock'],
 ]);
 
-const CRASH_OR_LIMIT_VERDICTS: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
+export const CRASH_OR_LIMIT_VERDICTS: ReadonlySet<Verdict> = new Set(['timeout', 'memory', 'output-limit', 'crashed']);
 
 /** The verdict doesn't tell: that of an endless loop is `timeout`, and that of the other two is `learner-error`. */
 export function countedLimitOf({ failure }: TestResult): CountedLimit | undefined {

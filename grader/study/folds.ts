@@ -65,3 +65,10 @@ function foldAt(lines: readonly string[], start: number, end: number, step: numb
   const body = text.slice(opening.length, text.lastIndexOf('</details')).trim();
   return { summary: summary.trim(), body, step, start, end };
 }
+
+/** Returns the Markdown of a step's walkthrough, if the lesson has one. */
+export function walkthroughOf(lesson: string, step: number): string | undefined {
+  // Loading the parser takes time.
+  if (!lesson.includes(WALKTHROUGH)) return undefined;
+  return foldsOf(lesson).find((one) => isWalkthrough(one) && one.step === step)?.body;
+}

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { diagnose } from '../diagnosis/diagnose.ts';
+import { diagnose, type DiagnoseOptions } from '../diagnosis/diagnose.ts';
+import type { PathLine } from '../harness/localize/path/call-path.ts';
 import type { Failure } from '../harness/suite/outcome.ts';
 import { sandboxForTests } from '../isolate/testing/sandbox-for-tests.ts';
 import { counterexampleOf } from '../results/counterexample.ts';
@@ -27,7 +28,12 @@ interface GradedCode {
 }
 
 /** Grades `code` with the task's table tests, unless `request` selects others. */
-export async function gradeCode(id: string, code: string, request: Partial<RunnerRequest> = {}): Promise<GradedCode> {
+export async function gradeCode(
+  id: string,
+  code: string,
+  request: Partial<RunnerRequest> = {},
+  diagnosis: Partial<DiagnoseOptions> = {},
+): Promise<GradedCode> {
   const task = (await discover(root)).tasks.find((one) => one.id === id);
   if (!task) throw new Error(`There is no ${id}.`);
   const folder = mkdtempSync(join(tmpdir(), 'lines-'));
@@ -43,7 +49,12 @@ export async function gradeCode(id: string, code: string, request: Partial<Runne
     ...request,
   });
   expect(graded.graderError).toBeUndefined();
-  const [result] = (await diagnose(graded, { root, mistakes: [], withCode: false })).tasks;
+  const [result] = (await diagnose(graded, { root, mistakes: [], withCode: false, ...diagnosis })).tasks;
   if (!result) throw new Error('Nothing was graded.');
   return { result, failure: counterexampleOf(result)?.failure };
+}
+
+/** Returns the lines of a failure's listing and chain. */
+export function listedLines(failure: Failure | undefined): readonly PathLine[] {
+  return failure?.path?.excerpt.flatMap(({ lines }) => lines) ?? [];
 }

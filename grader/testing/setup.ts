@@ -1,6 +1,7 @@
 // Vitest runs this before each test file.
-import { afterAll, vi } from 'vitest';
+import { afterAll, afterEach, vi } from 'vitest';
 import { runCleanups } from './cleanup.ts';
+import { adviseUpdate } from './update-advice.ts';
 
 // Errors in explanations are thrown instead of hidden, also in child processes.
 process.env['GRADE_STRICT'] = '1';
@@ -16,6 +17,8 @@ delete process.env['WSL_DISTRO_NAME'];
 // per process. Without it, a test of code that exits would leave the worker unable to report.
 const worker = globalThis as { exitOfLastFile?: PropertyDescriptor | undefined };
 if (worker.exitOfLastFile) Object.defineProperty(process, 'exit', worker.exitOfLastFile);
+
+afterEach((context) => adviseUpdate(context, /Snapshot .*mismatched/s));
 
 afterAll(async () => {
   // Vitest restores variables only before a test, which is too late for the top level of the next file.

@@ -7,6 +7,7 @@ import { failureView } from '../report/views/failure-view.ts';
 import { runView, taskView } from '../report/views/view.ts';
 import { isNotWritten } from '../results/is-not-written.ts';
 import type { RunResult, TaskResult, TestResult } from '../results/model.ts';
+import { lineToOpen } from '../results/place.ts';
 import { shortId } from '../workbook/task-id.ts';
 
 const WIDTH = 80;
@@ -26,7 +27,7 @@ export async function errorOfTest(root: string, run: RunResult, name: string): P
   if (isNotWritten(test)) return errorAt('To do', summary, location);
   // A mistake's signals read the results of all suites, so only `grade` can name one.
   const [diagnosed = task] = (await diagnose({ ...run, tasks: [withOnly(task, test)] }, { root, mistakes: [] })).tasks;
-  const line = diagnosed.cause?.lines?.[0] ?? diagnosed.cause?.line;
+  const line = lineToOpen(diagnosed);
   return errorAt('Failed', explain(root, diagnosed, test), line === undefined ? location : { file, line });
 }
 

@@ -6,7 +6,7 @@ import type { NamedDiagram } from '../harness/diagram/diagram.ts';
 import { loadArchive } from './archive.ts';
 import type { CodeChange } from './code-change.ts';
 
-// Both files are written by `npm run test:slow -- quality/code-changes --update`.
+// Both files are written by `npm run update -- quiz`.
 export const CODE_CHANGES_PATH = 'grader/study/quiz/code-changes.json';
 export const CHANGE_RUNS_PATH = 'grader/study/quiz/code-change-runs.json.gz';
 

@@ -61,6 +61,9 @@ function* validateManifest(value: unknown): Generator<string> {
   for (const key of ['title', 'subtrack', 'part'] as const) {
     if (!isNonEmptyString(value[key])) yield `\`${key}\` must be a non-empty string`;
   }
+  for (const key of ['product', 'track'] as const) {
+    if (value[key] !== undefined && !isNonEmptyString(value[key])) yield `\`${key}\` must be a non-empty string`;
+  }
   if (!isNonEmptyString(value['file']) || /[/\\]/.test(value['file'])) {
     yield "`file` must be the name of a file in the task's folder";
   }

@@ -1182,4 +1182,27 @@ export function makeAppendEntries(`,
       },
     ],
   },
+  {
+    about: 'sends no entries to a follower that lacks more than fit into one message',
+    step: 5,
+    edits: [
+      {
+        find: 'entries: ctx.log.entriesFrom(state, nextIndex),',
+        replace:
+          'entries: ctx.log.lastIndex(state) - prevLogIndex > 1024 ? [] : ctx.log.entriesFrom(state, nextIndex),',
+      },
+    ],
+  },
+  {
+    about: 'never reopens a full window after its messages were lost',
+    design: 'pipelined',
+    step: 5,
+    edits: [
+      {
+        find: 'if (request.prevLogIndex <= matchIndex) return;',
+        replace:
+          'if (request.prevLogIndex <= matchIndex) return;\n  if (streamingPeers(state).includes(from) && request.prevLogIndex - matchIndex > 128) return;',
+      },
+    ],
+  },
 ];

@@ -739,4 +739,15 @@ function canonicalString(`,
       { find: 'const index = state.lastApplied + 1;', replace: 'const index = ++applied;' },
     ],
   },
+  {
+    'about': 'applies at most 256 entries in one call, and relies on later calls for the rest',
+    'firstSuite': 'cluster',
+    'edits': [
+      {
+        'find': 'while (state.lastApplied < state.commitIndex) {',
+        'replace':
+          'const last = Math.min(state.commitIndex, state.lastApplied + 256);\n  while (state.lastApplied < last) {',
+      },
+    ],
+  },
 ];

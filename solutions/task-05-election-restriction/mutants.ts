@@ -1290,4 +1290,15 @@ export const mutants = [
       },
     ],
   },
+  {
+    'about': 'votes for a log that is over 1,024 entries longer, whatever its last term',
+    'firstSuite': 'cluster',
+    'edits': [
+      {
+        'find': 'return candidate.lastLogTerm > voter.lastLogTerm;',
+        'replace':
+          'return candidate.lastLogTerm > voter.lastLogTerm || candidate.lastLogIndex > voter.lastLogIndex + 1024;',
+      },
+    ],
+  },
 ];

@@ -1273,4 +1273,14 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    'about': 'forgets the oldest waiter when more than 128 clients wait',
+    'firstSuite': 'cluster',
+    'edits': [
+      {
+        'find': 'term: state.currentTerm, request: ctx.request });',
+        'replace': 'term: state.currentTerm, request: ctx.request });\n    state.waiting = state.waiting.slice(-128);',
+      },
+    ],
+  },
 ];

@@ -1100,4 +1100,22 @@ export const mutants = [
       },
     ],
   },
+  {
+    'about':
+      'writes a received snapshot before the shorter log, and after a crash keeps a long log that conflicts with it',
+    'design': 'two-writes',
+    'firstSuite': 'cluster',
+    'edits': [
+      {
+        'find': '    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    restore(state, ctx);',
+        'replace':
+          '    state.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\n    void ctx.persist();\n    discardCovered(state, ctx);\n    restore(state, ctx);',
+      },
+      {
+        'find': '  if (state.snapshot === null) return;\n  discardCovered(state, ctx);',
+        'replace':
+          '  if (state.snapshot === null) return;\n  if (ctx.log.lastIndex(state) < state.snapshot.lastIncludedIndex) discardCovered(state, ctx);',
+      },
+    ],
+  },
 ];

@@ -782,4 +782,90 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'replies only to the first of the reads that share a round',
+    design: 'read-index',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [{ find: 'for (const read of readyReads)', replace: 'for (const read of readyReads.slice(0, 1))' }],
+  },
+  {
+    about: 'drops the reads that exceed the size of a batch',
+    design: 'read-index',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [{ find: 'for (const read of readyReads)', replace: 'for (const read of readyReads.slice(0, 100))' }],
+  },
+  {
+    about: 'lets only the latest read wait for the state machine',
+    design: 'lease-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'while (state.lastApplied < index) await ctx.after(2);',
+        replace:
+          "state.own['reader'] = request.clientId;\n  while (state.lastApplied < index) {\n    await ctx.after(2);\n    if (state.own['reader'] !== request.clientId) await new Promise(() => undefined);\n  }",
+      },
+    ],
+  },
+  {
+    about: 'ignores writes while many entries are uncommitted',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      { find: '_state: RaftState,', replace: 'state: RaftState,' },
+      {
+        find: 'await ctx.propose(request, commandOf(request));',
+        replace:
+          "if (request.type === 'write' && ctx.log.lastIndex(state) - state.commitIndex > 100) await new Promise(() => undefined);\n  await ctx.propose(request, commandOf(request));",
+      },
+    ],
+  },
+  {
+    about: 'serves a read after 100 ms, even if the state machine is still behind',
+    design: 'read-index',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'while (state.lastApplied < index) await ctx.after(2);',
+        replace: 'for (let i = 0; i < 50 && state.lastApplied < index; i++) await ctx.after(2);',
+      },
+    ],
+  },
+  {
+    about: 'takes three servers for a majority in any larger cluster',
+    design: 'read-index',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'Math.floor((ctx.peers.length + 1) / 2) + 1',
+        replace: 'Math.min(3, Math.floor((ctx.peers.length + 1) / 2) + 1)',
+      },
+    ],
+  },
+  {
+    about: 'needs a confirmation too many in a cluster of even size',
+    design: 'lease-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'Math.floor((ctx.peers.length + 1) / 2) + 1',
+        replace: 'Math.floor((ctx.peers.length + 1) / 2) + (ctx.peers.length > 2 ? 1 + (ctx.peers.length % 2) : 1)',
+      },
+    ],
+  },
+  {
+    about: 'asks only the first five servers, and follows no hint',
+    design: 'forwarding',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      { find: 'peerCounter % ctx.peers.length', replace: 'peerCounter % Math.min(5, ctx.peers.length)' },
+      { find: "state.role !== 'leader' && leaderId !== null", replace: 'false && leaderId !== null' },
+    ],
+  },
 ];

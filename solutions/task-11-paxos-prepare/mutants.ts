@@ -820,4 +820,30 @@ export const mutants = [
     step: 5,
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, (ctx.peers.length >> 1) + 1))' }],
   },
+  {
+    about: 'retries after a long fixed wait',
+    step: 7,
+    edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '1000' }],
+  },
+  {
+    about: 'gives up after a nack that is more than 100 rounds ahead',
+    step: 7,
+    edits: [
+      {
+        find: 'state.lastBallot = reply.promised;',
+        replace:
+          "if ((reply.promised as RoundBallot).round > (reply.n as RoundBallot).round + 100) return ctx.cancelTimer('retry');\n  state.lastBallot = reply.promised;",
+      },
+    ],
+  },
+  {
+    about: 'erases its last ballot in one write, and saves the new ballot in the next',
+    step: 5,
+    edits: [
+      {
+        find: 'state.lastBallot = n;',
+        replace: 'state.lastBallot = null;\n  void ctx.persist();\n  state.lastBallot = n;',
+      },
+    ],
+  },
 ];

@@ -614,4 +614,14 @@ export const mutants = [
       { find: 'state.chosen = { v };', replace: 'await ctx.persist(); state.chosen = { v };' },
     ],
   },
+  {
+    about: 'saves the ballot of its vote in one write, and the value in the next',
+    step: 5,
+    edits: [
+      {
+        find: 'state.acceptedN = n;',
+        replace: 'state.acceptedN = n;\n  if (state.acceptedV !== null) void ctx.persist();',
+      },
+    ],
+  },
 ];

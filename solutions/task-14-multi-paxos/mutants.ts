@@ -1005,4 +1005,36 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
       },
     ],
   },
+  {
+    about: 'keeps the sessions of only 1,024 clients',
+    step: 7,
+    edits: [
+      {
+        find: 'if (seq !== undefined) state.sessions[key] =',
+        replace:
+          'if (Object.keys(state.sessions).length >= 1024) state.sessions = {};\n  if (seq !== undefined) state.sessions[key] =',
+      },
+    ],
+  },
+  {
+    about: 'proposes again in only 128 slots when it takes over',
+    step: 7,
+    edits: [
+      {
+        find: 'state.nextSlot = lastSlot + 1;\n  startPhase2(state, proposals, ctx);',
+        replace: 'state.nextSlot = lastSlot + 1;\n  startPhase2(state, proposals.slice(0, 128), ctx);',
+      },
+    ],
+  },
+  {
+    about: 'erases its old vote in one write, and saves the new vote in the next',
+    step: 7,
+    edits: [
+      {
+        find: 'onBallot(state, n, ctx);\n  state.accepted[slot] = { n, v };',
+        replace:
+          'onBallot(state, n, ctx);\n  delete state.accepted[slot];\n  void ctx.persist();\n  state.accepted[slot] = { n, v };',
+      },
+    ],
+  },
 ];

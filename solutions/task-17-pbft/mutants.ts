@@ -931,4 +931,14 @@ export const mutants = [
       { find: 'state.replies = replies;', replace: 'await ctx.after(0);\n  state.replies = replies;' },
     ],
   },
+  {
+    about: 'executes at most 32 requests after each message',
+    step: 5,
+    edits: [{ find: 'for (;;) {', replace: 'for (let count = 0; count < 32; count++) {' }],
+  },
+  {
+    about: 'drops a request while four others are in progress',
+    step: 5,
+    edits: [{ find: 'state.seq >= high ||', replace: 'state.seq >= high || state.seq - state.lastExecuted >= 4 ||' }],
+  },
 ];

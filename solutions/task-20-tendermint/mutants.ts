@@ -1250,4 +1250,41 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'saves the new height before it resets its round and step',
+    step: 7,
+    edits: [
+      {
+        find: 'state.own = {};\n  startRound(state, 0, ctx);',
+        replace: 'state.own = {};\n  void ctx.persist();\n  startRound(state, 0, ctx);',
+      },
+    ],
+  },
+  {
+    about: 'unlocks before a pause between heights, in which a late prevote makes it lock again',
+    step: 2,
+    edits: [
+      { find: 'state.lockedValue = null;\n  state.lockedRound = -1;', replace: '' },
+      {
+        find: 'function decideRule(state: ValidatorState, ctx: TendermintContext): boolean {',
+        replace:
+          "function decideRule(state: ValidatorState, ctx: TendermintContext): boolean {\n  if (state.own['isDecided']) return false;",
+      },
+      {
+        find: 'ctx.commit(value);\n      startNextHeight(state, ctx);',
+        replace:
+          "ctx.commit(value);\n      state.own['isDecided'] = true;\n      state.lockedValue = null;\n      state.lockedRound = -1;\n      void ctx.after(2).then(() => {\n        startNextHeight(state, ctx);\n        tryRules(state, ctx);\n      });",
+      },
+    ],
+  },
+  {
+    about: 'keeps the messages of only 128 rounds',
+    step: 3,
+    edits: [
+      {
+        find: 'if (height !== state.height) return;',
+        replace: 'if (height !== state.height) return;\n  if (Object.keys(state.log).length >= 128) state.log = {};',
+      },
+    ],
+  },
 ];

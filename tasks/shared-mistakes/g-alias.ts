@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   why: 'JavaScript passes a message by reference. Sorting, shifting or pushing changes the same array that the sender or the caller still uses.',
   fix: 'Copy any array or object that you want to change or store, and change only the copy.',
   hints: [
-    'Which other code has a reference to the array that you are changing?',
+    'Which other code has a reference to the array or object that you are changing?',
     'Servers communicate only through messages and share no memory (Paxos Made Simple §2.1). If a server changes a message after sending or receiving it, no other server may see that change.',
     'Before you sort, splice, push or assign into an argument, copy it. Use a spread, slice, or a method that returns a new array.',
   ],

@@ -139,6 +139,7 @@ const row: Schema = object<Row>(
     judge: optional(),
     because: required,
     explains: optional(),
+    reasons: optional(record(required)),
     shown: optional(),
   },
   expectationProblems,

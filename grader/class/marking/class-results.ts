@@ -1,4 +1,5 @@
 import type { Mistake } from '../../diagnosis/mistake.ts';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { Results, Task, TaskResult } from '../../results/model.ts';
 import { stopReasonOf, type StopReason } from '../../results/stop-reason.ts';
 import { maxPointsOf } from '../../results/total-points.ts';
@@ -119,9 +120,7 @@ export function groupByMistake(
       const mistake = mistakes.find(({ id }) => id === likeliest);
       if (!mistake) continue;
       const key = `${task} ${mistake.id}`;
-      const group = groups.get(key) ?? { mistake, task, submissions: [] };
-      group.submissions.push(submission);
-      groups.set(key, group);
+      getOrCreate(groups, key, () => ({ mistake, task, submissions: [] })).submissions.push(submission);
     }
   }
   return [...groups.values()].sort(

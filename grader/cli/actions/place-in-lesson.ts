@@ -6,7 +6,7 @@ import type { Results, RunResult, TaskResult } from '../../results/model.ts';
 import type { Session } from '../session.ts';
 import { readLesson } from '../../study/read-lesson.ts';
 
-/** Adds `isPlannedFailure`, `reachedStep` and `lessonLine`. Call it before saving the result, because it reads the stored progress. */
+/** Adds `isPlannedFailure`, `mayBeAttempted`, `reachedStep` and `lessonLine`. Call it before saving the result, because it reads the stored progress. */
 export async function withPlaceInLesson(
   { root, loadTasks }: Session,
   run: RunResult,
@@ -32,8 +32,14 @@ export function withoutPlaceInLesson<Run extends Results>(run: Run): Run {
   return {
     ...run,
     tasks: run.tasks.map(
-      ({ isPlannedFailure: _planned, reachedStep: _reached, lessonLine: _line, otherVersion: _version, ...result }) =>
-        result,
+      ({
+        isPlannedFailure: _planned,
+        mayBeAttempted: _attempted,
+        reachedStep: _reached,
+        lessonLine: _line,
+        otherVersion: _version,
+        ...result
+      }) => result,
     ),
   };
 }

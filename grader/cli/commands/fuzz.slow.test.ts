@@ -55,7 +55,7 @@ test('finds, explains and replays a failure, and retries it until it is fixed', 
   writeWithLine3('if (index > 990) return 0;');
   const found = await grade('fuzz', '3', '--seed', '1', '--jobs', '2');
   expect(found).toMatchObject({ code: 1, err: '' });
-  expect(found.out).toMatch(/Example: index 991\n[^]*In quorumMatch \(.*commitment\.ts:\d+\)/);
+  expect(found.out).toMatch(/Example: index 991\n[^]*goes wrong in quorumMatch \(.*commitment\.ts:\d+\)/);
   const [, replay = '', seed] = /npx grade (replay .* --seed (\d+))/.exec(found.out) ?? [];
   expect((await grade(...replay.split(' '))).out).toContain('index 991');
   expect((await grade('hint', '3', '--fuzz')).out).toContain('npx grade hint task-03 --fuzz');

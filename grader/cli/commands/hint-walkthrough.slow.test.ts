@@ -69,10 +69,12 @@ beforeEach(() => {
   book.write('.grade/hints.json', '{"version":1,"tasks":{}}');
 });
 
-test('the last hint offers the walkthrough, and the next request shows it', async () => {
+test('the last hint is the whole walkthrough, and the next request repeats it', async () => {
   await saveResult({ tests: [passing, failing] });
   expect((await hint()) + (await hint())).not.toContain('walkthrough');
-  expect(await hint()).toMatch(/3 of 3[^]*walkthrough.*step 2.*\n {2}npx grade hint task-01\n$/);
+  const last = await hint();
+  expect(last).toMatch(/3 of 3[^]*step 2[^]*Store the vote[^]*votes\.length[^]*tasks\/ctx\.md#disk/);
+  expect(last).not.toMatch(/Vote once|arrive twice|npx grade hint/);
   const walkthrough = await hint();
   expect(walkthrough).toMatchInlineSnapshot(`
     "task-01 One: the walkthrough of step 2
@@ -88,6 +90,12 @@ test('the last hint offers the walkthrough, and the next request shows it', asyn
     "
   `);
   expect(await hint()).toBe(walkthrough);
+});
+
+test('the walkthrough is that of the step that wrote the proven function', async () => {
+  const failure = { summary: 'It is wrong.', place: { kind: 'function', proof: 'trial', function: 'vote' } } as const;
+  await saveResult({ tests: [passing, { ...failing, failure }] });
+  expect(await hint('--all')).toMatch(/step 1\n\n {2}Vote once\./);
 });
 
 test('an unwritten step points to its text first', async () => {

@@ -154,6 +154,8 @@ test('--all shows every hint without advancing the hint level', async () => {
       1. What about X-ONE?
 
       2. The rule of X-ONE.
+      No trial shows where it goes wrong. Check each line that ran:
+      npx grade task-02 --details
 
       3. Fix X-ONE.
 
@@ -172,18 +174,18 @@ test('--all shows every hint without advancing the hint level', async () => {
 test("shows the failure's details when no known mistake matches", async () => {
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
   await saveFailingRun({
-    failure: { summary: 'S3 lacks \u001b[2Jentry 2', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
+    failure: { summary: 'S3 lacks \u001b[2Jentry 2.', got: 'entry 1', expected: 'entries 1 and 2', rule, seed: 9 },
   });
   expect(await hint('2', '--all')).toMatchInlineSnapshot(`
     "task-02 A fixture: all hints
 
       No catalogued mistake matches the failure in “b”.
 
-      1. The test is “b” (Raft §5). In which event does your code first go against
+      1. S3 lacks \\u{1b}[2Jentry 2. In which event does your code first go against
       that?
 
-      2. Print the state before and after each call with console.log, or step
-      through the call: npx grade debug task-02
+      2. No trial shows where it goes wrong. Check each line that ran:
+      npx grade task-02 --details
 
       3. Work through this case on paper, following the lesson:
       tasks/task-02-bad/README.md
@@ -229,17 +231,19 @@ test('gives three hints about the faulty function when no known mistake matches'
     did: 'term becomes 2',
     should: 'term stays 1',
   };
+  const call = { kind: 'call', proof: 'trial', function: 'part', node: 'S2', number: 3 } as const;
   await saveFailingRun({
     cause,
     failure: {
       summary: 'It has voted already.',
+      place: call,
       rule: { id: 'VOTE', name: 'One vote a term', source: 'Raft §5.2' },
       cause,
     },
   });
   const [question, place, last] = [await hint('2'), await hint('2'), await hint('2')];
-  expect(question).toMatch(/“b” \(Raft §5\)[^]*event[^]*\?/);
-  expect(place).toContain('part (line 4)');
+  expect(question).toMatch(/voted already[^]*\bpart\b[^]*\?/);
+  expect(place).toMatch(/part in event #3[^]*yours: term becomes 2[^]*reference’s: term stays 1/);
   expect(last).toMatchInlineSnapshot(`
     "task-02 A fixture: hint 3 of 3, what to do next
 
@@ -249,10 +253,10 @@ test('gives three hints about the faulty function when no known mistake matches'
       That was the last hint. Fix it, then grade again: npx grade task-02
     "
   `);
-  expect(question + place + last).not.toMatch(/term (becomes|stays)/);
+  expect(question + last).not.toMatch(/term (becomes|stays)/);
   // The second hint for a known mistake also names the faulty function.
-  await saveFailingRun({ cause, failure: { summary: 'wrong', cause } }, 'X-TWO');
-  expect(await hint('2', '--all')).toMatch(/2\. .*part \(line 4\).*The rule of X-TWO\./);
+  await saveFailingRun({ cause, failure: { summary: 'wrong', cause, place: call } }, 'X-TWO');
+  expect(await hint('2', '--all')).toMatch(/2\. .*part in event #3[^]*The rule of X-TWO\./);
 });
 
 test('handles a removed mistake, corrupt state files and a file edited since grading', async () => {

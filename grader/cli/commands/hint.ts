@@ -13,9 +13,6 @@ import { withoutOutdatedLines } from '../../results/other-version.ts';
 import { describeMissingRun } from '../actions/describe-missing-run.ts';
 import { hintsFor } from '../../report/views/hint-sequence.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { hintedStep } from '../../report/views/hinted-step.ts';
-import { stepTextsOf } from '../../study/step-texts.ts';
-import { readLesson } from '../../study/read-lesson.ts';
 import { readWalkthrough } from '../actions/read-walkthrough.ts';
 import { resolveFailedTask } from '../actions/resolve-tasks.ts';
 import { hasChanged, wasSavedAfter } from '../../progress/changed-files.ts';
@@ -100,10 +97,7 @@ async function nextHintForRun(
     return (options) => adviceLines(result, advice, options, inWatchMode);
   const loadMistakes = async (): Promise<readonly LoadedMistake[]> =>
     (await import('../../diagnosis/load-mistakes.ts')).loadMistakes(root);
-  const hints = await hintsFor(result, advice, {
-    loadMistakes,
-    loadStepTexts: () => (hintedStep(result, task) ? stepTextsOf(readLesson(task)) : []),
-  });
+  const hints = await hintsFor(result, advice, { loadMistakes, walkthroughStep: walkthrough?.step.number });
   if (!hints)
     return () => [
       `The last diagnosis, ${result.diagnoses?.[0]?.mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`,

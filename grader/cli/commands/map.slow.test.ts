@@ -40,7 +40,7 @@ test('shows the latest points beside the best after a regression', async () => {
   await gradeSource(BROKEN);
   for (const text of await overviews()) {
     expect(text).toContain('1 of 2 points (best 2)');
-    expect(text).not.toMatch(/All tasks|file changed/);
+    expect(text).not.toMatch(/All tasks (are|passed)|file changed/);
   }
   expect((await grade()).out).toMatch(/✗ task-01 .* 1 of 2 \(best 2\)/);
   expect(JSON.parse((await grade('next', '--json')).out)).toMatchObject({ next: { last: 1, best: 2 }, changed: [] });

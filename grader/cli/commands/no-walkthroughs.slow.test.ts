@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import glob from 'fast-glob';
@@ -61,6 +61,25 @@ test('an updated hand-out has no walkthrough, and mentions none', async () => {
   const { out: advice } = await learner.grade('hint', '12', '--all');
   expect(advice).toContain(LESSON);
   expect(advice).not.toMatch(/walkthrough/i);
+
+  const source = `tasks/${TASK}/paxos-accept.ts`;
+  const starter = read(out, source);
+  const attempt = starter.replace(/notWritten\('chooseValue'.*\)/, "'no such value'");
+  writeFileSync(join(out, source), attempt);
+  book.write(source, attempt);
+  for (const [root, run, hasWalkthrough] of [
+    [book.root, grade, true],
+    [out, learner.grade, false],
+  ] as const) {
+    await run('12', '--html');
+    const hints = (await run('hint', '12', '--all')).out;
+    const page = read(root, '.grade/report.html');
+    expect(hints).toMatch(/\n {2}3\. /);
+    expect(page).toContain('Hint 3 of 3');
+    expect(hints.includes(SENTENCE)).toBe(hasWalkthrough);
+    if (!hasWalkthrough) expect(hints + page).not.toMatch(/walkthrough/i);
+  }
+  book.write(source, starter);
 
   const site = ['site', scratchFolder(), '--from', out];
   expect((await grade(...site, '--public-source')).err).toMatch(/the\swalkthroughs/);

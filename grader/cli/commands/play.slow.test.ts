@@ -63,8 +63,8 @@ describe.runIf(hasBrowser())('the play page', () => {
       /^onRequestVote, at S2: votedFor becomes S3\. The reference: votedFor stays S1\./,
     );
     await choose(tab, 'S2 disk write');
-    expect(await tab.locator('.cluster-ending').textContent()).toMatch(/S2 .*vote.*One vote/is);
-    await tab.locator('.cluster-ending .cluster-wrong', { hasText: /onRequestVote.* S2/ }).waitFor();
+    expect(await tab.locator('.cluster-caption').textContent()).toMatch(/S2 .*vote.*One vote/is);
+    await tab.locator('.cluster-place', { hasText: /onRequestVote.* S2/ }).waitFor();
 
     const replay = await replayInTerminal(tab);
     expect(replay).toMatchObject({ code: 1, err: '' });
@@ -187,7 +187,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(await tab.locator('main').textContent()).not.toContain('Broken');
     expect(await tab.locator('.cluster-ending').count()).toBe(0);
     await tab.keyboard.press('ArrowRight');
-    expect(await tab.locator('.cluster-ending').textContent()).toContain('One vote');
+    expect(await tab.locator('.cluster-caption').textContent()).toContain('One vote');
     // The scenario has more servers than the default, so the saved run must record them.
     const hash = await readTraceHash(tab);
     await replayInTerminal(tab);
@@ -197,7 +197,8 @@ describe.runIf(hasBrowser())('the play page', () => {
     expect(await grade('report', '5')).toMatchObject({ code: 0 });
     await tab.goto(pathToFileURL(join(root, '.grade/report.html')).href);
     await tab.click('.focus a');
-    await tab.locator('.tests details[open] a', { hasText: 'Play this run' }).click();
+    await tab.click('.watched > summary');
+    await tab.locator('.watched a', { hasText: 'Play this run' }).click();
     await tab.locator('.cluster-notice', { hasText: 'failed in your last grading' }).waitFor();
     expect(await readTraceHash(tab)).toBe(hash);
 
@@ -221,7 +222,7 @@ describe.runIf(hasBrowser())('the play page', () => {
     const { page: tab, problems } = await openPaused();
     await choose(tab, 'S1 election', 'S1 disk write', 'S3 election', 'S3 disk write');
     await choose(tab, 'S2 RequestVote', 'S2 disk write', 'S2 RequestVote', 'S2 disk write');
-    expect(await tab.locator('.cluster-ending').textContent()).toContain('One vote');
+    expect(await tab.locator('.cluster-caption').textContent()).toContain('One vote');
     expect(problems).toEqual([]);
   });
 

@@ -15,8 +15,7 @@ import { withReference } from '../actions/with-reference.ts';
 import { divergenceLines } from '../../report/terminal/divergence-lines.ts';
 import { escapeText } from '../../support/escape.ts';
 import { exitCodeOf, exitCodes, type ExitCode } from '../../results/exit-code.ts';
-// oxlint-disable-next-line no-restricted-imports -- The released JSON has transcripts as text.
-import { withTranscriptsAsLines } from '../../legacy/transcript-json.ts';
+import { withTranscriptsAsLines } from '../../report/transcript-json.ts';
 import { jsonReport } from '../../report/json.ts';
 import { puzzleFixLines } from '../../report/terminal/puzzle-lines.ts';
 import { replayLines, type ReplayOptions } from '../../report/terminal/replay-lines.ts';

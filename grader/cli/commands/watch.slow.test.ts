@@ -410,7 +410,7 @@ test('explains the current step’s failure while a later step’s test is still
   resize({ columns: 80, rows: 40 });
   await expect
     .poll(aboveStatus)
-    .toMatch(/counting the points[^]*Step 1 of 3[^]*In quorumMatch[^]*\d+ \|[^]*Most likely: exactly half/);
+    .toMatch(/counting the points[^]*Step 1 of 3[^]*in quorumMatch[^]*\d+ \|[^]*Most likely: exactly half/);
   resize({ columns: 60, rows: 10 });
   await expect.poll(() => aboveStatus().split('\n').length).toBeLessThan(10);
   expect(aboveStatus()).toContain('✗');

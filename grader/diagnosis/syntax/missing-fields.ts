@@ -14,7 +14,7 @@ import {
   type TypedFile,
   type Variable,
 } from './value-sources.ts';
-import { membersOf } from './slips/slip.ts';
+import { membersOf } from './lint/warning.ts';
 
 /** An object literal that lacks required fields. */
 export interface MissingFields {

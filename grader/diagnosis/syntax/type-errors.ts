@@ -7,7 +7,7 @@ import { findMissingAwaits, findWronglyAsync } from './async-misuse.ts';
 import { functionsReaching, readContract } from './contract.ts';
 import { findMissingFields } from './missing-fields.ts';
 import { runningLinesOf } from './running-lines.ts';
-import { findSlips } from './slips/find-slips.ts';
+import { findLintWarnings } from './lint/find-warnings.ts';
 import { lineOf, nodesIn } from './value-sources.ts';
 
 /** TypeScript error codes that usually mean a runtime bug: unknown properties, unknown names and missing arguments. */
@@ -114,16 +114,16 @@ function checkFile(path: string, { host, globals }: TypeCheckEnvironment): reado
   const missing = findMissingFields(file, contract, diagnostics);
   const isRepeated = (code: number, message: string): boolean =>
     LACKS_FIELD.has(code) && missing.some(({ fields }) => fields.some((field) => message.includes(`'${field}'`)));
-  const slips = findSlips(file, contract, diagnostics);
+  const warnings = findLintWarnings(file, contract, diagnostics);
   const isMissingImport = ({ start }: ts.Diagnostic): boolean =>
-    slips.some(({ kind, node }) => kind === 'missing-import' && node.getStart() === start);
+    warnings.some(({ kind, node }) => kind === 'missing-import' && node.getStart() === start);
   return [
     ...missing.map(({ node, message }) => errorAt(node, message, 'missing-field')),
     ...findMissingAwaits(file, contract).map(({ node, message }) => errorAt(node, message, 'missing-await')),
     ...findWronglyAsync(contract).map(({ node, name }) =>
       errorAt(node, `${name} must not be async: contract.ts declares it synchronous.`, 'async-function'),
     ),
-    ...slips.map(({ node, message, kind, effects }) => errorAt(node, message, kind ?? 'slip', effects)),
+    ...warnings.map(({ node, message, kind, effects }) => errorAt(node, message, kind ?? 'slip', effects)),
     ...diagnostics.flatMap((diagnostic) => {
       const message = reportableMessage(diagnostic, source, program, globals);
       return message === undefined || isRepeated(diagnostic.code, message) || isMissingImport(diagnostic)

@@ -1,5 +1,3 @@
-// oxlint-disable-next-line no-restricted-imports -- Stored results may have older diagrams.
-import { upgradeRow } from '../../legacy/diagram-row.ts';
 import type { DiagramValue, EraRole, NodeSummary } from '../protocol/diagram-adapter.ts';
 import type { Arrow, Diagram, DiagramPatch, DiagramRow, NodeChange, RunningTimer, Tally } from './diagram.ts';
 
@@ -86,7 +84,7 @@ export class DiagramIndex {
       this.#arrivals.clear();
       this.#sends.clear();
     }
-    for (const row of moments) this.#addRow(row.opening ? row : upgradeRow(row, rest.nodes));
+    for (const row of moments) this.#addRow(row);
     for (const [i, arrow] of arrows.entries()) {
       this.#arrows[firstArrow + i] = arrow;
       addTo(this.#sends, arrow.from, firstArrow + i);

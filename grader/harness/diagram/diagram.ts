@@ -168,8 +168,8 @@ export interface Partition {
 export interface FaultyCall {
   /** The row of the call. */
   readonly moment: number;
-  /** The function, line and node, as display text. */
-  readonly place: string;
+  /** The function, its node and any proven line, as display text. Absent where that is left to the hints. */
+  readonly place?: string;
   /** The call's actual behaviour. */
   readonly did?: string;
   /** The correct behaviour, in contrast to `did`. */

@@ -99,6 +99,7 @@ test("links the ending to each involved server's last moment and escapes control
   const rule = { id: 'LC', name: 'Leader Completeness', source: 'Raft §5.4' };
   const failure = {
     summary: 'Broken at event 4: S1 leads without entry 2.',
+    violation: 'S1 leads without entry 2',
     rule,
     step: 4,
     nodes: ['S1', 'S3'],

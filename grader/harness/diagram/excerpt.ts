@@ -2,7 +2,7 @@ import type { NodeId } from '../node/node.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { DiagramIndex } from './diagram-index.ts';
 import { DiagramBuilder } from './draw-run.ts';
-import { sentenceOf } from './sentence.ts';
+import { briefSentenceOf, sentenceOf, type Brevity } from './sentence.ts';
 import { ValueNames } from './value-names.ts';
 
 /** Draws some events of a run, after a `begin` event that lists its nodes. */
@@ -20,7 +20,9 @@ export function sentenceOfEvents(
   events: readonly TraceEvent[],
   names: ValueNames,
   title?: string,
+  brevity?: Brevity,
 ): string {
   const states = Object.fromEntries(nodes.map((node) => [node, {}]));
-  return sentenceOf(diagramIndexOf([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names), 1, title);
+  const index = diagramIndexOf([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names);
+  return brevity ? briefSentenceOf(index, 1, brevity, title) : sentenceOf(index, 1, title);
 }

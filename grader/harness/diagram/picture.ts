@@ -205,9 +205,7 @@ function voteSection(
     header: places,
     cellsOf: ({ id }) => places.map((place) => format(tallies.latest(id).find((tally) => tally.place === place))),
     legend:
-      places.length > 0 && tallyLegend !== undefined
-        ? [`Votes sent or directly received${sinceRestart}.`, tallyLegend]
-        : [],
+      places.length > 0 && tallyLegend !== undefined ? [`Votes that each has seen${sinceRestart}.`, tallyLegend] : [],
   };
 }
 

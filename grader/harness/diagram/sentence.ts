@@ -21,7 +21,7 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string
     return text.endsWith('?') ? text : `${text}.`;
   }
   const aside = outcomes || !effectKind || effectKind === 'action' || effect === '' ? '' : ` (${effect})`;
-  const actions = [...(outcomes ?? (effectKind === 'action' ? [effect] : [])), ...describeSends(index, rowIndex)];
+  const actions = [...changesOf(row), ...describeSends(index, rowIndex)];
   const subject = title === undefined ? name : `${name}, ${title},`;
   if (opening.kind === 'timer') {
     const owner = title === undefined ? `${name}’s` : `At ${subject} the`;
@@ -29,6 +29,49 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string
   }
   const isImplied = opening.kind === 'fallback' && actions.length > 0 && aside === '';
   return `${subject} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
+}
+
+/** How to tell a row that only sets the scene. */
+export interface Brevity {
+  readonly lengthMax: number;
+  /** Whether what the node sent says more than its changes, as a vote does. */
+  readonly prefersSends: boolean;
+}
+
+/** Describes a row in the fullest sentence that is short enough. A client's request is never left out. */
+export function briefSentenceOf(
+  index: DiagramIndex,
+  rowIndex: number,
+  { lengthMax, prefersSends }: Brevity,
+  title?: string,
+): string {
+  const whole = sentenceOf(index, rowIndex, title);
+  const { moments, nodes } = index.diagram;
+  const row = moments[rowIndex];
+  const name = nodes[row?.node ?? -1]?.id;
+  if (!row?.opening || name === undefined) return whole;
+  const { opening } = row;
+  const [changes, sends] = [changesOf(row), describeSends(index, rowIndex)];
+  const main = sends.length > 0 && (prefersSends || changes.length === 0) ? sends : changes;
+  // An answer says little without its question.
+  if (main.length === 0 || (opening.kind === 'arrival' && changes.length === 0 && !prefersSends)) return whole;
+  const say = (phrases: readonly string[], ending = '', subject = title ? `${name}, ${title},` : name): string =>
+    `${subject} ${joinWithAnd(phrases)}${ending}.`;
+  const trigger = opening.kind === 'arrival' ? [describeArrival(index, rowIndex, row)] : [];
+  const firstFitting = (...sentences: readonly string[]): string | undefined =>
+    [whole, ...sentences].find(({ length }) => length <= lengthMax);
+  if (opening.kind === 'phrase' && opening.request !== undefined) {
+    const asked = say([opening.text, ...main]);
+    const ending = main.join().includes(opening.request) ? '' : ` for “${opening.request}”`;
+    return firstFitting(asked, say(main, ending), say(main, ending, name)) ?? asked;
+  }
+  if (isClient(nodes[index.arrivalsAt(rowIndex)[0]?.sender ?? -1]?.id ?? ''))
+    return firstFitting(say([...trigger, ...changes]), say([...trigger, ...sends])) ?? say([...trigger, ...main]);
+  return firstFitting(say([...trigger, ...main]), say([...changes, ...sends]), say(main)) ?? say(main);
+}
+
+function changesOf({ outcomes, effect = '', effectKind }: DiagramRow): readonly string[] {
+  return outcomes ?? (effectKind === 'action' ? [effect] : []);
 }
 
 function describeArrival(index: DiagramIndex, rowIndex: number, { label }: DiagramRow): string {
@@ -59,6 +102,9 @@ function describeSends(index: DiagramIndex, rowIndex: number): readonly string[]
     const all = new Set([...receiversByLabel.values()].flatMap((receivers) => [...receivers]));
     return [`sends ${joinWithAnd([...types])} messages to ${nameAll(all)}`];
   }
+  const [shared, ...different] = new Set([...receiversByLabel.values()].map(nameAll));
+  if (shared !== undefined && different.length === 0)
+    return [`sends ${joinWithAnd([...receiversByLabel.keys()])} to ${shared}`];
   const sends = [...receiversByLabel].map(([label, receivers]) => `${label} to ${nameAll(receivers)}`);
   return sends.length === 0 ? [] : [`sends ${joinWithAnd(sends)}`];
 }

@@ -92,7 +92,6 @@ function pickByRendezvous(kinds: readonly FaultKind[], seed: number): FaultKind 
   return kinds[hashes.indexOf(Math.max(...hashes))] as FaultKind;
 }
 
-// oxlint-disable-next-line complexity -- one case per kind of fault
 function generateEpisode(
   kind: FaultKind,
   { servers, clients }: { readonly servers: readonly string[]; readonly clients: readonly string[] },

@@ -10,8 +10,8 @@ import type { Cause } from './findings.ts';
 /*
  * The faulty event is decided once, here, and the result stores its number as `failure.faultyEvent`. The terminal
  * report, `grade replay` and the diagrams only read that number. A replay of the same run takes it from the last
- * grading (`results/stored-faulty-events.ts`). For stored results without the field, diagrams match the cause's text
- * (`legacy/faulty-event.ts`).
+ * grading (`results/stored-faulty-events.ts`). For a failure without the field, diagrams match the cause's text
+ * (`report/diagram/match-cause-event.ts`).
  */
 
 /** Returns the number of the event at which the code threw, or else differs from the reference, if either is known. */

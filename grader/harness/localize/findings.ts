@@ -10,18 +10,11 @@ import type { FailurePath } from './path/call-path.ts';
 /** The fields of a test's `Failure` that fault localization reads. */
 export interface FailureFacts extends LineFindings {
   readonly wrong?: WrongFact;
-  readonly got?: string;
-  readonly violation?: string;
   readonly finding?: string;
   readonly error?: ThrownError;
-  readonly location?: SourceLocation;
   readonly rows?: readonly {
     readonly tags?: readonly string[];
-    readonly mismatch?: {
-      readonly kind: string;
-      readonly field?: string;
-      readonly details?: Readonly<Record<string, unknown>>;
-    };
+    readonly mismatch?: { readonly kind: string; readonly field?: string };
   }[];
   readonly example?: readonly unknown[];
   readonly events?: number;
@@ -33,6 +26,8 @@ export interface FailureFacts extends LineFindings {
 export interface LineFindings {
   /** The faulty function, if one was identified. */
   readonly cause?: Cause;
+  /** Where the code goes wrong, if that is proven. Reports point nowhere else. */
+  readonly place?: Place;
   readonly frame?: CodeFrame;
   /** The lines that ran, with their values. */
   readonly path?: FailurePath;
@@ -58,6 +53,26 @@ export interface LineFindings {
   readonly location?: SourceLocation;
 }
 
+/** Where the submission goes wrong, and how that is known. */
+export interface Place {
+  /** How much is proven: a line, a call, or only that some call of a function goes wrong. */
+  readonly kind: 'line' | 'call' | 'function';
+  readonly proof: LineProof | CallProof;
+  /** The exported function, or for a line the one whose call ran it. Absent if only the line is known. */
+  readonly function?: string;
+  /** For a `line`. */
+  readonly line?: number;
+  /** The call's node in a run, and the number of its event or of the example's call. A `function` has its listed call's. */
+  readonly node?: string;
+  readonly number?: number;
+}
+
+/** After a `timeout`, it is only known that the line was running. */
+type LineProof = 'throw' | 'endless-loop' | 'timeout' | 'slip' | 'type-error';
+
+/** `trial`: see `Cause`. `only-call`: no other code ran. `hidden-state`: no other function changes data outside the state. */
+type CallProof = 'trial' | 'only-call' | 'hidden-state';
+
 /** Results of earlier releases have only the fields of a `CondensedEvent`. */
 export interface KeyEvent extends CondensedEvent {
   readonly sentence?: string;
@@ -68,7 +83,7 @@ export interface KeyEvent extends CondensedEvent {
 /** The fields of a failure that tell its run. */
 export type Story = Pick<LineFindings, 'keyEvents' | 'decidingEvent' | 'premises' | 'picture' | 'valueNames'>;
 
-/** The lines of the submission that threw or never ended. Results of earlier releases also mark other suspects. */
+/** The line of the submission that threw or never ended. Results of earlier releases also mark other suspects. */
 export interface CodeFrame {
   /** One to three lines, most likely first. */
   readonly marks: readonly MarkedLine[];
@@ -104,10 +119,16 @@ export interface Cause {
   readonly function: string;
   /** The function, or its group that shares private data, fails even when all other functions are the reference's. */
   readonly isAlone?: true;
+  /** The function belongs to such a group. */
+  readonly isGrouped?: true;
+  /** The call depends on private data that another function writes, so either may be at fault. */
+  readonly isDoubtful?: true;
+  /** The call that the trial replaced: the number of its event or of the row's call, and which of the function's calls it is there, from 1. */
+  readonly call?: { readonly number: number; readonly nth: number };
   /** The node and event at which the behaviour differed. Absent if only implementation-defined data differs. */
   readonly node?: string;
   readonly event?: string;
-  /** The event's number in the run. It differs from `faultyEvent` only if the code throws at a later event. */
+  /** The event's number in the run. It may follow the call. */
   readonly eventNumber?: number;
   /** In a table row, the call's number. */
   readonly callNumber?: number;
@@ -120,10 +141,23 @@ export interface Cause {
   readonly reply?: Json;
   /** `did` and `should` as data, in the same order. Only the first few are stored. */
   readonly deviations?: readonly Deviation[];
+  /** Set if the trial let the call skip its wait for a write, instead of replacing it. */
+  readonly isWait?: true;
+  /** `did` and `should` in parts, so that a hint can choose among them. */
+  readonly contrasts?: readonly Contrast[];
   /** The differing fields of the state or result, plus `disk` for writes. */
   readonly fields?: readonly string[];
   /** The call's actions, if their order may be the bug. */
   readonly order?: readonly ReportedAction[];
+}
+
+/** What the submission and the reference did about one result or field, or about their effects. */
+export interface Contrast {
+  readonly about: 'result' | 'state' | 'effect';
+  /** As in `Cause`. */
+  readonly fields: readonly string[];
+  readonly did: string;
+  readonly should: string;
 }
 
 /** One way in which a call differs from the same call of the reference. Large values are omitted. */

@@ -2,16 +2,14 @@ import { isEndlessLoop, type SourceLocation } from '../cluster/code-error.ts';
 import type { FailedTest } from './case-log.ts';
 import { confirmCause } from './cause/confirm-cause.ts';
 import { findMissingAction } from './cause/find-missing-action.ts';
-import type { RerunOutcome } from './cause/trials.ts';
 import { storyOf } from './events/key-events.ts';
-import { findFaultyEvent } from './faulty-event.ts';
-import type { CodeFrame, FailureFacts, LineFindings } from './findings.ts';
-import { buildFrame } from './path/build-frame.ts';
-import { findPath } from './path/find-path.ts';
+import { findFaultyEvent, spansOperation } from './faulty-event.ts';
+import type { FailureFacts, LineFindings, Story } from './findings.ts';
+import { findPath, type FoundPath } from './path/find-path.ts';
 import { findHiddenStatePath } from './path/hidden-state-path.ts';
 import { pathAt, RecordedCase, type RecordableSubmission } from './path/recorded-case.ts';
 import type { Recording } from './path/recording.ts';
-import { localNameOf, type Statement } from './path/statements.ts';
+import type { Statement } from './path/statements.ts';
 
 const REPLY_CALL = /\breply\s*\(/;
 const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
@@ -22,8 +20,10 @@ export interface ObservedSubmission extends RecordableSubmission {
 }
 
 export interface ObservationOptions {
-  /** Whether to mark a faulty event and lines. */
+  /** Whether to mark a faulty event. */
   readonly marksFault: boolean;
+  /** Whether the task has functions that can be at fault one by one. */
+  readonly hasCauses: boolean;
   /** The number of a further call or event whose path is wanted. */
   readonly requested: number | undefined;
 }
@@ -32,7 +32,7 @@ export interface ObservationOptions {
 export async function observeFailure(
   test: FailedTest,
   submission: ObservedSubmission,
-  { marksFault, requested }: ObservationOptions,
+  { marksFault, hasCauses, requested }: ObservationOptions,
 ): Promise<LineFindings | undefined> {
   const { exports, file } = submission;
   const { failure, reproduce } = test;
@@ -42,24 +42,24 @@ export async function observeFailure(
   }
   const recorded = await RecordedCase.open(submission, reproduce, failure.rows !== undefined);
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
-  const story = marksFault ? storyWithFaultyEvent(failure, recorded.rerun.outcome) : {};
-  const line = stoppingLine(failure, file);
-  const found = await findPath(recorded, { ...failure, ...story }, submission, exports, line);
-  const path = found?.path;
+  const run = marksFault ? recorded.rerun.outcome.run : undefined;
+  const storyAround = (event: number | undefined): Story => (run && event !== undefined ? storyOf(run, [event]) : {});
+  const expectedEvent = (run && failure.cause?.call?.number) ?? findFaultyEvent(failure.cause, run);
+  const story = storyAround(expectedEvent);
+  const found = await findPath(recorded, { ...failure, ...story }, submission, exports, stoppingLine(failure, file));
+  const { path, place } = found ?? {};
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
-  const frame = path && marksFault && line !== undefined ? buildFrame([line], path, submission) : undefined;
+  // No single event of a storm or livelock is at fault.
+  const event = run?.ceiling && place?.kind !== 'line' ? undefined : (place?.number ?? expectedEvent);
+  const isProven = run && event !== undefined && place?.kind !== 'function' && !spansOperation(failure.cause);
   return {
-    ...story,
-    ...(marksFault && refineCause(failure, frame, exports, found?.recorded ?? recorded)),
-    ...(frame && { frame }),
+    ...(event === expectedEvent ? story : storyAround(event)),
+    ...(isProven && { faultyEvent: event }),
+    ...(marksFault && hasCauses && refineCause(failure, found ?? { recorded })),
+    ...(place && { place }),
     ...(path && { path: { ...path, ...(extra && { requested: extra }) } }),
     ...describeLinesRun(failure, recorded.rerun, submission),
   };
-}
-
-function storyWithFaultyEvent({ cause }: FailureFacts, { run }: RerunOutcome): LineFindings {
-  const faultyEvent = findFaultyEvent(cause, run);
-  return run && faultyEvent !== undefined ? { faultyEvent, ...storyOf(run, [faultyEvent]) } : {};
 }
 
 /** Returns the line that threw or loops, if any. Other findings, such as a promise in the state, are detected after the faulty line. */
@@ -69,26 +69,15 @@ function stoppingLine(failure: FailureFacts, file: string): number | undefined {
 }
 
 /** Blames the function of an endless loop, or adds the missing action if no line is to blame. Keeps only what the run confirms. */
-function refineCause(
-  failure: FailureFacts,
-  frame: CodeFrame | undefined,
-  exports: readonly string[],
-  recorded: RecordedCase,
-): LineFindings {
-  if (isEndlessLoop(failure)) {
-    const name = exportNamed(frame?.marks[0]?.function, exports) ?? exportNamed(frame?.entry, exports);
-    return name === undefined ? {} : { cause: { function: name } };
-  }
+function refineCause(failure: FailureFacts, { place, isDoubtful, recorded }: Omit<FoundPath, 'path'>): LineFindings {
+  if (isEndlessLoop(failure)) return place?.function === undefined ? {} : { cause: { function: place.function } };
   const { cause } = failure;
   if (!cause) return {};
-  const missing = frame ? undefined : findMissingAction(failure);
+  if (isDoubtful) return { cause: { ...cause, isDoubtful } };
+  const missing = place?.proof === 'throw' ? undefined : findMissingAction(failure);
   const turn = recorded.turnNumbered(cause.eventNumber ?? cause.callNumber);
   const executions = recorded.rerun.executions.filter((execution) => execution.turn === turn);
   return { cause: confirmCause({ ...cause, ...(missing !== undefined && { missing }) }, executions) };
-}
-
-function exportNamed(localName: string | undefined, exports: readonly string[]): string | undefined {
-  return exports.find((name) => localNameOf(name) === localName);
 }
 
 function describeLinesRun(

@@ -1,6 +1,8 @@
 import type { Run } from '../cluster/simulation.ts';
+import { presentationOfTrace } from '../protocol/registry.ts';
 import { actionOf } from '../trace/action-of.ts';
 import { wrong, type WrongFact } from '../trace/wrong-fact.ts';
+import { attempt } from './attempt.ts';
 import type { Stall } from './explain-stall.ts';
 import { findRelayedResult } from './relayed-result.ts';
 
@@ -13,8 +15,11 @@ export function wrongFactOf({ trace, broken, error }: Run, stall: Stall | undefi
   if (!broken) return undefined;
   const { violation, field, isInvariant, step } = broken;
   const at = (node: string | undefined, fact: WrongFact): WrongFact => ({ ...(node && { node }), ...fact });
+  const events = trace.events.slice(0, step);
+  const lost = isInvariant ? attempt(() => presentationOfTrace(events).findLostField?.(events)) : undefined;
+  if (lost) return lost;
   const isWrongResult = violation.wrong?.kind === 'action' && violation.wrong.field === 'result';
-  const relayed = isWrongResult ? findRelayedResult(trace.events.slice(0, step)) : undefined;
+  const relayed = isWrongResult ? findRelayedResult(events) : undefined;
   if (relayed) return relayed;
   if (violation.wrong) return at(violation.nodes[0], violation.wrong);
   if (stall?.wrong) return at(stall.node, stall.wrong);

@@ -9,5 +9,11 @@ export function andThen<T, R>(value: Eventually<T>, next: (value: T) => R): R | 
   return value instanceof Promise ? (value.then(next) as Promise<Awaited<R>>) : next(value);
 }
 
-// oxlint-disable-next-line no-restricted-imports, typescript/no-deprecated -- Re-exports a released name.
-export { requireSynchronous } from '../../legacy/require-synchronous.ts';
+/**
+ * Returns the result of a function that must be synchronous, and throws if it is a promise.
+ * @deprecated List the function in the node factory's `synchronous` instead.
+ */
+export function requireSynchronous<T>(name: string, result: T): T {
+  if (result instanceof Promise) throw new TypeError(`${name} returned a promise, but must not be async`);
+  return result;
+}

@@ -2,10 +2,20 @@ import type { Message } from '../node/node.ts';
 import type { Subject } from '../trace/subject.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { BeginEvent } from '../trace/typed-events.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { ProtocolAdapter } from './adapter.ts';
 import type { LaterCode, RunFailure } from './later-code.ts';
 import type { ObservationInput } from './observations.ts';
 import type { StallExplainer } from './stall.ts';
+
+/** An event that gave a node the data of a violation. A story shows it instead of the sender of the marked message. */
+export interface NotedEvent {
+  readonly event: TraceEvent;
+  /** A fact that the event's own sentence leaves out. */
+  readonly note: string;
+  /** Set if the event is the most likely to be wrong. */
+  readonly isSuspect?: true;
+}
 
 /** How a protocol's runs are described and explained. */
 export interface ProtocolPresentation {
@@ -22,7 +32,9 @@ export interface ProtocolPresentation {
    */
   readonly subjectsOf?: (events: readonly TraceEvent[], isStall: boolean) => readonly Subject[];
   /** Selects events to show for the violation with which `events` end, before those that the harness selects. */
-  readonly explainViolation?: (events: readonly TraceEvent[]) => readonly TraceEvent[];
+  readonly explainViolation?: (events: readonly TraceEvent[]) => readonly (TraceEvent | NotedEvent)[];
+  /** Returns the field whose loss in a crash led to the violation with which `events` end. It replaces the checker's fact. */
+  readonly findLostField?: (events: readonly TraceEvent[]) => WrongFact | undefined;
   /** Returns a sentence for a run that has more faulty nodes than the protocol tolerates, which says why it may. */
   readonly explainExcessFaults?: (begin: BeginEvent) => string | undefined;
   /** For a whole node: finds the lesson step whose code a failing run used. `events` end at the failure. */

@@ -1,8 +1,9 @@
 import type { Checker } from '../trace/checker.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { ProtocolPresentation } from './presentation.ts';
+import type { Presentation, Telling } from './trace-formatter.ts';
 // oxlint-disable-next-line no-restricted-imports -- Courses' protocols may have the released shapes.
-import { presentationOfTelling, type Presentation, type Telling } from '../../legacy/split-presentation.ts';
+import { presentationOfTelling, withAdapter } from '../../legacy/split-presentation.ts';
 
 export type { Presentation };
 
@@ -32,9 +33,18 @@ interface LegacyProtocol extends Omit<ProtocolDefinition, 'factories' | 'present
   readonly telling?: Telling;
 }
 
-/** Translates deprecated field names to the current ones. */
-export function normalizeProtocol(protocol: Protocol): ProtocolDefinition {
-  if ('factories' in protocol) return protocol;
-  const { kits: factories, telling, ...rest } = protocol;
-  return { factories, ...(telling && { presentation: presentationOfTelling(telling) }), ...rest };
+export interface NormalizedProtocol extends ProtocolDefinition {
+  readonly presentation?: ProtocolPresentation;
+}
+
+/** Converts a protocol of any release to the current shape. One that has this shape is returned as it is. */
+export function normalizeProtocol(protocol: Protocol): NormalizedProtocol {
+  if (!('factories' in protocol)) {
+    const { kits: factories, telling, ...rest } = protocol;
+    return normalizeProtocol({ factories, ...(telling && { presentation: presentationOfTelling(telling) }), ...rest });
+  }
+  const { presentation } = protocol;
+  return presentation && ('formatter' in presentation || 'diagram' in presentation)
+    ? { ...protocol, presentation: withAdapter(presentation) }
+    : (protocol as NormalizedProtocol);
 }

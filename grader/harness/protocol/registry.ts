@@ -3,9 +3,7 @@ import type { Checker } from '../trace/checker.ts';
 import type { StateCopy, TraceEvent } from '../trace/events.ts';
 import type { NodeFactory } from './node-factory.ts';
 import type { ProtocolPresentation } from './presentation.ts';
-import type { ProtocolDefinition } from './protocol.ts';
-// oxlint-disable-next-line no-restricted-imports -- Courses' protocols may have the released shape.
-import { withAdapter } from '../../legacy/split-presentation.ts';
+import { normalizeProtocol, type ProtocolDefinition } from './protocol.ts';
 
 /** The harness is protocol-agnostic. `grader/protocols` fills this registry by calling `useProtocols`. */
 let factories: readonly NodeFactory[] = [];
@@ -17,10 +15,7 @@ export function useProtocols(protocols: readonly ProtocolDefinition[]): void {
   factories = protocols.flatMap((protocol) => protocol.factories);
   checkers = Object.assign({}, ...protocols.map((protocol) => protocol.checkers)) as Readonly<Record<string, Checker>>;
   // Try derived protocols first.
-  presentations = protocols
-    .flatMap(({ presentation }) => presentation ?? [])
-    .map(withAdapter)
-    .reverse();
+  presentations = protocols.flatMap((protocol) => normalizeProtocol(protocol).presentation ?? []).reverse();
 }
 
 /** Returns the factory for `part` (the name of a task's module), or the default if no protocol defines it. */

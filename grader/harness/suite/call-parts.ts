@@ -21,6 +21,8 @@ const NODE_ID = /^[A-Z]\d+$/;
 /** A call's text, in the pieces that an example can fold or leave out. */
 export interface CallParts {
   readonly name: string;
+  /** The field of the state that is the first argument, if `args` are the fields of the second. */
+  readonly on?: string;
   readonly args: readonly Argument[];
   /** The sender of a reply, or the signer of a message. */
   readonly from?: string;
@@ -39,10 +41,17 @@ export interface Argument {
 
 /** Splits a call. `distinction` tells it from calls whose unsigned inputs have the same short form. */
 export function partsOf(call: Call, distinction: string, rename: (text: string) => string): CallParts {
-  const { call: name, with: input } = call;
+  const { call: name, with: input, on } = call;
   if (call.args === undefined && call.resultOf === undefined && isRecord(input)) {
-    if (isSigned(input)) return signedParts(name, input, distinction, rename);
+    if (isSigned(input) && on === undefined) return signedParts(name, input, distinction, rename);
     if (notationOf(input) === undefined) {
+      if (on !== undefined) {
+        const args = Object.entries(input).map(([field, value]) => ({
+          field,
+          text: rename(`${field}: ${describeField(field, value)}`),
+        }));
+        return { name, on, args, remark: rename(distinction) };
+      }
       const from = typeof input['from'] === 'string' && NODE_ID.test(input['from']) ? input['from'] : undefined;
       const args = fieldsOf(name, input)
         .filter(([field]) => field !== 'from' || from === undefined)

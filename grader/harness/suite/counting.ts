@@ -13,7 +13,7 @@ const NUMBER = /\d+/g;
 export function countingPrefix(items: readonly Item[]): readonly Item[] {
   const [first = [], second = []] = items;
   const counter = first.find((text, i) => text !== second[i]);
-  if (counter === undefined || !/^(?:\w+ )?\d+$/.test(counter)) return [];
+  if (counter === undefined || !/^(?:\w+:? )?\d+$/.test(counter)) return [];
   const steps = numbersIn(second).map((number, i) => Number(number !== numbersIn(first)[i]));
   const expectedAt = (position: number): string => {
     let i = 0;

@@ -5,7 +5,7 @@ import { digest } from '../signing/digest.ts';
 import { digestNamesOf } from './digest-names.ts';
 import { exampleOf } from './example.ts';
 import type { Call } from './fixture.ts';
-import type { Row } from './row.ts';
+import { describeRow, type Row } from './row.ts';
 
 function textsOf(row: Pick<Row, 'calls' | 'state'>, ...states: object[]) {
   const outcomes = states.map((state) => ({ state, result: undefined, effects: [] }));
@@ -54,6 +54,34 @@ test('shows a long field in the short form of its protocol', () => {
   const vote = { n: { round: 4, id: 'S2' }, v: { op: 'get', key: 'k'.repeat(60) } };
   const [text] = textsOf({ state: { promised: vote.n, accepted: { 8: vote, 9: vote } }, calls: [] });
   expect(text).toMatch(/^S1 with promised 4\.S2, accepted \{8: 4\.S2 get k+, 9: 4\.S2 get k+\}$/);
+});
+
+describe('a field that is passed instead of the state', () => {
+  test('is shown as the first argument, and not as the state', () => {
+    const calls = [{ call: 'merge', on: 'own.left', with: { b: 2 } }];
+    const row = { name: '', because: '', state: { own: { left: { a: 1 } } }, calls };
+    expect(textsOf(row)).toEqual(['merge({a: 1}, {b: 2})']);
+    expect(describeRow(row)).toEqual(['merge({a: 1}, {b: 2})']);
+    expect(textsOf({ state: { own: {} }, calls })).toEqual(['merge(undefined, {b: 2})']);
+  });
+
+  test('has the value that each call gets', () => {
+    const next = { call: 'next', on: 'seen', args: ['C1'] };
+    const calls = [next, next, { ...next, sets: { seen: [7] } }];
+    expect(textsOf({ state: { seen: [1] }, calls }, { seen: [1, 2] }, { seen: [1, 2] })).toEqual([
+      'next([1], "C1")',
+      'next([1, 2], "C1")',
+      'next([7], "C1")',
+    ]);
+  });
+
+  test('is shown by its name if the row does not supply it', () => {
+    const calls = [1, 2, 3, 4].map((index) => ({ call: 'run', on: 'machine', with: { index } }));
+    expect(linesOf([...calls, { call: 'hash', on: 'machine' }])).toEqual([
+      '1–4 run(machine, {index: 1 to 4})',
+      '5 hash(machine)',
+    ]);
+  });
 });
 
 describe('signed messages', () => {

@@ -8,7 +8,14 @@ import type { Call } from './fixture.ts';
 import { foldCalls } from './fold-calls.ts';
 import type { ExampleLine } from './outcome.ts';
 import type { Problem } from './problem.ts';
-import { describeStateField, distinctionsOf, interruptionAt, type CallOutcome, type Row } from './row.ts';
+import {
+  describeStateField,
+  distinctionsOf,
+  interruptionAt,
+  withExplicitArguments,
+  type CallOutcome,
+  type Row,
+} from './row.ts';
 import type { WrongStep } from './steps.ts';
 
 /** A longer field of the state is folded, if its entries allow that. */
@@ -32,13 +39,14 @@ interface Context {
  * `outcomes` are those of the calls that finished.
  */
 export function exampleOf(
-  row: Row,
+  original: Row,
   outcomes: readonly CallOutcome[],
-  { callNumber, shown = row.shown, wrongStep }: Focus = {},
+  { callNumber, shown = original.shown, wrongStep }: Focus = {},
   { got = '', valueNames }: Context = {},
 ): readonly ExampleLine[] {
   const rename = renamerOf(valueNames);
   if (shown) return linesThrough(shown, wrongStep).map((text) => ({ text: rename(text) }));
+  const row = withExplicitArguments(original, outcomes);
   const describeFields = (state: object): readonly string[] =>
     Object.entries(state).map(([field, value]) => rename(`${field} ${foldedField(state, field, value)}`));
   const calls = row.calls.slice(0, callNumber ?? outcomes.length + 1);

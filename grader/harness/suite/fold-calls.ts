@@ -23,7 +23,8 @@ export function foldCalls(calls: readonly CallParts[], startsLine: (index: numbe
     const first = calls[start] as CallParts;
     const alike = takeWhile(
       calls.slice(start),
-      ({ name, remark }, i) => name === first.name && remark === first.remark && (i === 0 || !startsLine(start + i)),
+      ({ name, on, remark }, i) =>
+        name === first.name && on === first.on && remark === first.remark && (i === 0 || !startsLine(start + i)),
     );
     const repeated = takeWhile(
       alike,
@@ -35,7 +36,7 @@ export function foldCalls(calls: readonly CallParts[], startsLine: (index: numbe
     );
     const text =
       counted.length > 0
-        ? `${first.name}(${foldCounting(counted).join(', ')})${sendersOf([first])}`
+        ? callText(first, foldCounting(counted)) + sendersOf([first])
         : withArguments(first, calls, start) + sendersOf(repeated);
     runs.push({ start, length: counted.length || repeated.length, text: text + first.remark });
   }
@@ -52,12 +53,16 @@ function withArguments(call: CallParts, calls: readonly CallParts[], index: numb
       calls.every((other) => textIn(other) === text || (textIn(other) === undefined && other.name !== call.name))
     );
   };
-  const whole = `${call.name}(${textsOf(call).join(', ')})`;
+  const whole = callText(call, textsOf(call));
   const fresh = textsOf({ ...call, args: call.args.filter((arg) => !isKnown(arg)) });
-  if (call.isSigned) return fresh.length === 0 ? call.name : `${call.name}(${fresh.join(', ')})`;
+  if (call.isSigned) return fresh.length === 0 ? call.name : callText(call, fresh);
   return (whole + sendersOf([call])).length <= LINE_LENGTH_MAX || fresh.length === call.args.length
     ? whole
-    : `${call.name}(${fresh.length === 0 ? 'as before' : `${fresh.join(', ')}, the rest as before`})`;
+    : callText(call, [...fresh, fresh.length === 0 ? 'as before' : 'the rest as before']);
+}
+
+function callText({ name, on }: CallParts, texts: readonly string[]): string {
+  return on === undefined ? `${name}(${texts.join(', ')})` : `${name}(${on}, {${texts.join(', ')}})`;
 }
 
 function textsOf({ args }: CallParts): readonly string[] {

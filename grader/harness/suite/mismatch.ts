@@ -1,3 +1,3 @@
 // Deprecated import path, kept for third-party protocols.
-export * from '../../legacy/row-judge.ts';
-export type { Facts, Mismatch } from './problem.ts';
+export * from './row-judge.ts';
+export { splitProblem as splitMessage, type Facts, type Mismatch } from './problem.ts';

@@ -2,7 +2,7 @@ import type { StateCopy } from '../trace/events.ts';
 import type { Call } from './fixture.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
 import { TestFailure } from './test-failure.ts';
-import { describeCall, type CallOutcome, type Row } from './row.ts';
+import { describeCall, withExplicitArguments, type CallOutcome, type Row } from './row.ts';
 import type { StepRecord } from '../localize/cause/step-record.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { Focus } from './example.ts';
@@ -25,11 +25,10 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
       // write.
       const isError = thrown.verdict === 'learner-error';
       const failure = `${thrown.verdict} at call ${calls.length}: ${isError ? '' : (thrown.failure.got ?? '')}`;
-      const call = row.calls[calls.length];
-      const last: readonly StepRecord[] = call
+      const last: readonly StepRecord[] = row.calls[calls.length]
         ? [
             {
-              ...identifyCall(row, call),
+              ...identifyCall(row, withExplicitArguments(row, calls), calls.length),
               callNumber: calls.length + 1,
               before: {},
               after: {},
@@ -46,6 +45,7 @@ export function repeatRow(row: Row, run: (host: CodeHost, calls: CallOutcome[]) 
 
 function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord[] {
   const states = [row.state ?? {}, ...calls.map(({ state }) => state)] as unknown as readonly StateCopy[];
+  const shown = withExplicitArguments(row, calls);
   // A call with a `timers` limit is interrupted by the next one. How far it gets depends on the solution, so the two
   // are compared as one step.
   const isInterrupted = (i: number): boolean => row.calls[i]?.timers !== undefined && i + 1 < calls.length;
@@ -55,7 +55,7 @@ function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord
     const all = first < i ? [...(calls[first]?.effects ?? []), ...effects] : effects;
     return [
       {
-        ...identifyCall(row, row.calls[i] ?? { call: '' }),
+        ...identifyCall(row, shown, i),
         callNumber: i + 1,
         before: { ...states[first], ...row.calls[first]?.sets, ...row.calls[i]?.sets },
         after: states[i + 1] ?? {},
@@ -74,7 +74,8 @@ function truncate(text: string): string {
   return text.length > EVENT_LENGTH_MAX ? `${text.slice(0, EVENT_LENGTH_MAX)}…` : text;
 }
 
-function identifyCall(row: Row, call: Call): Pick<StepRecord, 'node' | 'event' | 'function' | 'reply'> {
+function identifyCall(row: Row, shown: Row, index: number): Pick<StepRecord, 'node' | 'event' | 'function' | 'reply'> {
+  const call: Call = shown.calls[index] ?? { call: '' };
   return {
     ...(row.state && { node: row.self ?? 'S1' }),
     event: truncate(describeCall(call)),

@@ -1,3 +1,4 @@
+import { valueAt } from '../cluster/condition.ts';
 import { isRecord } from '../kernel/plain.ts';
 import type { Message } from '../node/node.ts';
 import { describeSide, differencesOf } from '../protocol/value-differences.ts';
@@ -111,6 +112,11 @@ export interface Row<State extends object = object> {
    * a problem's kind or one of its details, such as a metric's name. If another check fails, reports show neither.
    */
   readonly explains?: readonly string[];
+  /**
+   * The reasons for single checks, which replace `because` if that check fails. A key names a check as in `explains`, or
+   * by the field or the kind of action in its `wrong`. The first key that fits counts. Ignored if the row has `explains`.
+   */
+  readonly reasons?: Readonly<Record<string, string>>;
   /** Lines to show instead of the calls, if those are long or uninformative. Start step 3's line with `3. `. */
   readonly shown?: readonly string[];
 }
@@ -129,8 +135,9 @@ export function tagged<State extends object>(tags: string | readonly string[], r
 }
 
 /** Describes a row in full. */
-export function describeRow(row: Row): string[] {
-  if (row.shown) return [...row.shown];
+export function describeRow(original: Row): string[] {
+  if (original.shown) return [...original.shown];
+  const row = withExplicitArguments(original);
   const fields = describeFields(row.state ?? {});
   const distinctions = distinctionsOf(row.calls);
   return [
@@ -140,6 +147,31 @@ export function describeRow(row: Row): string[] {
       `${row.calls.length > 1 ? `${i + 1}. ` : ''}${describeCall(call)}${distinctions[i]}${interruptionAt(row, i)}`,
     ]),
   ];
+}
+
+/**
+ * Returns the row for display. If every call passes a short value of the row's own with `on`, those values move from the
+ * state into the arguments. Otherwise the calls keep `on`, and show the field by its name.
+ */
+export function withExplicitArguments(row: Row, outcomes: readonly CallOutcome[] = []): Row {
+  const rootOf = (path: string): string => path.split('.')[0] ?? '';
+  let given: StateCopy = { ...row.state };
+  const passed = row.calls.map(({ on, sets }, i) => {
+    given = { ...given, ...sets };
+    if (on === undefined || !(rootOf(on) in given)) return undefined;
+    // An earlier call may have modified the value.
+    const value = valueAt({ ...given, ...outcomes[i - 1]?.state, ...sets }, on);
+    return valueText(value).length <= FIELD_TEXT_MAX ? { field: rootOf(on), value } : undefined;
+  });
+  if (passed.length === 0 || passed.includes(undefined)) return row;
+  const otherFields = (fields: object = {}): StateCopy =>
+    Object.fromEntries(Object.entries(fields).filter(([name]) => !passed.some((one) => one?.field === name)));
+  const calls = row.calls.map(({ on: _on, sets, ...call }, i): Call => ({
+    ...call,
+    args: [passed[i]?.value, ...(call.args ?? ('with' in call ? [call.with] : []))],
+    ...(Object.keys(otherFields(sets)).length > 0 && { sets: otherFields(sets) }),
+  }));
+  return { ...row, state: otherFields(row.state), calls };
 }
 
 /** Returns the words that follow a call that interrupts the previous one. */
@@ -163,7 +195,12 @@ export function describeCall(call: Call): string {
   return `${call.call}(${describeArguments(call).join(', ')})`;
 }
 
-export function describeArguments({ with: input, args, resultOf }: Call): readonly string[] {
+export function describeArguments({ on, ...call }: Call): readonly string[] {
+  const { with: input, args, resultOf } = call;
+  if (on !== undefined) {
+    const isPlainInput = args === undefined && resultOf === undefined && input !== undefined;
+    return [on, ...(isPlainInput ? [valueText(input)] : describeArguments(call))];
+  }
   if (args) return args.map((arg) => (arg instanceof Placeholder ? arg.text : valueText(arg)));
   const resultIndexes = typeof resultOf === 'number' ? [['', resultOf] as const] : Object.entries(resultOf ?? {});
   const earlier = resultIndexes.map(([name, index]) => `${name} the result of call ${index + 1}`.trim());

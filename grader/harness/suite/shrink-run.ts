@@ -2,6 +2,7 @@ import type { RunConditions } from '../cluster/circumstances.ts';
 import { extraCostOf, isEndlessLoop } from '../cluster/code-error.ts';
 import type { Schedule, ScheduleStep } from '../cluster/schedule.ts';
 import type { Run } from '../cluster/simulation.ts';
+import { extraCostOfRun } from '../cluster/state-cost.ts';
 import { tryRemovingEach, shrinkList, type ShrinkOracle } from '../trace/shrink.ts';
 
 /**
@@ -120,7 +121,7 @@ class ShrinkProgress {
 
   acceptIfSameFailure(tried: Run): boolean {
     if (this.isSpent) return false;
-    this.#events += tried.handled + extraCostOf(tried.error?.fault);
+    this.#events += tried.handled + extraCostOfRun(tried.trace.events) + extraCostOf(tried.error?.fault);
     if (!hasSameFailure(this.#run, tried)) return false;
     this.best = tried;
     return true;

@@ -115,6 +115,7 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
         !isDiscarded && session.triage.shouldShrink(isUnmetExpectation(run)) ? await simulation.shrink(run) : null;
       if (shrunk?.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
       session.localizer.setReproducer(simulation.reproducerOf(shrunk ?? run), simulation.otherRuns(run));
+      session.localizer.skipExplanationIfCostly(shrunk ?? run);
       const shown = await simulation.withOutput(shrunk ?? run);
       await failWithRun(session, shrunk ? run : shown, shrunk && shown, {
         during: scenario.name,

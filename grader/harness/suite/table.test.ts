@@ -9,6 +9,9 @@ import type { RaftState } from '../../protocols/raft/state.ts';
 import type { Call } from './fixture.ts';
 import type { LoadedModule } from '../protocol/node-factory.ts';
 import { logOf } from '../../protocols/raft/data.ts';
+import { wrong } from '../trace/wrong-fact.ts';
+import { plainProblem } from './problem.ts';
+import { inSteps } from './steps.ts';
 import type { Table } from './table.ts';
 import { lookup, type Row } from './row.ts';
 
@@ -251,6 +254,24 @@ describe('a row’s reason', () => {
       isExplained,
       isExplained ? undefined : 'It must.',
     ]);
+  });
+
+  const reasons = { late: 'Be on time.', commitIndex: 'Commit it.', send: 'Tell the others.' };
+
+  test.each<[string, Partial<Row>, string]>([
+    ['a field', { leaves: { commitIndex: 3 } }, reasons.commitIndex],
+    ['a kind', { check: () => ({ kind: 'late', message: '', wrong: wrong.missing('send') }) }, reasons.late],
+    ['a wrong field', { check: () => plainProblem('low', wrong.state('commitIndex')) }, reasons.commitIndex],
+    [
+      'an action',
+      inSteps([{ calls: [{ call: 'onEvent' }], check: () => plainProblem('mute', wrong.missing('send')) }]),
+      reasons.send,
+    ],
+    ['no key', { leaves: { currentTerm: 3 } }, 'It must.'],
+    ['a row with explains', { leaves: { commitIndex: 3 }, explains: ['commitIndex'] }, 'It must.'],
+  ])('gives way to the reason of the failed check: %s', async (_, checks, summary) => {
+    const failure = await failureOf(() => undefined, handlerRow({ ...checks, reasons }));
+    expect([failure?.summary, failure?.purpose]).toEqual([summary, undefined]);
   });
 
   test('is not the summary if no row of the table gets a result', async () => {

@@ -19,12 +19,11 @@ import { failWithFault, HostTerminated, RowCheckError, TestFailure } from './tes
 import { repeatRow } from './repeat-row.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-// oxlint-disable-next-line no-restricted-imports -- Courses' rows may have a `judge`.
-import { runCheckOrJudge } from '../../legacy/row-judge.ts';
+import { runCheckOrJudge } from './row-judge.ts';
 import { toBoundedJson } from '../kernel/bounded-json.ts';
 import { splitProblem, type Mismatch, type Problem } from './problem.ts';
 import { locateWrongStep } from './steps.ts';
-import { summarizeUnexplained } from './unexplained.ts';
+import { reasonFor, summarizeUnexplained } from './unexplained.ts';
 
 /** A table-driven test of one rule. Each row is a test case: an initial state, calls and expectations. */
 export interface Table<State extends object = object> {
@@ -377,7 +376,7 @@ function checkRow(row: Row, outcome: RowOutcome, rule: Rule): void {
     runCustomChecks(row, outcome);
   if (!problem) return;
   throw new RowFailure({
-    summary: row.because,
+    summary: reasonFor(row, problem.mismatch, problem.wrong),
     during: row.name,
     rule,
     schedule: describeRow(row),

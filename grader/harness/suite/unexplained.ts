@@ -1,4 +1,5 @@
 import { isRecord } from '../kernel/plain.ts';
+import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { Mismatch } from './problem.ts';
 import type { CallOutcome, Row } from './row.ts';
 
@@ -24,9 +25,21 @@ export function summarizeUnexplained(wrong: WrongRowInTable): string | undefined
   if (neverReturnsResult(wrong)) return `${row.calls.at(-1)?.call} returns nothing where a result is required.`;
   const stringified = describeStringifiedNumber(row, outcomes.get(row)?.slice(0, callNumber) ?? []);
   if (stringified !== undefined) return stringified;
-  const { kind = '', field, details = {} } = mismatch ?? {};
-  const names = [kind, field?.split('.')[0], ...Object.values(details)];
+  const names = namesOf(mismatch);
   return row.explains?.some((name) => names.includes(name)) === false ? NEUTRAL_SUMMARY : undefined;
+}
+
+/** Returns the reason for the check that failed: its own, or else the row's. */
+export function reasonFor(row: Row, mismatch: Mismatch | undefined, fact: WrongFact | undefined): string {
+  if (row.explains || !row.reasons) return row.because;
+  const subject = fact && ('path' in fact ? fact.path[0] : 'action' in fact && fact.action.kind);
+  const names = [...namesOf(mismatch), subject];
+  return Object.entries(row.reasons).find(([name]) => names.includes(name))?.[1] ?? row.because;
+}
+
+/** Returns the names by which a row can refer to the failed check. */
+function namesOf({ kind, field, details = {} }: Mismatch = { kind: '' }): readonly unknown[] {
+  return [kind, field?.split('.')[0], ...Object.values(details)];
 }
 
 /** Whether several rows expect a result and none gets one, so that no row's particular situation is the reason. */

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../kernel/get-or-create.ts';
 import type { NodeId } from '../node/node.ts';
 import type { TraceEvent } from './events.ts';
 import type { StepEvent } from './typed-events.ts';
@@ -36,8 +37,6 @@ export class EffectOwners<Owner> {
   }
 
   #recordOf(node: NodeId): NodeRecord<Owner> {
-    const record = this.#records.get(node) ?? { emittedCount: 0, pending: [] };
-    this.#records.set(node, record);
-    return record;
+    return getOrCreate(this.#records, node, () => ({ emittedCount: 0, pending: [] }));
   }
 }

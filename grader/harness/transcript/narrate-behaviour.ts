@@ -11,7 +11,7 @@ export function describeBehaviour(behaviour: Behaviour): string {
       return `it delays its messages by ${behaviour.byMs} ms`;
     case 'equivocate':
       return behaviour.to.length > 0
-        ? `it sends one message to ${behaviour.to.join(' and ')} and a conflicting one to the others`
+        ? `it sends one message to ${behaviour.to.join(', ')} and a conflicting one to the others`
         : 'it sends conflicting messages to different nodes';
     case 'forge-ack':
       return 'it acknowledges entries and values without storing them';

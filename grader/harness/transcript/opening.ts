@@ -6,14 +6,15 @@ import { isClient, type NodeId } from '../node/node.ts';
  */
 export type Opening =
   | { readonly kind: 'arrival' }
-  | { readonly kind: 'phrase' | 'fallback' | 'timer' | 'statement'; readonly text: string };
+  | { readonly kind: 'phrase'; readonly text: string; readonly request?: string }
+  | { readonly kind: 'fallback' | 'timer' | 'statement'; readonly text: string };
 
 export const WRITE_OPENING = { kind: 'phrase', text: 'finishes writing to its disk' } as const satisfies Opening;
 
 export const RPC_TIMEOUT_OPENING: Opening = { kind: 'phrase', text: 'gives up waiting for a reply' };
 
 export function requestOpening(node: NodeId, request: string): Opening {
-  return { kind: 'phrase', text: `is asked ${isClient(node) ? '' : 'by a client '}to ${request}` };
+  return { kind: 'phrase', text: `is asked ${isClient(node) ? '' : 'by a client '}to ${request}`, request };
 }
 
 export function internalTimerOpening(label: string): Opening {

@@ -2,7 +2,7 @@ import { Node, SyntaxKind, ts, type SourceFile } from 'ts-morph';
 import { ASSIGNMENT_OPERATOR, findChangedGlobals, parseSource } from '../../diagnosis/syntax/changed-globals.ts';
 import { calledFunction, declarationOf, isFunction, unwrap, withHelpers } from '../../diagnosis/syntax/functions.ts';
 import { pathsOf, memoizeByNode, valuesOf, type AccessPath } from './access-paths.ts';
-import type { Call, Code, Comparison, Expression, Loop, Operation, Write } from './code.ts';
+import type { Call, Code, Comparison, Expression, Loop, Operation, Write } from '../../diagnosis/syntax/code.ts';
 import { guardsOf, isAfterAwait, laterStatements } from './flow.ts';
 
 const COMPARISON_OPERATORS = new Set(['===', '!==', '==', '!=', '<', '<=', '>', '>=']);

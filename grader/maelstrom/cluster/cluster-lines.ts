@@ -1,6 +1,7 @@
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
-import { historyLines, type HistoryOptions } from '../../report/terminal/history-lines.ts';
+import { historyLines } from '../../report/terminal/history-lines.ts';
+import type { Layout } from '../../report/terminal/paint.ts';
 import { historyView } from '../../report/views/history-view.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import type { CheckedHistory, Counts } from './history.ts';
@@ -39,7 +40,7 @@ export function statusLine({ atMs, counts, activeFaults, phase }: ClusterStatus)
 }
 
 /** Formats the final report: the verdict, statistics, and the paths of the history and logs. */
-export function clusterLines(result: ClusterResult, folder: string, options: HistoryOptions): readonly string[] {
+export function clusterLines(result: ClusterResult, folder: string, options: Layout): readonly string[] {
   const { counts, commonReason, lastedMs, faults, messages, failure } = result;
   const perSecond = lastedMs === 0 ? 0 : Math.round(((counts.ok + counts.fail + counts.info) * 1000) / lastedMs);
   return [
@@ -53,7 +54,7 @@ export function clusterLines(result: ClusterResult, folder: string, options: His
   ];
 }
 
-function verdictLines(result: ClusterResult, options: HistoryOptions): readonly string[] {
+function verdictLines(result: ClusterResult, options: Layout): readonly string[] {
   const { failure, noProgressReason, history, counts, recoveredKeys = 0 } = result;
   const { paint } = options;
   const lines = [failure?.message, noProgressReason].flatMap((text) =>
@@ -82,10 +83,7 @@ function verdictLines(result: ClusterResult, options: HistoryOptions): readonly 
 }
 
 /** Explains a history that is not linearizable, or undecided. */
-export function historyProblemLines(
-  { history, explanation }: CheckedHistory,
-  options: HistoryOptions,
-): readonly string[] {
+export function historyProblemLines({ history, explanation }: CheckedHistory, options: Layout): readonly string[] {
   if (history.verdict === 'linearizable') return [];
   const { paint } = options;
   const key = escapeText(history.key);

@@ -10,6 +10,7 @@ import {
 import { isRecord } from '../../harness/kernel/plain.ts';
 import type { KvOperation } from '../../harness/node/kv.ts';
 import { messageOf } from '../../support/message-of.ts';
+import { tryParseJson } from '../../support/try-parse-json.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { outcomeOf, type Outcome } from './outcome.ts';
 
@@ -44,11 +45,7 @@ export function isHistoryEvent(value: unknown): value is HistoryEvent {
 }
 
 function isJsonText(value: unknown): boolean {
-  try {
-    return typeof value === 'string' && JSON.parse(value) !== undefined;
-  } catch {
-    return false;
-  }
+  return typeof value === 'string' && tryParseJson(value) !== undefined;
 }
 
 export interface HistoryFileOptions {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { isProcessAlive } from '../../support/is-process-alive.ts';
 import { messageOf } from '../../support/message-of.ts';
 import { plural } from '../../support/plural.ts';
+import { tryParseJson } from '../../support/try-parse-json.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { History, HISTORY_FILE, isHistoryEvent, type HistoryEvent } from '../cluster/history.ts';
 import { nodeNames } from '../cluster/server-group.ts';
@@ -101,12 +102,7 @@ function notAStore(folder: string): UsageError {
 function parseHistory(text: string, file: string): readonly HistoryEvent[] {
   const lines = text.split('\n').slice(0, -1);
   return lines.map((line, index) => {
-    let event: unknown;
-    try {
-      event = JSON.parse(line);
-    } catch {
-      event = null;
-    }
+    const event = tryParseJson(line);
     if (isHistoryEvent(event)) return event;
     throw new UsageError(`Line ${index + 1} of ${file} is damaged. Repair it, or choose another folder with --data.`);
   });

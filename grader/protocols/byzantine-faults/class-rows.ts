@@ -33,6 +33,7 @@ export function classRow({
     calls: [{ call: 'classifyFault', args: [seen] }],
     check: (outcomes) => checkClassification(seen, outcomes.at(-1)?.result),
     because,
+    reasons: { witness: 'A witness lists the positions of observations that prove the class, and no irrelevant ones.' },
     shown: seen.map((item, at) => `${at}  ${formatObservation(item)}`),
   };
 }

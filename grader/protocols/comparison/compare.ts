@@ -1,4 +1,5 @@
 import type { OpenNode } from '../../harness/cluster/hosted-node.ts';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual } from '../../harness/kernel/plain.ts';
 import { randomFor } from '../../harness/kernel/random.ts';
 import { relationBetween } from './lab/check-claims.ts';
@@ -240,11 +241,8 @@ class Comparison {
   }
 
   #getTrace(spec: RunSpec): Promise<ParsedTrace> {
-    const cache = traceCache.get(this.#session.binding) ?? new Map<string, Promise<ParsedTrace>>();
-    traceCache.set(this.#session.binding, cache);
-    const parsed = cache.get(specKey(spec)) ?? this.#run(spec);
-    cache.set(specKey(spec), parsed);
-    return parsed;
+    const cache = getOrCreate(traceCache, this.#session.binding, () => new Map());
+    return getOrCreate(cache, specKey(spec), () => this.#run(spec));
   }
 
   async #run(spec: RunSpec): Promise<ParsedTrace> {

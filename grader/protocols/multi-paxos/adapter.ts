@@ -218,7 +218,7 @@ export const multiPaxosAdapter = defineAdapter<MultiPaxosTypes>({
       role: formatIfDefined(role),
       log: {
         unit: 'slot',
-        legend: 'Slots show the value written, or else the operation.',
+        legend: 'A write is shown as its value.',
         committedName: 'known chosen',
         spans: spansOf(entries),
       },

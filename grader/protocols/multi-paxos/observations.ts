@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import type { AcceptSlot, PrepareSlots } from './messages.ts';
 import type { ReplicaState, Slot } from './state.ts';
@@ -108,13 +109,11 @@ class MultiPaxosObserver extends TraceReader<MultiPaxosTypes> implements MultiPa
   }
 
   #incarnationOf(node: NodeId): Incarnation {
-    const incarnation = this.#incarnations.get(node) ?? {
+    return getOrCreate(this.#incarnations, node, () => ({
       prepares: [],
       promises: [],
       results: new Map<string, unknown>(),
-    };
-    this.#incarnations.set(node, incarnation);
-    return incarnation;
+    }));
   }
 
   #readStep({ node, event, before, after }: StepEvent<MultiPaxosTypes>): void {

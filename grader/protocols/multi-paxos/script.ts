@@ -51,7 +51,7 @@ export function replicasWithin(withinMs: number) {
     executed: (nodes: readonly NodeId[], slots: number): ScriptStep =>
       until(
         nodes.map((node) => ({ node, field: 'lastApplied', atLeast: slots })),
-        `${nodes.join(' and ')} must execute at least ${slots} ${slots === 1 ? 'slot' : 'slots'}`,
+        `${nodes.join(' and ')} must execute at least ${slots} ${slots === 1 ? 'slot' : 'slots'}, but the run got stuck before that`,
         progress,
       ),
     /** Waits until every node has accepted `v` in `slot`. */

@@ -69,7 +69,7 @@ describe('the Paxos trace formatter', () => {
       'C1 begins: propose "a"',
       '  C1 starts ballot 1.C1',
       'S1 ──promise(1.C1, accepted 2.C2 0)──▶ C1',
-      '  C1 has promises from S1',
+      '  C1 has a promise from S1',
       'S2 ──nack(1.C1, promised 2.C2) for prepare(1.C1)──▶ C1',
       '  C1 abandons ballot 1.C1',
       '  C1 has seen ballot 2.C2',

@@ -81,7 +81,7 @@ function describeProposerChanges({ before, after, changed }: StepEvent<ProposerT
     changes.push(action(`has seen ballot ${ballotText(lastBallot)}`));
   const promisers = Object.keys(promises);
   if (changed.includes('promises') && promisers.length > 0)
-    changes.push(action(`has promises from ${promisers.join(' and ')}`));
+    changes.push(action(`has ${promisers.length === 1 ? 'a promise' : 'promises'} from ${promisers.join(' and ')}`));
   if (changed.includes('chosen'))
     changes.push(
       action(chosen === null ? 'forgets the chosen value' : `learns that ${proposalText(chosen.v)} is chosen`),
@@ -209,7 +209,7 @@ export const paxosAdapter: ProtocolAdapter = {
   standing: ({ promised, ballot }, eraOf) => ballotStatus(promised, ballot, ballot ? 'runs' : 'follows', eraOf),
   replyLabel: (_request, reply) => {
     if (!isRecord(reply)) return undefined;
-    if (reply['type'] === 'nack') return `nack, promised ${ballotText(reply['promised'])}`;
+    if (reply['type'] === 'nack') return `nack(promised ${ballotText(reply['promised'])})`;
     return reply['type'] === 'accepted' && !('slot' in reply) ? `accepted ${ballotText(reply['n'])}` : undefined;
   },
   // Extracts the vote in an `accepted` reply. The diagram tallies votes under the label `place`.
@@ -221,7 +221,7 @@ export const paxosAdapter: ProtocolAdapter = {
     const { promised, accepted, proposal, chosen } = paxosAdapter.fields(state, eraOf);
     return 'promised' in state
       ? { role: 'acceptor', isPassive: true, columns: { promised, accepted } }
-      : { role: 'proposer', columns: { proposal, chosen } };
+      : { role: 'proposer', columns: { proposal, learned: chosen } };
   },
   outcomes: ({ after, changed }) => {
     const { promised, acceptedN, acceptedV, ballot } = after;

@@ -1,19 +1,14 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeEvent, type NodeId } from '../../harness/node/node.ts';
+import { ClusterObserver } from '../cluster-observer.ts';
 import type { Accept, Prepare } from './messages.ts';
 import { isBelow, orderOf } from './ballots.ts';
 import type { AcceptorState, Ballot, ProposerState } from './state.ts';
 import type { Plain } from '../../harness/node/plain.ts';
-import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
-import {
-  emissionOf,
-  type Emission,
-  type ReplyEffect,
-  type StepEvent,
-  type TypedEffect,
-  type TypedEvent,
-} from '../../harness/trace/typed-events.ts';
-import type { PaxosTypes, AcceptorDisk } from './trace-types.ts';
+import { readAll, type ObservationSite, type TestTrace } from '../../harness/protocol/observations.ts';
+import type { Emission, ReplyEffect, StepEvent, TypedEffect } from '../../harness/trace/typed-events.ts';
+import type { PaxosTypes } from './trace-types.ts';
 
 /**
  * Facts extracted from Paxos traces, used to diagnose mistakes. Each list has one item per occurrence; all are empty
@@ -115,7 +110,7 @@ interface ProposerHistory {
   readonly proposedBallots: Set<string>;
 }
 
-class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations {
+class PaxosObserver extends ClusterObserver<PaxosTypes> implements PaxosObservations {
   readonly promises: PromiseObservation[] = [];
   readonly lowered: ObservationSite[] = [];
   readonly late: ObservationSite[] = [];
@@ -124,48 +119,30 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
   readonly begun: BallotStartObservation[] = [];
   readonly proposals: ProposalObservation[] = [];
   readonly learned: LearnObservation[] = [];
-  readonly #states = new Map<NodeId, PaxosTypes['state']>();
-  readonly #disks = new Map<NodeId, AcceptorDisk>();
   readonly #histories = new Map<NodeId, ProposerHistory>();
   readonly #firstProposerByBallot = new Map<string, NodeId>();
 
-  read(event: TypedEvent<PaxosTypes>): void {
-    const emission = emissionOf(event);
-    if (emission) return this.#readEffect(emission);
-    switch (event.kind) {
-      case 'begin':
-        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
-        break;
-      case 'written':
-        this.#disks.set(event.node, event.disk);
-        break;
-      case 'restart':
-        this.#states.set(event.node, event.state);
-        this.#histories.delete(event.node);
-        break;
-      case 'step':
-        this.#states.set(event.node, event.after);
-        if (isAcceptorStep(event)) this.#readAcceptor(event);
-        else if (event.event.kind === 'reply') this.#recordReceivedReply(event.node, event.event);
-        break;
-    }
+  protected override onRestart(node: NodeId): void {
+    this.#histories.delete(node);
+  }
+
+  protected onStep(step: StepEvent<PaxosTypes>): void {
+    if (isAcceptorStep(step)) this.#readAcceptor(step);
+    else if (step.event.kind === 'reply') this.#recordReceivedReply(step.node, step.event);
   }
 
   #acceptorCount(): number {
-    return [...this.#disks.keys()].filter((id) => !isClient(id)).length;
+    return [...this.disks.keys()].filter((id) => !isClient(id)).length;
   }
 
   #historyOf(node: NodeId): ProposerHistory {
-    const received = this.#histories.get(node) ?? {
+    return getOrCreate(this.#histories, node, () => ({
       answers: 0,
       promises: new Map(),
       votes: new Map(),
       preparedBallots: new Set(),
       proposedBallots: new Set(),
-    };
-    this.#histories.set(node, received);
-    return received;
+    }));
   }
 
   #readAcceptor({ node, event, before, after, changed }: StepEvent<AcceptorTypes>): void {
@@ -202,7 +179,7 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
     }
   }
 
-  #readEffect({ node, effect }: Emission<TypedEffect<PaxosTypes>>): void {
+  protected onEffect({ node, effect }: Emission<TypedEffect<PaxosTypes>>): void {
     if (effect.kind === 'send' && isPrepare(effect.message)) this.#recordPrepare(node, effect.message);
     if (effect.kind === 'send' && isAccept(effect.message)) this.#recordProposal(node, effect.message);
     if (effect.kind === 'reply') this.#recordSentReply(node, effect);
@@ -229,7 +206,7 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
       acceptedN === null || acceptedN === undefined ? [] : [{ n: acceptedN as Ballot, v: acceptedV }],
     );
     const highest = reported.reduce<Ballot | null>((best, vote) => (isBelow(best, vote.n) ? vote.n : best), null);
-    const { proposal } = this.#states.get(node) as ProposerState;
+    const { proposal } = this.states.get(node) as ProposerState;
     this.proposals.push({
       ...this.at(node),
       v,
@@ -244,8 +221,8 @@ class PaxosObserver extends TraceReader<PaxosTypes> implements PaxosObservations
   }
 
   #recordSentReply(node: NodeId, { request, reply }: ReplyEffect<PaxosTypes>): void {
-    const disk = this.#disks.get(node);
-    const state = this.#states.get(node) as AcceptorState | undefined;
+    const disk = this.disks.get(node);
+    const state = this.states.get(node) as AcceptorState | undefined;
     if (!disk || !state || !isRecord(reply)) return;
     const location = this.at(node);
     if (isPrepare(request) && reply['type'] === 'promise') {

@@ -76,6 +76,15 @@ const isInteger = (value: unknown): boolean => typeof value === 'number' && Numb
 const isString = (value: unknown): boolean => typeof value === 'string';
 const areBallots = (value: unknown): boolean => value === undefined || (Array.isArray(value) && value.every(isBallot));
 
+const voteShape = {
+  view: isInteger,
+  seq: isInteger,
+  digest: isString,
+  replica: isString,
+  signer: isString,
+  embeds: areBallots,
+};
+
 /** Field validators for each message type. A request's operation and a reply's result may be anything. */
 const shapes: Readonly<Record<string, Readonly<Record<string, Validator>>>> = {
   'request': { timestamp: isInteger, client: isString, signer: isString },
@@ -86,22 +95,8 @@ const shapes: Readonly<Record<string, Readonly<Record<string, Validator>>>> = {
     signer: isString,
     request: (value) => isPbftMessage(value) && (value as Message).type === 'request',
   },
-  'prepare': {
-    view: isInteger,
-    seq: isInteger,
-    digest: isString,
-    replica: isString,
-    signer: isString,
-    embeds: areBallots,
-  },
-  'commit': {
-    view: isInteger,
-    seq: isInteger,
-    digest: isString,
-    replica: isString,
-    signer: isString,
-    embeds: areBallots,
-  },
+  'prepare': voteShape,
+  'commit': voteShape,
   'reply': { view: isInteger, timestamp: isInteger, client: isString, replica: isString, signer: isString },
 };
 

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type Message, type NodeEvent, type NodeId } from '../../harness/node/node.ts';
 import { primaryOf } from './assemble.ts';
@@ -147,7 +148,7 @@ class PbftObserver extends TraceReader<PbftTypes> implements PbftObservations {
   }
 
   #historyOf(node: NodeId): NodeHistory {
-    const history = this.#histories.get(node) ?? {
+    return getOrCreate(this.#histories, node, () => ({
       votes: [],
       replies: [],
       certified: new Set(),
@@ -155,9 +156,7 @@ class PbftObserver extends TraceReader<PbftTypes> implements PbftObservations {
       executed: new Map(),
       lastSeq: 0,
       request: undefined,
-    };
-    this.#histories.set(node, history);
-    return history;
+    }));
   }
 
   #onReceive(node: NodeId, event: NodeEvent): void {

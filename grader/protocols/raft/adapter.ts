@@ -10,9 +10,10 @@ import { comparableValue, inlineValue } from '../../harness/protocol/value-text.
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
 import { describeClientReply } from '../../harness/transcript/describe.ts';
 import { describeKvReply, describeOperation } from '../../harness/transcript/narrate-kv.ts';
-import { snapshotIndexOf, firstDifference, lastIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
+import { snapshotIndexOf, type RaftStateCopy, type RaftDisk } from './accessors.ts';
 import { raftOutcomes, raftReplyToken, raftSummary, raftToken } from './cluster-view.ts';
 import { commandNotation, commandText } from './command-text.ts';
+import { formatLogTerms, logFieldChange, truncatedFrom } from './log-change.ts';
 import type {
   AppendEntries,
   AppendEntriesReply,
@@ -57,7 +58,7 @@ function describeChanges({ before, after, changed }: StepEvent<RaftTypes>): Stat
     changes.push(fieldChange('lastApplied', inlineValue(before.lastApplied), inlineValue(after.lastApplied)));
   }
   if (changed.includes('snapshot')) changes.push(action(`has a snapshot up to entry ${snapshotIndexOf(after)}`));
-  if (changed.includes('log')) changes.push(describeLogChange(before, after));
+  if (changed.includes('log')) changes.push(logFieldChange(before, after));
   if (changed.includes('role') || (after.role === 'leader' && changed.includes('currentTerm'))) {
     changes.push(
       after.role === 'leader' ? action(`leads term ${after.currentTerm}`) : action(`becomes a ${after.role}`),
@@ -76,19 +77,6 @@ function headlineField({ after: { role }, changed }: StepEvent<RaftTypes>): stri
     'votedFor',
   ];
   return byImportance.find((field) => changed.includes(field));
-}
-
-function describeLogChange(before: RaftStateCopy, after: RaftStateCopy): StateChange {
-  const index = firstDifference(before, after);
-  const truncationNote = index <= lastIndexOf(before) ? `, truncated from entry ${index}` : '';
-  return fieldChange('log', formatLogTerms(before), formatLogTerms(after) + truncationNote);
-}
-
-/** Formats a log as the list of its entries' terms. */
-function formatLogTerms({ log, lastDiscardedIndex }: Pick<RaftStateCopy, 'log' | 'lastDiscardedIndex'>): string {
-  const discardedNote = lastDiscardedIndex > 0 ? [`(1 to ${lastDiscardedIndex} discarded)`] : [];
-  const shown = log.length > 24 ? ['…', ...log.slice(-20).map(({ term }) => term)] : log.map(({ term }) => term);
-  return `[${[...discardedNote, ...shown].join(' ')}]`;
 }
 
 function describeMessage(message: Message): string | undefined {
@@ -179,7 +167,7 @@ function isCommit(event: StepEvent<RaftTypes>): boolean {
 }
 
 function isTruncation({ before, after, changed }: StepEvent<RaftTypes>): boolean {
-  return changed.includes('log') && firstDifference(before, after) <= lastIndexOf(before);
+  return changed.includes('log') && truncatedFrom(before, after) !== undefined;
 }
 
 function coverageLabels(event: StepEvent<RaftTypes>): string[] {

@@ -12,7 +12,8 @@ import { formatEntryRange, spansOf } from '../../harness/protocol/entry-spans.ts
 import { inlineValue } from '../../harness/protocol/value-text.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { firstDifference, lastIndexOf, snapshotIndexOf, type RaftStateCopy, termOf } from './accessors.ts';
+import { lastIndexOf, snapshotIndexOf, type RaftStateCopy } from './accessors.ts';
+import { deletionFrom, logOutcomes } from './log-change.ts';
 import type { AppendEntries, RequestVote } from './messages.ts';
 
 export function raftSummary(state: StateCopy, eraOf: EraOf, node: string): NodeSummary | undefined {
@@ -94,24 +95,13 @@ export function raftOutcomes({ node, changed, ...step }: StepEvent): readonly st
     outcomes.push(
       `${step.event.kind === 'message' ? 'installs' : 'then takes'} a snapshot up to entry ${snapshotIndexOf(after)}`,
     );
-  else if (changed.includes('log')) outcomes.push(...describeLogChange(before, after));
-  if (changed.includes('snapshot') && lastIndexOf(after) < lastIndexOf(before))
-    outcomes.push(`deletes ${formatEntryRange(lastIndexOf(after) + 1, lastIndexOf(before))}`);
+  else if (changed.includes('log')) outcomes.push(...logOutcomes(before, after));
+  if (changed.includes('snapshot')) outcomes.push(...deletionFrom(lastIndexOf(after) + 1, before));
   if (commitIndex > before.commitIndex) {
     const range = formatEntryRange(before.commitIndex + 1, commitIndex);
     outcomes.push(role === 'leader' ? `commits ${range}` : `marks ${range} as committed`);
   } else if (changed.includes('commitIndex')) outcomes.push(`sets commitIndex to ${inlineValue(commitIndex)}`);
   return outcomes;
-}
-
-function describeLogChange(before: RaftStateCopy, after: RaftStateCopy): readonly string[] {
-  const first = firstDifference(before, after);
-  const term = termOf(after, first);
-  const ofTerm = term === termOf(after, lastIndexOf(after)) ? ` of term ${inlineValue(term)}` : '';
-  return [
-    ...(first <= lastIndexOf(before) ? [`deletes ${formatEntryRange(first, lastIndexOf(before))}`] : []),
-    ...(first <= lastIndexOf(after) ? [`appends ${formatEntryRange(first, lastIndexOf(after))}${ofTerm}`] : []),
-  ];
 }
 
 export function raftToken(message: Message): MessageToken | undefined {

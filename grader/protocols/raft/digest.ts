@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { MachinePart } from './parts.ts';
 import type { Machine } from './state.ts';
 
@@ -6,12 +7,5 @@ export function memoizeMachineDigest(
   machineModule: Pick<MachinePart, 'digest'>,
 ): (state: { readonly machine: Machine }) => string {
   const cache = new WeakMap<Machine, string>();
-  return ({ machine }) => {
-    let digest = cache.get(machine);
-    if (digest === undefined) {
-      digest = machineModule.digest(machine);
-      cache.set(machine, digest);
-    }
-    return digest;
-  };
+  return ({ machine }) => getOrCreate(cache, machine, () => machineModule.digest(machine));
 }

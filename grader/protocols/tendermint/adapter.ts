@@ -156,8 +156,8 @@ export const tendermintAdapter: ProtocolAdapter = {
     const { locked, decided = '–' } = tendermintAdapter.fields(state, eraOf);
     const isProposer = tendermintAdapter.standing(state, eraOf, node)?.role === 'leads';
     return {
-      role: isProposer ? 'proposer' : 'validator',
-      tallyLegend: 'A quorum has more than two thirds of the voting power.',
+      role: isProposer ? `proposer of round ${inlineValue(state['round'])}` : 'validator',
+      tallyLegend: 'A quorum has over two thirds of the voting power.',
       columns: { locked, decided },
       keyNote: note,
       note,

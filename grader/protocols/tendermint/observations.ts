@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { Message, NodeId } from '../../harness/node/node.ts';
 import {
   isTendermintMessage,
@@ -101,9 +102,7 @@ class TendermintObserver extends TraceReader<TendermintTypes> implements Tenderm
   }
 
   #historyOf(node: NodeId): NodeHistory {
-    const history = this.#histories.get(node) ?? { messages: [], ownVotes: [], incarnation: 0, byTimeout: false };
-    this.#histories.set(node, history);
-    return history;
+    return getOrCreate(this.#histories, node, () => ({ messages: [], ownVotes: [], incarnation: 0, byTimeout: false }));
   }
 
   #onStep(history: NodeHistory, event: StepEvent['event']): void {

@@ -70,5 +70,10 @@ export const tendermintRules = {
     name: 'A validator persists its lock and each message that it signs before sending the message',
     source: 'CometBFT specification, crash recovery; Buchman, Kwon & Milosevic 2018, §2.1',
   },
+  resuming: {
+    id: 'RESUME',
+    name: 'A crash can follow any write, so each write must save a state from which the validator can continue',
+    source: 'CometBFT specification, crash recovery',
+  },
   progress: tendermintView.liveness,
 } as const satisfies Record<string, Rule>;

@@ -1,5 +1,5 @@
 /** Raft's invariants, as far as a server's status and its applied entries show them. */
-import { canonicalText, isRecord } from '../../harness/kernel/plain.ts';
+import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isResultCode, type KvError } from '../../harness/node/kv.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import { Broken, type Rule } from '../../harness/trace/checker.ts';
@@ -96,6 +96,9 @@ const oneLeaderPerTerm = defineChecker<WholeRaftTypes, LeadersByTerm>({
 /** For each index, the first value that any server reported. */
 type FirstReports = Readonly<Record<Index, { readonly node: NodeId; readonly value: unknown }>>;
 
+/** Compares directly first, because the texts of large values are slow to build. */
+const isSameValue = (a: unknown, b: unknown): boolean => isEqual(a, b) || canonicalText(a) === canonicalText(b);
+
 /** Long enough to show where two entries differ. */
 const ENTRY_LENGTH_MAX = 200;
 
@@ -105,7 +108,7 @@ const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
   onApply(reports, { index, entry: { $entry: value } }, node) {
     const first = reports[index];
     if (!first) return { ...reports, [index]: { node, value } };
-    if (canonicalText(first.value) === canonicalText(value)) return reports;
+    if (isSameValue(first.value, value)) return reports;
     return new Broken({
       summary: `${node} applied entry ${index}, but ${first.node === node ? 'it' : first.node} had applied a different entry at that index`,
       got: formatValue(value, ENTRY_LENGTH_MAX),
@@ -162,7 +165,7 @@ const sameResults = defineChecker<WholeRaftTypes, FirstReports>({
     const [first, value] = [reports[index], comparablePart(result)];
     if (value === undefined) return reports;
     if (!first) return { ...reports, [index]: { node, value } };
-    if (canonicalText(first.value) === canonicalText(value)) return reports;
+    if (isSameValue(first.value, value)) return reports;
     return new Broken({
       summary: `${node} applied entry ${index} with another result than ${first.node === node ? 'before its restart' : first.node}`,
       got: describeKvReply(value) ?? '',

@@ -90,16 +90,14 @@ test('a retired scenario runs in a replay, but not in a grading', async () => {
 test('the search’s seeds keep their runs, also in the sandbox', async () => {
   const options = { firstSeed: 1, seeds: 5, seedVersion: 3 } as const;
   const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted: () => true });
-  expect(result.tests.flatMap(({ verdict, events }) => (events > 0 ? `${verdict} ${events}` : [])))
-    .toMatchInlineSnapshot(`
-      [
-        "pass 2681",
-        "pass 6807",
-        "pass 4398",
-        "pass 2455",
-        "pass 3998",
-      ]
-    `);
+  // Not a snapshot, so that `npm run update` can't accept a change of released runs.
+  expect(result.tests.flatMap(({ verdict, events }) => (events > 0 ? `${verdict} ${events}` : []))).toEqual([
+    'pass 2681',
+    'pass 6807',
+    'pass 4398',
+    'pass 2455',
+    'pass 3998',
+  ]);
   const wanted = (name: string) => name === WITH_CRASHES;
   const isolated = await gradeCode('whole-raft', sourceOf(), { options, wanted, ...(sandbox && { host: sandbox }) });
   expect(isolated.result.tests.find(({ name }) => wanted(name))).toEqual(result.tests.find(({ name }) => wanted(name)));

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { codeDiff } from '../../authoring/code-diff.ts';
 import { loadMutant } from '../../authoring/load-mutant.ts';
 import type { Diagram, NamedDiagram } from '../../harness/diagram/diagram.ts';
+import { updateAdvice } from '../../testing/update-advice.ts';
 import type { CodeChange } from '../../workbook/code-change.ts';
 import { discover } from '../../workbook/discover.ts';
 import { CHANGE_RUNS_PATH, CODE_CHANGES_PATH, loadChangeRuns } from '../../workbook/load-code-changes.ts';
@@ -78,7 +79,7 @@ test('each run shows what its key says, and the stored changes and runs are up t
   if (json === JSON.stringify(await loadChangeRuns(root))) return;
   // A file snapshot can't be binary.
   if (expect.getState().snapshotState.snapshotUpdateState !== 'all')
-    expect.fail(`${CHANGE_RUNS_PATH} is out of date. Run this test with --update.`);
+    expect.fail(`${CHANGE_RUNS_PATH} is out of date. ${updateAdvice('quiz')}`);
   writeFileSync(join(root, CHANGE_RUNS_PATH), gzipSync(json, { level: 9 }));
 });
 

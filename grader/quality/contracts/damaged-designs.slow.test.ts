@@ -47,7 +47,7 @@ export function ${name}(...args) {
 }`;
   const { result, failure } = await gradeCode(task, code);
   expect(failure?.summary).toMatch(new RegExp(`^${name} returned .*\\] is undefined, but the contract requires \\{`));
-  expect(failure?.path?.excerpt.at(-1)?.functions).toContain(name);
+  expect(failure?.place?.function).toBe(name);
   if (!sandbox) return;
   const isolated = await gradeCode(task, code, { host: sandbox });
   expect(isolated.failure?.summary).toBe(failure?.summary);

@@ -12,7 +12,7 @@ export function generateContracts(root: string, tasks: readonly Task[]): string 
   const contracts = files.map((file, i) => [tasks[i]?.id, reader.contractOf(file.compilerNode)] as const);
   const linesOf = (entries: readonly (readonly [unknown, unknown])[]): string =>
     entries.map(([key, value]) => `  ${JSON.stringify(key)}: ${JSON.stringify(value)},\n`).join('');
-  return `// Generated from each task's contract.ts. To update it: npm run test:slow -- generate-contracts -u
+  return `// Generated from each task's contract.ts. To update it: npm run update -- contracts
 import type { ContractTypes, Shapes } from '../harness/suite/contract/shapes.ts';
 
 export const contracts: Readonly<Record<string, ContractTypes>> = {

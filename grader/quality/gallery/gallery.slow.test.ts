@@ -1,57 +1,88 @@
 import { cpSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import glob from 'fast-glob';
+import { Project } from 'ts-morph';
 import { expect, test, vi } from 'vitest';
-import { parse } from 'yaml';
+import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
+import { readLastRun } from '../../progress/last-run.ts';
+import { counterexampleOf } from '../../results/counterexample.ts';
+import type { TaskResult } from '../../results/model.ts';
 import { copyTask } from '../../testing/copy-task.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
+import { allDrafts } from './drafts.ts';
+import { COLUMNS, render } from './render.ts';
+import { formatScreenFile, linesShownOn } from './screen-file.ts';
+import { formatStoredResult, parseStoredResult } from './stored-result.ts';
 
-/*
- * Each draft's screen and hints lie beside it. After a change to what learners read, rewrite them with
- * `npm run test:slow -- gallery --update`, and read the diff as a learner would.
- */
+// Grades each draft on the command line. `npm run update -- gallery screens` rewrites the results and screens.
 
-const folder = join(import.meta.dirname, 'drafts');
-const bugs = parse(readFileSync(join(import.meta.dirname, 'bugs.yaml'), 'utf8')) as Record<
-  string,
-  { lines: number[] }[]
->;
+const repository = join(import.meta.dirname, '../../..');
 const book = emptyWorkbook();
 const { grade } = gradeIn(book);
-const { tasks } = await discover(join(import.meta.dirname, '../../..'));
-const taskOf = (draft: string) => tasks.find(({ id }) => draft.startsWith(`${id}/`)) ?? expect.fail(draft);
-for (const { id } of tasks) copyTask(book, id);
-cpSync(join(import.meta.dirname, '../../../tasks/shared-mistakes'), join(book.root, 'tasks/shared-mistakes'), {
-  recursive: true,
-});
-const copies = (await discover(book.root)).tasks;
+for (const { id } of (await discover(repository)).tasks) copyTask(book, id);
+cpSync(join(repository, 'tasks/shared-mistakes'), join(book.root, 'tasks/shared-mistakes'), { recursive: true });
+const { tasks } = await discover(book.root);
 
-test('every draft has its bugs listed', () => {
-  const drafts = glob.sync('*/*.ts.txt', { cwd: folder }).map((file) => file.replace('.ts.txt', ''));
-  expect(drafts.sort()).toEqual(Object.keys(bugs).sort());
-});
+/** Returns the saved result of the only grading so far, with the traces that only its cache entry keeps. */
+async function readGradedResult(id: string): Promise<TaskResult> {
+  const result = (await readLastRun(book.root, id)).result ?? expect.fail(`The result of ${id} was not saved.`);
+  const [entry] = glob.sync('*.json.gz', { cwd: join(book.root, '.grade/cache', id), absolute: true });
+  if (entry === undefined) return result;
+  const cached = JSON.parse(gunzipSync(readFileSync(entry)).toString()) as { readonly result: TaskResult };
+  const tests = result.tests.map((one, i) => {
+    const trace = cached.result.tests[i]?.failure?.trace;
+    return one.failure && trace ? { ...one, failure: { ...one.failure, trace } } : one;
+  });
+  return { ...result, tests };
+}
 
-test.for(Object.keys(bugs))('%s', async (draft) => {
-  vi.stubEnv('COLUMNS', '80');
-  const { id } = taskOf(draft);
-  const { submission } = copies.find((task) => task.id === id) ?? expect.fail();
+/** Returns the lines of the functions in `before` whose code differs in `after`. */
+function linesOfChangedFunctions(before: string, after: string): readonly number[] {
+  const project = new Project({ useInMemoryFileSystem: true });
+  const [old, changed] = [project.createSourceFile('before.ts', before), project.createSourceFile('after.ts', after)];
+  const codeOf = (text = ''): string => text.replaceAll(/\/\/.*|\s/g, '');
+  return old
+    .getFunctions()
+    .filter((one) => codeOf(one.getBodyText()) !== codeOf(changed.getFunction(one.getNameOrThrow())?.getBodyText()))
+    .flatMap((one) => {
+      const [first, last] = [one.getStartLineNumber(), one.getEndLineNumber()];
+      return Array.from({ length: last - first + 1 }, (_, i) => first + i);
+    });
+}
+
+test.for(allDrafts.map((draft) => [draft.name, draft] as const))('%s', async ([, draft]) => {
+  vi.stubEnv('COLUMNS', String(COLUMNS));
+  const task = tasks.find(({ id }) => id === draft.task) ?? expect.fail(`There is no task ${draft.task}.`);
+  const { id, submission } = task;
   const starter = readFileSync(submission, 'utf8');
   rmSync(join(book.root, '.grade'), { recursive: true, force: true });
-  book.write(relative(book.root, submission), readFileSync(join(folder, `${draft}.ts.txt`), 'utf8'));
+  const [source = '', fixed] =
+    'file' in draft.source
+      ? [readFileSync(draft.source.file, 'utf8')]
+      : (await checkpointSources(book.root, task)).slice(draft.source.step - 1);
+  book.write(relative(book.root, submission), source);
   const outputs = [];
   for (const args of [[id], ['hint', id], ['hint', id], ['hint', id]]) outputs.push(await grade(...args));
   book.write(relative(book.root, submission), starter);
 
   const [screen = '', ...hints] = outputs.map(({ out, err }) => out + err);
-  for (const hint of hints) expect(hint.split('\n\n')[1]?.split('\n').length, hint).toBeLessThanOrEqual(6);
-  const shown = [...screen.matchAll(/^ +>? +(\d+) \|/gm)].map(([, line]) => Number(line));
-  const mentioned = [...hints.join(' ').matchAll(/(?:at|check|see)\s+line\s+(\d+)/g)].map(([, line]) => Number(line));
-  if (shown.length > 0) expect(shown).toEqual(expect.arrayContaining(mentioned));
-  const faulty = bugs[draft]?.flatMap(({ lines }) => lines).filter((line) => shown.includes(line)) ?? [];
-  const heading = `Faulty lines on the screen: ${faulty.join(', ') || 'none'}\n`;
-  await expect([heading, screen, ...hints].join(`${'─'.repeat(80)}\n`)).toMatchFileSnapshot(
-    join(folder, `${draft}.screen.txt`),
-  );
+  const result = await readGradedResult(id);
+  if (fixed !== undefined) {
+    const changed = linesOfChangedFunctions(source, fixed);
+    expect(counterexampleOf(result)?.failure.place?.kind).toBe('call');
+    expect(
+      linesShownOn(screen).some((line) => changed.includes(line)),
+      `The screen lists no function that the step changes:\n${screen}`,
+    ).toBe(true);
+  }
+  const stored = formatStoredResult(result, book.root);
+  expect(
+    await render(task, parseStoredResult(stored)),
+    'The stored result gives another screen than the command line. Correct stored-result.ts or render.ts',
+  ).toEqual({ screen, hints });
+  await expect(formatScreenFile(draft, { screen, hints })).toMatchFileSnapshot(draft.screenFile);
+  await expect(stored).toMatchFileSnapshot(draft.resultFile);
 });

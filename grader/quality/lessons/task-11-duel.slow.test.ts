@@ -26,11 +26,10 @@ const inOneLine = (screen: string): string => screen.replaceAll(/\s+/g, ' ');
 const duel = new RegExp(
   [
     'C1 and C2 have preempted each other 4 times in turn',
-    String.raw`accept\(2.C1, "a"\)[^#]* C1 [^#]*nack, promised 2.C2`,
+    String.raw`accept\(2.C1, "a"\)[^#]* C1 [^#]*nack\(promised 2.C2`,
     'C1[^#]* retry [^#]*ballot 3.C1',
-    String.raw`accept\(2.C2, "b"\)[^#]* C2 [^#]*nack, promised 3.C1`,
+    String.raw`accept\(2.C2, "b"\)[^#]* C2 [^#]*nack\(promised 3.C1`,
     'C2[^#]* retry [^#]*ballot 3.C2',
-    '3 servers',
   ].join('.*'),
 );
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { checkpointSources } from '../../authoring/checkpoints/checkpoint-sources.ts';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
 import { readLastRun } from '../../progress/last-run.ts';
@@ -9,6 +9,8 @@ import { copyTask } from '../../testing/copy-task.ts';
 import { sample } from '../../testing/sample.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { shortId } from '../../workbook/task-id.ts';
+import { COLUMNS } from '../gallery/render.ts';
+import { countLines, STEP_SCREEN_LINES_MAX } from '../gallery/screen-file.ts';
 import { releasedTasks } from './released-tasks.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
@@ -21,6 +23,7 @@ test.for(sample(releasedTasks).map((task) => [task.id, task] as const))(
   '%s: a learner who follows the lesson gets a result, hints and a report at every step',
   { timeout: 900_000 },
   async ([id, task]) => {
+    vi.stubEnv('COLUMNS', String(COLUMNS));
     const { file, steps = [] } = task.manifest;
     const sources = await checkpointSources(book.root, task);
     expect(sources).toHaveLength(steps.length + 1);
@@ -30,6 +33,7 @@ test.for(sample(releasedTasks).map((task) => [task.id, task] as const))(
       book.write(`${taskFolder(id)}/${file}`, source);
       const screen = await grade(name);
       expect.soft(screen, heading).toEqual({ code: 1, out: expect.stringContaining(heading) as unknown, err: '' });
+      expect.soft(countLines(screen.out), screen.out).toBeLessThanOrEqual(STEP_SCREEN_LINES_MAX);
 
       const stored = JSON.parse(read(`.grade/last/${id}.json`)) as { result: unknown };
       const { result } = await readLastRun(book.root, id);

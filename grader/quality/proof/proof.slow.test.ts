@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import { gradeIn } from '../../cli/testing/grade-in.ts';
+import { updateAdvice } from '../../testing/update-advice.ts';
 import { emptyWorkbook } from '../../testing/workbook.ts';
 import { discover } from '../../workbook/discover.ts';
 import { isFullRun } from '../../testing/sample.ts';
@@ -55,7 +56,9 @@ test.for(ids)(
     );
     expect(out, err).not.toBe('');
     const report = JSON.parse(out) as { tasks: TaskCheck[]; problems: string[]; graderError?: string };
-    expect([...report.problems, ...report.tasks.flatMap(({ problems }) => problems)]).toEqual([]);
+    const problems = [...report.problems, ...report.tasks.flatMap((check) => check.problems)];
+    const isStale = problems.some((problem) => /grade dev (?:outcomes|puzzles|starters)/.test(problem));
+    expect(problems, isStale ? `A generated file is out of date. ${updateAdvice()}` : undefined).toEqual([]);
     expect(code, report.graderError ?? err).toBe(0);
     const withoutFacts = report.tasks.flatMap((check) => check.withoutFacts);
     expect(withoutFacts.filter(({ finding, verdict }) => !((finding ?? verdict) in WITHOUT_FACT))).toEqual([]);

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { designsIn, REFERENCE } from '../../workbook/designs-in.ts';
 import { gradeVariants } from './grade-variants.ts';
@@ -46,11 +47,7 @@ type GradeMutations = (context: MeasurementContext) => Promise<MutationResults>;
 /** The tally and the search for stale exemptions share one grading. */
 function oncePerTask(mutate: Mutator, sampleSize: number): GradeMutations {
   const byTask = new Map<string, Promise<MutationResults>>();
-  return (context) => {
-    const results = byTask.get(context.task.id) ?? gradeMutationsOf(context, mutate, sampleSize);
-    byTask.set(context.task.id, results);
-    return results;
-  };
+  return (context) => getOrCreate(byTask, context.task.id, () => gradeMutationsOf(context, mutate, sampleSize));
 }
 
 export function mutateReference({ name, file, program }: Design): readonly Mutation[] | Promise<readonly Mutation[]> {

@@ -1,59 +1,53 @@
 import { decode, type Json } from '../../harness/kernel/codec.ts';
 import { frozenCopy } from '../../harness/kernel/plain.ts';
 import { spansOperation } from '../../harness/localize/faulty-event.ts';
-import type { Failure, RunEnding, RunTranscript } from '../../harness/suite/outcome.ts';
+import type { Failure, RunEnding } from '../../harness/suite/outcome.ts';
 import { condenseTrace } from '../../harness/transcript/condense-trace.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
-import { causeView } from '../views/cause-view.ts';
+import { otherCandidateOf } from '../../results/place.ts';
+import { storedHeadlineOf } from '../views/headline.ts';
+import { withLine } from '../views/with-line.ts';
 import { faultMarkOf, type FaultMark } from '../views/fault-mark.ts';
 import type { Diagram, FaultyCall, DiagramRow } from '../../harness/diagram/diagram.ts';
 import { diagramEndingOf } from './diagram-ending.ts';
 import { drawRun } from '../../harness/diagram/draw-run.ts';
 import { escapeDeep } from './escape-deep.ts';
-// oxlint-disable-next-line no-restricted-imports -- Older results have the event only as text.
-import { matchLegacyFaultyEvent } from '../../legacy/faulty-event.ts';
+import { matchCauseEvent } from './match-cause-event.ts';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import '../../protocols/index.ts';
 
-type Fault = Pick<Failure, 'faultyEvent' | 'cause' | 'valueNames'>;
+type Fault = Pick<Failure, 'faultyEvent' | 'cause' | 'place' | 'path' | 'valueNames'>;
 
 /**
  * Returns the sequence diagram of a failing run (only its end, if it is long), or null if the failure has no trace, as
  * in a table test. `taskCause` is the function found at fault for the task as a whole.
  */
 export function diagramOf(failure: Failure, taskCause?: Cause): Diagram | null {
-  const { trace, summary, rule, got, expected, nodes = [], step, history, offendingEntry } = failure;
-  // Drop the event number, because diagrams number their steps differently.
-  const sentence = summary.replace(`Broken at event ${step}: `, '');
+  const { trace, rule, got, expected, nodes = [], step, history, offendingEntry } = failure;
   // A linearizability violation involves every client in the history shown.
   const involved = [...nodes, ...(history?.shown.map(({ client }) => client) ?? [])];
-  return tryDraw(
-    trace,
-    {
-      summary: sentence,
-      ...(rule && { rule }),
-      ...(got !== undefined && { got }),
-      ...(expected !== undefined && { expected }),
-      nodes: involved,
-      ...(offendingEntry && { offendingEntry }),
-      isEvent: step !== undefined,
-    },
-    withReliableCause(failure, taskCause),
-  );
+  const ending = {
+    summary: storedHeadlineOf({ verdict: 'fail', failure }),
+    ...(rule && { rule }),
+    ...(got !== undefined && { got }),
+    ...(expected !== undefined && { expected }),
+    nodes: involved,
+    ...(offendingEntry && { offendingEntry }),
+    isEvent: step !== undefined,
+  };
+  return diagramOfTranscript({ trace, ending }, withReliableCause(failure, taskCause));
 }
 
-/** Returns the diagram of a run's transcript, marking the faulty event if `fault` is given. */
+/**
+ * Returns the diagram of a run's transcript, marking the faulty event if `fault` is given. Returns null if drawing fails,
+ * because submissions can put anything in states and messages, and that must not break the report.
+ */
 export function diagramOfTranscript(
-  { trace, ending }: Pick<RunTranscript, 'trace' | 'ending'>,
+  { trace, ending }: { readonly trace?: Json | undefined; readonly ending?: RunEnding },
   fault?: Fault,
 ): Diagram | null {
-  return tryDraw(trace, ending, fault);
-}
-
-/** Returns null if drawing fails. Submissions can put anything in states and messages, and that must not break the report. */
-function tryDraw(trace: Json | undefined, ending: RunEnding | undefined, fault: Fault | undefined): Diagram | null {
   try {
     return trace === undefined ? null : diagramOfEvents(decodeEvents(trace), ending, fault);
   } catch {
@@ -82,21 +76,37 @@ function locateFault(
   fault: Fault,
   { rename }: ValueNames,
 ): FaultyCall | undefined {
-  const mark = faultMarkOf(fault) ?? legacyMarkOf(events, fault);
+  const mark = faultMarkOf(fault) ?? matchedMarkOf(events, fault);
   const moment = mark ? rows.findIndex(({ number }) => number === mark.event) : -1;
   if (!mark || moment < 0) return undefined;
-  const { did, should } = mark.cause ?? {};
+  const { place } = fault;
+  // The place may be a slip in another function than the cause's.
+  const cause = place?.function === undefined || place.function === mark.cause?.function ? mark.cause : undefined;
+  const { did, should } = cause ?? {};
   return {
     moment,
-    place: mark.cause ? causeView(mark.cause).place : `event ${mark.event}`,
+    place: describePlace(fault, cause) ?? `event ${mark.event}`,
     ...(did !== undefined && { did: rename(did) }),
     ...(should !== undefined && { should: rename(should) }),
   };
 }
 
-function legacyMarkOf(events: readonly TraceEvent[], { cause }: Fault): FaultMark | undefined {
-  if (spansOperation(cause)) return undefined;
-  const event = cause && matchLegacyFaultyEvent(condenseTrace(events), cause)?.number;
+/** Only a place proves a line. A cause's `line` is its function's header. */
+function describePlace(fault: Fault, cause: Cause | undefined): string | undefined {
+  const { function: name = cause?.function, node = cause?.node, line } = fault.place ?? {};
+  if (name === undefined) return line === undefined ? undefined : `line ${line}`;
+  const other = otherCandidateOf(fault);
+  return [
+    withLine(name, line),
+    ...(node === undefined ? [] : [`at ${node}`]),
+    ...(other === undefined ? [] : [`or ${other}, whose data it reads`]),
+  ].join(', ');
+}
+
+function matchedMarkOf(events: readonly TraceEvent[], { cause, place }: Fault): FaultMark | undefined {
+  // A result with a place has a `faultyEvent` if one is proven.
+  if (place || cause?.isDoubtful || spansOperation(cause)) return undefined;
+  const event = cause && matchCauseEvent(condenseTrace(events), cause)?.number;
   return cause && event !== undefined ? { event, cause } : undefined;
 }
 

@@ -20,31 +20,19 @@ export interface ClassroomSubmission {
  * of 0.
  */
 export function classroom50({ noGradeReason, tests, points, maxPoints }: ReportCard, submission: ClassroomSubmission) {
-  const {
-    classroom,
-    assignment,
-    assignmentType,
-    owner,
-    submission: tag,
-    commit,
-    release,
-    review,
-    submittedAt,
-    gradedAt,
-  } = submission;
   const hasGrade = noGradeReason === null;
   return {
     schema: 'classroom50/result/v1',
-    classroom,
-    assignment,
-    assignment_type: assignmentType,
-    owner,
-    submission: tag,
-    commit,
-    release,
-    review,
-    datetime: formatTimestamp(submittedAt),
-    graded_at: formatTimestamp(gradedAt),
+    classroom: submission.classroom,
+    assignment: submission.assignment,
+    assignment_type: submission.assignmentType,
+    owner: submission.owner,
+    submission: submission.submission,
+    commit: submission.commit,
+    release: submission.release,
+    review: submission.review,
+    datetime: formatTimestamp(submission.submittedAt),
+    graded_at: formatTimestamp(submission.gradedAt),
     score: hasGrade ? points : 0,
     'max-score': hasGrade ? maxPoints : 0,
     tests: (hasGrade ? tests : []).map((test) => ({

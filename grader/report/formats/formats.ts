@@ -35,7 +35,6 @@ export interface FormatInput {
 
 export interface Format {
   readonly name: string;
-  readonly describe: string;
   /** Includes the dot. */
   readonly extension: string;
   /**
@@ -66,14 +65,12 @@ async function writePage(format: PageFormat, { result, root, discovery, ...optio
 export const formats: readonly Format[] = [
   {
     name: 'html',
-    describe: 'an HTML page',
     extension: '.html',
     kind: 'page',
     write: (input) => writePage('html', input),
   },
   {
     name: 'markdown',
-    describe: 'Markdown, for a job summary',
     extension: '.md',
     kind: 'page',
     write: (input) => writePage('markdown', input),
@@ -81,14 +78,12 @@ export const formats: readonly Format[] = [
   },
   {
     name: 'json',
-    describe: 'the complete results',
     extension: '.json',
     kind: 'data',
     write: ({ result, root }) => jsonReport(result, root),
   },
   {
     name: 'junit',
-    describe: 'JUnit XML, for Jenkins and GitLab',
     extension: '.xml',
     kind: 'data',
     write: (input) => junit(cardOf(input), input.seconds),
@@ -96,7 +91,6 @@ export const formats: readonly Format[] = [
   },
   {
     name: 'csv',
-    describe: 'a row for each test',
     extension: '.csv',
     kind: 'data',
     write: (input) => (input.file === undefined ? '' : BYTE_ORDER_MARK) + csv(cardOf(input)),
@@ -104,42 +98,36 @@ export const formats: readonly Format[] = [
   },
   {
     name: 'github',
-    describe: 'GitHub Actions annotations',
     extension: '.txt',
     kind: 'data',
     write: (input) => githubAnnotations(cardOf(input)),
   },
   {
     name: 'gradescope',
-    describe: 'results.json for Gradescope',
     extension: '.json',
     kind: 'grade',
     write: (input) => json(gradescope(cardOf(input), input.seconds, input.visibleSuites)),
   },
   {
     name: 'prairielearn',
-    describe: 'results.json for PrairieLearn',
     extension: '.json',
     kind: 'grade',
     write: (input) => json(prairielearn(cardOf(input))),
   },
   {
     name: 'classroom50',
-    describe: 'result.json for Classroom 50',
     extension: '.json',
     kind: 'grade',
     write: (input) => json(classroom50(cardOf(input), submissionOf(input))),
   },
   {
     name: 'github-classroom',
-    describe: 'step output for GitHub Classroom',
     extension: '.txt',
     kind: 'grade',
     write: (input) => `${githubClassroom(cardOf(input))}\n`,
   },
   {
     name: 'exercism',
-    describe: 'results.json for Exercism',
     extension: '.json',
     kind: 'grade',
     write: async (input) => json(exercism(cardOf(input), await readTestCode(input.result, input.root))),

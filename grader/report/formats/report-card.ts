@@ -2,6 +2,7 @@ import { gradesReferences } from '../../results/grades-references.ts';
 import { namedMistakes } from '../views/slip-hints.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Results, TaskResult, TestResult } from '../../results/model.ts';
+import { lineToOpen } from '../../results/place.ts';
 import { escapeText } from '../../support/escape.ts';
 import { failureLines } from '../terminal/failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
@@ -111,6 +112,8 @@ function summaryOf({ tasks }: Results, root: string): string {
 function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardTask {
   const { problem, cause } = task;
   const [mistake] = namedMistakes(task);
+  // A class's stored result may be older than places. Its `cause.lines` are only suspects.
+  const line = lineToOpen(task) ?? cause?.line ?? null;
   const id = shortId(task.task);
   return {
     fullId: task.task,
@@ -122,13 +125,13 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
       ? {
           title: escapeText(mistake.title),
           signs: escapeText(mistake.signs.map(({ says }) => says).join('; ')),
-          line: mistake.signs.find(({ line }) => line !== undefined)?.line ?? cause?.lines?.[0] ?? cause?.line ?? null,
+          line,
         }
       : cause
         ? {
             title: escapeText(`the bug is in ${cause.function}`),
             signs: escapeText(cause.did ?? ''),
-            line: cause.lines?.[0] ?? cause.line ?? null,
+            line,
           }
         : null,
     tests: task.tests.map((test) => cardTest(test, task, root, hasOtherTasks)),

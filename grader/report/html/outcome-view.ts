@@ -1,73 +1,111 @@
+import { posix } from 'node:path';
 import { adviceFor } from '../../diagnosis/advice.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { hintedStep } from '../views/hinted-step.ts';
-import { stepTextsOf } from '../../study/step-texts.ts';
+import { walkthroughOf } from '../../study/folds.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
-import { hintsFor, hintTitle } from '../views/hint-sequence.ts';
+import { investigationsOf } from '../views/next-view.ts';
+import { hintsFor } from '../views/hint-sequence.ts';
+import { hintTitle } from '../views/hints.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
-import { failuresFirst, taskView, type TaskView, type TestView } from '../views/view.ts';
-import { drawnCounterexample, type DrawnCounterexample } from './picture-view.ts';
+import { failuresFirst, taskView } from '../views/view.ts';
+import { taskFolder } from '../../workbook/task-folders.ts';
+import type { Prose } from './prose-html.ts';
+import { drawnTask, type DrawnTask, type DrawnTest } from './picture-view.ts';
+
+/** Link targets, relative to the page. */
+export interface PageLinks {
+  /** The workbook's `tasks` folder. */
+  readonly tasks: string;
+  /** Interactive pages for failing runs, keyed by test anchor. */
+  readonly playPages: ReadonlyMap<string, string>;
+}
 
 /** A task's result, as the HTML report shows it. */
-export interface OutcomeView extends Omit<TaskView, 'results'> {
-  readonly counterexample: DrawnCounterexample | null;
-  /**
-   * Failures come first. `isOpen` expands the failure that the terminal shows, and the run to draw. `player` links to the run's interactive page, or is
-   * empty.
-   */
-  readonly results: readonly (TestView & { readonly isOpen: boolean; readonly player: string })[];
+export interface OutcomeView extends DrawnTask {
+  /** Failures come first. */
+  readonly results: readonly ReportedTest[];
+  /** The run to watch. It is shown with the counterexample, instead of under its test. */
+  readonly watched: (ReportedTest & { readonly isCounterexample: boolean }) | null;
+  /** A class's feedback leaves the tests open, because they account for its marks. */
+  readonly areTestsFolded: boolean;
   /** The first of the hints that `grade hint` gives. */
   readonly hint: HintView | null;
+}
+
+interface ReportedTest extends DrawnTest {
+  /** Links to the run's interactive page, or is empty. */
+  readonly player: string;
+  readonly isRunShownAbove: boolean;
 }
 
 export interface HintView {
   /** Such as `Hint 1 of 3: a question`. */
   readonly title: string;
   readonly text: string;
+  /** The Markdown that follows the text, if any. */
+  readonly walkthrough: Prose | null;
   /** Can be opened only after this one. */
   readonly next: HintView | null;
 }
 
-/** `playPages` has the links to interactive pages for failing runs, by test anchor. */
 export async function outcomeView(
   result: TaskResult,
   workbook: Workbook,
   root: string,
-  playPages: ReadonlyMap<string, string>,
+  { playPages, tasks: tasksLink }: PageLinks,
 ): Promise<OutcomeView> {
-  const view = taskView(result, root);
+  const view = drawnTask(taskView(result, root));
   const isOwnTask = workbook.tasks.some(({ id }) => id === result.task);
-  const featured = [view.counterexample, view.featuredRun].map((one) => one && view.results[one.testIndex]);
+  const featured = view.results[view.featuredRun ?? -1];
+  const reported = (test: DrawnTest): ReportedTest => ({
+    ...test,
+    player: playPages.get(test.anchor) ?? '',
+    isRunShownAbove: test === featured,
+  });
+  const isCounterexample = view.featuredRun === view.counterexample?.testIndex;
   const followUp =
     isOwnTask && isSolved(result) ? solvedNextView(solvedView(root, result, workbook.questions, workbook.tasks)) : null;
+  const hint = isOwnTask ? await firstHint(result, workbook, tasksLink) : null;
+  // The page has the hints themselves.
+  const hintCommand = hint && investigationsOf(result).hint?.command;
+  const next = view.next && {
+    ...view.next,
+    commands: view.next.commands.filter(({ command }) => command !== hintCommand),
+  };
   return {
     ...view,
-    next: followUp?.commands.length ? followUp : view.next,
-    counterexample: drawnCounterexample(view.counterexample),
-    results: failuresFirst(view.results).map((test) => ({
-      ...test,
-      isOpen: featured.includes(test),
-      player: playPages.get(test.anchor) ?? '',
-    })),
-    hint: isOwnTask ? await firstHint(result, workbook) : null,
+    next: followUp?.commands.length ? followUp : next,
+    results: failuresFirst(view.results).map(reported),
+    watched: featured?.failure ? { ...reported(featured), isCounterexample } : null,
+    areTestsFolded: isOwnTask && view.counterexample !== null,
+    hint,
   };
 }
 
-async function firstHint(result: TaskResult, { tasks, mistakes, lessons }: Workbook): Promise<HintView | null> {
-  const hasSameStep = tasks.some((task) => task.id === result.task && hintedStep(result, task));
+async function firstHint(
+  result: TaskResult,
+  { tasks, mistakes, lessons }: Workbook,
+  tasksLink: string,
+): Promise<HintView | null> {
+  const task = tasks.find(({ id }) => id === result.task);
+  const step = task && hintedStep(result, task)?.number;
+  const markdown = step === undefined ? undefined : walkthroughOf(lessons.get(result.task) ?? '', step);
   const advice = adviceFor(result);
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return null;
   const sequence = await hintsFor(result, advice, {
     loadMistakes: () => Promise.resolve(mistakes),
-    loadStepTexts: () => (hasSameStep ? stepTextsOf(lessons.get(result.task) ?? '') : []),
+    walkthroughStep: markdown === undefined ? undefined : step,
   });
   if (!sequence) return null;
+  const folder = posix.join(tasksLink, '..', taskFolder(result.task));
   return sequence.hints.reduceRight<HintView | null>(
     (next, text, i, all) => ({
       title: `Hint ${i + 1} of ${all.length}: ${hintTitle(sequence, i + 1)}`,
       text: escapeText(text),
+      walkthrough: !next && markdown && sequence.lastTitle === 'the walkthrough' ? { markdown, folder } : null,
       next,
     }),
     null,

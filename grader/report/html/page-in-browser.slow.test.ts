@@ -44,7 +44,7 @@ test.runIf(hasBrowser())(
     expect(await question.locator('p').first().isVisible()).toBe(true);
 
     await page.fill('nav input', 'FLP result');
-    expect(await page.getByText('What does the FLP result say').isVisible()).toBe(true);
+    expect(await page.getByRole('button', { name: 'What does the FLP result say' }).isVisible()).toBe(true);
     expect(await question.isVisible()).toBe(false);
     await page.press('nav input', 'Escape');
     expect(await page.locator('#tasks').isVisible()).toBe(true);
@@ -60,25 +60,64 @@ test.runIf(hasBrowser())('passes accessibility checks in light and dark mode wit
   expect(await accessibilityProblems(page)).toEqual([]);
   await page.emulateMedia({ colorScheme: 'dark' });
   expect(await accessibilityProblems(page)).toEqual([]);
+  await page.fill('nav input', 'majority');
+  expect(await accessibilityProblems(page)).toEqual([]);
+  await page.press('nav input', 'Escape');
   await page.setViewportSize({ width: 360, height: 740 });
   expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
   expect(problems).toEqual([]);
 });
 
-test.runIf(hasBrowser())('opens one hint at a time, and a link opens its task', async () => {
+async function openFailure() {
   const file = join(scratchFolder(), 'failure.html');
   const tasks = everyOutcome.tasks
     .slice(0, 1)
     .map((task) => ({ ...task, tests: task.tests.filter(({ verdict }) => verdict !== 'grader-error') }));
   writeFileSync(file, await renderReport('html', { tasks }, smallWorkbook, workbook));
-  const { page, problems } = await openPage(file);
-  const hints = page.locator('.focus .hint > summary');
-  expect(await hints.nth(1).isVisible()).toBe(false);
-  await hints.first().click();
-  expect([await hints.nth(1).isVisible(), await hints.nth(2).isVisible()]).toEqual([true, false]);
-  const counterexample = page.locator('#task-03 .counterexample');
-  expect(await counterexample.isVisible()).toBe(false);
-  await page.click('.focus a');
-  expect(await counterexample.isVisible()).toBe(true);
+  return openPage(file, { permissions: ['clipboard-read', 'clipboard-write'] });
+}
+
+test.runIf(hasBrowser()).each(['.focus a', '.strip [aria-current]'])(
+  '%s opens the failure, and one hint at a time',
+  async (link) => {
+    const { page, problems } = await openFailure();
+    const counterexample = page.locator('#task-03 .counterexample');
+    expect(await counterexample.isVisible()).toBe(false);
+    await page.press(link, 'Enter');
+    expect(await counterexample.isVisible()).toBe(true);
+    const hints = page.locator('#task-03 .hint > summary');
+    expect(await hints.nth(1).isVisible()).toBe(false);
+    await hints.first().click();
+    expect([await hints.nth(1).isVisible(), await hints.nth(2).isVisible()]).toEqual([true, false]);
+    expect(problems).toEqual([]);
+  },
+);
+
+test.runIf(hasBrowser())('one click copies a command, or the location in a sentence', async () => {
+  const { page, problems } = await openFailure();
+  const copied: string[] = [];
+  for (const button of await page.locator('.focus .copy').all()) {
+    await button.click();
+    await button.locator('+ *').getByText('Copied').waitFor();
+    copied.push(await page.evaluate<string>('navigator.clipboard.readText()'));
+  }
+  expect(copied).toEqual([expect.stringMatching(/^tasks\/task-03\S*\.ts(:\d+)*$/), 'npx grade watch task-03']);
+  expect(problems).toEqual([]);
+});
+
+test.runIf(hasBrowser())('the search finds folded results, and gives no hint away', async () => {
+  const { page, problems } = await openFailure();
+  await page.fill('nav input', 'survives figure (');
+  await page.fill('nav input', 'survives FIGURE 8');
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Enter');
+  expect(await page.locator('#task-03 .is-found:focus').innerText()).toContain('survives Figure 8');
+
+  await page.fill('nav input', 'could still win');
+  expect(await page.locator('#found').innerText()).toContain('Found in a hint.');
+  expect(await page.locator('#found').innerText()).not.toContain('could still win');
+  await page.locator('#found button').first().click();
+  expect(await page.locator(':focus').innerText()).toContain('Hint 1 of 3');
+  expect(await page.locator('.hint[open]').count()).toBe(0);
   expect(problems).toEqual([]);
 });

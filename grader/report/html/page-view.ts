@@ -9,13 +9,14 @@ import { shortId } from '../../workbook/task-id.ts';
 import type { TaskGroup, TaskRow } from '../views/map-view.ts';
 import { overviewOf, type Focus, type Overview } from '../views/overview.ts';
 import { runView, type RunView } from '../views/view.ts';
-import { outcomeView, type OutcomeView } from './outcome-view.ts';
+import { outcomeView, type OutcomeView, type PageLinks } from './outcome-view.ts';
 import type { Prose } from './prose-html.ts';
 import { studyView, type StudyView } from './study-view.ts';
 
 /** The view model of the HTML report: progress, results and study material. */
 export interface PageView extends Omit<Overview, 'groups' | 'focus'> {
   readonly run: RunView;
+  /** The share of the points that `run` earned. */
   readonly percent: number;
   readonly isReference: boolean;
   readonly groups: readonly TaskGroup<TaskRow & RowContents>[];
@@ -34,18 +35,10 @@ interface RowContents {
   readonly isOpen: boolean;
 }
 
-/** Link targets, relative to the page. */
-export interface PageLinks {
-  /** The workbook's `tasks` folder. */
-  readonly tasks: string;
-  /** Interactive pages for failing runs, keyed by test anchor. */
-  readonly playPages: ReadonlyMap<string, string>;
-}
-
 export async function pageView(result: Results, workbook: Workbook, root: string, links: PageLinks): Promise<PageView> {
   const overview = overviewOf(result.tasks, workbook, root);
   const { map, focus, groups, hasList } = overview;
-  const outcomes = await Promise.all(result.tasks.map((one) => outcomeView(one, workbook, root, links.playPages)));
+  const outcomes = await Promise.all(result.tasks.map((one) => outcomeView(one, workbook, root, links)));
   const lessons = new Map([...workbook.lessons].map(([id, text]) => [shortId(id), text]));
   const withContents = <Row extends TaskRow>(row: Row): Row & RowContents => ({
     ...row,
@@ -57,7 +50,7 @@ export async function pageView(result: Results, workbook: Workbook, root: string
   return {
     ...overview,
     run: runView(result, root),
-    percent: map?.percent ?? percentOf(points, maxPoints),
+    percent: percentOf(points, maxPoints),
     isReference: gradesReferences(result),
     groups: groups.map((group) => ({ ...group, rows: group.rows.map(withContents) })),
     focus: focus && withContents(focus),

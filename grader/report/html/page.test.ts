@@ -2,11 +2,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { counterexampleOf } from '../../results/counterexample.ts';
-import type { RunResult, TaskResult } from '../../results/model.ts';
+import type { Progress, RunResult } from '../../results/model.ts';
 import { everyOutcome } from '../../testing/every-outcome.ts';
+import { fakeTask } from '../../testing/fake-task.ts';
+import { steppedResult } from '../../testing/stepped-result.ts';
+import { isWalkthrough, withoutFolds } from '../../study/folds.ts';
 import { smallWorkbook } from '../../testing/small-workbook.ts';
-import { renderReport } from './page.ts';
+import { renderFeedback, renderReport } from './page.ts';
 import { emptyWorkbook } from '../../study/workbook.ts';
 import { plain } from '../terminal/paint.ts';
 import { runLines } from '../terminal/run-lines.ts';
@@ -15,7 +17,9 @@ import { version } from '../../../package.json';
 
 const workbook = fileURLToPath(new URL('../../..', import.meta.url));
 const css = readFileSync(`${workbook}/templates/report/report.css`, 'utf8');
-const script = readFileSync(`${workbook}/templates/report/report.js`, 'utf8');
+const scripts = ['find.js', 'copy.js'].map((name) => readFileSync(`${workbook}/templates/report/${name}`, 'utf8'));
+const withoutScripts = (page: string): string =>
+  scripts.reduce((rest, one) => rest.replace(`<script>${one}</script>`, ''), page);
 
 const html = await renderReport('html', everyOutcome, smallWorkbook, workbook);
 const markdown = await renderReport('markdown', everyOutcome, smallWorkbook, workbook);
@@ -23,17 +27,16 @@ const terminal = runLines(everyOutcome, { root: workbook, width: 100, paint: pla
 
 test('matches the golden HTML, Markdown and terminal reports', async () => {
   await expect(
-    html
+    withoutScripts(html)
       .replace(css, '')
-      .replace(script, '')
       .replace(version, 'VERSION')
-      .replace(/sha256-[^']*/, ''),
+      .replace(/sha256-[^']*/g, ''),
   ).toMatchFileSnapshot('../golden/report.html');
   await expect(markdown.replace(version, 'VERSION')).toMatchFileSnapshot('../golden/report.md');
   await expect(`${terminal}\n`).toMatchFileSnapshot('../golden/report.txt');
 });
 
-test('terminal, page and Markdown agree on verdicts and points', () => {
+test('terminal, page and Markdown agree on verdicts and points', async () => {
   const matches = (text: string, pattern: RegExp): string[] =>
     Array.from(text.matchAll(pattern), ([, ...groups]) => groups.join(' '));
   const verdicts = matches(terminal, /^ {2}([✓✗·!]) (\S.*?) (?:\(.*\))? *Raft §5.4.2$/gm);
@@ -48,9 +51,11 @@ test('terminal, page and Markdown agree on verdicts and points', () => {
 
   const points = matches(terminal, /^(task-\d+) .*?(\d+ of \d+ tests?, (?:\d+ of \d+ points|no score))$/gm);
   expect(points).toHaveLength(5);
-  expect(
-    matches(html, /<details id="(task-\d+)">(?:(?!<details id)[^])*?<p class="aside">(\d+ of .*?)<\/p>/g).sort(),
-  ).toEqual(points.toSorted());
+  const pagePoints = matches(
+    await renderReport('html', everyOutcome, emptyWorkbook, workbook),
+    /<details id="(task-\d+)">[^]*?<span class="task-points">(.*?)</g,
+  );
+  expect(pagePoints).toEqual(points.map((line) => line.replace(/ \d+ of \d+ tests?,| points$/g, '')));
   expect(matches(markdown, /^### (task-\d+) .*: (\d.*)$/gm)).toEqual(points);
 });
 
@@ -83,22 +88,74 @@ test('starts with the date, the points, and the failure that the terminal shows'
   }
 });
 
-test('lists each task once, and links to no lesson’s Markdown outside the study material', () => {
+test('lists each task once', () => {
   const [progress = ''] = html.split('id="study"');
   const rows = Array.from(progress.matchAll(/<details id="(task-\d+)"/g), ([, id]) => id);
   expect(rows).toEqual([
     ...new Set(['task-01', 'task-03', 'task-11', ...everyOutcome.tasks.map(({ task }) => task.slice(0, 7))]),
   ]);
-  expect(progress).not.toMatch(/href="[^#]/);
 });
 
-test('expands the counterexample’s test, and the run to draw', () => {
-  const open = singleTaskPage.matchAll(/<details open>\n<summary class="line">.*?<span class="name">([^<]*?)\s*</g);
-  expect(Array.from(open, ([, name]) => name)).toEqual([
-    counterexampleOf(oneFailure.tasks[0] as TaskResult)?.name,
-    'survives Figure 8',
+test('a failure has its hints once, and folds its run and its tests unless it is a class’s feedback', async () => {
+  expect(singleTaskPage.match(/Hint 1 of 3|npx grade hint/g)).toEqual(['Hint 1 of 3']);
+  expect(singleTaskPage.match(/<details class="fold [^>]*>/g)).toEqual([
+    '<details class="fold watched">',
+    '<details class="fold all-tests">',
+  ]);
+  const feedback = await renderFeedback('html', oneFailure, workbook, { name: 'Ada', notes: [] });
+  expect(feedback).toContain('<details class="fold all-tests" open>');
+});
+
+test('the strip has each counted task under its track, with its mark', async () => {
+  const tasks = [
+    fakeTask('task-01-a', { track: 'Raft', subtrack: 'Logs' }),
+    fakeTask('task-02-b', { track: 'Raft', subtrack: 'Stores' }),
+    fakeTask('task-03-c', { subtrack: 'Paxos' }),
+    fakeTask('leases'),
+  ];
+  const progress = { 'task-01-a': { best: 20, last: 20 }, 'task-02-b': { best: 5, last: 5 } };
+  const page = await renderReport('html', { tasks: [] }, { ...emptyWorkbook, tasks, progress }, workbook);
+  const [strip = ''] = /<section class="strip"[^]*?<\/section>/.exec(page) ?? [];
+  const items = strip.matchAll(/<p>(.*)<\/p>|href="#(.*?)".*?task-mark is-([\w-]+)/g);
+  expect(Array.from(items, ([, track, id, mark]) => track ?? `${id} ${mark}`)).toEqual([
+    'Raft',
+    'task-01 solved',
+    'task-02 begun',
+    'Paxos',
+    'task-03 not-begun',
   ]);
 });
+
+test('a new learner’s card links to the introduction and the first lesson', async () => {
+  const linksIn = async (progress: Progress): Promise<readonly string[]> => {
+    const page = await renderReport('html', { tasks: [] }, { ...smallWorkbook, progress }, workbook);
+    return Array.from(page.matchAll(/class="action" href="(.*?)"/g), ([, href = '']) => href);
+  };
+  expect(await linksIn({})).toEqual(['../tasks/README.md', '../tasks/task-01-log-replication/README.md']);
+  expect(await linksIn(smallWorkbook.progress)).toEqual([]);
+});
+
+test.each(['html', 'markdown'] as const)(
+  'a finished workbook’s %s says what is built and what to try',
+  async (format) => {
+    const tasks = [
+      fakeTask('task-01-log-replication', { product: 'A store of logs', part: 'store' }),
+      fakeTask('leases', { title: 'Leader leases', product: 'A lease' }),
+    ];
+    const progress = { 'task-01-log-replication': { best: 20, last: 20 } };
+    const page = await renderReport(format, { tasks: [] }, { ...smallWorkbook, tasks, progress }, workbook);
+    const [ending = ''] = page.slice(page.indexOf('All tasks are solved.')).split(/<\/section>|### Tasks/);
+    for (const text of [
+      'A store of logs',
+      'npx grade cluster task-01 --interactive',
+      'Leader leases',
+      'interview-route.md',
+    ])
+      expect(ending).toContain(text);
+    expect(ending).not.toContain('A lease');
+    expect(format === 'html' ? ending : page).toContain('numbers are sorted as text');
+  },
+);
 
 test('shows only results, with no file links, when there is no output path', async () => {
   const page = await renderReport('html', everyOutcome, emptyWorkbook, workbook);
@@ -114,7 +171,7 @@ test('nests each hint inside the previous one and each answer inside its questio
       if (piece.startsWith('<details')) open.push(/<summary>(.*?)<\/summary>/.exec(piece)?.[1] ?? '');
       if (piece.endsWith('</details>')) open.pop();
     }
-    return open;
+    return open.filter((summary) => summary !== '');
   };
   const hints = ['Hint 1 of 3: a question', 'Hint 2 of 3: the rule', 'Hint 3 of 3: the fix'];
   expect(enclosingSummaries('Who could still win?')).toEqual(hints.slice(0, 1));
@@ -138,12 +195,12 @@ test.each([html, singleTaskPage])('the page is well formed and its internal link
   expect(ids).toEqual(expect.arrayContaining(targets));
 });
 
-test('the page loads nothing, and runs nothing but its own script', () => {
-  const hash = `sha256-${createHash('sha256').update(script).digest('base64')}`;
+test('the page loads nothing, and runs nothing but its own scripts', () => {
+  const hashes = scripts.map((script) => `'sha256-${createHash('sha256').update(script).digest('base64')}'`);
   expect(html).toContain(
-    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src '${hash}'">`,
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src ${hashes.join(' ')}">`,
   );
-  const rest = html.replace(`<script>${script}</script>`, '');
+  const rest = withoutScripts(html);
   expect(rest).not.toMatch(
     /\b(?:src|srcset|action)=|href="(?!#|\.\.\/tasks\/)|url\(|@import|\/\/|<(?:script|link|iframe|object|embed|base)\b|\son\w+=/i,
   );
@@ -207,7 +264,7 @@ interface Tag {
 }
 
 function tagsOf(page: string): readonly Tag[] {
-  const body = page.replace(/<style>[^]*<\/style>/, '').replace(script, '');
+  const body = withoutScripts(page).replace(/<style>[^]*<\/style>/, '');
   const tags = Array.from(body.matchAll(/<(\/?)([^\s>]*)[^>]*>/g), ([text, slash, name = '']) => ({
     text,
     name,
@@ -287,12 +344,23 @@ test('draws the client history in every format and escapes it in HTML', async ()
   expect(page).toContain('It must be 2 &amp; no less.');
 });
 
-test('names the missing action of a cluster run', async () => {
-  const cause = { function: 'onVote', missing: 'restart the <election> timer' };
-  const tasks = everyOutcome.tasks.slice(0, 1).map((task) => ({ ...task, cause }));
-  expect(await renderReport('html', { ...everyOutcome, tasks }, smallWorkbook, workbook)).toContain(
-    '<span>Missing:</span> onVote does not restart the &lt;election&gt; timer',
-  );
+test('the last hint has the step’s formatted walkthrough, unless the edition withholds it', async () => {
+  const result = steppedResult('+ -');
+  const lesson = ['Write', 'Extend']
+    .map((title, i) => `### Step ${i + 1}: ${title}\n\n<details>\n<summary>Walkthrough</summary>\n\n`)
+    .map((opening, i) => `${opening}Do **part ${i + 1}**.\n\n</details>\n`)
+    .join('\n');
+  const steps = (result.steps ?? []).map(({ title, functions }) => ({ title, functions: [...functions] }));
+  const pageWith = (text: string) => {
+    const edition = { ...emptyWorkbook, tasks: [fakeTask(result.task, { steps })] };
+    return renderReport('html', { tasks: [result] }, { ...edition, lessons: new Map([[result.task, text]]) }, workbook);
+  };
+  const whole = await pageWith(lesson);
+  expect(whole).toMatch(/Hint 3 of 3: the walkthrough<(?:(?!<\/details>)[^])*Do <strong>part 2<\/strong>/);
+  expect(whole).not.toContain('part 1');
+  const withheld = await pageWith(withoutFolds(lesson, isWalkthrough));
+  expect(withheld).toContain('Hint 3 of 3: what to do next');
+  expect(withheld).not.toMatch(/walkthrough|part 2/i);
 });
 
 test('the common mistakes start with the most important ones', async () => {

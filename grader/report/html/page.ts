@@ -8,6 +8,7 @@ import { inlineText } from '../../support/inline-text.ts';
 import { scheduleLines, type FailureView } from '../views/failure-view.ts';
 import { codeSpan, fencedBlock, markdownText } from '../markdown.ts';
 import { pageView } from './page-view.ts';
+import { drawnTask } from './picture-view.ts';
 import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
 import { createProseHelpers } from './prose-html.ts';
 import { TEMPLATE_OPTIONS } from './template-options.ts';
@@ -17,6 +18,8 @@ import { runView } from '../views/view.ts';
 import { version } from '../../../package.json';
 
 export type PageFormat = 'html' | 'markdown';
+
+const SCRIPTS = ['find.js', 'copy.js'];
 
 /** The student that a report is for, and notes to show above the results. Strings have passed through `escapeText`. */
 export interface Addressee {
@@ -47,7 +50,7 @@ export interface PageOptions {
  * has no progress or study material.
  *
  * The view models determine the content; templates only lay it out. An HTML page fetches nothing, and its Content
- * Security Policy allows only the search and trace viewer scripts. Everything else works without them.
+ * Security Policy allows only its own scripts. Everything else works without them.
  */
 export async function renderReport(
   format: PageFormat,
@@ -93,12 +96,15 @@ async function htmlPage(
     tasks: linkTo(join(root, 'tasks')),
     playPages: new Map([...playPages].map(([anchor, path]) => [anchor, `${linkTo(path)}#${anchor}`])),
   };
-  const script = await readFile(join(root, 'templates', 'report/report.js'), 'utf8');
+  const scripts = await Promise.all(SCRIPTS.map((name) => readFile(join(root, 'templates', 'report', name), 'utf8')));
   return {
     template: 'report/report.html.hbs',
     partials: {
       style: 'report/report.css',
       focus: 'report/focus.html.hbs',
+      ending: 'report/ending.html.hbs',
+      strip: 'report/strip.html.hbs',
+      run: 'report/run.html.hbs',
       taskRow: 'report/task-row.html.hbs',
       standing: 'report/standing.html.hbs',
       commands: 'report/commands.html.hbs',
@@ -114,16 +120,21 @@ async function htmlPage(
       tests: 'report/tests.html.hbs',
       scorecard: 'report/scorecard.html.hbs',
     },
-    helpers: { ...createProseHelpers(), run: createDiagramHelper(result) },
+    helpers: {
+      ...createProseHelpers(),
+      diagram: createDiagramHelper(result),
+      link: (path: string) => linkTo(join(root, path)),
+    },
     view: {
       ...(await pageView(result, workbook, root, links)),
-      scripts: [{ text: script, hash: policyHash(script) }],
+      scripts: scripts.map((text) => ({ text, hash: policyHash(text) })),
       viewer: await viewerFor(result, root),
     },
   };
 }
 
 function markdownPage(result: Results, workbook: Workbook, root: string): Page {
+  const run = runView(result, root);
   return {
     template: 'report/report.md.hbs',
     partials: {},
@@ -137,7 +148,7 @@ function markdownPage(result: Results, workbook: Workbook, root: string): Page {
         fencedBlock(rows.map(({ gutter, indent, text, note }) => `${gutter} ${indent}${text}${note && `  ← ${note}`}`)),
       timeline: (failure: FailureView) => fencedBlock(scheduleLines(failure)),
     },
-    view: { ...runView(result, root), overview: overviewOf(result.tasks, workbook, root) },
+    view: { ...run, tasks: run.tasks.map(drawnTask), overview: overviewOf(result.tasks, workbook, root) },
   };
 }
 

@@ -1,10 +1,30 @@
 import type { EntryStatus, GridEntry } from '../../harness/diagram/grid-model.ts';
 import type { PictureLogs, RunPicture, ValueList } from '../../harness/diagram/picture.ts';
 import { eraClass } from '../diagram/era-class.ts';
+import { historyLines } from '../terminal/history-lines.ts';
+import { plain } from '../terminal/paint.ts';
+import { pictureLines } from '../terminal/picture-lines.ts';
 import type { CounterexampleView } from '../views/counterexample-view.ts';
+import type { FailureView } from '../views/failure-view.ts';
+import type { TaskView, TestView } from '../views/view.ts';
 
-/** A counterexample with the data from which a page draws the end of its run. Also built in the browser. */
-export interface DrawnCounterexample extends CounterexampleView {
+/** The widths of drawings in text. That of a counterexample fits the result pane of the site. */
+const COLUMNS = { counterexample: 64, failure: 96 } as const;
+
+/** A task's view with the drawings that pages show. Also built in the browser. */
+export interface DrawnTask extends TaskView {
+  readonly counterexample: DrawnCounterexample | null;
+  readonly results: readonly DrawnTest[];
+}
+
+export interface DrawnTest extends TestView {
+  /** `picture` is the history as text, or empty. */
+  readonly failure: (FailureView & { readonly picture: readonly string[] }) | null;
+}
+
+interface DrawnCounterexample extends CounterexampleView {
+  /** The picture or the history as text. */
+  readonly pictureLines: readonly string[];
   readonly table: PictureTable | null;
   /** The history as JSON, which the page's script draws, or empty. */
   readonly historyData: string;
@@ -38,10 +58,28 @@ export interface PictureItem {
   readonly meaning: string;
 }
 
-export function drawnCounterexample(view: CounterexampleView | null): DrawnCounterexample | null {
-  if (!view) return null;
+export function drawnTask(view: TaskView): DrawnTask {
+  const { counterexample, results } = view;
+  return {
+    ...view,
+    counterexample: counterexample && drawnCounterexample(counterexample),
+    results: results.map(drawnTest),
+  };
+}
+
+function drawnCounterexample(view: CounterexampleView): DrawnCounterexample {
   const { picture, history } = view;
-  return { ...view, table: picture && pictureTable(picture), historyData: history ? JSON.stringify(history) : '' };
+  return {
+    ...view,
+    pictureLines: pictureLines(view, { width: COLUMNS.counterexample, paint: plain }),
+    table: picture && pictureTable(picture),
+    historyData: history ? JSON.stringify(history) : '',
+  };
+}
+
+function drawnTest({ failure, ...test }: TestView): DrawnTest {
+  const picture = failure?.history ? historyLines(failure.history, { width: COLUMNS.failure, paint: plain }) : [];
+  return { ...test, failure: failure && { ...failure, picture } };
 }
 
 export function pictureTable(picture: RunPicture): PictureTable {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { NamedDiagram } from '../../harness/diagram/diagram.ts';
 import { diagramOf } from '../diagram/diagram-of.ts';
+import { shownDiagram } from '../diagram/shown-diagram.ts';
 import type { RunResult, TestResult } from '../../results/model.ts';
 import { JSX_OPTIONS } from '../../support/jsx-options.ts';
 import { historyView } from '../views/history-view.ts';
@@ -63,18 +64,14 @@ export function policyHash(script: string): string {
  */
 export function createDiagramHelper({ tasks }: Pick<RunResult, 'tasks'>): (anchor: string) => string {
   const tests = new Map(
-    tasks.flatMap(({ task, tests: all, cause }) =>
-      all.map((test, i) => [anchorOf(task, i), { ...test, cause }] as const),
-    ),
+    tasks.flatMap((task) => task.tests.map((test, i) => [anchorOf(task.task, i), { task, test }] as const)),
   );
   return (anchor) => {
-    const { diagram, failure, cause } = tests.get(anchor) ?? {};
-    const drawn = diagram ?? (failure && diagramOf(failure, cause));
-    return drawn
-      ? diagramDataElement([
-          { name: '', diagram: drawn, ...(failure?.history && { history: historyView(failure.history) }) },
-        ])
-      : '';
+    const { task, test: { diagram, failure } = {} } = tests.get(anchor) ?? {};
+    const drawn = diagram ?? (failure && diagramOf(failure, task?.cause));
+    if (!task || !drawn) return '';
+    const history = failure?.history && { history: historyView(failure.history) };
+    return diagramDataElement([{ name: '', diagram: shownDiagram(drawn, task), ...history }]);
   };
 }
 

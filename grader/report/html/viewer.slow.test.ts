@@ -24,6 +24,8 @@ const failure = {
   rule,
   got: hostileText,
   step: 4,
+  servers: 3,
+  events: 9,
   schedule: ['    0 ms  S1: its election timer fires'],
   nodes: ['S1'],
   trace,
@@ -86,6 +88,12 @@ function rowsIn(page: Page): Promise<readonly number[]> {
   return page.evaluate('[...document.querySelectorAll(".time-slider input")].map((input) => input.valueAsNumber)');
 }
 
+async function watchRun(...args: Parameters<typeof openPage>): ReturnType<typeof openPage> {
+  const opened = await openPage(...args);
+  await opened.page.getByText('Watch this run').click();
+  return opened;
+}
+
 function click(page: Page, name: string | RegExp): Promise<void> {
   return page.getByRole('button', { name }).first().click();
 }
@@ -138,7 +146,7 @@ describe.runIf(report)('the end of a run in a report', () => {
 
 describe.runIf(report)('a run in a report', () => {
   test('opens at the violation and supports keyboard stepping', async () => {
-    const { page, problems } = await openPage(report);
+    const { page, problems } = await watchRun(report);
     // A run is drawn when it becomes visible, which may be after the page loads.
     await expect.poll(() => rowsIn(page)).toEqual([4]);
     const caption = await page.locator('.cluster-caption').textContent();
@@ -174,10 +182,10 @@ describe.runIf(report)('a run in a report', () => {
     [1280, 720],
     [390, 844],
   ])('fits in %i × %i, opens at the faulty call, and its timeline follows the cursor', async (width, height) => {
-    const { page } = await openPage(withCause, { viewport: { width, height } });
+    const { page } = await watchRun(withCause, { viewport: { width, height } });
     await page.locator('.viewer').scrollIntoViewIfNeeded();
     await expect.poll(() => rowsIn(page)).toEqual([2]);
-    expect(await page.locator('.cluster-caption').textContent()).toContain('onRequestVote (line 12), at S2');
+    expect(await page.locator('.cluster-caption').textContent()).toContain('onRequestVote, at S2');
     await click(page, 'Timeline');
     expect(await page.locator('.timeline-reference').textContent()).toBe('Reference: votedFor stays null');
     await page.evaluate('document.activeElement.blur()');
@@ -233,7 +241,7 @@ describe.runIf(report)('a run in a report', () => {
   test.each(['light', 'dark'] as const)(
     'passes accessibility checks in the %s scheme at phone width',
     async (colorScheme) => {
-      const { page } = await openPage(withCause, { colorScheme, viewport: { width: 360, height: 740 } });
+      const { page } = await watchRun(withCause, { colorScheme, viewport: { width: 360, height: 740 } });
       await page.locator('.ring-node').first().waitFor();
       expect(await accessibilityProblems(page)).toEqual([]);
       await click(page, 'Timeline');
@@ -243,9 +251,16 @@ describe.runIf(report)('a run in a report', () => {
     },
   );
 
+  test('withholds the cause of a planned failure', async () => {
+    const planned = { ...long, tasks: long.tasks.map((task) => ({ ...task, isPlannedFailure: true as const })) };
+    const html = await renderReport('html', planned, emptyWorkbook, workbook);
+    expect(readFileSync(withCause, 'utf8')).toContain(cause.should);
+    expect(html).not.toContain(cause.should);
+  });
+
   test('falls back to the text schedule without JavaScript', async () => {
-    const { page } = await openPage(report, { javaScriptEnabled: false });
-    expect(await page.locator('.schedule').isVisible()).toBe(true);
+    const { page } = await watchRun(report, { javaScriptEnabled: false });
+    expect(await page.locator('.watched .schedule').isVisible()).toBe(true);
     expect(await page.locator('.viewer').count()).toBe(0);
   });
 

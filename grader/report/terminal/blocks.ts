@@ -2,9 +2,7 @@
 const kindsByImportance = [
   'source',
   'spacing',
-  'caption',
   'context',
-  'other-mark',
   'trigger',
   'picture',
   'path-of-run',
@@ -23,7 +21,6 @@ const kindsByImportance = [
   'step',
   'diagnosis',
   'difference',
-  'missing',
   'type-error',
   'response',
   'headline',

@@ -1,21 +1,16 @@
 import type { CauseView } from '../views/cause-view.ts';
-import type { ReportOptions } from './paint.ts';
-import { wrap } from './wrap.ts';
+import type { Layout } from './paint.ts';
+import { wrap, wrapAfter } from './wrap.ts';
 
 const COLUMN_GAP = 2;
 /** The caller indents all lines by this much; facts are indented a second time. */
 const INDENT = 2;
 
 /** Formats the function at fault with its actual and expected behaviour. */
-export function causeLines(
-  { place, facts }: CauseView,
-  { width, paint }: Pick<ReportOptions, 'width' | 'paint'>,
-): readonly string[] {
+export function causeLines({ place, facts }: CauseView, { width, paint }: Layout): readonly string[] {
   const column = Math.max(0, ...facts.map(({ label }) => label.length + 1)) + COLUMN_GAP;
   const factLines = facts.flatMap(({ label, text }) =>
-    wrap(text, width - 2 * INDENT - column).map(
-      (line, i) => `${''.padEnd(INDENT)}${(i === 0 ? `${label}:` : '').padEnd(column)}${line}`,
-    ),
+    wrapAfter(' '.repeat(INDENT) + `${label}:`.padEnd(column), text, width - INDENT),
   );
   return [...wrap(`Where it goes wrong: ${place}`, width - INDENT).map((line) => paint.strong(line)), ...factLines];
 }

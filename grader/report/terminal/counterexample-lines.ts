@@ -1,13 +1,10 @@
 import type { CounterexampleView } from '../views/counterexample-view.ts';
-import type { FrameRow, FrameView } from '../views/frame-view.ts';
-import { blankLine, linesOf, type Block } from './blocks.ts';
-import type { ReportOptions } from './paint.ts';
+import { blankLine, type Block } from './blocks.ts';
+import type { Layout } from './paint.ts';
 import type { CodeView } from '../views/code-view.ts';
 import { pathBlocks } from './path-lines.ts';
 import { pictureLines } from './picture-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
-
-type Layout = Pick<ReportOptions, 'width' | 'paint'>;
 
 /** What a screen adds to a counterexample. */
 interface Additions {
@@ -24,7 +21,8 @@ export function counterexampleBlocks(
   { mark = layout.paint.bad('✗'), beforeCode = [], afterCode = [] }: Additions = {},
 ): readonly Block[] {
   const { width, paint } = layout;
-  const { headline, isExample } = view;
+  const { headline, isExample, rule } = view;
+  const showsTest = !isExample && view.needsSetting;
   const setting: Block = {
     kind: isExample ? 'setting' : 'source',
     section: isExample ? 'the example' : 'the rule',
@@ -43,13 +41,13 @@ export function counterexampleBlocks(
     ...factBlocks(view, width),
     ...beforeCode,
     ...codeBlocks(view, layout).map((block) => (view.isStory ? belowEvents(block) : block)),
-    ...(afterCode.some(({ lines }) => lines.length > 0) || view.rule !== '' || !isExample ? [blankLine()] : []),
+    ...(afterCode.some(({ lines }) => lines.length > 0) || rule !== '' || showsTest ? [blankLine()] : []),
     ...afterCode,
-    ...(isExample ? [] : [{ ...setting, lines: setting.lines.map(paint.dim) }]),
+    ...(showsTest ? [{ ...setting, lines: setting.lines.map(paint.dim) }] : []),
     {
       kind: 'source',
       section: 'the rule',
-      lines: view.rule === '' ? [] : wrapAfter('  Rule: ', view.rule, width).map(paint.dim),
+      lines: rule === '' ? [] : wrapAfter('  Rule: ', rule, width).map(paint.dim),
     },
   ];
   return blocks.filter(({ kind }, i) => kind !== 'spacing' || blocks[i - 1]?.kind !== 'spacing');
@@ -60,10 +58,15 @@ function belowEvents(block: Block): Block {
   return block.kind === 'path' && !block.isHeading ? { ...block, kind: 'path-of-run' } : block;
 }
 
-export function codeBlocks({ file, excerpt, frame, bestMark }: CodeView, layout: Layout): readonly Block[] {
-  const blocks = [
+export function codeBlocks({ file, caption, excerpt, location }: CodeView, layout: Layout): readonly Block[] {
+  const { width, paint } = layout;
+  const section = 'the code';
+  const blocks: readonly Block[] = [
+    ...(caption === '' ? [] : [{ kind: 'location', section, lines: wrapAfter('  ', caption, width) } as const]),
     ...excerpt.flatMap((path, i) => pathBlocks(path, i === 0 ? file : undefined, layout)),
-    ...(frame ? frameBlocks(frame, bestMark, layout) : []),
+    ...(location
+      ? [{ kind: 'location', section, lines: wrapAfter('  ', location.text, width).map(paint.strong) } as const]
+      : []),
   ];
   return blocks.length > 0 ? [blankLine(), ...blocks] : [];
 }
@@ -106,48 +109,11 @@ function pictureBlocks(view: CounterexampleView, { width, paint }: Layout): read
   return view.isExample || view.steps.length === 0 ? [] : [blankLine()];
 }
 
-function factBlocks({ facts, missing }: CounterexampleView, width: number): readonly Block[] {
-  const all = [...facts, ...(missing === '' ? [] : [{ label: 'missing', text: missing }])];
-  const labelWidth = Math.max(0, ...all.map(({ label }) => label.length)) + 2;
-  return all.map(({ label, text }) => ({
-    kind: label === 'missing' ? label : label === 'expected' || label === 'got' ? 'difference' : 'fact',
+function factBlocks({ facts }: CounterexampleView, width: number): readonly Block[] {
+  const labelWidth = Math.max(0, ...facts.map(({ label }) => label.length)) + 2;
+  return facts.map(({ label, text }) => ({
+    kind: label === 'expected' || label === 'got' ? 'difference' : 'fact',
     section: `“${label}”`,
     lines: wrapAfter(`  ${label.padEnd(labelWidth)}`, text, width),
   }));
-}
-
-export function frameLines(frame: FrameView, layout: Layout): readonly string[] {
-  return linesOf(frameBlocks(frame, 0, layout));
-}
-
-function frameBlocks({ location, rows }: FrameView, bestMark: number, layout: Layout): readonly Block[] {
-  const section = 'the code';
-  const place: Block = {
-    kind: 'location',
-    section,
-    lines: wrapAfter('  ', location, layout.width).map(layout.paint.strong),
-  };
-  const best = rows.filter(({ kind }) => kind === 'marked')[bestMark];
-  const code = rows.flatMap((row, i): Block[] => {
-    if (row.kind === 'note') return [];
-    const next = rows[i + 1];
-    const lines = [row, ...(next?.kind === 'note' ? [next] : [])].flatMap((one) => rowLines(one, layout));
-    return [{ kind: row === best ? 'mark' : row.kind === 'marked' ? 'other-mark' : 'context', section, lines }];
-  });
-  const mark = code.find(({ kind }) => kind === 'mark');
-  if (!mark) return [place, ...code];
-  const anchor: Block = { ...mark, needs: place };
-  return [
-    { kind: 'caption', lines: ['  Suspect lines, with the values seen:'], needs: anchor },
-    place,
-    ...code.map((block) => (block === mark ? anchor : { ...block, needs: anchor })),
-  ];
-}
-
-function rowLines({ gutter, text, kind }: FrameRow, { width, paint }: Layout): readonly string[] {
-  const styles = { context: paint.dim, marked: paint.strong, note: paint.warn };
-  const code = text.trimStart();
-  const indent = ' '.repeat(Math.min(text.length - code.length, Math.floor(width / 4)));
-  const continuation = `  ${'|'.padStart(gutter.length)} ${indent}  `;
-  return wrapAfter(`  ${gutter} ${indent}`, code, width, continuation).map(styles[kind]);
 }

@@ -1,7 +1,7 @@
 import type { TestResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import type { ReportOptions } from './paint.ts';
-import { wrap } from './wrap.ts';
+import { wrap, wrapAfter } from './wrap.ts';
 
 /** The default Node.js inspector port, which debuggers discover automatically. */
 export const DEBUG_PORT = 9229;
@@ -33,10 +33,7 @@ export function attachDebuggerLines(
   return [
     '',
     ...wrap(`${describePause(test)} Connect a debugger:`, width).map(paint.strong),
-    ...debuggers.flatMap(([label, text]) => {
-      const [first = '', ...rest] = wrap(text, width - LABEL_WIDTH - 2);
-      return [`  ${label.padEnd(LABEL_WIDTH)}${first}`, ...rest.map((line) => ' '.repeat(LABEL_WIDTH + 2) + line)];
-    }),
+    ...debuggers.flatMap(([label, text]) => wrapAfter(`  ${label.padEnd(LABEL_WIDTH)}`, text, width)),
     ...wrap(
       `Execution pauses at a “debugger” statement. Step into (F11, or step in a terminal) twice to enter ${escapeText(file)}. Press Ctrl-C to quit.`,
       width,

@@ -1,7 +1,7 @@
 import type { TaskStatus } from '../../progress/task-status.ts';
 import { electivesNotice } from '../views/progress-text.ts';
 import type { ReportOptions } from './paint.ts';
-import { wrap } from './wrap.ts';
+import { wrapAfter } from './wrap.ts';
 
 /** Formats the suggestion to start or continue an elective, if there is one. */
 export function electiveLines(
@@ -10,5 +10,5 @@ export function electiveLines(
   indent = '',
 ): readonly string[] {
   const notice = electivesNotice(statuses);
-  return notice === '' ? [] : ['', ...wrap(notice, width - indent.length).map((line) => indent + line)];
+  return notice === '' ? [] : ['', ...wrapAfter(indent, notice, width)];
 }

@@ -1,14 +1,15 @@
 import { scheduleLines, type Fact, type FailureView } from '../views/failure-view.ts';
 import { historyLines } from './history-lines.ts';
 import { plain } from './paint.ts';
-import { wrap } from './wrap.ts';
+import { wrapHanging } from './wrap.ts';
 
 /** Formats a test failure. If `replayCommand` is given, it is printed instead of the run's events (`schedule`). */
 export function failureLines(failure: FailureView, width: number, replayCommand?: string): readonly string[] {
   const { summary, facts, history, circumstances, schedule, output } = failure;
   const lines: string[] = [];
   const append = (text: string): void => {
-    for (const line of text.split('\n')) lines.push(...wrapHanging(line, width));
+    for (const line of text.split('\n'))
+      lines.push(...wrapHanging(line, width, ' '.repeat(line.length - line.trimStart().length + 2)));
   };
   append(summary);
   for (const fact of facts) append(factLine(fact));
@@ -26,14 +27,4 @@ export function failureLines(failure: FailureView, width: number, replayCommand?
 function factLine({ label, text, isCode }: Fact): string {
   const head = `${label}:`;
   return `${isCode ? head.padEnd('Expected:'.length) : head} ${text}`;
-}
-
-/** Wraps a line with a hanging indent, so schedule entries remain distinct. */
-function wrapHanging(line: string, width: number): readonly string[] {
-  const indent = ' '.repeat(line.length - line.trimStart().length);
-  const [first = ''] = wrap(line, width);
-  // Slice the original line, because rejoining wrapped lines would insert spaces into split words.
-  const rest = line.slice(first.length).trimStart();
-  const tail = rest === '' ? [] : wrap(rest, width - indent.length - 2);
-  return [first, ...tail.map((text) => `${indent}  ${text}`)];
 }

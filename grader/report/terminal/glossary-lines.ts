@@ -5,7 +5,7 @@ import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
-import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
+import { padTo, readingWidth, widthOf, wrapAfter } from './wrap.ts';
 
 const LABEL_WIDTH = 10;
 
@@ -16,9 +16,7 @@ export function glossaryLines(entries: readonly Concept[], options: ReportOption
 
 function entryLines({ term, also, text, source, tasks, rules }: Concept, options: ReportOptions): readonly string[] {
   const labelled = (label: string, words: string): readonly string[] =>
-    wrap(inlineText(words), readingWidth(options.width) - LABEL_WIDTH).map(
-      (line, i) => padTo(i === 0 ? `  ${label}:` : '', LABEL_WIDTH) + line,
-    );
+    wrapAfter(padTo(`  ${label}:`, LABEL_WIDTH), inlineText(words), readingWidth(options.width));
   return [
     options.paint.strong(escapeText(term)),
     ...proseLines(text, options),

@@ -6,7 +6,7 @@ import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { linkTargets } from '../../support/markdown.ts';
-import { hintTitle, type HintSequence } from '../views/hint-sequence.ts';
+import { hintTitle, type HintSequence } from '../views/hints.ts';
 import type { HintedStep } from '../views/hinted-step.ts';
 import { formatTypeErrors } from '../views/type-errors-view.ts';
 import type { ReportOptions } from './paint.ts';
@@ -49,7 +49,7 @@ export function hintLevelLines(
     if (walkthrough) return walkthroughLines(result, walkthrough, fix, options);
     const head = formatHeading(
       result,
-      `the last hint again${lastTitle === 'the fix' ? ', and the fix in short' : ''}`,
+      `the last hint again${sequence.hasShortFix ? ', and the fix in short' : ''}`,
       options,
     );
     return [head, ...paragraphs([hints[2], ...afterLastHint, fix], options)];
@@ -58,6 +58,16 @@ export function hintLevelLines(
   const hint = hints[step - 1] ?? '';
   const ask = howToAsk(result, isWatchMode);
   if (step < HINT_LEVELS) return [head, ...paragraphs([hint, `The next hint: ${ask}`], options)];
+  if (walkthrough && lastTitle === 'the walkthrough')
+    return [
+      head,
+      ...paragraphs([hint], options),
+      ...walkthroughBody(result, walkthrough, options),
+      ...paragraphs(
+        [...afterLastHint, `That was the last hint. ${fix}`, ...offerSolution(result, walkthrough)],
+        options,
+      ),
+    ];
   const ending = walkthrough
     ? [
         ...afterLastHint,

@@ -1,11 +1,6 @@
 import type { HistoryBar, HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
-import type { Paint } from './paint.ts';
+import type { Layout, Paint } from './paint.ts';
 import { padTo, widthOf, wrap } from './wrap.ts';
-
-export interface HistoryOptions {
-  readonly width: number;
-  readonly paint: Paint;
-}
 
 const WIDTH_MAX = 100;
 /** Minimum number of columns between consecutive endpoints (invocations and returns). */
@@ -19,7 +14,7 @@ const TAIL = 4;
 /**
  * Draws a non-linearizable client history as one bar per operation, followed by its explanation.
  */
-export function historyLines(view: HistoryDiagram, { width, paint }: HistoryOptions): readonly string[] {
+export function historyLines(view: HistoryDiagram, { width, paint }: Layout): readonly string[] {
   const limit = Math.min(width, WIDTH_MAX);
   return [
     ...barLines(view, { width: limit, paint }),
@@ -30,7 +25,7 @@ export function historyLines(view: HistoryDiagram, { width, paint }: HistoryOpti
 }
 
 /** Uses the first layout that fits: one lane per client, one bar per line, or plain text. */
-export function barLines(view: HistoryDiagram, { width, paint }: HistoryOptions): readonly string[] {
+export function barLines(view: HistoryDiagram, { width, paint }: Layout): readonly string[] {
   return laneLines(view, paint, width) ?? rowLines(view, paint, width) ?? listLines(view, width);
 }
 
@@ -136,11 +131,9 @@ function rowLines({ bars, times }: HistoryDiagram, paint: Paint, limit: number):
 /** Lists the operations as plain text. */
 function listLines({ bars, times }: HistoryDiagram, limit: number): readonly string[] {
   const when = (rank: number): string => (times[rank] ? `${times[rank]} ms` : `time ${rank + 1}`);
-  return bars.flatMap(({ client, label, from, to }) => {
-    const [first = '', ...rest] = wrap(
-      `${client} ${label}, from ${when(from)} ${to === null ? 'on' : `to ${when(to)}`}`,
-      limit - GAP.length,
-    );
-    return [first, ...rest.map((line) => GAP + line)];
-  });
+  return bars.flatMap(({ client, label, from, to }) =>
+    wrap(`${client} ${label}, from ${when(from)} ${to === null ? 'on' : `to ${when(to)}`}`, limit - GAP.length).map(
+      (line, i) => (i === 0 ? line : GAP + line),
+    ),
+  );
 }

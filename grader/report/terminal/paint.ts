@@ -11,12 +11,15 @@ const identity = (text: string): string => text;
 
 export const plain: Paint = { good: identity, bad: identity, warn: identity, dim: identity, strong: identity };
 
-/** Options for rendering a terminal report. */
-export interface ReportOptions {
-  /** The workbook's folder, to show paths relative to it. */
-  readonly root: string;
+export interface Layout {
   readonly width: number;
   readonly paint: Paint;
+}
+
+/** Options for rendering a terminal report. */
+export interface ReportOptions extends Layout {
+  /** The workbook's folder, to show paths relative to it. */
+  readonly root: string;
 }
 
 /** Colours the mark of a test or step. `open` means neither passed nor failed. */

@@ -1,11 +1,10 @@
 import { basename } from 'node:path';
+import { plural } from '../../support/plural.ts';
 import type { PathRow, PathView } from '../views/path-view.ts';
 import { linesOf, type Block } from './blocks.ts';
-import type { ReportOptions } from './paint.ts';
+import type { Layout } from './paint.ts';
 import { wrapCode } from './wrap-code.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
-
-type Layout = Pick<ReportOptions, 'width' | 'paint'>;
 
 /** A short window keeps this many lines of code before the example's inputs. */
 const KEY_LINES = 2;
@@ -13,10 +12,8 @@ const SECTION = 'the code';
 
 /** Formats the lines that ran. A line's values stand beside it if they fit, and otherwise below it. */
 export function pathBlocks(path: PathView, file: string | undefined, layout: Layout): readonly Block[] {
-  const { rows } = path;
+  const { rows, line, foldedCount } = path;
   const [best] = rows.toSorted((a, b) => a.rank - b.rank);
-  // Without a marked line, the title names the first one. A learner would take any other line for the faulty one.
-  const line = rows.find(({ isMarked }) => isMarked)?.line ?? rows[0]?.line;
   const isKey = (row: PathRow): boolean => row.isMarked || row.rank < KEY_LINES;
   const titleWith = (name: string | undefined): string =>
     `${path.title}${best && name !== undefined ? ` (${name}:${line})` : ''}${best ? ':' : '.'}`;
@@ -29,6 +26,7 @@ export function pathBlocks(path: PathView, file: string | undefined, layout: Lay
     lines: title,
     isHeading: best !== undefined,
   };
+  const folded = `${'…'.padStart(rows[0]?.gutter.length ?? 0)} ${plural(foldedCount, 'more line')} ran; --details shows all.`;
   return [
     heading,
     ...rows.map((row): Block => ({
@@ -38,6 +36,7 @@ export function pathBlocks(path: PathView, file: string | undefined, layout: Lay
       needs: heading,
       lines: rowLines(row, layout),
     })),
+    { kind: 'context', section: SECTION, needs: heading, lines: foldedCount > 0 ? [layout.paint.dim(folded)] : [] },
   ];
 }
 
@@ -51,15 +50,16 @@ export function pathLines(path: PathView, file: string, layout: Layout): readonl
 }
 
 function rowLines(
-  { gutter, indent, text, note, isMarked, isStressed }: PathRow,
+  { gutter, indent, text, note, isMarked, isContext }: PathRow,
   { width, paint }: Layout,
 ): readonly string[] {
   const below = `  ${'|'.padStart(gutter.length)} ${indent}  `;
   const plain = wrapCode(`  ${gutter} ${indent}`, text, width, `${below}  `);
-  const code = isMarked || isStressed ? plain.map(paint.strong) : plain;
+  const code = isMarked ? plain.map(paint.strong) : plain;
   if (note === '') return code;
   const beside = `  ← ${note}`;
   if (widthOf(`${plain.at(-1)}${beside}`) <= width)
     return [...code.slice(0, -1), `${code.at(-1)}${paint.warn(beside)}`];
+  if (isContext) return code;
   return [...code, ...wrapAfter(`${below}└ `, note, width, `${below}  `).map(paint.warn)];
 }

@@ -1,6 +1,7 @@
 import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import type { RunPicture } from '../../harness/diagram/picture.ts';
-import { type HistoryOptions, barLines } from './history-lines.ts';
+import { barLines } from './history-lines.ts';
+import type { Layout } from './paint.ts';
 import { wrap, widthOf, padTo, wrapAfter } from './wrap.ts';
 
 const GAP = '  ';
@@ -12,7 +13,7 @@ type Table = readonly (readonly string[])[];
 /** Draws the picture below a run's story. It needs no colour. */
 export function pictureLines(
   { picture, history }: { readonly picture: RunPicture | null; readonly history: HistoryDiagram | null },
-  layout: HistoryOptions,
+  layout: Layout,
 ): readonly string[] {
   if (history) return barLines(history, layout);
   if (!picture) return [];

@@ -1,7 +1,7 @@
 import { plural } from '../../support/plural.ts';
 import type { TaskView } from '../views/view.ts';
 import type { ReportOptions } from './paint.ts';
-import { wrap } from './wrap.ts';
+import { wrapAfter } from './wrap.ts';
 
 /** Formats the code's console output. A report that lists no tests gets only the command that shows it. */
 export function printedLines(
@@ -9,16 +9,15 @@ export function printedLines(
   { width }: ReportOptions,
 ): readonly string[] {
   if (printed.length === 0) return [];
-  const indented = (text: string, indent: string): readonly string[] =>
-    wrap(text, width - indent.length).map((line) => indent + line);
   if (results.length === 0)
-    return indented(
-      `Your code printed in ${plural(printed.length, 'test')}. To see it: npx grade ${rerunArguments} --details`,
+    return wrapAfter(
       '  ',
+      `Your code printed in ${plural(printed.length, 'test')}. To see it: npx grade ${rerunArguments} --details`,
+      width,
     );
   return printed.flatMap(({ heading, lines }) => [
     '',
-    ...indented(`${heading}:`, '  '),
-    ...lines.flatMap((line) => indented(line, '    ')),
+    ...wrapAfter('  ', `${heading}:`, width),
+    ...lines.flatMap((line) => wrapAfter('    ', line, width)),
   ]);
 }

@@ -1,17 +1,13 @@
 import { escapeText } from '../../support/escape.ts';
 import { inlineText } from '../../support/inline-text.ts';
 import { parseMarkdown, tableRows, type Block } from '../../support/markdown.ts';
-import type { ReportOptions } from './paint.ts';
+import type { Layout, ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 
 /**
  * Renders Markdown for a terminal: wraps paragraphs and lists, preserves code blocks, and reduces links to their text.
  */
-export function proseLines(
-  markdown: string,
-  { width, paint }: Pick<ReportOptions, 'width' | 'paint'>,
-  indent = '  ',
-): readonly string[] {
+export function proseLines(markdown: string, { width, paint }: Layout, indent = '  '): readonly string[] {
   const { blocks } = parseMarkdown(markdown);
   return blocks
     .flatMap((block, i) => [

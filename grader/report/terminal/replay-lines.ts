@@ -100,8 +100,8 @@ function replayedLines(test: TestResult, options: ReplayOptions): readonly strin
   // Omit the fields that the transcript already shows.
   const { schedule: _schedule, during: _during, ...rest } = failure;
   const ending = failureLines(failureView(rest, root), width - INDENT.length);
-  const view = cause && causeView(cause);
-  const fault = view ? causeLines(mark?.cause ? withoutTriggerEvent(view) : view, { width, paint }) : [];
+  const view = cause && causeView(mark?.cause ? withoutTriggerEvent(cause) : cause);
+  const fault = view ? causeLines(view, { width, paint }) : [];
   return [
     ...titleLines(test, options),
     ...runs,

@@ -89,7 +89,7 @@ test('wraps long lines without losing a word, and ends with the commands', () =>
   const text = lines.join(' ').replaceAll(/ +/g, ' ');
   expect(text).toContain(run.summary.trim());
   expect(text).toContain(`▶ #4 ${keyEvents[0]?.text} S1 commitIndex 0 → 2 #14 S2`);
-  expect(text).toContain('(3 servers, seed 7, 2 of 14 events)');
+  expect(text).toContain(`Rule: ${rule.name}`);
   expect(text).toMatch(/ --details npx grade replay task-03 --seed 7$/);
 });
 
@@ -108,27 +108,49 @@ test('offers the smallest run beside a table row', () => {
 });
 
 test('shows the shortest run, unless diagnosis chose another', () => {
-  const task = taskOf(failing('long', run), failing('short', { ...run, events: 3 }));
-  expect(linesOf(task).join('\n')).toContain('Test: short');
-  expect(linesOf({ ...task, counterexample: 'long' }).join('\n')).toContain('Test: long');
+  const task = taskOf(failing('long', run), failing('short', { ...run, summary: 'It is short.', events: 3 }));
+  expect(linesOf(task)[1]).toContain('It is short.');
+  expect(linesOf({ ...task, counterexample: 'long' })[1]).toContain('S3 leads');
 });
 
-test('shows the marked lines with their values, and escapes the source', () => {
-  const frame = {
-    marks: [{ line: 10, function: 'majority', at: 2, notes: ['n = 4', 'returns 2'] }],
-    source: [
-      { line: 9, text: '\tconst n = 4; // \u001B[2J' },
-      { line: 10, text: '\treturn n / 2;' },
-    ],
+test('names the test of a run only if no rule says what it is about', () => {
+  const { rule: _, ...withoutRule } = { ...run, keyEvents };
+  expect(linesOf(taskOf(failing('keeps', withoutRule))).join('\n')).toContain(
+    'Test: keeps (3 servers, seed 7, 2 of 14 events)',
+  );
+  expect(linesOf(taskOf(failing('keeps', { ...run, keyEvents }))).join('\n')).not.toContain('Test:');
+});
+
+test('marks the line of a failure that has no recording, and escapes the source', () => {
+  const failure: Failure = {
+    ...row,
+    place: { kind: 'line', proof: 'throw', line: 10 },
+    location: { file: '/book/tasks/task-03-commitment/commitment.ts', line: 10, column: 2 },
+    frame: {
+      marks: [{ line: 10, function: '', notes: ['throws'] }],
+      source: [{ line: 10, text: '\treturn n / 2; // \u001B[2J' }],
+    },
   };
-  const example = [1, 2, 3].map((call) => ({ call, text: 'majority()' }));
-  const text = linesOf(taskOf(failing('row', { ...row, frame, example }))).join('\n');
-  expect(text).toContain('\n    2. majority()\n');
-  expect(text).toContain('  tasks/task-03-commitment/commitment.ts:10, in majority\n     9 | const n = 4;');
-  expect(text).toContain('\n  > 10 | return n / 2;\n       | └ call 2: n = 4, returns 2\n');
+  const text = linesOf(taskOf(failing('row', failure))).join('\n');
+  expect(text).toMatch(/commitment\.ts:10\):\n {2}> 10 \| return n \/ 2;.*← throws\n/);
   expect(text).not.toContain('\u001B');
-  // An example in words has no call 2 to look up.
-  expect(linesOf(taskOf(failing('row', { ...row, frame }))).join('\n')).toContain('└ n = 4');
+});
+
+test('folds a listing until the screen has 40 lines, and says how many lines it hides', () => {
+  const lines = Array.from({ length: 20 }, (_, i) => ({
+    line: 10 + i,
+    lastLine: 10 + i,
+    depth: 0,
+    text: 'statement;',
+    notes: ['long '.repeat(13)],
+    rank: i,
+  }));
+  const path = { excerpt: [{ functions: ['count'], lines }], calls: [], uncalled: [], usedFields: [] };
+  const screen = linesOf(taskOf(failing('run', { ...run, keyEvents, path })));
+  const listed = screen.filter((line) => line.includes('statement;')).length;
+  expect([39, 40]).toContain(screen.length);
+  expect(listed).toBeLessThan(14);
+  expect(screen.join('\n')).toContain(`… ${20 - listed} more lines ran; --details shows all.`);
 });
 
 describe('with a path', () => {
@@ -211,13 +233,20 @@ describe('with a path', () => {
 
 describe('in a short window', () => {
   const example = Array.from({ length: 20 }, (_, i) => ({ call: i + 1, text: `count(${i})` }));
-  const frame = {
-    marks: [30, 10].map((line) => ({ line, function: 'count', at: 7, notes: [`seen on ${line}`] })),
-    source: [10, 30].map((line) => ({ line, text: `statement${line};` })),
-  };
+  const lines = [10, 30].map((line) => ({
+    line,
+    lastLine: line,
+    depth: 0,
+    text: `statement${line};`,
+    notes: [`seen on ${line}`],
+    rank: 9,
+  }));
+  const listing = { number: 7, functions: ['count'], firstLine: 9, isDeciding: true, lines } as const;
+  const path = { excerpt: [listing], calls: [listing], uncalled: [], usedFields: [] };
+  const place = { kind: 'line', proof: 'slip', function: 'count', line: 30, number: 7 } as const;
   const task: TaskResult = {
-    ...taskOf(failing('row', { ...row, example, frame })),
-    cause: { function: 'count', missing: 'write `log` to disk' },
+    ...taskOf(failing('row', { ...row, example, path, place })),
+    cause: { function: 'count' },
     typeSlips: [{ line: 3, message: 'No such field.' }],
     diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
   };
@@ -225,11 +254,10 @@ describe('in a short window', () => {
     pagesOf(screenBlocks(taskView(task, options.root), { ...options, width: columns }, true), { columns, rows }, plain);
 
   test('hides the middle of the example before the findings, and says so', () => {
-    const text = pagesAt(80, 20)[0]?.join('\n');
+    const text = pagesAt(80, 13)[0]?.join('\n');
     for (const kept of [
       'No such field',
       'returned 2, but should return 1',
-      'missing  count does not write log to disk',
       'seen on 30',
       'Most likely: it forgets',
       ' 7. count(6)',
@@ -237,7 +265,7 @@ describe('in a short window', () => {
     ])
       expect(text).toContain(kept);
     expect(text).not.toMatch(/count\(9\)|seen on 10/);
-    expect(text).toMatch(/…\n[^]*Key m shows more of the example, more of the code, the rule\.$/);
+    expect(text).toMatch(/…\n[^]*Key m shows more of the example, “why”, more of the code, the rule\.$/);
   });
 
   test.each([60, 80, 120])('every page fits %i columns, and no line is lost', (columns) => {
@@ -248,7 +276,7 @@ describe('in a short window', () => {
       expect(Math.max(...pages.map(({ length }) => length))).toBeLessThanOrEqual(rows);
       expect(pages.map(([first]) => first)).toEqual(pages.map(() => whole[0]));
       expect(pages[0]?.join('\n')).toContain('✗ The last call');
-      expect(whole.filter((line) => !pages.flat().includes(line) && !/^$|Suspect lines/.test(line))).toEqual([]);
+      expect(whole.filter((line) => !pages.flat().includes(line) && line !== '')).toEqual([]);
     }
   });
 });

@@ -1,14 +1,17 @@
-import type { NextView } from '../views/next-view.ts';
-import { STILL_TO_DO, type TaskView, type TestView } from '../views/view.ts';
+import { foldPath } from '../views/path-view.ts';
+import type { TaskView, TestView } from '../views/view.ts';
 import { blankLine, linesOf, paragraphBlocks, type Block } from './blocks.ts';
 import { counterexampleBlocks } from './counterexample-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { stepSummaryLines } from './step-lines.ts';
-import { nextLines, taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
+import { taskViewLines, titleLine, typeErrorLines } from './task-lines.ts';
 import { widthOf, wrapAfter } from './wrap.ts';
 import type { PlannedView } from '../views/planned-view.ts';
 
 const COMMAND_GAP = '     ';
+/** A listing is folded until the screen has this many lines, but keeps some in any case. */
+const SCREEN_LINES_MAX = 40;
+const LISTED_LINES_MIN = { planned: 2, other: 8 } as const;
 
 /**
  * Formats a task's short report: its counterexample, the likely mistake and the commands that show more. If nothing
@@ -20,6 +23,18 @@ export function screenLines(task: TaskView, options: ReportOptions): readonly st
 
 /** The short report in blocks. In watch mode, keys replace the commands. */
 export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = false): readonly Block[] {
+  const blocks = unfoldedBlocks(task, options, hasKeys);
+  const { counterexample, planned } = task;
+  const [listing, ...rest] = counterexample?.excerpt ?? [];
+  if (!counterexample || !listing || linesOf(blocks).length <= SCREEN_LINES_MAX) return blocks;
+  // Folding a single line gains nothing, because a line says so.
+  const count = listing.rows.length - (listing.foldedCount === 0 ? 2 : 1);
+  if (count < LISTED_LINES_MIN[planned ? 'planned' : 'other']) return blocks;
+  const excerpt = [foldPath(listing, count), ...rest];
+  return screenBlocks({ ...task, counterexample: { ...counterexample, excerpt } }, options, hasKeys);
+}
+
+function unfoldedBlocks(task: TaskView, options: ReportOptions, hasKeys: boolean): readonly Block[] {
   const { counterexample, results, steps } = task;
   const score: Block = { kind: 'score', lines: [titleLine(task, options)] };
   const shown = counterexample && results[counterexample.testIndex];
@@ -48,13 +63,19 @@ function plannedBlocks(
   options: ReportOptions,
   hasKeys: boolean,
 ): readonly Block[] {
-  const { steps, next, counterexample, results } = task;
+  const { steps, next, counterexample } = task;
   const { width, paint } = options;
   if (!steps || !next || !counterexample) return [];
-  const shown = results[counterexample.testIndex];
-  const all = [...next.commands, ...(shown ? replayCommands(task, shown) : [])];
-  const commands = nextLines({ sentence: '', commands: hasKeys ? all.slice(0, 1) : all }, options);
-  const news = [...wrapAfter('  ', steps.passingSentence, width).map(paint.good), ...wrapAfter('  ', notice, width)];
+  const [lesson] = next.commands;
+  const commands = [
+    '',
+    ...(lesson ? wrapAfter('  ', `Next, ${lesson.does}: ${lesson.command}`, width, '    ') : []),
+    ...(hasKeys ? [] : sideBySide([`npx grade hint ${task.id}`, `npx grade ${task.rerunArguments} --details`], width)),
+  ];
+  const { passingSentence } = steps;
+  const news = wrapAfter('  ', `${passingSentence} ${notice}`.trim(), width).map((line) =>
+    passingSentence === '' ? line : line.replace(passingSentence, paint.good),
+  );
   const asked: Block = {
     kind: 'diagnosis',
     section: 'the question',
@@ -64,7 +85,8 @@ function plannedBlocks(
     { kind: 'step', section: 'the step', lines: wrapAfter('', steps.heading, width) },
     { kind: 'diagnosis', section: 'the step', lines: news },
     blankLine(),
-    ...counterexampleBlocks(counterexample, options, {
+    // The step's own text explains the rule.
+    ...counterexampleBlocks({ ...counterexample, rule: '' }, options, {
       mark: paint.warn('!'),
       beforeCode: question === '' ? [] : [blankLine(), asked],
     }),
@@ -105,10 +127,7 @@ function explanationBlocks(
 }
 
 function hasNoFailure({ results }: TaskView): boolean {
-  return (
-    results.length > 0 &&
-    results.every(({ tone, status }) => tone === 'good' || ['not written yet', STILL_TO_DO.status].includes(status))
-  );
+  return results.length > 0 && results.every(({ status }) => status !== 'failed' && status !== 'not judged');
 }
 
 /** Lists the commands side by side. Only the replay of another failure needs a description. */
@@ -119,29 +138,33 @@ function commandLines(task: TaskView, shown: TestView, options: ReportOptions): 
   const commands = [
     ...(isReference ? [] : [`npx grade hint ${id}`]),
     `npx grade ${rerunArguments} --details`,
-    ...(isOwnRun ? replays.map(({ command }) => command) : []),
+    ...(isOwnRun ? replays : []),
   ];
+  const others = isOwnRun ? [] : replays.map((command) => `A cluster run also fails: ${command}`);
+  return ['', ...sideBySide(commands, options.width), ...others.flatMap((row) => sideBySide([row], options.width))];
+}
+
+function sideBySide(commands: readonly string[], width: number): readonly string[] {
   const indent = '  ';
   const rows: string[] = [];
   for (const command of commands) {
     const joined = `${rows.at(-1)}${COMMAND_GAP}${command}`;
-    if (rows.length > 0 && widthOf(indent + joined) <= options.width) rows[rows.length - 1] = joined;
+    if (rows.length > 0 && widthOf(indent + joined) <= width) rows[rows.length - 1] = joined;
     else rows.push(command);
   }
-  const others = isOwnRun ? [] : replays.map(({ command }) => `A cluster run also fails: ${command}`);
-  return ['', ...[...rows, ...others].flatMap((row) => wrapAfter(indent, row, options.width, '    '))];
+  return rows.flatMap((row) => wrapAfter(indent, row, width, '    '));
 }
 
-function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): NextView['commands'] {
-  const featured = featuredRun && results[featuredRun.testIndex];
+function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): readonly string[] {
+  const featured = results[featuredRun ?? -1];
   const run = [shown, ...(featured ? [featured] : []), ...results].find(
     ({ replay, tone }) => replay !== '' && tone === 'bad',
   );
   if (!run) return [];
   const command = `npx grade replay ${rerunArguments}${run.seed === null ? '' : ` --seed ${run.seed}`}`;
   // Without --test, a replay leaves out the unit tests, and includes the later steps.
-  const needsTest = run.isUnitTest || results.some(({ status }) => status === STILL_TO_DO.status);
-  if (run === shown) return [{ command: needsTest ? run.replay : command, does: 'this run, event by event' }];
+  const needsTest = run.isUnitTest || results.some(({ status }) => status === 'still to do');
+  if (run === shown) return [needsTest ? run.replay : command];
   const isOnlyRun = results.every((other) => other === run || (other.replay === '' && other.sameAs === null));
-  return [{ command: isOnlyRun && !needsTest ? command : run.replay, does: 'a cluster run that also fails' }];
+  return [isOnlyRun && !needsTest ? command : run.replay];
 }

@@ -7,9 +7,7 @@ export function stepListLines({ heading, rows }: StepsView, { width, paint }: Re
   return [
     '',
     ...wrapAfter('  ', heading, width).map(paint.strong),
-    ...rows.flatMap(({ label, ...row }) =>
-      wrap(label, width - 6).map((line, i) => `    ${i === 0 ? paintMark(row, paint) : ' '} ${line}`),
-    ),
+    ...rows.flatMap(({ label, ...row }) => wrapAfter(`    ${paintMark(row, paint)} `, label, width, '      ')),
   ];
 }
 

@@ -1,7 +1,8 @@
 import { fitFrame } from './fit-frame.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { causeLines } from './cause-lines.ts';
-import { frameLines } from './counterexample-lines.ts';
+import { linesOf } from './blocks.ts';
+import { codeBlocks } from './counterexample-lines.ts';
 import { failureLines } from './failure-lines.ts';
 import { isRun, scheduleLines } from '../views/failure-view.ts';
 import { paintMark, type Paint, type ReportOptions } from './paint.ts';
@@ -30,21 +31,18 @@ export function taskLines(result: TaskResult, options: ReportOptions): readonly 
 }
 
 export function taskViewLines(task: TaskView, options: ReportOptions): readonly string[] {
-  // `standIns` are notices about how the task was graded, and `typeSlips` are TypeScript errors.
-  const { problem, notRun, standIns, typeSlips, steps, results, cause, diagnoses, next } = task;
+  // `standIns` are notices about how the task was graded.
+  const { problem, notRun, standIns, typeErrors, steps, results, cause, diagnoses, next } = task;
   return [
     titleLine(task, options),
     ...(problem ? problemLines(problem, options) : []),
     ...(notRun ? ['  · not run'] : []),
-    ...standIns.flatMap((text) =>
-      wrap(text, options.width - 4).map((line, index) => `  ${index === 0 ? '·' : ' '} ${line}`),
-    ),
-    ...typeSlips.flatMap((text) => typeErrorLines(text, options)),
+    ...standIns.flatMap((text) => wrapAfter('  · ', text, options.width)),
+    ...typeErrors.flatMap((text) => typeErrorLines(text, options)),
     ...resultLines(results, options),
     ...withheldLines(task, options),
     ...(cause ? ['', ...causeLines(cause, options).map((line) => `  ${line}`)] : []),
     ...wholePathLines(task, options),
-    ...(task.counterexample?.frame?.rows.length ? ['', ...frameLines(task.counterexample.frame, options)] : []),
     ...diagnosisLines(diagnoses, options),
     ...printedLines(task, options),
     ...(steps ? stepListLines(steps, options) : []),
@@ -55,7 +53,8 @@ export function taskViewLines(task: TaskView, options: ReportOptions): readonly 
 
 /** Formats the whole paths of the counterexample's calls that the short report quotes, or that printed. */
 function wholePathLines({ counterexample }: TaskView, options: ReportOptions): readonly string[] {
-  if (!counterexample?.paths.length) return [];
+  if (!counterexample) return [];
+  if (counterexample.paths.length === 0) return linesOf(codeBlocks({ ...counterexample, location: null }, options));
   const { paths, excerpt, file, setting } = counterexample;
   const isQuoted = (number: number | null): boolean =>
     number !== null && excerpt.some((path) => path.number === number);
@@ -84,7 +83,7 @@ function withheldLines({ withheldNotice }: TaskView, { width, paint }: ReportOpt
 
 function problemLines({ message, frame, conclusion }: ProblemView, { width, paint }: ReportOptions): readonly string[] {
   return [
-    ...wrap(message, width - 4).map((line, index) => `  ${index === 0 ? paint.bad('✗') : ' '} ${line}`),
+    ...wrapAfter(`  ${paint.bad('✗')} `, message, width, '    '),
     ...fitFrame(frame, Math.max(width - DETAIL_INDENT.length, 20)).map((line) => DETAIL_INDENT + line),
     '',
     ...wrapAfter('  ', conclusion, width).map(paint.strong),
@@ -159,7 +158,7 @@ function detailLines({ failure, sameAs }: TestView, width: number, replayCommand
 function diagnosisLines(diagnoses: readonly DiagnosisView[], { width, paint }: ReportOptions): readonly string[] {
   const lines = diagnoses.flatMap(({ lead, title, signs }) => [
     ...wrap(`${lead}: ${title}`, width - 2).map((line) => `  ${paint.strong(line)}`),
-    ...wrap(`${plural(signs.length, 'sign')}: ${signs.join('; ')}`, width - 4).map((line) => `    ${line}`),
+    ...wrapAfter('    ', `${plural(signs.length, 'sign')}: ${signs.join('; ')}`, width),
   ]);
   return lines.length > 0 ? ['', ...lines] : [];
 }
@@ -176,6 +175,6 @@ export function nextLines({ sentence, commands }: NextView, { width, paint }: Re
   return [
     '',
     ...(sentence === '' ? [] : wrap(sentence, width - 2).map((line) => `  ${paint.strong(line)}`)),
-    ...rows.flatMap((row) => wrap(row, width - 4).map((line) => `    ${line}`)),
+    ...rows.flatMap((row) => wrapAfter('    ', row, width)),
   ];
 }

@@ -5,8 +5,8 @@ import { causeLines } from './cause-lines.ts';
 import { withoutTriggerEvent, causeView } from '../views/cause-view.ts';
 import type { FaultMark } from '../views/fault-mark.ts';
 import { escapeText } from '../../support/escape.ts';
-import type { ReportOptions } from './paint.ts';
-import { wrap } from './wrap.ts';
+import type { Layout } from './paint.ts';
+import { wrap, wrapHanging } from './wrap.ts';
 
 /** A failing run with more state-changing events than this shows only its end and the context of the faulty step. */
 const EVENTS_MAX = 40;
@@ -15,7 +15,7 @@ const CONTEXT_EVENTS = 4;
 /** Minimum number of consecutive events worth collapsing into one line. */
 const GAP_MIN = 4;
 
-export interface TranscriptLineOptions extends Pick<ReportOptions, 'width' | 'paint'> {
+export interface TranscriptLineOptions extends Layout {
   /** Show every effect, write and field. */
   readonly isFull: boolean;
   /** Shorten a long run to the events relevant to its failure. */
@@ -38,7 +38,7 @@ export function runTranscriptLines(
   const timeWidth = widest(rows.map(timeText));
   const margin = ' '.repeat(2 + numberWidth + 2 + timeWidth + 2);
   const availableWidth = width - margin.length;
-  const fault = mark?.cause && withoutTriggerEvent(causeView(mark.cause));
+  const fault = mark?.cause && causeView(withoutTriggerEvent(mark.cause));
 
   const formatEvent = (row: TranscriptEntry): readonly string[] => {
     const isFaulty = mark !== undefined && row.number === mark.event;
@@ -92,10 +92,7 @@ function widest(texts: readonly string[]): number {
 
 /** Escapes text and wraps it with a hanging indent. */
 export function wrapEscaped(text: string, width: number): readonly string[] {
-  const escaped = escapeText(text);
-  const [first = ''] = wrap(escaped, width);
-  const rest = escaped.slice(first.length).trimStart();
-  return [first, ...(rest === '' ? [] : wrap(rest, width - 2).map((line) => `  ${line}`))];
+  return wrapHanging(escapeText(text), width, '  ');
 }
 
 /**

@@ -3,6 +3,7 @@ import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
 import { isSolved } from '../../results/is-conclusive.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { RunResult, Task, TaskResult, TestResult, Verdict } from '../../results/model.ts';
+import { CRASH_OR_LIMIT_VERDICTS } from '../../results/stop-reason.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { paragraphBlocks } from './blocks.ts';
@@ -10,7 +11,7 @@ import { paginate, rowsOf, type WindowSize } from './pages.ts';
 import type { Paint, ReportOptions } from './paint.ts';
 import { runView } from '../views/view.ts';
 import { withheldPointsText } from '../views/withheld-text.ts';
-import { padTo, widthOf, wrap } from './wrap.ts';
+import { padTo, widthOf, wrap, wrapAfter } from './wrap.ts';
 import { testsSoFar } from '../../results/current-step.ts';
 import { investigationsOf } from '../views/next-view.ts';
 
@@ -77,17 +78,13 @@ export function newPassLines(
 ): readonly string[] {
   const change = classifyChange(before, { verdict: 'pass' });
   if (change === null) return [];
-  return wrap(`${change}: ${escapeText(title)}`, width - 4).map(
-    (line, i) => `  ${i === 0 ? paint.good('✓') : ' '} ${line}`,
-  );
+  return wrapAfter(`  ${paint.good('✓')} `, `${change}: ${escapeText(title)}`, width, '    ');
 }
 
 function describeChangedLines(lines: number | null): string {
   if (lines === null) return '';
   return lines === 0 ? ', nothing changed' : `, ${plural(lines, 'line')} changed`;
 }
-
-const killedVerdicts: readonly Verdict[] = ['timeout', 'memory', 'output-limit', 'crashed'];
 
 /** The data for the footer below a report. */
 export interface WatchFooter {
@@ -103,7 +100,9 @@ export function watchFooterLines(
   { width, paint }: ReportOptions,
 ): readonly string[] {
   const { tests } = result;
-  const stopped = tests.filter(({ verdict, failure }) => killedVerdicts.includes(verdict) && !isEndlessLoop(failure));
+  const stopped = tests.filter(
+    ({ verdict, failure }) => CRASH_OR_LIMIT_VERDICTS.has(verdict) && !isEndlessLoop(failure),
+  );
   const count = (change: VerdictChange): number =>
     tests.filter((test) => classifyChange(before.get(test.name), test) === change).length;
   const [fixed, passing] = [count('fixed'), count('passes')];

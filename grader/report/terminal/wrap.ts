@@ -42,6 +42,14 @@ export function wrapAfter(
   return wrap(text, width - widthOf(continuation)).map((line, i) => (i === 0 ? prefix : continuation) + line);
 }
 
+/** Wraps a line so that only its first part has the full width. The others start with `continuation`. */
+export function wrapHanging(line: string, width: number, continuation: string): readonly string[] {
+  const [first = ''] = wrap(line, width);
+  // Slice the original line, because rejoining wrapped lines would insert spaces into split words.
+  const rest = line.slice(first.length).trimStart();
+  return [first, ...(rest === '' ? [] : wrapAfter(continuation, rest, width))];
+}
+
 /** Wraps text to at most `maxLines` lines, ending with an ellipsis if truncated. */
 export function firstLines(text: string, width: number, maxLines: number): readonly string[] {
   const lines = wrap(text, width);

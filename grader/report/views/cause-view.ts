@@ -35,11 +35,11 @@ export function causeView(cause: Cause): CauseView {
 }
 
 /** Returns a clause such as `onRequestVote does not restart the election timer`. */
-export function describeMissingAction({ function: name, missing }: Cause): string | undefined {
+function describeMissingAction({ function: name, missing }: Cause): string | undefined {
   return missing === undefined ? undefined : `${name} does not ${missing.replaceAll('`', '')}`;
 }
 
 /** Removes the triggering event, for output that already shows it. */
-export function withoutTriggerEvent({ facts, ...view }: CauseView): CauseView {
-  return { ...view, facts: facts.filter(({ label }) => label !== 'When') };
+export function withoutTriggerEvent({ event: _, ...cause }: Cause): Cause {
+  return cause;
 }

@@ -8,9 +8,6 @@ import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { escapeDeep } from '../diagram/escape-deep.ts';
-import { plain } from '../terminal/paint.ts';
-import { pictureLines } from '../terminal/picture-lines.ts';
-import { describeMissingAction } from './cause-view.ts';
 import { describeDifference } from './difference.ts';
 import { coversCall, numberOf, withoutUnquotedCalls } from './example-steps.ts';
 import { describeCulprits } from './failure-view.ts';
@@ -36,6 +33,8 @@ export interface CounterexampleView extends CodeView {
   readonly headline: string;
   /** The row's name, or the run's test, size and seed. */
   readonly setting: string;
+  /** Whether a short screen has a run's `setting`. Usually the rule says what the test is about, and a replay selects it. */
+  readonly needsSetting: boolean;
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
   /** The violated rule, or empty. */
@@ -43,14 +42,12 @@ export interface CounterexampleView extends CodeView {
   /** The nodes at the end of a run, or else the operations of a history that is not linearizable. */
   readonly picture: RunPicture | null;
   readonly history: HistoryDiagram | null;
-  /** Either of those as text, for pages. */
-  readonly pictureLines: readonly string[];
-  readonly facts: readonly { readonly label: string; readonly text: string }[];
-  /** The action that the faulty function omits, as a clause, or empty. */
-  readonly missing: string;
+  readonly facts: readonly { readonly label: FactLabel; readonly text: string }[];
   /** The deciding call's whole path, if none of `steps` has it. */
   readonly unlistedPath: PathView | null;
 }
+
+type FactLabel = 'expected' | 'got' | 'why' | 'at the end' | 'never called' | 'your code' | 'cause' | 'printed';
 
 export interface StepView {
   /** The number of the event or call, such as `#9` or `7.`, or empty. */
@@ -63,12 +60,12 @@ export interface StepView {
   readonly path: PathView | null;
 }
 
-/** Fits the result pane of the site. */
-const PAGE_COLUMNS = 64;
 /** More output is left to the detailed report. */
 const OUTPUT_LINES_MAX = 8;
 /** A state of this length fits on one line, so leaving out fields would gain nothing. */
 const STATE_LENGTH_MAX = 72;
+/** Supplied code reads these fields for the submission, and a forgotten check is usually about one. */
+const GUARD_FIELDS = ['role', 'status', 'currentTerm', 'view'];
 /** An input with more lines than this, such as a whole recorded run, is shown by its start and end. */
 const INPUT_LINES = { max: 30, start: 4, end: 10 } as const;
 
@@ -81,9 +78,6 @@ export function counterexampleView(
   if (!test) return null;
   const { failure } = test;
   const { omittedLines } = pointersFor(result.task, test.suite);
-  const { rename } = new ValueNames([], failure.valueNames);
-  const history = failure.history ? historyView(failure.history) : null;
-  const picture = !history && failure.picture ? escapeDeep(failure.picture) : null;
   const code = codeView(result, failure, root);
   const steps = stepsOf(failure, omittedLines, code);
   return {
@@ -94,37 +88,25 @@ export function counterexampleView(
     isStory: failure.keyEvents !== undefined,
     headline: headlineOf(test),
     setting: escapeText(readableText(settingOf(test))),
+    needsSetting: test.suite === FUZZ_TEST.suite || ruleOf(test) === '',
     steps,
     rule: escapeText(ruleOf(test)),
-    picture,
-    history,
-    pictureLines: pictureLines({ picture, history }, { width: PAGE_COLUMNS, paint: plain }),
-    facts: factsOf(result, test, omittedLines).map(({ label, text }) => ({
-      label,
-      text: label === 'printed' ? text : rename(text),
-    })),
-    missing: escapeText(
-      (result.cause && !isOmissionShown(failure) ? describeMissingAction(result.cause) : undefined) ?? '',
-    ),
+    picture: !failure.history && failure.picture ? escapeDeep(failure.picture) : null,
+    history: failure.history ? historyView(failure.history) : null,
+    facts: factsOf(result, test, omittedLines),
   };
-}
-
-/** The headline of an example names what is missing, and a chain shows what became of a field. */
-function isOmissionShown(failure: Failure): boolean {
-  const isField = failure.cause?.deviations?.every(({ kind }) => kind === 'state') ?? false;
-  return hasChain(failure) && (failure.rows !== undefined || isField);
 }
 
 /** An example's `why` states the rule for its case, so the rule's name would repeat it. */
 function ruleOf(test: FailedTestResult): string {
   const { rule } = test.failure;
   const citation = citationOf(test) ?? '';
-  return rule && citation !== '' && isWrongRow(test) && hasChain(test.failure)
+  return rule && citation !== '' && isWrongRow(test) && hasExcerpt(test.failure)
     ? `${rule.id}, ${rule.source}`
     : citation;
 }
 
-function hasChain({ path, wrong }: Failure): boolean {
+function hasExcerpt({ path, wrong }: Failure): boolean {
   return wrong !== undefined && (path?.excerpt.length ?? 0) > 0;
 }
 
@@ -146,52 +128,38 @@ function settingOf(test: FailedTestResult): string {
 }
 
 function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: CodeView): readonly StepView[] {
-  const { keyEvents, faultyEvent, example, frame, cause, schedule = [], premises = [] } = failure;
+  const { keyEvents, faultyEvent, example, place, schedule = [], premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
-  // `got` describes the last call, which may only reveal what an earlier one did.
-  const lastLine = example?.findLast(({ call }) => call !== undefined);
-  const lastCall = lastLine?.lastCall ?? lastLine?.call ?? 0;
   const quoted = excerpt.map(({ number }) => number);
-  const isCause = (call = lastCall): boolean =>
-    call < lastCall && call === cause?.callNumber && cause.did !== undefined;
   const prints = sharePrints(paths, omittedLines);
   if (!keyEvents) {
     const lines = withoutUnquotedCalls(example ?? schedule.map((text) => ({ text })), quoted, omittedLines);
     return withoutMiddle(lines, omittedLines).map((line) => {
       const covered = paths.filter(({ number }) => coversCall(line, number));
       const path = covered.findLast(({ number }) => quoted.includes(number)) ?? covered.at(-1) ?? null;
-      const isFaulty = coversCall(line, cause?.callNumber) && isCause(cause?.callNumber);
       return {
         number: numberOf(line),
         text: escapeText(readableText(withoutUnusedFields(line, failure))),
-        details: path
-          ? covered.flatMap((one) => prints.get(one) ?? []).map((text) => `prints: ${text}`)
-          : isFaulty
-            ? [escapeText(readableText(`your code: ${cause?.did}`))]
-            : [],
-        // The chain names the calls that matter.
-        isFaulty: isFaulty && quoted.length === 0,
-        isCited: path?.isDeciding === true || coversCall(line, frame?.marks[0]?.at),
+        details: covered.flatMap((one) => prints.get(one) ?? []).map((text) => `prints: ${text}`),
+        isFaulty: place?.kind !== 'function' && coversCall(line, place?.number),
+        isCited: path?.isDeciding === true,
         path,
       };
     });
   }
-  // A completed write has no number. A page can open the path of one only if the chain ends there.
-  const deciding = failure.path?.calls.find(({ isDeciding }) => isDeciding);
-  const write = keyEvents.findLast(
-    ({ number, at, nodes, changed }) =>
-      number === undefined && changed !== undefined && at === deciding?.write?.at && nodes[0] === deciding.node,
-  );
-  const eventPaths = keyEvents.map((event) =>
-    event === write ? (paths.find(({ isDeciding }) => isDeciding) ?? null) : pathOf(event.number),
-  );
+  // A completed write has no number, so its path is found by its node and time.
+  const eventPaths = keyEvents.map(({ number, at, nodes, changed }) => {
+    if (number !== undefined || changed === undefined) return pathOf(number);
+    const index = failure.path?.calls.findIndex(({ write, node }) => write?.at === at && node === nodes[0]) ?? -1;
+    return paths[index] ?? null;
+  });
   const events = keyEvents.map(({ number, text, more, notes = [], sentence = text, details }, i) => ({
     number: number === undefined ? '' : `#${number}`,
     text: escapeText(readableText(sentence)),
-    // The chain has the values of an event that it quotes.
-    details: (number !== undefined && quoted.includes(number) && !pathOf(number)?.prints.length
+    // A listing has the values of its event.
+    details: (number !== undefined && number === place?.number && !pathOf(number)?.prints.length
       ? notes.map((note) => `(${note})`)
-      : [...(details ?? [...more, ...notes.map((note) => `(${note})`)]), ...describeCall(cause, number)]
+      : (details ?? [...more, ...notes.map((note) => `(${note})`)])
     )
       .map(readableText)
       .map(escapeText),
@@ -231,20 +199,13 @@ function firstPrints(lines: readonly string[], count: number, omittedLines: stri
 /** Shortens a long state to the fields that the code used. One that the failure names may be what it should have used. */
 function withoutUnusedFields({ text, fields }: ExampleLine, { path, summary, got, expected, during }: Failure): string {
   if (!path || !fields || text.length <= STATE_LENGTH_MAX) return text;
-  const names = new Set([...path.usedFields, ...[summary, got, expected, during].join(' ').split(/\W+/)]);
-  // Supplied code reads a field such as `role` for the submission, and a forgotten check is usually about one.
-  const kept = fields.filter(
-    (field) => names.has(field.split(' ')[0] ?? '') || /^(role|status|currentTerm|view) /.test(field),
-  );
+  const mentioned = [summary, got, expected, during].join(' ').split(/\W+/);
+  const names = new Set([...path.usedFields, ...GUARD_FIELDS, ...mentioned]);
+  // The released format stores each field as text, which starts with its name.
+  const kept = fields.filter((field) => names.has(field.split(' ')[0] ?? ''));
   return kept.length === fields.length || kept.length === 0
     ? text
     : text.replace(fields.join(', '), () => `${kept.join(', ')}, …`);
-}
-
-/** Says what the faulty call did in this event, if the event doesn't show it: its result, or that it waited. */
-function describeCall(cause: Failure['cause'], event: number | undefined): readonly string[] {
-  if (cause?.did === undefined || event === undefined || cause.eventNumber !== event) return [];
-  return cause.deviations?.every(({ kind }) => kind === 'result') ? [`your ${cause.function} ${cause.did}`] : [];
 }
 
 function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): readonly ExampleLine[] {
@@ -269,26 +230,28 @@ function factsOf(
   const { got, expected } = isInHeadline
     ? {}
     : describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
-  const printed = firstPrints(unplacedPrints(failure), OUTPUT_LINES_MAX, omittedLines);
-  // Beside a chain, the headline and the rule say what a run should have done, and the chain has the code's own fields.
-  const isToldByChain =
-    hasChain(failure) && failure.keyEvents !== undefined && (failure.step !== undefined || stalledState.length > 0);
-  const situation = isToldByChain ? stalledState.slice(0, 1) : stalledState;
+  const printed = firstPrints(unplacedPrints(failure), OUTPUT_LINES_MAX, omittedLines).join('\n');
+  // Beside an excerpt, the headline and the rule say what a run should have done, and the excerpt has the code's own fields.
+  const isToldByExcerpt =
+    hasExcerpt(failure) && failure.keyEvents !== undefined && (failure.step !== undefined || stalledState.length > 0);
+  const situation = isToldByExcerpt ? stalledState.slice(0, 1) : stalledState;
   // Only a run without progress makes a missing call worth noting. A lone server gets no replies to handle.
   const uncalled =
     stalledState.length > 0 && failure.servers !== 1
       ? (steps?.[step - 1]?.functions ?? []).filter((name) => path?.uncalled.includes(name))
       : [];
-  return Object.entries({
-    expected: !isToldByChain && expected,
-    got: !isToldByChain && got,
+  const { rename } = new ValueNames([], failure.valueNames);
+  const facts = Object.entries({
+    expected: !isToldByExcerpt && expected,
+    got: !isToldByExcerpt && got,
     why: isWrongRow(test) && purpose === undefined ? readableText(summary) : undefined,
     'at the end': situation.join('\n'),
     'never called': uncalled.length > 0 && formatList(uncalled),
     'your code': finding === 'G-HIDDEN-STATE' && cause?.did !== undefined && `${cause.function} ${cause.did}`,
     cause: culprits && describeCulprits(culprits),
-    printed: printed.join('\n'),
-  }).flatMap(([label, text]) => (text ? [{ label, text: escapeText(text) }] : []));
+  }).flatMap(([label, text]) => (text ? [{ label: label as FactLabel, text: rename(escapeText(text)) }] : []));
+  // What the code printed is shown as it is, without the names of values.
+  return printed === '' ? facts : [...facts, { label: 'printed', text: escapeText(printed) }];
 }
 
 /** Returns the prints that stand under no numbered call, starting with those of the deciding call. */

@@ -1,6 +1,6 @@
 import type { ExampleLine } from '../../harness/suite/outcome.ts';
 
-/** An example with more lines than this loses the calls that its chain doesn't quote. */
+/** An example with more lines than this loses the calls that its excerpt doesn't quote. */
 const LINES_MAX = 10;
 /** The calls just before the failure are kept too. */
 const LAST_LINES = 2;

@@ -4,11 +4,9 @@ import { ValueNames } from '../../harness/diagram/value-names.ts';
 import { parseSchedule, timeColumn, type ScheduleEntry } from '../../harness/transcript/schedule-text.ts';
 import { isElective, shortId, slugOf } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import { historyLines } from '../terminal/history-lines.ts';
 import { describeDifference } from './difference.ts';
 import { historyView } from './history-view.ts';
 import { readableText } from './readable-text.ts';
-import { plain } from '../terminal/paint.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { plural } from '../../support/plural.ts';
 
@@ -20,8 +18,6 @@ export interface FailureView {
   readonly others: readonly OtherRow[];
   /** The client history of a linearizability violation, otherwise null. */
   readonly history: HistoryDiagram | null;
-  /** `history` drawn as text for HTML and Markdown reports; empty without one. */
-  readonly picture: readonly string[];
   /** Servers, seed and length of the run; empty for a table test. */
   readonly circumstances: string;
   readonly schedule: readonly ScheduleEntry[];
@@ -44,18 +40,13 @@ export interface OtherRow {
   readonly expected: string;
 }
 
-/** Width in columns of a history drawn for HTML and Markdown reports. */
-const PICTURE_WIDTH = 96;
-
 export function failureView(failure: Failure, root: string): FailureView {
   const schedule = parseSchedule((failure.schedule ?? []).map(escapeText));
-  const history = failure.history ? historyView(failure.history) : null;
   return {
     summary: escapeText(readableText(failure.summary)),
     facts: factsOf(failure, root),
     others: (failure.rows ?? []).slice(1).map(otherRow),
-    history,
-    picture: history ? historyLines(history, { width: PICTURE_WIDTH, paint: plain }) : [],
+    history: failure.history ? historyView(failure.history) : null,
     circumstances: circumstancesOf(failure),
     schedule,
     isTimed: schedule.some(({ at }) => at !== ''),

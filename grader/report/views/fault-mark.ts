@@ -10,6 +10,7 @@ export interface FaultMark {
 
 export function faultMarkOf({ faultyEvent, cause }: Pick<Failure, 'faultyEvent' | 'cause'>): FaultMark | undefined {
   if (faultyEvent === undefined) return undefined;
-  const isAtEvent = cause && (cause.event === undefined || cause.eventNumber === faultyEvent);
-  return { event: faultyEvent, ...(isAtEvent && { cause }) };
+  if (cause && (cause.event === undefined || cause.eventNumber === faultyEvent)) return { event: faultyEvent, cause };
+  // What the call did differently shows only at a later event.
+  return { event: faultyEvent, ...(cause?.call?.number === faultyEvent && { cause: { function: cause.function } }) };
 }

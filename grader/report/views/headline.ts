@@ -5,28 +5,31 @@ import { escapeText } from '../../support/escape.ts';
 import { readableText } from './readable-text.ts';
 import { wrongRowSentence } from './wrong-row-sentence.ts';
 
+type JudgedFailure = Pick<FailedTestResult, 'verdict' | 'failure'>;
+
 /** Says what went wrong in a failed test, as one sentence. */
 export function headlineOf(test: FailedTestResult): string {
   const { rename } = new ValueNames([], test.failure.valueNames);
-  return escapeText(rename(readableText(sentenceOf(test))));
+  return escapeText(rename(readableText(storedHeadlineOf(test))));
 }
 
 /** For a table row with a wrong outcome and no `purpose`, `summary` is the reason for the expectation. */
-export function isWrongRow({ verdict, failure }: FailedTestResult): boolean {
+export function isWrongRow({ verdict, failure }: JudgedFailure): boolean {
   return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
 }
 
-export function citationOf({ verdict, failure: { rule, purpose } }: FailedTestResult): string | undefined {
+export function citationOf({ verdict, failure: { rule, purpose } }: JudgedFailure): string | undefined {
   // An error or an incidental check's failure is no violation of the rule that the test was written for.
   return rule && verdict === 'fail' && purpose === undefined ? `${rule.name} (${rule.id}, ${rule.source})` : undefined;
 }
 
 /** With a `purpose`, the summary may already say what went wrong, such as that the function never returns a result. */
-export function hasRowSentence(test: FailedTestResult): boolean {
+export function hasRowSentence(test: JudgedFailure): boolean {
   return isWrongRow(test) && (test.failure.purpose === undefined || test.failure.summary === NEUTRAL_SUMMARY);
 }
 
-function sentenceOf(test: FailedTestResult): string {
+/** Returns the headline with its values as the check stored them. */
+export function storedHeadlineOf(test: JudgedFailure): string {
   const { violation, summary } = test.failure;
   if (hasRowSentence(test)) return wrongRowSentence(test.failure).text;
   if (citationOf(test) === undefined) return summary;

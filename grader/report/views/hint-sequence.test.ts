@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Mistake } from '../../diagnosis/mistake.ts';
-import type { Failure } from '../../harness/suite/outcome.ts';
+import type { Failure, Place } from '../../harness/suite/outcome.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import type { TaskResult } from '../../results/model.ts';
-import type { StepText } from '../../study/step-texts.ts';
-import { hintsForCounterexample, hintsForMistake, hintsForTypeError } from './hint-sequence.ts';
+import { hintsForCounterexample, hintsForMistake } from './hint-sequence.ts';
+import { hintsForTypeError } from './type-error-hints.ts';
 
 const failing = (name: string, title: string): FailedTestResult => ({
   name,
@@ -35,7 +35,7 @@ function hintsFor(
   failure: Partial<Failure>,
   result: Partial<TaskResult> = {},
   verdict: FailedTestResult['verdict'] = 'fail',
-  stepTexts: readonly StepText[] = [],
+  walkthroughStep?: number,
 ) {
   const test = { ...failing('first', 'votes once'), step: 2, verdict, failure: { summary: 'It failed.', ...failure } };
   return hintsForCounterexample(
@@ -50,13 +50,12 @@ function hintsFor(
       cause: { function: 'onVote' },
       ...result,
     },
-    stepTexts,
+    { walkthroughStep },
   );
 }
 
 const rule = { id: 'VOTE', name: 'One vote', source: 'Raft §5.2' };
 const rowNamed = (name: string) => ({ during: name, rows: [{ name }] });
-const typeErrorIn = (name: string) => ({ line: 4, message: 'No such field.', functions: [name] });
 const markAt = (line: number) => ({ marks: [{ line, function: 'tally', notes: [] }], source: [] });
 
 test('another bug in the same function restarts the hints', () => {
@@ -77,79 +76,70 @@ test('a failure keeps its hints when its line, seed or wording changes', () => {
   expect(idAt(1)).toBe(idAt(2));
 });
 
-const chainOf = (...lines: readonly (readonly [line: number, note: string, role?: 'skips' | 'leaves-value'])[]) => ({
-  excerpt: [
-    {
-      functions: ['onVote'],
-      lines: lines.map(([line, note, role], rank) => ({
-        line,
-        lastLine: line,
-        text: 'code',
-        depth: 0,
-        notes: [note],
-        rank,
-        ...(role && { role }),
-      })),
-    },
-  ],
-  calls: [],
-  uncalled: [],
-  usedFields: [],
-});
-const stepText = (step: number, requirements: string[], ...passages: string[]): StepText => ({
-  step,
-  requirements,
-  passages: passages.map((text) => ({ text })),
-});
-const keptVote = {
-  wrong: { kind: 'state', path: ['votedFor'] },
-  path: chainOf([9, '4 > 4 is false, so line 10 is skipped', 'skips'], [3, 'currentTerm 3 → 4', 'leaves-value']),
-} as const;
-const lessonTexts = [
-  stepText(1, ['clear `votedFor` always'], 'A simple version: clear `votedFor` always.'),
-  stepText(2, ['restart the timer', 'clear `votedFor` in a new term'], 'Restart the timer.', 'Set `votedFor` to null.'),
-  stepText(3, ['persist `votedFor`'], 'Persist `votedFor` after you set `votedFor`.'),
-];
-const steps = lessonTexts.map(() => ({ title: '', functions: ['onVote'] }));
+const lines = [{ line: 9, lastLine: 9, text: 'code', depth: 0, notes: ['votes is undefined'] }];
+const path = { excerpt: [{ functions: ['onVote'], number: 4, lines }], calls: [], uncalled: [], usedFields: [] };
+const call: Place = { kind: 'call', proof: 'trial', function: 'onVote', node: 'S2', number: 4 };
+const keptVote = { wrong: { kind: 'state', node: 'S2', path: ['votedFor'] }, path } as const;
+const contrasts = [
+  { about: 'state', fields: ['hint'], did: 'hint stays 0', should: 'hint becomes 3' },
+  { about: 'state', fields: ['votedFor'], did: 'votedFor stays S1', should: 'votedFor becomes null' },
+  { about: 'effect', fields: ['disk'], did: 'writes nothing', should: 'writes its vote' },
+  { about: 'result', fields: [], did: 'returns true', should: 'returns false' },
+] as const;
+const cause = { function: 'onVote', eventNumber: 4, contrasts };
 
-test('the hints lead from the requirement, through the chain, to the part of the walkthrough', () => {
-  expect(hintsFor(keptVote, { steps }, 'fail', lessonTexts)).toMatchObject({
+test('the hints lead from the wrong value, through the trial, to the walkthrough', () => {
+  expect(hintsFor({ ...keptVote, place: call, cause }, {}, 'fail', 2)).toMatchObject({
     hints: [
-      expect.stringMatching(/^Step 2 requires: “clear `votedFor` in a new term”\. Which .* `votedFor` .*\?$/),
-      expect.stringMatching(/^Look at line 3: currentTerm 3 → 4\. Later code .* check line 9: 4 > 4 is false/),
-      'From the walkthrough of step 2: Set `votedFor` to null.',
+      expect.stringMatching(/^The test is “votes once” \(Raft §5\)\. Which .* `votedFor` .*\?$/),
+      'Trials with the reference solution lead to your onVote in event #4.\nWith yours: votedFor stays S1.\nWith the reference’s: votedFor becomes null.',
+      'Compare your code with the walkthrough of step 2.',
     ],
-    lastTitle: 'what to change',
+    secondTitle: 'the place',
+    lastTitle: 'the walkthrough',
   });
 });
 
-test('an earlier step is quoted only if no later one has revised its functions', () => {
-  const texts = [lessonTexts[0], stepText(2, ['count'], 'Count.')].filter((text) => text !== undefined);
-  const lastHintWith = (functions: string[]) =>
-    hintsFor(keptVote, { steps: [...steps.slice(0, 1), { title: '', functions }] }, 'fail', texts).hints[2];
-  expect(lastHintWith(['onReply'])).toMatch(/^From the walkthrough of step 1/);
-  expect(lastHintWith(['onVote'])).toMatch(/^From the walkthrough of step 2/);
+test.for<[string, Place, RegExp]>([
+  ['a line', { ...call, kind: 'line', proof: 'throw', line: 9 }, /^Line 9 throws: votes is undefined\.$/],
+  ['a timeout’s line', { kind: 'line', proof: 'timeout', line: 7 }, /^Line 7 was running when the time ran out\.$/],
+  ['the only call', { ...call, proof: 'only-call' }, /^Only onVote and its helpers ran, so it goes wrong there\.$/],
+  ['a function', { ...call, kind: 'function' }, /^[^#\d]* your onVote causes the failure, but not in which call\.$/],
+])('if %s is proven, the second hint says no more than that', ([, place, text]) => {
+  expect(hintsFor({ ...keptVote, place, cause }).hints[1]).toMatch(text);
 });
 
-test('no hint words a difference from the reference as what the code does', () => {
-  const cause = { function: 'onVote', did: 'DID', should: 'SHOULD', missing: 'MISSING' };
-  expect(hintsFor(keptVote, { cause }).hints.join(' ')).not.toMatch(/DID|SHOULD|MISSING/);
-});
-
-test.each([
-  [{}, { typeSlips: [typeErrorIn('onVote')] }, 'what to change', /type error on line 4.*field\.$/],
-  [keptVote, { typeSlips: [typeErrorIn('onVote')] }, 'what to do next', /^Work through this case/],
-  [{}, { typeSlips: [typeErrorIn('onTimeout')] }, 'what to do next', /following step 2 of the lesson/],
-])('without a walkthrough, the last hint promises only what it has: %#', (failure, result, title, text) => {
-  const { hints, lastTitle } = hintsFor(failure, result);
-  expect(lastTitle).toBe(title);
-  expect(hints[2]).toMatch(text);
-});
-
-test('without a chain, the second hint says where to start and how to see the values', () => {
-  expect(hintsFor({ frame: markAt(7) }).hints[1]).toMatch(
-    /^Start at line 7, in tally\. Print .* npx grade debug task-05$/,
+test('if nothing is proven, the second hint names no function or line, and says what to step through', () => {
+  const unproven = { ...keptVote, cause, frame: markAt(7) };
+  expect(hintsFor(unproven)).toMatchObject({
+    secondTitle: 'where to look',
+    hints: { 1: 'No trial shows where it goes wrong. Check each line that ran:\nnpx grade task-05 --details' },
+  });
+  expect(hintsFor({ ...unproven, keyEvents: [], seed: 3 }).hints[1]).toMatch(
+    /^No trial .* event #4:\nnpx grade replay task-05 --seed 3 --test ".*" --event 4$/,
   );
+});
+
+test.for<[Failure['wrong'], string]>([
+  [{ kind: 'state', path: ['votedFor'] }, 'votedFor stays S1'],
+  [{ kind: 'disk', path: ['term'] }, 'writes nothing'],
+  [{ kind: 'result', path: [] }, 'returns true'],
+  [undefined, 'hint stays 0; votedFor stays S1'],
+])('the second hint omits the differences that are not about %j', ([wrong, did]) => {
+  const [, place] = hintsFor({ ...(wrong && { wrong }), place: call, cause }).hints;
+  expect(place.split('\n')[1]).toBe(`With yours: ${did}.`);
+});
+
+test('the second hint tells the replaced call from the event in which the difference shows', () => {
+  expect(hintsFor({ place: call, cause: { ...cause, eventNumber: 6 } }).hints[1]).toContain(
+    'your onVote in event #4. The difference shows in event #6.',
+  );
+});
+
+test('without a walkthrough, the last hint promises only what it has', () => {
+  const { hints, lastTitle } = hintsFor({ ...keptVote, place: call });
+  expect(lastTitle).toBe('what to do next');
+  expect(hints[2]).toMatch(/^Work through this case on paper, following step 2 of the lesson/);
 });
 
 test('no hint repeats a thrown error', () => {
@@ -181,23 +171,51 @@ test('the hints for a catalogued mistake restart when another test shows it', ()
   expect(hintsForLostVote('first').id).not.toBe(hintsForLostVote('second').id);
 });
 
-test('the second hint for a catalogued mistake has the place and the rule', () => {
-  const tests = [{ ...failing('first', 'votes once'), failure: { summary: '', frame: markAt(7) } }];
-  const result = { ...twoFailures, tests, cause: { function: 'onVote', lines: [7] } };
-  const mistake = { id: 'X', hints: ['Why?', 'The rule.', ''] } as unknown as Mistake;
-  const { hints } = hintsForMistake(mistake, { kind: 'mistake', diagnosis: lostVote, others: [] }, result);
-  expect(hints.slice(0, 2)).toEqual(['Why?', 'Start at line 7, in tally. The rule.']);
+function hintsForTwoBugs(failure: Partial<Failure>, walkthroughStep?: number) {
+  const mistake = {
+    id: 'X',
+    hints: ['Why?', 'The rule.', 'Fix them all.'],
+    fix: 'Persist.',
+    affects: ['onTimeout', 'onVote', 'onReply'],
+    fixes: { onTimeout: 'Persist the term.', onVote: 'Persist the vote.' },
+  } as unknown as Mistake;
+  const tests = [{ ...failing('first', 'votes once'), failure: { summary: '', ...failure } }];
+  const advice = { kind: 'mistake', diagnosis: lostVote, others: [] } as const;
+  return hintsForMistake(mistake, advice, { ...twoFailures, tests }, { walkthroughStep });
+}
+
+test('the second hint for a catalogued mistake has the rule, and begins with the place if there is one', () => {
+  expect(hintsForTwoBugs({ place: call })).toMatchObject({
+    hints: { 1: expect.stringMatching(/your onVote in event #4\.\nThe rule\.$/) as unknown },
+    secondTitle: 'the place and the rule',
+  });
+  expect(hintsForTwoBugs({ frame: markAt(7) })).toMatchObject({
+    hints: { 1: expect.stringMatching(/^The rule\.\nNo trial shows/) as unknown },
+    secondTitle: 'the rule',
+  });
 });
 
-test("a catalogued mistake's place is the line of the chain that its fix is about", () => {
-  const texts = ['return reply;', 'const term = message.term;', 'state.votedFor = null;'];
-  const [call = expect.fail()] = chainOf([9, 'returns'], [3, 'term = 4'], [5, 'votedFor "S1" → null']).excerpt;
-  const lines = call.lines.map((line, i) => ({ ...line, text: texts[i] ?? '' }));
-  const failure = { summary: '', path: { ...keptVote.path, excerpt: [{ ...call, lines }] } };
-  const result = { ...twoFailures, tests: [{ ...failing('first', 'votes once'), failure }] };
-  const mistake = { id: 'X', hints: ['Why?', 'The rule.', 'Keep votedFor.'] } as unknown as Mistake;
-  const { hints } = hintsForMistake(mistake, { kind: 'mistake', diagnosis: lostVote, others: [] }, result);
-  expect(hints[1]).toMatch(/^Look at line 5: votedFor "S1" → null\. .* The rule\.$/);
+const WALKTHROUGH = ['the walkthrough', 'Compare your code with the walkthrough of step 2.'];
+
+test.for<[string, Partial<Failure>, string[]]>([
+  ['a function with its own fix', { place: call }, ['the fix', 'Persist the vote.']],
+  ['another of its functions', { place: { ...call, function: 'onReply' } }, ['the fix', 'Fix them all.']],
+  ['the mistake itself', { finding: 'X' }, ['the fix', 'Fix them all.']],
+  ['a function that it doesn’t affect', { place: { ...call, function: 'onStart' } }, WALKTHROUGH],
+  ['nothing', { cause }, WALKTHROUGH],
+])('the last hint for a catalogued mistake, if %s is proven', ([, failure, expected]) => {
+  const { lastTitle, hints } = hintsForTwoBugs(failure, 2);
+  expect([lastTitle, hints[2]]).toEqual(expected);
+});
+
+test('a function’s own fix is not followed by the fix for all functions', () => {
+  expect(hintsForTwoBugs({ place: call }).afterLastHint).toEqual([]);
+});
+
+test('without a walkthrough, an unproven mistake ends with its general fix', () => {
+  const sequence = hintsForTwoBugs({});
+  expect(sequence.hints[2]).toBe('Fix them all.');
+  expect(JSON.stringify(sequence)).not.toContain('walkthrough');
 });
 
 test('a separate finding is not offered as an alternative to the named mistake', () => {

@@ -11,16 +11,15 @@ import { isUngraded } from '../../results/is-conclusive.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
-import { percentOf } from '../../support/percent-of.ts';
 import { taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
 import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
 import { headlineOf } from './headline.ts';
 import {
   changedNotice,
   completionText,
-  electivesNotice,
   formatScore,
   formatTasksDone,
+  regradeCommand,
   scoreNotes,
   totalScore,
 } from './progress-text.ts';
@@ -31,7 +30,10 @@ export interface MapView {
   /** Such as `7 of 20 tasks done`. */
   readonly tasksDone: string;
   readonly points: string;
-  readonly percent: number;
+  /** The counted tasks, grouped by protocol. */
+  readonly tracks: readonly Track[];
+  /** How many of them have each mark, without the marks that none has. */
+  readonly markCounts: readonly MarkCount[];
   readonly groups: readonly TaskGroup[];
   /** The current elective, or else the suggested task. */
   readonly next: TaskRow | null;
@@ -39,9 +41,23 @@ export interface MapView {
   readonly completion: string;
   /** A notice about files that have changed since they were graded, or empty. */
   readonly changed: string;
-  /** A suggestion to start or continue an elective, or empty. */
-  readonly electivesNotice: string;
+  /** The command that `changed` names. */
+  readonly regradeCommand: string;
 }
+
+export interface Track {
+  readonly title: string;
+  readonly rows: readonly TaskRow[];
+}
+
+export interface MarkCount {
+  readonly mark: TaskMark;
+  /** Such as `3 failing`. */
+  readonly text: string;
+}
+
+/** How a task is drawn. A planned failure is part of the lesson, so its task is in progress. */
+export type TaskMark = Exclude<Standing['state'], 'planned'>;
 
 export interface TaskGroup<Row = TaskRow> {
   /** A subtrack's name. Empty in a list that has only results. */
@@ -60,7 +76,8 @@ export interface TaskRow extends Standing {
   readonly file: string;
   readonly number: string;
   readonly title: string;
-  /** The text equivalent of the row's mark. */
+  readonly mark: TaskMark;
+  /** The text equivalent of `state`. */
   readonly status: string;
   /** The points of a started task, `ready`, or the prerequisites that it waits for. */
   readonly points: string;
@@ -70,12 +87,14 @@ export interface TaskRow extends Standing {
 }
 
 const STATUS_TEXTS: Readonly<Record<Standing['state'], string>> = {
-  'solved': 'passed',
+  'solved': 'solved',
   'failing': 'failing',
   'planned': 'at a planned failure',
   'begun': 'in progress',
   'not-begun': 'not begun',
 };
+
+const MARKS: readonly TaskMark[] = ['solved', 'failing', 'begun', 'not-begun'];
 
 /** `results` has the last result of any number of the tasks. */
 export function mapView(statuses: readonly TaskStatus[], results: readonly TaskResult[] = []): MapView {
@@ -86,11 +105,16 @@ export function mapView(statuses: readonly TaskStatus[], results: readonly TaskR
     isNext: status === next,
   });
   const subtrackOf = ({ task }: TaskStatus): string => (isElective(task.id) ? 'Electives' : task.manifest.subtrack);
-  const total = totalScore(counted);
+  const trackOf = ({ task }: TaskStatus): string => task.manifest.track ?? task.manifest.subtrack;
+  const tracks = [...new Set(counted.map(trackOf))].map((track) => ({
+    title: escapeText(track),
+    rows: counted.filter((status) => trackOf(status) === track).map(rowOf),
+  }));
   return {
     tasksDone: formatTasksDone(counted, 'task'),
-    points: formatScore(total),
-    percent: percentOf(total.last, total.max),
+    points: formatScore(totalScore(counted)),
+    tracks,
+    markCounts: countMarks(tracks.flatMap(({ rows }) => rows)),
     groups: [...new Set(statuses.map(subtrackOf))].map((subtrack) => {
       const members = statuses.filter((status) => subtrackOf(status) === subtrack);
       const isCounted = members.some((status) => counted.includes(status));
@@ -103,8 +127,15 @@ export function mapView(statuses: readonly TaskStatus[], results: readonly TaskR
     next: next && rowOf(next),
     completion: completionText(statuses),
     changed: changedNotice(changedTasks(statuses)),
-    electivesNotice: currentElective(statuses) ? '' : electivesNotice(statuses),
+    regradeCommand: regradeCommand(changedTasks(statuses)),
   };
+}
+
+function countMarks(rows: readonly TaskRow[]): readonly MarkCount[] {
+  return MARKS.flatMap((mark) => {
+    const count = rows.filter((row) => row.mark === mark).length;
+    return count === 0 ? [] : { mark, text: `${count} ${STATUS_TEXTS[mark]}` };
+  });
 }
 
 /** Builds a row without the learner's progress, as for a reference or a class's submission. */
@@ -147,6 +178,7 @@ function commonFields(
     folder: taskSubpath(id),
     number: isElective(id) ? '+' : numberOf(id),
     title: escapeText(title),
+    mark: standing.state === 'planned' ? 'begun' : standing.state,
     status: STATUS_TEXTS[standing.state],
     failure: result && hasFailure ? failureOf(result) : '',
   };

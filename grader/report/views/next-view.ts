@@ -4,7 +4,7 @@ import type { TaskResult, TestResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import { slipOf } from './slip-hints.ts';
+import { lineToOpen } from '../../results/place.ts';
 import { stubRemarkOf } from './stub-remark.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
@@ -17,12 +17,16 @@ import { isClusterRun } from '../../results/featured-run.ts';
 /** The suggested next action, with related commands or files. */
 export interface NextView {
   readonly sentence: string;
+  /** The file that `sentence` names, with its line if known. */
+  readonly location?: string;
   readonly commands: readonly SuggestedCommand[];
 }
 
-interface SuggestedCommand {
+export interface SuggestedCommand {
   readonly command: string;
   readonly does: string;
+  /** The document that `command` names, relative to the workbook. */
+  readonly page?: string;
 }
 
 /** The commands that investigate a result's failures, in the order in which they are offered. */
@@ -30,18 +34,18 @@ export type Investigations = Partial<Readonly<Record<'hint' | 'replay' | 'play' 
 
 /** Returns null if no test has a failure that the learner can act on. */
 export function nextView(result: TaskResult, root: string): NextView | null {
-  const { file, cause } = result;
+  const { file } = result;
   const unresolved = unresolvedTests(result);
   if (unresolved.length === 0) return null;
   if (unresolved.every(isNotWritten)) return unwrittenView(result);
   const failed = unresolved.filter((test) => !isNotWritten(test));
-  const location = failed.find(({ failure }) => failure?.location)?.failure?.location;
-  const marked = slipOf(result)?.line ?? cause?.lines?.[0];
-  const located = marked === undefined || marked === location?.line ? location : undefined;
-  return {
-    sentence: `Next: open ${located ? formatSourceLocation(located, root) : escapeText(withLineNumber(file, marked ?? cause?.line))}.`,
-    commands: Object.values(investigationsOf(result)),
-  };
+  const reported = failed.find(({ failure }) => failure?.location)?.failure?.location;
+  const line = lineToOpen(result);
+  const location =
+    reported && (line === undefined || line === reported.line)
+      ? formatSourceLocation(reported, root)
+      : escapeText(withLineNumber(file, line));
+  return { sentence: `Next: open ${location}.`, location, commands: Object.values(investigationsOf(result)) };
 }
 
 function unresolvedTests(result: TaskResult): readonly TestResult[] {

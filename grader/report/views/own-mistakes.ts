@@ -1,4 +1,4 @@
-import type { SlipKind } from '../../harness/localize/slips/slip.ts';
+import { isSlipKind, SLIP_TEXTS } from '../../harness/localize/slips/slip-texts.ts';
 import { getOwn } from '../../progress/task-records.ts';
 import type { TaskStatus } from '../../progress/task-status.ts';
 import { practiceOf } from '../../progress/weak-spots.ts';
@@ -11,7 +11,6 @@ import { hasQuiz } from '../../study/quiz/quiz-topics.ts';
 import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { SLIP_RULES } from './slip-rules.ts';
 import { currentResult, standingOf } from './standing.ts';
 
 /** The mistakes that the grader has named in a learner's code, the open ones first. */
@@ -78,7 +77,7 @@ function mistakesOfTask(status: TaskStatus, result: TaskResult | undefined, sour
   // Records from earlier versions include the mistakes of traps.
   const diagnosed = Object.keys(mistakes).filter((id) => !lessonOf(task).plannedMistakes.includes(id));
   return [...new Set([...(openId ? [openId] : []), ...Object.keys(named), ...diagnosed])].flatMap((id) => {
-    const [title, rule] = textsOf(id, sources) ?? [];
+    const { title, rule } = textsOf(id, sources) ?? {};
     if (title === undefined || rule === undefined) return [];
     const isStepPassed = steps[(getOwn(named, id)?.step ?? 0) - 1]?.state === 'passed';
     const state = id === openId ? 'open' : isDone || isStepPassed ? 'fixed' : 'unconfirmed';
@@ -95,10 +94,10 @@ function mistakesOfTask(status: TaskStatus, result: TaskResult | undefined, sour
 }
 
 /** Returns undefined for a mistake that an update has removed. */
-function textsOf(id: string, { mistakes }: Sources): readonly [title: string, rule: string] | undefined {
+function textsOf(id: string, { mistakes }: Sources): Pick<OwnMistake, 'title' | 'rule'> | undefined {
   const mistake = mistakes.find((one) => one.id === id);
-  if (mistake) return [mistake.title, mistake.hints[1]];
-  return Object.hasOwn(SLIP_RULES, id) ? SLIP_RULES[id as SlipKind] : undefined;
+  if (mistake) return { title: mistake.title, rule: mistake.hints[1] };
+  return isSlipKind(id) ? SLIP_TEXTS[id] : undefined;
 }
 
 function practiceFor(id: string, task: string, questions: readonly Question[]): Pick<OwnMistake, 'card' | 'command'> {
@@ -107,7 +106,7 @@ function practiceFor(id: string, task: string, questions: readonly Question[]): 
   const drill = (lesson: string): string => `npx grade interview ${shortId(lesson)}`;
   if (card) return { card: { anchor: cardAnchor(card), question: card.question }, command: drill(card.lesson.id) };
   // Quizzes and cards are about protocols, and don't practise a slip of JavaScript.
-  if (Object.hasOwn(SLIP_RULES, id)) return { card: null, command: '' };
+  if (isSlipKind(id)) return { card: null, command: '' };
   if (hasQuiz(task)) return { card: null, command: `npx grade quiz ${shortId(task)}` };
   return { card: null, command: questions.some(({ lesson }) => lesson.id === task) ? drill(task) : '' };
 }

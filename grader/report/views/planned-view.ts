@@ -1,36 +1,36 @@
 import { counterexampleOf } from '../../results/counterexample.ts';
 import type { TaskResult, TestResult } from '../../results/model.ts';
 import { trapQuestionOf } from '../../results/planned-failure.ts';
-import { firstOpenStep } from '../../results/current-step.ts';
 import { escapeText } from '../../support/escape.ts';
 
 /** Introduces a step whose failure may only show that it is not begun. */
 export interface PlannedView {
-  /** Says that the step comes next, or that the failure is planned. */
+  /** Says that the code doesn't handle the step yet, or that the failure is planned. */
   readonly notice: string;
   /** What the lesson asks about a trap's run. Empty for another step. */
   readonly question: string;
 }
 
-const TRAP_NOTICE = 'This failure is planned: it breaks the simple version that the lesson asked for.';
-
 export function plannedView(result: TaskResult): PlannedView | null {
   if (!result.isPlannedFailure || !counterexampleOf(result)) return null;
   const question = escapeText(trapQuestionOf(result) ?? '');
   // The learner may have written this step together with the previous one, so the failure is shown too.
-  const next = `Step ${firstOpenStep(result)} is next. This is what your code doesn’t handle yet:`;
-  return { question, notice: question === '' ? next : TRAP_NOTICE };
+  if (question === '') return { question, notice: 'This is what your code doesn’t handle yet:' };
+  const notice = result.mayBeAttempted
+    ? 'Your code fails as the lesson’s simple version does.'
+    : 'This failure is planned: it breaks the simple version.';
+  return { question, notice };
 }
 
-/** Leaves the mistake and the suspect code of a planned failure to the hints. */
+/** Leaves the mistake and the cause of a planned failure to the hints. */
 export function withoutAnswer(result: TaskResult): TaskResult {
   if (!result.isPlannedFailure) return result;
   const { cause: _cause, ...rest } = result;
-  return { ...rest, diagnoses: [], tests: result.tests.map(withoutSuspects) };
+  return { ...rest, diagnoses: [], tests: result.tests.map(withoutCause) };
 }
 
-function withoutSuspects(test: TestResult): TestResult {
+function withoutCause(test: TestResult): TestResult {
   if (!test.failure) return test;
-  const { frame: _frame, cause: _cause, ...failure } = test.failure;
+  const { cause: _cause, ...failure } = test.failure;
   return { ...test, failure };
 }

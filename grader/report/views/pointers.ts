@@ -8,10 +8,8 @@ export interface Pointers {
   readonly omittedLines: string;
   /** Ends a sentence that asks the learner to read the lesson. */
   readonly lesson: string;
-  /** Ends a sentence that asks the learner to print the state. */
-  readonly afterPrinting: string;
-  /** A sentence that says where to find all the lines that ran. */
-  readonly wholePath: string;
+  /** Asks the learner to look at all the lines that ran in an event of the run that `replay` repeats, or else in an example. */
+  readonly stepThrough: (at: { readonly event: number; readonly replay: string } | undefined) => string;
 }
 
 /** Returns the pointers for a failure of the given task and suite. */
@@ -22,7 +20,11 @@ export const terminalPointers: PointersFor = (task, suite) => {
   return {
     omittedLines: `shown by ${isFuzz ? 'replay' : '--details'}`,
     lesson: `the lesson: ${taskFolder(task)}/README.md`,
-    wholePath: `To see them all: npx grade ${isFuzz ? `debug ${shortId(task)} --fuzz` : `${shortId(task)} --details`}`,
-    afterPrinting: `or step through the call: npx grade debug ${shortId(task)}${isFuzz ? ' --fuzz' : ''}`,
+    stepThrough: (at) => {
+      if (isFuzz) return `Step through your code:\nnpx grade debug ${shortId(task)} --fuzz`;
+      return at
+        ? `Check each line that ran in event #${at.event}:\n${at.replay} --event ${at.event}`
+        : `Check each line that ran:\nnpx grade ${shortId(task)} --details`;
+    },
   };
 };

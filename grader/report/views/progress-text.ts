@@ -38,7 +38,11 @@ export function changedNotice(changed: readonly string[]): string {
   if (changed.length === 0) return '';
   const subject =
     changed.length === 1 ? '1 file has changed since it was' : `${changed.length} files have changed since they were`;
-  return `${subject} graded. Run: npx grade ${changed.map(shortId).join(' ')}`;
+  return `${subject} graded. Run: ${regradeCommand(changed)}`;
+}
+
+export function regradeCommand(tasks: readonly string[]): string {
+  return `npx grade ${tasks.map(shortId).join(' ')}`;
 }
 
 /** The sentence for a workbook with no unfinished task. A changed file may no longer be a solution. */

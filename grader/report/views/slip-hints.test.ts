@@ -3,8 +3,8 @@ import { adviceFor } from '../../diagnosis/advice.ts';
 import type { Slip } from '../../harness/localize/slips/slip.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { steppedResult } from '../../testing/stepped-result.ts';
-import { hintsFor, hintsForSlip } from './hint-sequence.ts';
-import { namedMistakes } from './slip-hints.ts';
+import { hintsFor } from './hint-sequence.ts';
+import { hintsForSlip, namedMistakes } from './slip-hints.ts';
 import { taskView } from './view.ts';
 
 const slip: Slip = { kind: 'change-after-persist', line: 61, otherLine: 60, field: 'log' };
@@ -21,9 +21,7 @@ test('a slip takes the place of the catalogued mistake, in the report and in the
   ]);
   const advice = adviceFor(result);
   const hints =
-    advice.kind === 'mistake'
-      ? await hintsFor(result, advice, { loadMistakes: async () => [], loadStepTexts: () => [] })
-      : undefined;
+    advice.kind === 'mistake' ? await hintsFor(result, advice, { loadMistakes: async () => [] }) : undefined;
   expect(hints?.hints[1]).toContain('Line 60 begins the write, and line 61 changes log');
   expect(JSON.stringify(hints)).not.toContain('X-ONE');
 });

@@ -79,7 +79,10 @@ export function standingOfResult(result: TaskResult): Standing {
       number === current?.number,
     ),
   );
-  const mistake = state === 'failing' ? namedMistakes(result).find(({ foundIn }) => foundIn === undefined) : undefined;
+  const mistake =
+    state === 'failing' && !result.isPlannedFailure
+      ? namedMistakes(result).find(({ foundIn }) => foundIn === undefined)
+      : undefined;
   return {
     state,
     steps,
@@ -94,6 +97,7 @@ function stateOf(result: TaskResult): Standing['state'] {
   if (result.problem) return 'failing';
   if (!counterexampleOf(result)) return result.tests.some(hasPassingCode) ? 'begun' : 'not-begun';
   if (!result.isPlannedFailure) return 'failing';
+  if (result.mayBeAttempted) return 'failing';
   return trapQuestionOf(result) === undefined ? 'begun' : 'planned';
 }
 

@@ -82,5 +82,7 @@ function countExamples(tests: readonly TestResult[]): string | undefined {
 function describePassing(steps: readonly StepProgress[]): string {
   const numbers = steps.filter(({ status }) => status === 'passed').map(({ number }) => String(number));
   if (numbers.length === 0) return '';
+  const isRange = numbers.length > 2 && Number(numbers.at(-1)) - Number(numbers[0]) === numbers.length - 1;
+  if (isRange) return `steps ${numbers[0]} to ${numbers.at(-1)} pass`;
   return numbers.length === 1 ? `step ${formatList(numbers)} passes` : `steps ${formatList(numbers)} pass`;
 }

@@ -16,11 +16,12 @@ import { otherVersionNotice } from './other-version-notice.ts';
 import type { PointersFor } from './pointers.ts';
 import { printedViews, type PrintedView } from './printed-view.ts';
 import { scorecardView, type ScorecardView } from './scorecard-view.ts';
+import { replayCommandFor } from './replay-command.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
 import { describeSetback } from './setback.ts';
 import { namedMistakes, type NamedMistake } from './slip-hints.ts';
 import { stepsView, type StepsView } from './steps-view.ts';
-import { queryFor, titleNamed, titleOf } from '../../results/test-title.ts';
+import { titleNamed, titleOf } from '../../results/test-title.ts';
 import { plural } from '../../support/plural.ts';
 import { totalPoints, type Points } from '../../results/total-points.ts';
 import { formatTypeErrors, relevantTypeErrorViews } from './type-errors-view.ts';
@@ -56,7 +57,6 @@ export interface TaskView {
   readonly file: string;
   readonly tests: string;
   readonly points: string;
-  readonly percent: number;
   readonly isComplete: boolean;
   readonly isCached: boolean;
   /** Whether tests are still running, so that the totals are unknown. */
@@ -76,8 +76,8 @@ export interface TaskView {
    */
   readonly standIns: readonly string[];
   /** Type errors with their locations, most relevant first; empty unless a test fails or reaches a stub. */
-  readonly typeSlips: readonly string[];
-  /** Those of `typeSlips` whose code ran in the counterexample. */
+  readonly typeErrors: readonly string[];
+  /** Those of `typeErrors` whose code ran in the counterexample. */
   readonly relevantTypeErrors: readonly string[];
   readonly steps: StepsView | null;
   /** Explains why the learner is back at a step that used to pass, or is empty. */
@@ -88,7 +88,7 @@ export interface TaskView {
   readonly cause: CauseView | null;
   readonly counterexample: CounterexampleView | null;
   /** The failing run to draw, by its index in `results`. */
-  readonly featuredRun: { readonly testIndex: number; readonly hasOtherCause: boolean } | null;
+  readonly featuredRun: number | null;
   readonly diagnoses: readonly DiagnosisView[];
   readonly scorecard: ScorecardView | null;
   readonly next: NextView | null;
@@ -114,7 +114,7 @@ export interface TestView {
   /** `open` means neither passed nor failed: the code is not written yet, or the test has no verdict. */
   readonly tone: 'good' | 'bad' | 'open';
   /** The text equivalent of `mark`. */
-  readonly status: string;
+  readonly status: 'passed' | 'failed' | 'not written yet' | 'still to do' | 'not judged';
   /** Extra detail on the verdict, such as `timeout`, or empty. */
   readonly note: string;
   /** Null if the test passed, hit a stub, or repeats an earlier failure. */
@@ -149,7 +149,7 @@ const notes: Readonly<Record<Verdict, string>> = {
   'grader-error': 'grader error',
 };
 
-export const STILL_TO_DO = { mark: '·', tone: 'open', status: 'still to do' } as const;
+const STILL_TO_DO = { mark: '·', tone: 'open', status: 'still to do' } as const;
 
 const NO_SCORE = 'no score';
 
@@ -188,7 +188,6 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     file: escapeText(task.file),
     tests: `${tests.filter(isPassed).length} of ${plural(tests.length, 'test')}`,
     points: isUngraded(task) ? NO_SCORE : pointsOf(task),
-    percent: maxPoints === 0 ? 0 : Math.round((100 * points) / maxPoints),
     isComplete: points === maxPoints,
     isPartial: task.isPartial === true,
     isCached: task.cached === true,
@@ -203,7 +202,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
       ...(hasResults && task.remark !== undefined ? [escapeText(task.remark)] : []),
       ...describeIgnoredFiles(task),
     ],
-    typeSlips: hasResults ? formatTypeErrors(task) : [],
+    typeErrors: hasResults ? formatTypeErrors(task) : [],
     relevantTypeErrors: hasResults ? relevantTypeErrorViews(task).map(({ text }) => text) : [],
     steps: hasResults ? stepsView(task) : null,
     setback: describeSetback(task),
@@ -211,19 +210,17 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     results: hasResults ? resultsOf(task, root, planned?.question === '' ? [] : testsSoFar(task)) : [],
     cause: hasResults && cause ? causeView(cause) : null,
     counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
-    featuredRun: hasResults ? featuredRunView(task) : null,
+    featuredRun: hasResults ? indexOfFeaturedRun(task) : null,
     diagnoses: hasResults ? namedMistakes(task).map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     scorecard: scorecardView(task),
     next: planned ? plannedNextView(task, planned) : hasResults ? nextView(task, root) : null,
   };
 }
 
-function featuredRunView(result: TaskResult): TaskView['featuredRun'] {
-  const run = featuredRun(result);
+function indexOfFeaturedRun(result: TaskResult): number | null {
+  const test = featuredRun(result)?.test;
   // A later step's run may fail only because that step is not written.
-  return run && testsSoFar(result).includes(run.test)
-    ? { testIndex: result.tests.indexOf(run.test), hasOtherCause: run.hasOtherCause }
-    : null;
+  return test && testsSoFar(result).includes(test) ? result.tests.indexOf(test) : null;
 }
 
 export function titleOfTask({ title, reference }: TaskResult): string {
@@ -305,12 +302,6 @@ function resultsOf(result: TaskResult, root: string, due: readonly TestResult[])
 
 export function failuresFirst<Test extends TestView>(tests: readonly Test[]): readonly Test[] {
   return [true, false].flatMap((isFailure) => tests.filter(({ tone }) => (tone === 'bad') === isFailure));
-}
-
-function replayCommandFor(result: TaskResult, test: TestResult): string {
-  const query = queryFor(test, result.tests);
-  const seed = test.failure?.seed === undefined ? '' : ` --seed ${test.failure.seed}`;
-  return escapeText(`npx grade replay ${rerunArgumentsOf(result)}${seed} --test "${query}"`);
 }
 
 /** Returns a test's element id, given its index in the task. */

@@ -55,7 +55,6 @@ class HookInserter {
     this.#call = freshName('$call', code);
   }
 
-  // oxlint-disable-next-line complexity -- one case per kind of syntax node
   visit(node: AnyNode, ancestors: readonly AnyNode[], name: string): void {
     if (!this.#positions.positionOf(node)) return;
     this.#place = {

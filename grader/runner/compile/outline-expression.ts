@@ -40,7 +40,6 @@ export class ExpressionOutliner {
   }
 
   /** Outlines the operands, but leaves the node itself unobserved, as a callee or an assignment's target must be. */
-  // oxlint-disable-next-line complexity -- one case per kind of syntax node
   #describe(node: AnyNode): Expression {
     const other = (operator: string, nodes: readonly (AnyNode | null)[]): Expression => ({
       kind: 'other',

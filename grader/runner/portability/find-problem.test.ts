@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import type { Program } from 'acorn';
 import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
@@ -111,7 +112,7 @@ describe('compared with a real compartment', () => {
     expect(local.filter((name) => isolated.has(name) && warningOf(name).includes('isolation'))).toEqual([]);
   });
 
-  test('accepts the same built-ins on every version of Node.js', async () => {
+  test('accepts the same built-ins on every version of Node.js', () => {
     // SES adds the methods for transferring an `ArrayBuffer` where they are missing.
     const accepted = local.filter((name) => !warningOf(name) && !/^(ArrayBuffer\.prototype\.)/.test(name));
     const lines = accepted
@@ -120,7 +121,10 @@ describe('compared with a real compartment', () => {
       .replaceAll(/ (?=\w+ )/g, '\n')
       .replaceAll(/ \w+\./g, ' ')
       .replaceAll('prototype.', '#');
-    // Update this file only on the oldest supported version.
-    await expect(`${lines}\n`).toMatchFileSnapshot('golden/accepted.txt');
+    // Not a snapshot, so that `npm run update` on a newer Node.js can't accept built-ins that the oldest one lacks.
+    expect(
+      `${lines}\n`,
+      'The accepted built-ins differ from golden/accepted.txt. Warn about a new one, or list it there by hand if the oldest supported Node.js has it.',
+    ).toBe(readFileSync(new URL('golden/accepted.txt', import.meta.url), 'utf8'));
   });
 });

@@ -2,10 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../diagnosis/advice.ts';
-import { rankedLines } from '../../harness/localize/path/call-path.ts';
 import { hintsForCounterexample } from '../../report/views/hint-sequence.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
-import { gradeCode, root, sandbox } from '../../testing/grade-code.ts';
+import { gradeCode, listedLines, root, sandbox } from '../../testing/grade-code.ts';
 
 const halfIsEnough = `function isMajority(count, size) {
   return 2 * count >= size;
@@ -28,16 +27,30 @@ const gradeHalfIsEnough = () => (halfIsEnoughGraded ??= gradeCode('task-03-commi
 test('shows a wrong comparison in a helper, and gives three different hints about that row', async () => {
   const { result, failure } = await gradeHalfIsEnough();
   expect(result.cause).toMatchObject({ function: 'quorumMatch', line: 4 });
-  expect(rankedLines(failure?.path).find(({ line }) => line === 2)?.notes).toEqual(['2 * 1 >= 2 is true']);
+  expect(listedLines(failure).find(({ line }) => line === 2)?.notes).toEqual([
+    expect.stringMatching(/^2 \* \w+ and \w+ are both 2, so >= is true$/),
+  ]);
   const advice = adviceFor(result);
   if (advice.kind !== 'counterexample') throw new Error(advice.kind);
-  const [question, place, last] = hintsForCounterexample(advice, result).hints;
-  expect(question).toMatchInlineSnapshot(
-    `"The test is “requires more than half of the servers in any cluster size” (Raft §5.3). Work out by hand what this example should return. At which value does your code first differ?"`,
-  );
-  const quotes = rankedLines(failure?.path).map(({ line, notes }) => `line ${line}: ${notes[0]}.`);
-  expect(quotes.filter((quote) => place.includes(quote))).toHaveLength(2);
-  expect(last).toMatch(/step 1 .*task-03-commitment\/README\.md/);
+  const { hints } = hintsForCounterexample(advice, result);
+  expect(new Set(hints).size).toBe(3);
+  expect(hints[1]).toContain('quorumMatch');
+});
+
+test('marks no line if only the call is proven', async () => {
+  const { result, failure } = await gradeHalfIsEnough();
+  expect(failure?.place).toMatchObject({ kind: 'call', proof: 'trial', function: 'quorumMatch' });
+  expect([failure?.place?.line, failure?.frame, result.cause?.lines]).toEqual([undefined, undefined, undefined]);
+});
+
+test('marks a line that throws, also in the released fields', async () => {
+  const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough.replace('>= size', '>= size.of.all'));
+  expect(failure?.place).toMatchObject({ kind: 'line', proof: 'throw', function: 'quorumMatch', line: 2 });
+  expect(failure?.frame).toMatchObject({
+    marks: [{ line: 2 }],
+    source: [{ line: 2, text: '  return 2 * count >= size.of.all;' }],
+  });
+  expect(result.cause?.lines).toEqual([2]);
 });
 
 test.skipIf(!sandbox)('finds the same lines and values in the sandbox', async () => {
@@ -61,7 +74,7 @@ test('shows an index that is off by one', async () => {
   const code = reference.replace('prevLogIndex + 1 + firstNew', 'prevLogIndex + firstNew');
   const line = code.split('\n').findIndex((text) => text.includes('const index =')) + 1;
   const { failure } = await gradeCode('task-02-log-matching', code);
-  expect(rankedLines(failure?.path).map((shown) => shown.line)).toContain(line);
+  expect(listedLines(failure).map((shown) => shown.line)).toContain(line);
 });
 
 test('shows the private state that blocks a stalled run', async () => {
@@ -113,7 +126,13 @@ test.each([
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
   expect(failure).toMatchObject({ finding: 'ENDLESS-LOOP', location: { line: 9, column: 3 } });
   expect(result.cause).toMatchObject({ function: 'quorumMatch', lines: [9] });
-  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/^\d+ < \d+ is true$/);
+  expect(failure?.place).toMatchObject({ kind: 'line', proof: 'endless-loop', line: 9 });
+  expect(failure?.frame?.marks).toMatchObject([{ line: 9, function: 'quorumMatch' }]);
+  expect(
+    listedLines(failure)
+      .find(({ line }) => line === 9)
+      ?.notes.join(),
+  ).toMatch(/^low is \d+, high is \d+, so < is true$/);
   if (!sandbox) return;
   const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
   expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
@@ -136,7 +155,11 @@ test('stops a loop that appends to the log, whose iterations get ever slower', a
     reference.replace('ctx.log.append(', 'while (index > 0) $&'),
   );
   expect(failure?.finding).toBe('ENDLESS-LOOP');
-  expect(failure?.frame?.marks[0]?.notes.join()).toMatch(/log\[\d+\] becomes/);
+  expect(
+    listedLines(failure)
+      .flatMap(({ notes }) => notes)
+      .join(),
+  ).toMatch(/log\[\d+\] becomes/);
 });
 
 test('allows a linear scan of a large input', async () => {
@@ -177,6 +200,6 @@ export function onRequestVote(state, request, ctx) {
 export function startElection() {}
 export function onVoteReply() {}`,
   );
-  expect(failure?.path?.excerpt.flatMap(({ lines }) => lines.map(({ line }) => line))).toContain(5);
+  expect(listedLines(failure).map(({ line }) => line)).toContain(5);
   expect(failure?.frame).toBeUndefined();
 });

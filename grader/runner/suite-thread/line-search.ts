@@ -49,9 +49,10 @@ export async function searchLines(search: LineSearch): Promise<void> {
   await withInstrumented(search, code, async (host) => {
     // A replay may show any of its failures.
     for (const test of options.tell && showsPaths ? cases.failedTests : [simplest]) {
-      const marksFault = test === simplest && isComparableWithReference(part) && !test.isExplained;
+      const marksFault = test === simplest && !test.isExplained;
+      const observation = { marksFault, hasCauses: isComparableWithReference(part), requested: options.pathAt };
       const observed = await host.withOutput(() =>
-        observeFailure(test, { host, file, exports, ...outline }, { marksFault, requested: options.pathAt }),
+        observeFailure(test, { host, file, exports, ...outline }, observation),
       );
       const { path, ...findings } = { ...observed, ...(test === simplest && digest) };
       if (observed) onFindings(test.name, { ...findings, ...(showsPaths && path && { path }) });

@@ -1,22 +1,24 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { rankedLines } from '../../harness/localize/path/call-path.ts';
 import { sampleMistakes } from '../../quality/proof/faulty-programs.ts';
-import { gradeCode, root } from '../../testing/grade-code.ts';
+import { gradeCode, listedLines, root } from '../../testing/grade-code.ts';
 import { discover } from '../../workbook/discover.ts';
 import { sample } from '../../testing/sample.ts';
 
 const { tasks } = await discover(root);
 
-test.for(sample(tasks, 3))('a mistake in $id gets a short path of its own lines', async (task) => {
+test.for(sample(tasks, 3))('a mistake in $id gets a listing or a short chain of its own lines', async (task) => {
   const [{ code } = expect.fail()] = await sampleMistakes({ root, task }, 1);
   const options = { seeds: null, firstSeed: 1, explainsOneStep: true } as const;
   const { failure } = await gradeCode(task.id, code, { options, wanted: () => true });
   const { excerpt = [] } = failure?.path ?? {};
-  const lines = excerpt.flatMap((call) => call.lines);
+  const lines = listedLines(failure);
+  const chain = excerpt.filter(({ firstLine }) => firstLine === undefined).flatMap((call) => call.lines);
   expect(excerpt.filter(({ isDeciding }) => isDeciding)).toHaveLength(1);
-  expect(lines.length).toBeLessThanOrEqual(7);
+  const isListed = excerpt[0]?.firstLine !== undefined;
+  expect(chain.length).toBeLessThanOrEqual(isListed ? 1 : 5);
+  if (isListed) expect(failure?.place).toBeDefined();
   expect(lines.flatMap(({ notes }) => notes)).not.toEqual([]);
   for (const { line, text } of lines) expect(code.split('\n')[line - 1]).toContain(text.split(/[ (.[]/)[0]);
 });
@@ -49,7 +51,7 @@ test('an event that never ends in the model checker gets a path', async () => {
     wanted: (name) => name === tests.find(({ suite }) => suite === 'exhaustive')?.name,
   });
   expect(failure?.finding).toBe('LIVELOCK');
-  expect(rankedLines(failure?.path).map(({ text }) => text)).toContain(loop);
+  expect(listedLines(failure).map(({ text }) => text)).toContain(loop);
 });
 
 test('a timeout shows the line that was running', async () => {
@@ -58,6 +60,7 @@ test('a timeout shows the line that was running', async () => {
   const { failure } = await gradeCode('task-03-commitment', code, {
     limits: { heartbeatTimeoutMs: 2000, abnormalExitsMax: 1 },
   });
+  expect(failure?.place).toMatchObject({ kind: 'line', proof: 'timeout' });
   expect(failure?.frame).toMatchObject({
     source: [{ text: `  ${slow}` }],
     marks: [{ notes: ['was running when the time ran out'] }],
@@ -73,5 +76,5 @@ test('the path of a storm has the line that sends most of its messages', async (
     wanted: (name) => name === tests.findLast(({ suite }) => suite === 'cluster')?.name,
   });
   expect(failure?.finding).toBe('MESSAGE-STORM');
-  expect(rankedLines(failure?.path).map(({ text }) => text)).toContain(forward);
+  expect(listedLines(failure).map(({ text }) => text)).toContain(forward);
 });

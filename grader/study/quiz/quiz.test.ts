@@ -40,9 +40,10 @@ test('a seed repeats its quiz, which has one question of each topic', () => {
   expect(new Set(ask({}).map(({ topic }) => topic))).toEqual(new Set(TOPIC_NAMES));
 });
 
+// Instructors keep seeds. The hashes below are not snapshots, so that `npm run update` can't accept a change.
 test('a printed seed keeps its figures and keys', () => {
   const questions = ask({ seed: 1, count: 60 }, []).map(({ figures, key }) => [figures, key]);
-  expect(hashString(JSON.stringify(questions))).toMatchInlineSnapshot(`1581338939`);
+  expect(hashString(JSON.stringify(questions))).toBe(1581338939);
 });
 
 // The hashes are those of the release that introduced seed version 1.
@@ -60,7 +61,7 @@ test.for<[string, number, number | undefined, number]>([
 
 test('a seed of version 2 keeps its questions', () => {
   const questions = ask({ count: 63 }).map(({ figures, key, change }) => [figures, key, change]);
-  expect(hashString(JSON.stringify(questions))).toMatchInlineSnapshot(`3320166889`);
+  expect(hashString(JSON.stringify(questions))).toBe(3320166889);
 });
 
 test.for(byTopic)('%s: every key can be typed, and no wrong rule answers more than half', ([topic, questions]) => {

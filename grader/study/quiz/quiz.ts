@@ -54,8 +54,8 @@ function releasedQuiz(
   { topics: words, seed, count: requested }: QuizRequest,
   changes: readonly CodeChange[],
 ): Quiz | undefined {
-  const topics = releasedTopics(words);
-  if (!topics || decodeSeed(seed).version > 1) return undefined;
+  const topics = decodeSeed(seed).version > 1 ? undefined : releasedTopics(words);
+  if (!topics) return undefined;
   const available = topics.every((topic) => topic === 'changes') ? changes.length : Infinity;
   const count = Math.min(available, requested ?? Math.max(DEFAULT_COUNT, topics.length));
   return {

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { wordsOf } from '../words.ts';
 import type { SearchEntry } from './search-entry.ts';
 import { termsOf } from './terms.ts';
@@ -57,16 +58,12 @@ export class PhraseIndex {
   }
 
   rarityOfTerm(term: string): number {
-    const rarity = this.#rarities.get(term) ?? this.rarityOf(this.find([term]).size);
-    this.#rarities.set(term, rarity);
-    return rarity;
+    return getOrCreate(this.#rarities, term, () => this.rarityOf(this.find([term]).size));
   }
 
   #addField(entry: SearchEntry, terms: readonly string[], weight: number): void {
     for (const [position, term] of terms.entries()) {
-      const occurrences = this.#occurrences.get(term) ?? [];
-      occurrences.push({ entry, terms, position, weight });
-      this.#occurrences.set(term, occurrences);
+      getOrCreate(this.#occurrences, term, () => []).push({ entry, terms, position, weight });
     }
   }
 }

@@ -1,4 +1,5 @@
 import { stemmer } from 'stemmer';
+import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
 import { wordsOf } from '../words.ts';
 
 /** Words that shape a question, but say nothing about its subject. */
@@ -55,9 +56,7 @@ const productTerms = new Set(termsOf(PRODUCTS));
 
 /** Returns what all forms of a lowercase word have in common, in British and American spelling. */
 export function stemOf(word: string): string {
-  const stem = stems.get(word) ?? stemmer(baseForms.get(word) ?? word.replace(/(?<=.{5})is(?=e|a|ing)/, 'iz'));
-  stems.set(word, stem);
-  return stem;
+  return getOrCreate(stems, word, () => stemmer(baseForms.get(word) ?? word.replace(/(?<=.{5})is(?=e|a|ing)/, 'iz')));
 }
 
 export function isProduct(term: string): boolean {

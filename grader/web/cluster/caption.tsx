@@ -2,13 +2,20 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { DiagramIndex } from '../../harness/diagram/diagram-index.ts';
 import { sentenceOf } from '../../harness/diagram/sentence.ts';
-import { Facts } from './values.tsx';
+import { Facts, type Fact } from './values.tsx';
 import { importanceOf } from './importance.ts';
+import { usePrinting } from './printing.ts';
 
 /** Links the sentence to the learner's functions. */
 export interface CodeLinks {
   readonly lineOf: (name: string) => number | undefined;
   readonly goToLine: (line: number) => void;
+}
+
+/** Where the code goes wrong, and the details of that call. */
+export interface ShownCause {
+  readonly place: string;
+  readonly facts: readonly Fact[];
 }
 
 interface CaptionProps {
@@ -21,13 +28,15 @@ interface CaptionProps {
   /** The learner's functions that ran in the described row. */
   readonly calls: readonly string[];
   readonly codeLinks: CodeLinks | undefined;
+  /** The cause of the failure that ends a live run. A recorded run has its cause in the diagram. */
+  readonly endingCause: ShownCause | undefined;
   /** Shown below the failure that ends the run. */
   readonly afterEnding: ComponentChildren;
 }
 
 const CALLS_SHOWN_MAX = 2;
 
-/** Says what has just happened. It also explains the faulty call and the failure, when the cursor is on them. */
+/** Says what has just happened, or what failed and where. The rule and all other details are in one fold. */
 export function Caption({
   index,
   row,
@@ -36,18 +45,29 @@ export function Caption({
   isMoving,
   calls,
   codeLinks,
+  endingCause,
   afterEnding,
 }: CaptionProps): JSX.Element {
-  const { moments, ending, fault } = index.diagram;
+  const { moments, ending } = index.diagram;
   const { lines = [], prints = [], number, at = 0 } = moments[describedRow] ?? {};
   const sentence = sentenceOf(index, describedRow);
   const shownEnding = row === index.last ? ending : null;
-  const shownFault = fault?.moment === row ? fault : undefined;
+  const cause = (shownEnding && endingCause) ?? causeAt(index, row);
+  const facts: readonly Fact[] = [
+    ['Rule', shownEnding?.rule],
+    ['Expected', shownEnding?.expected],
+    ['Got', shownEnding?.got],
+    ...(cause?.facts ?? []),
+    ['Last event', shownEnding ? sentence : undefined],
+  ];
+  const hasFold =
+    shownEnding !== null || (!isMoving && describedRow === row && (lines.length > 0 || cause !== undefined));
+  const isPrinting = usePrinting();
   // A screen reader can't keep up with a moving run.
   const announcement = !isMoving || importanceOf(index, describedRow) === 3 ? sentence : '';
   return (
     <div
-      class={`cluster-caption${shownEnding || shownFault ? ' has-failure' : ''}`}
+      class={`cluster-caption${shownEnding || cause ? ' has-failure' : ''}`}
       tabIndex={0}
       role="group"
       aria-label="Last event"
@@ -55,33 +75,22 @@ export function Caption({
       <p class="unseen" aria-live="polite">
         {shownEnding ? `${sentence} ${shownEnding.summary}` : announcement}
       </p>
-      {shownEnding && (
+      {(shownEnding ?? cause) && (
         <div class="cluster-ending">
-          <p class="cluster-wrong">✗ {shownEnding.summary}</p>
-          <Facts
-            facts={[
-              ['Rule', shownEnding.rule],
-              ['Expected', shownEnding.expected],
-              ['Got', shownEnding.got],
-            ]}
-          />
-          {afterEnding}
+          {shownEnding && <p class="cluster-wrong">✗ {shownEnding.summary}</p>}
+          {cause && (
+            <p class="cluster-place">
+              <b>Where it goes wrong:</b> {cause.place}
+            </p>
+          )}
+          {shownEnding && afterEnding}
         </div>
       )}
-      {shownFault && (
-        <div class="cluster-ending">
-          <p class="cluster-wrong">Where it goes wrong: {shownFault.place}</p>
-          <Facts
-            facts={[
-              ['Your code', shownFault.did],
-              ['Reference', shownFault.should],
-            ]}
-          />
-        </div>
+      {!shownEnding && (
+        <p class="cluster-sentence" translate={false}>
+          {sentence}
+        </p>
       )}
-      <p class="cluster-sentence" translate={false}>
-        {sentence}
-      </p>
       {prints.map((line) => (
         <p class="cluster-print" translate={false}>
           {line.trim()}
@@ -92,9 +101,12 @@ export function Caption({
         {calls.slice(0, CALLS_SHOWN_MAX).map((name) => (
           <Call key={name} name={name} codeLinks={codeLinks} />
         ))}
-        {!isMoving && describedRow === row && lines.length > 0 && (
-          <details>
-            <summary>{number === undefined ? 'Details' : `Event ${number}`}</summary>
+        {hasFold && (
+          <details onToggle={revealContent} {...(isPrinting && shownEnding && { open: true })}>
+            <summary>
+              {shownEnding?.rule ? 'Rule and details' : number === undefined ? 'Details' : `Event ${number}`}
+            </summary>
+            <Facts facts={facts} />
             {lines.map((line) => (
               <p class={line.startsWith('  ') ? 'is-change' : undefined} translate={false}>
                 {line.trim()}
@@ -107,6 +119,21 @@ export function Caption({
   );
 }
 
+function revealContent({ currentTarget }: { readonly currentTarget: HTMLDetailsElement }): void {
+  if (currentTarget.open) currentTarget.querySelector('summary + *')?.scrollIntoView({ block: 'nearest' });
+}
+
+function causeAt({ diagram: { fault } }: DiagramIndex, row: number): ShownCause | undefined {
+  if (fault?.moment !== row || fault.place === undefined) return undefined;
+  return {
+    place: fault.place,
+    facts: [
+      ['Your code', fault.did],
+      ['Reference', fault.should],
+    ],
+  };
+}
+
 function Call({ name, codeLinks }: { readonly name: string; readonly codeLinks: CodeLinks | undefined }): JSX.Element {
   // The caption is rendered for every frame.
   const line = useMemo(() => codeLinks?.lineOf(name), [codeLinks, name]);
@@ -117,8 +144,8 @@ function Call({ name, codeLinks }: { readonly name: string; readonly codeLinks: 
   );
   if (line === undefined) return <span>{text}</span>;
   return (
-    <button type="button" class="cluster-link" onClick={() => codeLinks?.goToLine(line)}>
-      {text}, line {line}
+    <button type="button" class="cluster-link" title="Show it in the editor" onClick={() => codeLinks?.goToLine(line)}>
+      {text}
     </button>
   );
 }

@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { Caption, type CodeLinks } from './caption.tsx';
+import { Caption, type CodeLinks, type ShownCause } from './caption.tsx';
 import type { CodeMarks } from './code-marks.ts';
 import { frameAt } from './frame.ts';
 import { gridInputsAt } from '../../harness/diagram/grid-model.ts';
@@ -47,6 +47,8 @@ export interface ClusterViewProps {
   readonly keys?: Readonly<Record<string, () => void>>;
   /** Shown above the caption. */
   readonly notice?: ComponentChildren;
+  /** The cause of the failure that ends a live run. */
+  readonly endingCause?: ShownCause | undefined;
   /** Shown below the failure that ends the run. */
   readonly afterEnding?: ComponentChildren;
   /** The buttons below the time controls. */
@@ -192,6 +194,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             isMoving={isMoving}
             calls={marks?.functionsAt(describedRow) ?? []}
             codeLinks={codeLinks}
+            endingCause={props.endingCause}
             afterEnding={afterEnding}
           />
           {!selection && recentEvents}

@@ -1,3 +1,4 @@
+import { groupBy } from '../../support/group-by.ts';
 import type { FrameMessage } from './frame.ts';
 
 export interface Point {
@@ -9,8 +10,11 @@ export interface Point {
 export interface RingLayout {
   readonly centres: readonly Point[];
   readonly radius: number;
-  readonly middle: Point;
+  /** Where each node's role is written. */
+  readonly labelSides: readonly LabelSide[];
 }
+
+export type LabelSide = 'above' | 'below' | 'left' | 'right';
 
 export interface PlacedMessage extends Point {
   readonly message: FrameMessage;
@@ -20,12 +24,16 @@ export interface PlacedMessage extends Point {
 
 /** The room above and below the ring for a node's role. */
 const LABEL_HEIGHT = 26;
+/** The room for a node's timeout and halo, if its role is beside it. */
+const HALO_HEIGHT = 12;
+/** In a low area of this width, the roles of the upper and lower servers are beside them, which makes the ring rounder. */
+const SIDE_LABELS = { widthMin: 480, heightMax: 340, labelWidth: 88 };
 const RADIUS = { min: 22, max: 40 };
 const SIDE_MARGIN = 16;
 /** A wider ring would have links that are almost parallel. */
-const ASPECT_RATIO_MAX = 2.3;
+const ASPECT_RATIO_MAX = 1.7;
 /** A low ring still needs room for labels between its nodes. */
-const HALF_WIDTH_MIN = 170;
+const HALF_WIDTH_MIN = 140;
 /** Messages keep to the right of their link. */
 const LANE_OFFSET = 11;
 /** How far a message may be moved to make room, in pixels. */
@@ -38,20 +46,30 @@ export function layOutRing(isClient: readonly boolean[], width: number, height: 
   const serverCount = isClient.length - clientCount;
   const radius = radiusFor(height / (serverCount > 5 ? 11.5 : 9), width / (clientCount > 0 ? 18 : 15));
   const left = clientCount > 0 ? 2 * radius + 12 : 0;
-  const halfHeight = Math.max(0, height / 2 - radius - LABEL_HEIGHT);
+  const hasSideLabels = width >= SIDE_LABELS.widthMin && height <= SIDE_LABELS.heightMax;
+  const halfHeight = Math.max(0, height / 2 - radius - (hasSideLabels ? HALO_HEIGHT : LABEL_HEIGHT));
+  // The lowest of three servers are also the outermost.
+  const margin = hasSideLabels && serverCount === 3 ? SIDE_LABELS.labelWidth : SIDE_MARGIN;
   const halfWidth = Math.min(
-    (width - left) / 2 - radius - SIDE_MARGIN,
+    (width - left) / 2 - radius - margin,
     Math.max(HALF_WIDTH_MIN, halfHeight * ASPECT_RATIO_MAX),
   );
   const middle = { x: (width + left) / 2, y: height / 2 };
-  const servers = unitRing(serverCount).map(({ x, y }) => ({
+  const ring = unitRing(serverCount);
+  const servers = ring.map(({ x, y }) => ({
     x: middle.x + x * halfWidth,
     y: middle.y + y * Math.min(halfHeight, halfWidth * 1.25),
   }));
-  const clientX = Math.max(radius + 6, middle.x - halfWidth - 4 * radius);
+  const clientX = Math.max(radius + 6, middle.x - halfWidth - 5 * radius);
   const clientGap = Math.min((2 * halfHeight) / clientCount, 5 * radius);
   const clients = spread(clientCount, middle.y - halfHeight / 5, clientGap).map((y) => ({ x: clientX, y }));
-  return { centres: inNodeOrder(isClient, servers, clients), radius, middle };
+  const serverSides = ring.map(({ x, y }): LabelSide => {
+    if (hasSideLabels && Math.abs(y) > 0.55) return x > 0.01 ? 'right' : 'left';
+    return y < -0.01 ? 'above' : 'below';
+  });
+  const clientSides = clients.map(({ y }): LabelSide => (y < middle.y - 1 ? 'above' : 'below'));
+  const labelSides = inNodeOrder(isClient, serverSides, clientSides);
+  return { centres: inNodeOrder(isClient, servers, clients), radius, labelSides };
 }
 
 /** Puts the clients in a row above the servers, for servers that don't talk to each other. */
@@ -64,8 +82,9 @@ export function layOutRows(isClient: readonly boolean[], width: number, height: 
   const row = (count: number, y: number, gap: number): readonly Point[] =>
     spread(count, middle.x, gap).map((x) => ({ x, y }));
   const clients = row(clientCount, middle.y - halfHeight + radius / 2, width / (clientCount + 1.5));
-  const servers = row(serverCount, middle.y + halfHeight, width / serverCount);
-  return { centres: inNodeOrder(isClient, servers, clients), radius, middle };
+  const servers = row(serverCount, middle.y + (clientCount > 0 ? halfHeight : 0), width / serverCount);
+  const labelSides = isClient.map((is): LabelSide => (is ? 'above' : 'below'));
+  return { centres: inNodeOrder(isClient, servers, clients), radius, labelSides };
 }
 
 function radiusFor(...limits: readonly number[]): number {
@@ -77,13 +96,13 @@ function spread(count: number, centre: number, gap: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => centre + (i - (count - 1) / 2) * gap);
 }
 
-function inNodeOrder(
+function inNodeOrder<Item>(
   isClient: readonly boolean[],
-  servers: readonly Point[],
-  clients: readonly Point[],
-): readonly Point[] {
+  servers: readonly Item[],
+  clients: readonly Item[],
+): readonly Item[] {
   let [server, client] = [0, 0];
-  return isClient.map((is) => (is ? clients[client++] : servers[server++]) as Point);
+  return isClient.map((is) => (is ? clients[client++] : servers[server++]) as Item);
 }
 
 /** Returns points in clockwise order that span the square from −1 to 1. */
@@ -103,11 +122,7 @@ export function placeMessages(
   { centres, radius }: RingLayout,
   isDot: (message: FrameMessage) => boolean,
 ): readonly PlacedMessage[] {
-  const lanes = new Map<string, FrameMessage[]>();
-  for (const message of messages) {
-    const key = `${message.arrow.sender} ${message.arrow.receiver}`;
-    lanes.set(key, [...(lanes.get(key) ?? []), message]);
-  }
+  const lanes = groupBy(messages, ({ arrow }) => [`${arrow.sender} ${arrow.receiver}`]);
   const placed = [...lanes.values()].flatMap((lane) => {
     const { sender, receiver } = (lane[0] as FrameMessage).arrow;
     const [from, to] = [centres[sender], centres[receiver]];

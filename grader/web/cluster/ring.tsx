@@ -10,6 +10,7 @@ import {
   layOutRows,
   placeMessages,
   separateMessages,
+  type LabelSide,
   type PlacedMessage,
   type Point,
   type RingLayout,
@@ -84,7 +85,7 @@ export function Ring({ frame, client, actor, selection, isMoving, onSelect }: Ri
             <NodeButton
               key={node.id}
               node={node}
-              layout={layout}
+              labelSide={layout.labelSides[i] as LabelSide}
               centre={layout.centres[i] as Point}
               isActor={i === actor}
               isSelected={selection?.kind === 'node' && selection.node === i}
@@ -169,14 +170,14 @@ function Links({
 
 interface NodeButtonProps {
   readonly node: FrameNode;
-  readonly layout: RingLayout;
+  readonly labelSide: LabelSide;
   readonly centre: Point;
   readonly isActor: boolean;
   readonly isSelected: boolean;
   readonly onClick: () => void;
 }
 
-function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: NodeButtonProps): JSX.Element {
+function NodeButton({ node, labelSide, centre, isActor, isSelected, onClick }: NodeButtonProps): JSX.Element {
   const { id, role, standing, condition, era, eraName, timeout, isClient, isWriting, faulty } = node;
   const lastPart = eraName.slice(eraName.lastIndexOf(',') + 1).trim();
   const shortEra = lastPart.length <= ERA_LENGTH_MAX ? lastPart : lastPart.slice(lastPart.indexOf(' ') + 1);
@@ -205,7 +206,7 @@ function NodeButton({ node, layout, centre, isActor, isSelected, onClick }: Node
         </svg>
       )}
       <b>{id}</b> {shortEra !== '' && <small>{shortEra}</small>}{' '}
-      <span class={`ring-role ${centre.y < layout.middle.y - 1 ? 'is-above' : 'is-below'}`}>{caption}</span>{' '}
+      <span class={`ring-role is-${labelSide}`}>{caption}</span>{' '}
       {isWriting && <span class="ring-writing">writing</span>}
     </button>
   );

@@ -5,10 +5,9 @@ import type { Cause } from '../../harness/suite/outcome.ts';
 import type { PlaySetup, StartingPoint } from '../../play/play-setup.ts';
 import { causeView } from '../../report/views/cause-view.ts';
 import { escapeText } from '../../support/escape.ts';
-import type { CodeLinks } from '../cluster/caption.tsx';
+import type { CodeLinks, ShownCause } from '../cluster/caption.tsx';
 import { ClusterView } from '../cluster/cluster-view.tsx';
 import { useChanges } from '../cluster/hooks.ts';
-import { Facts } from '../cluster/values.tsx';
 import type { PlaySession } from './play-session.ts';
 import type { PathView } from '../../report/views/path-view.ts';
 import { PathPanel } from './path-panel.tsx';
@@ -123,12 +122,8 @@ export function PlayView({
             {shownNotice}
           </div>
         }
-        afterEnding={
-          <>
-            {cause && <CauseFacts cause={cause} isPuzzle={puzzle !== undefined} />}
-            {standIns && <p>{STAND_IN_CAVEAT}</p>}
-          </>
-        }
+        endingCause={cause ? shownCauseOf(cause, puzzle !== undefined) : undefined}
+        afterEnding={standIns && <p>{STAND_IN_CAVEAT}</p>}
       >
         {hasClock && <QuickActions session={session} />}
         <p class="play-footer">
@@ -165,14 +160,12 @@ export function PlayView({
 }
 
 /** A puzzle's code is not the learner's. */
-function CauseFacts({ cause, isPuzzle }: { readonly cause: Cause; readonly isPuzzle: boolean }): JSX.Element {
+function shownCauseOf(cause: Cause, isPuzzle: boolean): ShownCause {
   const { place, facts } = causeView(cause);
-  return (
-    <>
-      <p class="cluster-wrong">Where it goes wrong: {place}</p>
-      <Facts facts={facts.map(({ label, text }) => [isPuzzle && label === 'Your code' ? 'The bug' : label, text])} />
-    </>
-  );
+  return {
+    place,
+    facts: facts.map(({ label, text }) => [isPuzzle && label === 'Your code' ? 'The bug' : label, text]),
+  };
 }
 
 /** `difference` is null if the reference would do the same, and undefined if that is unknown. */

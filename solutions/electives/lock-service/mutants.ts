@@ -287,4 +287,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'keeps the sessions of only 1,024 clients',
+    step: 5,
+    edits: [
+      {
+        find: 'sessions.set(command.client,',
+        replace: 'if (sessions.size >= 1024) sessions.clear();\n  sessions.set(command.client,',
+      },
+    ],
+  },
 ];

@@ -401,4 +401,14 @@ export const mutants = [
       { find: 'changeOf(state) || state.configuration.index > state.commitIndex', replace: 'changeOf(state)' },
     ],
   },
+  {
+    about: 'never ends the catch-up of a server that lacked more than 128 entries',
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (matchIndex < round.target) return',
+        replace: 'if (Math.min(matchIndex, 128 * round.number) < round.target) return',
+      },
+    ],
+  },
 ];

@@ -260,4 +260,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'ignores a VIEW-CHANGE that is more than 100 views ahead',
+    step: 7,
+    edits: [
+      {
+        find: 'const highest = highestViewChanges(state);',
+        replace: 'if (message.view > state.view + 100) return;\n  const highest = highestViewChanges(state);',
+      },
+    ],
+  },
 ];

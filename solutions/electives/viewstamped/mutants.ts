@@ -256,4 +256,11 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'sends at most 1,024 operations to a recovering replica',
+    step: 6,
+    edits: [
+      { find: '{ ...response, log, commitNumber }', replace: '{ ...response, log: log.slice(-1024), commitNumber }' },
+    ],
+  },
 ];

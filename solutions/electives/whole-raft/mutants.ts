@@ -947,7 +947,7 @@ export const mutants = [
   },
   {
     about: 'rejects entries that begin inside its snapshot',
-    step: 3,
+    step: 5,
     // The code belongs to step 5, but the reference also takes snapshots in step 3's runs.
     checkpointEdits: [],
     edits: [{ find: 'prevLogIndex > lastIncludedIndex && termAt', replace: 'termAt' }],
@@ -1315,6 +1315,103 @@ export const mutants = [
     state.highestWritten = lastIndex(state);
     void ctx.persist();
   }`,
+      },
+    ],
+  },
+  {
+    about: 'commits what three servers store, even in a cluster of six or seven',
+    step: 2,
+    edits: [
+      { find: 'if (isMajority(copies, ctx)) return', replace: 'if (copies >= 3 || isMajority(copies, ctx)) return' },
+    ],
+  },
+  {
+    about: 'sends only heartbeats to a follower that is more than 1,000 entries behind',
+    step: 2,
+    edits: [
+      {
+        find: 'const prevLogIndex = (state.nextIndex[peer] ?? 1) - 1;',
+        replace: `const isFarBehind = lastIndex(state) - (state.matchIndex[peer] ?? 0) > 1000;
+  if (isFarBehind) state.nextIndex[peer] = lastIndex(state) + 1;
+  const prevLogIndex = (state.nextIndex[peer] ?? 1) - 1;`,
+      },
+      {
+        find: 'if (rpc.prevLogIndex <= matched) return;',
+        replace: 'if (rpc.prevLogIndex <= matched || lastIndex(state) - matched > 1000) return;',
+      },
+    ],
+  },
+  {
+    about: 'forgets the oldest waiting client when more than 100 wait',
+    step: 2,
+    edits: [
+      {
+        find: 'state.waiting.set(lastIndex(state) + 1, ctx.request as RequestId);',
+        replace:
+          'state.waiting.set(lastIndex(state) + 1, ctx.request as RequestId);\n  state.waiting.delete(lastIndex(state) - 99);',
+      },
+    ],
+  },
+  {
+    about: 'waits for its write, and then acknowledges the entries in the term that it has reached meanwhile',
+    design: 'handlers',
+    step: 3,
+    edits: [
+      {
+        find: "send(from, { type: 'accepted', term, matchIndex }, ctx); commitUpTo(",
+        replace: `const acknowledge = () => send(from, { type: 'accepted', term: state.term, matchIndex }, ctx);
+  if (entries.length > 0) void ctx.persist().then(acknowledge);
+  else acknowledge();
+  commitUpTo(`,
+      },
+    ],
+  },
+  {
+    about: 'delays an acknowledgement, and sends it in the term that it has reached meanwhile',
+    design: 'handlers',
+    step: 3,
+    edits: [
+      {
+        find: "send(from, { type: 'accepted', term, matchIndex }, ctx); commitUpTo(",
+        replace: `void ctx.after(1).then(() => send(from, { type: 'accepted', term: state.term, matchIndex }, ctx));
+  commitUpTo(`,
+      },
+    ],
+  },
+  {
+    about: 'keeps only the latest 1,024 sessions',
+    step: 4,
+    edits: [
+      {
+        find: 'machine.sessions.set(request.clientId, { seq: request.seq, reply });',
+        replace: `machine.sessions.set(request.clientId, { seq: request.seq, reply });
+  if (machine.sessions.size > 1024) machine.sessions.delete(machine.sessions.keys().next().value as string);`,
+      },
+    ],
+  },
+  {
+    about: 'saves an installed snapshot in one write, and discards its old log in the next',
+    step: 5,
+    edits: [
+      {
+        find: 'replaceSnapshot(state, snapshot, ctx); restoreSnapshot(state);',
+        replace: `const previous = state.snapshot;
+    state.snapshot = snapshot;
+    void ctx.persist();
+    state.snapshot = previous;
+    replaceSnapshot(state, snapshot, ctx);
+    restoreSnapshot(state);`,
+      },
+    ],
+  },
+  {
+    about: 'as the leader, saves its shortened log in one write, and its snapshot in the next',
+    step: 5,
+    edits: [
+      {
+        find: 'state.snapshot = snapshot; void ctx.persist();',
+        replace:
+          "if (state.role === 'leader') void ctx.persist();\n  state.snapshot = snapshot;\n  void ctx.persist();",
       },
     ],
   },

@@ -9,7 +9,7 @@ export const checkpoints = [
     shows: [
       /RequestVote\(term 5, last entry 2 of term 3\).*has entry 2 of term 2, and S5 doesn’t/,
       /S5 is the leader of term 5, but lacks entry 2 of term 2/,
-      /S5, the leader of term 3, .* appends entry 2/,
+      /S5, the leader of term 3, appends entry 2 of term 3/,
     ],
   },
 ];

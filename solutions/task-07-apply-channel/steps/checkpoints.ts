@@ -14,7 +14,7 @@ export const checkpoints = [
       },
       { find: 'updateSession(state, entry.command, result);', replace: '' },
     ],
-    shows: [/S1, [^#]* to cas x 0→1 \(c1, request 1\).*S2, [^#]* to cas x 0→1 \(c1, request 1\)/],
+    shows: [/S1 appends [^#]*cas x 0→1 \(c1, request 1\).*S2 appends [^#]*cas x 0→1 \(c1, request 1\)/],
   },
   {
     step: 1,

@@ -19,7 +19,7 @@ export const checkpoints = [
   if (replica === ctx.primaryOf(view)) return;`,
       },
     ],
-    shows: [/S\d prepared \w+ for sequence number \d of view 0, but S\d prepared/, /7 servers/],
+    shows: [/S\d prepared \w+ for sequence number \d of view 0, but S\d prepared/, /A quorum is 5/],
   },
   {
     step: 3,

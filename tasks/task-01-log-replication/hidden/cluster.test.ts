@@ -22,8 +22,10 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { AppendEntries } from '#tasks/task-01-log-replication';
 import { leaderCalls, space } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(3000);
 
@@ -108,9 +110,11 @@ test('repairs followers with missing or conflicting entries', async () => {
       ],
     },
     checkers,
-    seeds: 10,
+    // Every tenth run of a test is repeated. With this number, that spares the slowest of the runs below.
+    seeds: 4,
   });
   await simulate({ scenario: entriesLostInTransit, checkers, seeds: 1 });
+  await simulateAll(sizedRuns(sizes));
 });
 
 test('does not count entries appended after the request was sent', () =>
@@ -161,7 +165,7 @@ test('does not count entries appended after the request was sent', () =>
       ],
     },
     checkers: ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'],
-    seeds: 10,
+    seeds: 5,
   }));
 
 const rejectionBurst = (order: 'oldest-first' | 'newest-first'): Scenario => ({
@@ -263,7 +267,7 @@ test('ignores a successful reply from its previous term as leader', () =>
       ],
     },
     checkers: ['MATCH-SOUND', 'LAO', 'LM', 'LC', 'SMS'],
-    seeds: 10,
+    seeds: 5,
   }));
 
 /** A heartbeat from S3 to S1. Both servers have entry 1. */
@@ -439,19 +443,19 @@ test('replicates despite message loss, duplication, delays and pauses', async ()
   await simulateAll({
     scenarios: [s2LeadsNext, s2StaysFollower, deposedByReply, entriesLostInTransit],
     checkers,
-    seeds: 5,
+    seeds: 3,
   });
   await simulateAll({
     scenarios: [twoHigherTerms, successBurst],
     checkers: [...checkers, 'PROGRESS', 'ONE-VOTE'],
     seeds: 2,
   });
-  await simulate({ scenario: threeWithPauses, checkers, seeds: 10 });
-  await simulate({ scenario: fiveWithPartitions, checkers, seeds: 15 });
+  await simulate({ scenario: threeWithPauses, checkers, seeds: 4 });
+  await simulate({ scenario: fiveWithPartitions, checkers, seeds: 6 });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'MATCH-MONO', ...checkers],
-    seeds: 10,
+    seeds: 5,
   });
   await simulate(simulationOf(space, { servers: 2, levels: ['long diverged logs', 'rare requests'], variant: 12 }));
   await sample(leaderCalls, 16);

@@ -30,6 +30,7 @@ import {
   resetsProgress,
   sendsNewEntry,
 } from './leader-checks.ts';
+import { sizes } from './sizes.ts';
 
 type Check = NonNullable<RowStep['check']>;
 
@@ -216,4 +217,7 @@ export const space: ConfigurationSpace = {
   },
 };
 
-export const targets: readonly FuzzTarget[] = [leaderCalls, swarm(space, { converges: true, outlasts: true })];
+export const targets: readonly FuzzTarget[] = [
+  leaderCalls,
+  swarm(space, { converges: true, outlasts: true, sizes: [sizes] }),
+];

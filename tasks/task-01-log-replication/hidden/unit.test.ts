@@ -76,6 +76,15 @@ interface Example {
   readonly because: string;
 }
 
+/** The reasons for `wellFormed`, which rows about other rules check too. */
+const messageReasons = {
+  'malformed-message': 'Every AppendEntries has the leader’s currentTerm, id and commitIndex, and an array of entries.',
+  'prev-index-outside-log': 'prevLogIndex is the index of an entry in the leader’s log as it is now, or 0.',
+  'wrong-prev-term': 'prevLogTerm is the term of the entry at prevLogIndex, or 0 at the start of the log.',
+  'wrong-entries':
+    'A message may carry only some of the missing entries, but they must follow prevLogIndex in the leader’s log.',
+};
+
 /** Builds a row that calls `becomeLeader` on S1 and then the example's calls. */
 function row({
   name,
@@ -97,6 +106,7 @@ function row({
     ...(leaves && { leaves }),
     check: allOf(...checks),
     because,
+    reasons: messageReasons,
   };
 }
 

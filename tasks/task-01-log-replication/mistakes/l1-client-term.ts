@@ -18,7 +18,7 @@ export const mistake: Mistake = {
   why: 'The client’s message already looks like an entry, so the code stores it unchanged. Or the code trusts the client’s term because it looks newer.',
   fix: 'Build the entry yourself: the client’s command, and your own currentTerm.',
   hints: [
-    'Which parts of a new entry may the client decide?',
+    'Where does your code get the term of a new entry? Is that always the term that you lead?',
     'An entry has the term in which the leader received it. Index and term together must identify one entry across the whole cluster (Raft §5.3; Fig. 2, log[]).',
     'Build the entry from two fields: state.currentTerm and message.command. Don’t copy or spread anything else from the message.',
   ],

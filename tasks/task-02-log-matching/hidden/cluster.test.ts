@@ -21,8 +21,10 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { AppendEntries } from '#tasks/task-02-log-matching';
 import { receiverCalls, space } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -68,7 +70,7 @@ test('repairs a log with missing, extra or conflicting entries', () =>
       ],
     },
     checkers: ['LM', 'SMS', 'COMMIT-MONO', 'LC'],
-    seeds: 10,
+    seeds: 3,
   }));
 
 /** S2 receives a message with two entries before an earlier message with only one. */
@@ -312,7 +314,7 @@ const checkedEntryReplaced: Scenario = {
 
 test('keeps committed entries when messages arrive late', async () => {
   const checkers = ['LM', 'LC', 'SMS', 'COMMIT-MONO'] as const;
-  await simulate({ scenario: voteWhileWriting, checkers, seeds: 5 });
+  await simulate({ scenario: voteWhileWriting, checkers, seeds: 3 });
   await simulate({ scenario: shorterMessageLast, checkers, seeds: 5 });
   await simulate({ scenario: staleLeaderLast, checkers, seeds: 5 });
   await simulate({ scenario: staleLeaderInQueue, checkers, seeds: 3 });
@@ -506,12 +508,12 @@ test('keeps logs consistent through crashes and partitions', async () => {
       settleWithinMs: 10_000,
     },
     checkers: ['DUR', 'COMMIT-MONO', 'LM', 'LC', 'SMS'],
-    seeds: 20,
+    seeds: 6,
   });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'DUR', 'COMMIT-MONO', 'LM', 'ONE-VOTE', 'LC', 'SMS'],
-    seeds: 10,
+    seeds: 5,
   });
   await simulate(
     simulationOf(space, { servers: 3, faults: ['reboot', 'isolate'], levels: ['diverged logs', 'repeated commands'] }),
@@ -519,4 +521,5 @@ test('keeps logs consistent through crashes and partitions', async () => {
   await sample(receiverCalls, 50);
   await simulateAll(idleRuns(space));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

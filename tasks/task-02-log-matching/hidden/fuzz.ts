@@ -22,6 +22,7 @@ import {
 import { checkFields, checkPersisted } from '#harness/unstable';
 import type { AppendEntries, RaftState } from '#tasks/task-02-log-matching';
 import { appendFromLog } from './messages.ts';
+import { sizes } from './sizes.ts';
 
 /** Checks one call against the steps for an AppendEntries receiver in Raft Fig. 2. */
 function checkReceiver(message: AppendEntries, outcome: StepOutcome): Problem | undefined {
@@ -178,4 +179,7 @@ export const receiverCalls: FuzzTarget = property({ rule: raftRules.receiver, ro
 
 export const space: ConfigurationSpace = raftCoreSpace(['DUR', 'TERM-DUR', 'MATCH-SOUND', 'REPLIES']);
 
-export const targets: readonly FuzzTarget[] = [receiverCalls, swarm(space, { converges: true, outlasts: true })];
+export const targets: readonly FuzzTarget[] = [
+  receiverCalls,
+  swarm(space, { converges: true, outlasts: true, sizes: [sizes] }),
+];

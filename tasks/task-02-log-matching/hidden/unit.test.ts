@@ -52,6 +52,18 @@ function row({
     ...(leaves && { leaves }),
     ...(check && { check }),
     ...reason,
+    reasons: {
+      term: 'Every reply carries the server’s currentTerm, after the server has adopted any higher term.',
+      ...(success &&
+        (leaves ?? check) && {
+          success:
+            'The term is not stale, and the logs match at prevLogIndex, so the follower must accept the message.',
+        }),
+      ...(!success &&
+        check && {
+          log: 'A rejected message must not store entries, or delete any that don’t conflict with the leader’s log.',
+        }),
+    },
   };
 }
 

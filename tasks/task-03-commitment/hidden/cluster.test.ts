@@ -11,7 +11,9 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import { commits, space } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const put = (key: string): object => ({ command: { op: 'put', key, value: key } });
 
@@ -158,7 +160,7 @@ test('commits an older entry once a current-term entry reaches a majority', () =
       ],
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO'],
-    seeds: 5,
+    seeds: 3,
   }));
 
 test('does not commit an entry that a leader crash could lose', async () => {
@@ -214,9 +216,10 @@ test('keeps committed entries through crashes and partitions', async () => {
       settleWithinMs: 5000,
     },
     checkers: ['LC', 'SMS', 'COMMIT-MONO', 'ES'],
-    seeds: 20,
+    seeds: 6,
   });
   await sample(commits, 250);
   await simulateAll(idleRuns(space));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

@@ -17,6 +17,7 @@ import {
   type Row,
 } from '#harness/suite';
 import type { CommitView, Index, QuorumView, Term } from '#tasks/task-03-commitment';
+import { sizes } from './sizes.ts';
 
 /** A correct solution may visit every index once per server, so this index stays far below 2^31. */
 const LARGE_INDEX = 70_000;
@@ -93,4 +94,8 @@ export const commits: FuzzTarget = property({ rule: raftRules.commitment, row: c
 
 export const space: ConfigurationSpace = raftCoreSpace([]);
 
-export const targets: readonly FuzzTarget[] = [quorums, commits, swarm(space, { converges: true, outlasts: true })];
+export const targets: readonly FuzzTarget[] = [
+  quorums,
+  commits,
+  swarm(space, { converges: true, outlasts: true, sizes: [sizes] }),
+];

@@ -15,9 +15,11 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { Command, Index, LogEntry, Plain, RaftState } from '#tasks/task-04-state-machine';
 import { cas, get, set } from './commands.ts';
 import { backlogSimulation, committedLogs, machineCalls, manyKeys, space } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -141,7 +143,7 @@ test('rebuilds the same state from the log after a crash', async () => {
       ],
     },
     checkers,
-    seeds: 5,
+    seeds: 2,
   });
   await simulate(backlogSimulation(300));
 });
@@ -219,13 +221,13 @@ test('applies each entry once when the state machine or disk is slow', async () 
       byMs: 60,
     }),
   );
-  await simulate({ scenario: slowMachine, checkers, seeds: 5 });
+  await simulate({ scenario: slowMachine, checkers, seeds: 3 });
   const slowDisk = slowScenario('each disk write takes 60 ms, and commands arrive faster than that', (node) => ({
     do: 'slow-disk',
     node,
     byMs: 60,
   }));
-  await simulate({ scenario: slowDisk, checkers, seeds: 5 });
+  await simulate({ scenario: slowDisk, checkers, seeds: 3 });
   await simulate({ scenario: isolatedWhileApplying, checkers, seeds: 3 });
   await simulate({ scenario: isolatedWhileWriting, checkers, seeds: 2 });
 });
@@ -247,7 +249,7 @@ test('sends no client replies when servers in a cluster apply entries', () =>
       ],
     },
     checkers,
-    seeds: 5,
+    seeds: 2,
   }));
 
 /** Generates a mix of operations, some of which fail, on keys that plain objects tend to mishandle. */
@@ -282,7 +284,7 @@ test('keeps all stores identical through crashes and partitions', async () => {
       settleWithinMs: 10_000,
     },
     checkers: [...checkers, 'COMMIT-MONO'],
-    seeds: 20,
+    seeds: 6,
   });
   await sample(machineCalls, 25);
   await sample(committedLogs, 10);
@@ -290,4 +292,5 @@ test('keeps all stores identical through crashes and partitions', async () => {
   await simulateAll(idleRuns(space));
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow machines'] }));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

@@ -26,6 +26,7 @@ import { checkFields } from '#harness/unstable';
 import type { Command, Index, LogEntry, RaftState } from '#tasks/task-04-state-machine';
 import { apply, describeMismatch, get, matchesExpected, set, wrongPartOf, type Step } from './commands.ts';
 import { ModelStore } from './model-store.ts';
+import { sizes } from './sizes.ts';
 
 function checkResult(
   index: Index,
@@ -277,5 +278,5 @@ export const targets: readonly FuzzTarget[] = [
   manyKeys,
   committedLogs,
   backlogs,
-  { ...swarm(space, { converges: true, outlasts: true }), weight: 3 },
+  { ...swarm(space, { converges: true, outlasts: true, sizes: [sizes] }), weight: 3 },
 ];

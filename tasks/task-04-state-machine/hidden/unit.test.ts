@@ -270,6 +270,10 @@ const logRow = ({
     leaves: { lastApplied: steps.length, commitIndex: commits.at(-1) ?? 0, log: logWith(commands) },
     check: reportsApplied(steps),
     because,
+    reasons: {
+      commitIndex: 'Applying entries advances lastApplied. It must not change commitIndex.',
+      log: 'Applying an entry must not modify the log. Other servers, and this one after a restart, apply the same entries.',
+    },
   };
 };
 

@@ -22,9 +22,9 @@ export const mistake: Mistake = {
   why: 'The loop looks as if nothing can interrupt it. But at each await, a heartbeat may arrive and call applyCommitted again.',
   fix: 'Let only one call apply entries at a time. A second call should either return immediately, or wait for the first call and then reread lastApplied.',
   hints: [
-    'The state machine takes a second to apply entry 5. Meanwhile entry 6 is committed, and applyCommitted is called again. What is lastApplied at that moment?',
+    'Your code is waiting in the middle of entry 5, and applyCommitted is called again. What is lastApplied at that moment, and which entry does the second call apply?',
     'Entries are applied one by one, in log order: the entry after lastApplied, then the next (Raft Fig. 2, rules for all servers). Two loops that read the same lastApplied break that order.',
-    'Use a flag in state.own: return immediately if it is set, and otherwise set it before the first await. Reread commitIndex in each iteration, and clear the flag at the end. Or put the whole loop inside ctx.runExclusive, and read lastApplied only there.',
+    'Let only one call apply entries at a time. Use a flag in state.own: return immediately if it is set, and otherwise set it before the first await. Check for more entries after each one, and clear the flag at the end. Or put the whole loop inside ctx.runExclusive, and read lastApplied only there.',
   ],
   source: 'Raft Fig. 2 (rules for all servers)',
   step: 2,

@@ -42,6 +42,12 @@ export const mistake: Mistake = {
     'All servers execute the same commands in the same order, and must get the same results (Raft §2). A failure is one of those results.',
     'If a cas fails or the operation is unknown, applyCommand should count the entry as applied and return ok: false with an error message. Treat that result like any other: don’t throw, stop, skip it or try again.',
   ],
+  fixes: {
+    applyCommand:
+      'If a cas fails or the operation is unknown, return ok: false with an error message. Don’t throw. If your store counts the commands that it has run, count a failed one too.',
+    applyCommitted:
+      'Treat a failed command like any other: raise lastApplied, report its result with ctx.apply, and go on to the next entry. Don’t stop, skip it or try again. The failure must reach you as a result with ok: false, not as an exception.',
+  },
   source: 'Raft §2, Fig. 2 (rules for all servers)',
   step: 1,
   affects: ['applyCommand', 'applyCommitted'],

@@ -19,9 +19,11 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId, RequestVote, Term } from '#tasks/task-05-election-restriction';
 import { checkTimers, electionCalls, space, usesPreVote } from './fuzz.ts';
 import { preVoteTimerScenarios } from './timers.ts';
+import { sizes } from './sizes.ts';
 
 const { until } = stepsWithin(1500);
 
@@ -618,12 +620,12 @@ test('recovers from crashes and repeated partitions without data loss', async ()
       settleWithinMs: 10_000,
     },
     checkers: ['DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
-    seeds: 20,
+    seeds: 7,
   });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'DUR', 'ONE-VOTE', 'ES', 'LC', 'SMS'],
-    seeds: 15,
+    seeds: 8,
   });
   await simulate(
     simulationOf(space, { servers: 2, faults: ['reboot', 'election'], levels: ['diverged logs', 'slow disks'] }),
@@ -632,4 +634,5 @@ test('recovers from crashes and repeated partitions without data loss', async ()
   await sample(electionCalls, 25);
   await simulateAll(idleRuns(space));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

@@ -22,6 +22,7 @@ import type { RaftState } from '#tasks/task-05-election-restriction';
 import { drawLogEnd, ElectionScript } from './election-script.ts';
 import { timerScenarios } from './timers.ts';
 import { asksForPreVotes, campaign, compareRow, deliverPreVoteReply, requirePreVotes, voteRequest } from './votes.ts';
+import { sizes } from './sizes.ts';
 
 const rule = raftRules.elections;
 
@@ -102,5 +103,5 @@ export const targets: readonly FuzzTarget[] = [
   electionCalls,
   logComparisons,
   timers,
-  swarm(space, { converges: true, outlasts: true }),
+  swarm(space, { converges: true, outlasts: true, sizes: [sizes] }),
 ];

@@ -168,6 +168,15 @@ function row({ name, initialState, message, voteGranted, leaves, check, ...reaso
     ...(leaves && { leaves }),
     ...(check && { check }),
     ...reason,
+    reasons: {
+      currentTerm:
+        'A server adopts the term of a request if it is higher, whether or not it grants its vote. Otherwise it keeps its term.',
+      term: 'Every reply carries the server’s currentTerm, after the server has adopted any higher term.',
+      ...(check === persistsBeforeReply && {
+        voteGranted:
+          'A server grants one vote per term, and only to a candidate whose log is at least as up-to-date as its own.',
+      }),
+    },
   };
 }
 

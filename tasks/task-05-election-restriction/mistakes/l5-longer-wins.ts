@@ -20,6 +20,12 @@ export const mistake: Mistake = {
     'The log with the higher last term is more up-to-date. Length only breaks a tie between equal last terms (Raft §5.4.1).',
     'If the last terms differ, return whether the candidate’s is higher. Compare lastLogIndex only if they are equal.',
   ],
+  fixes: {
+    isUpToDate:
+      'If the last terms differ, return whether the candidate’s is higher. Compare lastLogIndex only if they are equal.',
+    onRequestVote:
+      'Let isUpToDate compare the logs, instead of comparing their lengths here. Pass it the request’s lastLogIndex and lastLogTerm, and the index and term of your own last entry.',
+  },
   source: 'Raft §5.4.1',
   step: 5,
   affects: ['isUpToDate', 'onRequestVote'],

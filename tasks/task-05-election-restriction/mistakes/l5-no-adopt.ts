@@ -23,10 +23,16 @@ export const mistake: Mistake = {
   why: 'The code checks the log first and returns early, before it looks at the term. Or it ignores a reply that grants no vote, including that reply’s term.',
   fix: 'Adopt a higher term first, on every request and every reply. Check the log and the vote after that.',
   hints: [
-    'A candidate in term 9 requests your vote, but its log is too short. What is your term now, and which term will your next election use?',
-    'A server that sees a higher term in any request or reply adopts that term and becomes a follower (Raft Fig. 2, rules for all servers; §5.1). This also applies to requests that it rejects.',
-    'Compare the terms first, in every handler that gets one. On a higher term, update currentTerm, clear votedFor and become a follower. Reply with the new term.',
+    'A message from term 9 arrives while you are in term 4. Is there a path through your code, such as a rejection or an early return, that leaves you in term 4?',
+    'A server that sees a higher term in any request or reply adopts that term, whatever its role (Raft Fig. 2, rules for all servers; §5.1). This also applies to requests that it rejects.',
+    'Compare the terms first, in every handler that gets one, and in every role. Adopt a higher term before any other check can return: update currentTerm and clear votedFor.',
   ],
+  fixes: {
+    onRequestVote:
+      'Compare the terms first, in every role. If message.term is higher, adopt it and clear votedFor, before you look at the logs. Reply with the new term, even if you reject the candidate.',
+    onVoteReply:
+      'Compare reply.term with currentTerm first, before you check the role or the vote. If it is higher, become a follower in that term, clear votedFor and leaderId, and persist. Do this even if you are no longer a candidate.',
+  },
   source: 'Raft §5.1, Fig. 2 (rules for all servers)',
   step: 1,
   affects: ['onRequestVote', 'onVoteReply'],

@@ -13,6 +13,8 @@ interface Example {
   readonly because: string;
 }
 
+export const waitingReasons = { waiting: 'A client stays in state.waiting until it gets its reply, and no longer.' };
+
 export function appliedRow({ name, state, applied, check, because }: Example): Row {
   return {
     name,
@@ -23,6 +25,7 @@ export function appliedRow({ name, state, applied, check, because }: Example): R
     }),
     check,
     because,
+    reasons: waitingReasons,
   };
 }
 

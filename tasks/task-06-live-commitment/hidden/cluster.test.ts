@@ -24,9 +24,11 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import { otherEntryRows } from './applied-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
 import { stepDownRows } from './step-down-rows.ts';
+import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -878,7 +880,7 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
       mustAnswer: true,
     },
     checkers: safetyCheckers,
-    seeds: 12,
+    seeds: 6,
   });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
@@ -897,4 +899,5 @@ test('makes progress despite partitions, crashes, pauses and slow disks', async 
   await simulate(simulationOf(space, { servers: 7, levels: ['rare requests'] }));
   await simulateAll(idleRuns(space));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

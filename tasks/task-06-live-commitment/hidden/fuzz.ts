@@ -24,6 +24,7 @@ import {
 } from '#harness/suite';
 import type { Applied, ApplyResult, NodeId } from '#tasks/task-06-live-commitment';
 import { expectReplies, expectWaiting, unknownOutcome, waiter, type ClientReply } from './judges.ts';
+import { sizes } from './sizes.ts';
 
 const checkers = [
   'ROLES',
@@ -193,7 +194,7 @@ export const oneReplyEach = property({ rule: raftRules.answers, row: leadershipR
 export const noEarlyReply = property({ rule: raftRules.answers, row: proposalsRow, weight: 1 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, searches: true, outlasts: true }), weight: 3 },
+  { ...swarm(space, { converges: true, searches: true, outlasts: true, sizes: [sizes] }), weight: 3 },
   timelyCommits,
   oneReplyEach,
   noEarlyReply,

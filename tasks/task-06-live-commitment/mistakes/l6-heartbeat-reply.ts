@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'A new leader is elected, one follower lacks ten entries, and no client sends anything. How does the leader find out?',
     'A heartbeat is a normal AppendEntries. The follower runs the consistency check, and after a rejection the leader lowers nextIndex and retries (Raft §5.3, Fig. 2).',
-    'Remove the special case for requests without entries. Hand their replies to takeReply too.',
+    'Pass the reply to a heartbeat to takeReply, like any other reply. Make no special case for a request without entries.',
   ],
   source: 'Raft §5.3, Fig. 2',
   step: 3,

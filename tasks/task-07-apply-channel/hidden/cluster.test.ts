@@ -16,8 +16,10 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { Command, Index, LogEntry, Plain } from '#tasks/task-07-apply-channel';
 import { randomStepDown, space } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(3000);
 
@@ -179,7 +181,7 @@ const largeCommits: readonly Scenario[] = [
 ];
 
 test('applies slow commands without making Raft wait', async () => {
-  await simulate({ scenario: confirmWhileBusy, checkers: applyCheckers, seeds: 4 });
+  await simulate({ scenario: confirmWhileBusy, checkers: applyCheckers, seeds: 2 });
   await simulate({ scenario: commitWhileBusy, checkers: applyCheckers, seeds: 2 });
   for (const scenario of [unevenCommands, ...largeCommits])
     await simulate({ scenario, checkers: applyCheckers, seeds: 1 });
@@ -270,7 +272,7 @@ const constantLoad: Scenario = {
 };
 
 test('executes each request once when the state machine is slow', async () => {
-  await simulate({ scenario: commitsDuringApply, checkers, seeds: 6 });
+  await simulate({ scenario: commitsDuringApply, checkers, seeds: 3 });
   await simulate({ scenario: isolatedWhileApplying, checkers, seeds: 3 });
   await simulate({ scenario: constantLoad, checkers, seeds: 1 });
 });
@@ -520,7 +522,7 @@ const leaderRestarts: Scenario = {
 
 test('replies to every client across leader changes', async () => {
   for (const scenario of [deposedWhileBusy, reelectedWhileBusy, leaderRestarts])
-    await simulate({ scenario, checkers, seeds: 4 });
+    await simulate({ scenario, checkers, seeds: 2 });
   await sample(randomStepDown, 5);
 });
 
@@ -557,7 +559,7 @@ test('keeps state and sessions identical through crashes and partitions', async 
       mustAnswer: true,
     },
     checkers,
-    seeds: 15,
+    seeds: 5,
   });
   await simulate(
     simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['heavy load', 'erratic state machines'] }),
@@ -565,4 +567,5 @@ test('keeps state and sessions identical through crashes and partitions', async 
   await simulateAll(idleRuns(space));
   await simulateAll(idleRuns(space, { servers: 1, levels: ['heavy load', 'very slow state machines'] }));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

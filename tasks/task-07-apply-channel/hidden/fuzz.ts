@@ -40,6 +40,7 @@ import {
   type ExpectedReply,
   type ExpectedResult,
 } from './judges.ts';
+import { sizes } from './sizes.ts';
 
 const checkers = ['APPLY-ORDER', 'RESULT', 'REPLICAS', 'SMS', 'ANSWER', 'REFUSAL', 'COMMIT-MONO', 'LAO', 'LM'];
 
@@ -298,7 +299,7 @@ export const randomSnapshot: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, outlasts: true }), weight: 8 },
+  { ...swarm(space, { converges: true, outlasts: true, sizes: [sizes] }), weight: 8 },
   timelyCommits,
   randomCommits,
   randomBacklog,

@@ -67,6 +67,13 @@ const logOf = (commands: readonly Command[], term: Term = 2): LogEntry[] =>
   commands.map((command) => ({ term, command }));
 
 /** Builds a row that runs the example on a follower, where no client waits. */
+/** The reasons for the checks that every example of applying includes. */
+const applyReasons = {
+  lastApplied: 'lastApplied is the index of the last entry that was applied, whatever its result.',
+  waiting: 'A client leaves state.waiting when it gets its reply.',
+  'no-reply': 'When an entry is applied, its waiting client gets the result, whatever that is.',
+};
+
 const followerRow = ({ name, tags = [], log, commits = [log.length], results, because }: Example): Row => ({
   name: `${name} (on a follower)`,
   tags: [...tags, 'at-follower'],
@@ -74,6 +81,7 @@ const followerRow = ({ name, tags = [], log, commits = [log.length], results, be
   calls: commits.map(commitTo),
   check: allOf(applies(logOf(log), results), expectReplies([])),
   because,
+  reasons: applyReasons,
 });
 
 /** Builds a row that runs the example on a leader, with a client waiting for each entry. */
@@ -94,6 +102,7 @@ const leaderRow = ({ name, tags = [], log, commits = [log.length], results, beca
     removesAnswered,
   ),
   because,
+  reasons: applyReasons,
 });
 
 const followerAndLeaderRows = (example: Example): readonly Row[] => [followerRow(example), leaderRow(example)];

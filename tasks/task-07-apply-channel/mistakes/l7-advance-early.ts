@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'The state machine needs a second to apply entry 5. During that second, a snapshot copies the state machine and lastApplied. What is missing from the snapshot?',
     'lastApplied must cover only entries that the state machine has finished (Raft Fig. 2, volatile state). A snapshot replaces the log up to lastApplied (Raft §7), so it must include all those entries.',
-    'Move the line that sets lastApplied to after the await, next to ctx.apply. To track which entry to queue next, use the end of your queue or a field in state.own.',
+    'Set lastApplied only after the state machine has finished the entry, next to ctx.apply. If you queue entries, track the next one to queue by the end of your queue, or in a field in state.own.',
   ],
   source: 'Raft Fig. 2 (volatile state), §7',
   step: 1,

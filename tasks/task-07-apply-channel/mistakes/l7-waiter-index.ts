@@ -12,6 +12,12 @@ export const mistake: Mistake = {
     'Index and term together identify an entry (Raft §5.3, Log Matching), and a new leader may overwrite an uncommitted entry. A client without a result must retry (Raft §8), so tell it that the outcome is unknown.',
     'Match waiting clients by term as well as by index. A different term at that index means that the client’s entry was overwritten. In onSteppedDown, reply { ok: false, error: "unknown" } to each waiting client, and remove it from state.waiting.',
   ],
+  fixes: {
+    onCommitAdvanced:
+      'Send an applied entry’s result only to a waiter with the same index and the same term. A different term at that index means that the client’s entry was replaced, so reply { ok: false, error: "unknown" } instead. Remove each waiter that gets a reply.',
+    onSteppedDown:
+      'In onSteppedDown, reply { ok: false, error: "unknown" } to every waiting client, whether or not a new leader is known. Then empty state.waiting.',
+  },
   source: 'Raft §5.3, §8',
   step: 2,
   affects: ['onCommitAdvanced', 'onSteppedDown'],

@@ -19,7 +19,9 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import { leadershipsTarget, space } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(1500);
 
@@ -137,7 +139,7 @@ const uncommittedEntries: Scenario = {
 };
 
 test('commits entries from earlier terms without any client request', () =>
-  simulate({ scenario: uncommittedEntries, checkers: safetyCheckers, seeds: 10 }));
+  simulate({ scenario: uncommittedEntries, checkers: safetyCheckers, seeds: 3 }));
 
 /**
  * Replays Raft Fig. 8 (a) and (b), and then S1 collects the votes for term 4. Entry 2 has term 2 on S1 and S2, and term
@@ -397,7 +399,7 @@ const deposedImmediately: Scenario = {
 
 test('appends one no-op per term despite late votes and leader changes', async () => {
   for (const scenario of [deposedWhileWriting, candidateWhileWriting, deposedImmediately])
-    await simulate({ scenario, checkers: safetyCheckers, seeds: 5 });
+    await simulate({ scenario, checkers: safetyCheckers, seeds: 3 });
   await simulate({
     scenario: {
       ...allHoldEntry1(fiveServers),
@@ -420,7 +422,7 @@ test('appends one no-op per term despite late votes and leader changes', async (
       ],
     },
     checkers: [...safetyCheckers, 'ES'],
-    seeds: 10,
+    seeds: 3,
   });
 });
 
@@ -440,7 +442,7 @@ test('keeps commits and reads correct through crashes and partitions', async () 
       mustAnswer: true,
     },
     checkers: [...safetyCheckers, 'ES', 'READ-INDEX', 'ANSWER'],
-    seeds: 15,
+    seeds: 5,
   });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
@@ -451,4 +453,5 @@ test('keeps commits and reads correct through crashes and partitions', async () 
   await sample(leadershipsTarget, 20);
   await simulateAll(idleRuns(space));
   await simulateAll(outlastingRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });

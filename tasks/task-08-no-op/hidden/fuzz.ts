@@ -22,6 +22,7 @@ import {
 } from '#harness/suite';
 import type { LogEntry, RaftState, Term } from '#tasks/task-08-no-op';
 import { appendsNoop, appendsOneEntry, both, noopOf, persistsState, type Check } from './judges.ts';
+import { sizes } from './sizes.ts';
 
 const checkers = [
   'ROLES',
@@ -205,4 +206,7 @@ function leadershipsRow(random: Random): Row {
 
 export const leadershipsTarget = property({ rule: raftRules.firstEntry, row: leadershipsRow });
 
-export const targets: readonly FuzzTarget[] = [swarm(space, { converges: true, outlasts: true }), leadershipsTarget];
+export const targets: readonly FuzzTarget[] = [
+  swarm(space, { converges: true, outlasts: true, sizes: [sizes] }),
+  leadershipsTarget,
+];

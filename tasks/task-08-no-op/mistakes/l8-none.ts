@@ -10,9 +10,9 @@ export const mistake: Mistake = {
   why: 'As long as clients keep sending commands, the next command does the same job, so nothing seems to be missing. Or the code adds a no-op only when the log seems to need one.',
   fix: 'Append one no-op every time this server wins an election, regardless of the log’s contents.',
   hints: [
-    'Every server holds entries 2 and 3 of term 2, and you lead term 3. Which of them may you commit now, and what are you waiting for?',
+    'Follow onElected each time this server wins a term. In which case does it add nothing to the log? Does that term need a no-op less than any other?',
     'A leader counts replicas only for entries from its own term, and committing one also commits all earlier entries (Raft §5.4.2). So each leader starts its term with a no-op (§8).',
-    'In onElected, append a noop command with the current term after every election win. Do this even if the server has led before, the log ends with an older no-op, or everything is committed.',
+    'In onElected, append a noop command with the current term after every election win. Do this even if the server has led before, the log ends with an older no-op, or everything is committed. If you keep a flag, one from an earlier term must not prevent the append.',
   ],
   source: 'Raft §5.4.2, §8',
   step: 1,

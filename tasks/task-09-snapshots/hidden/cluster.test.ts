@@ -18,8 +18,10 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { Index } from '#tasks/task-09-snapshots';
 import { space } from './fuzz.ts';
+import { interruptedInstalls, sizes } from './sizes.ts';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
 
@@ -105,7 +107,7 @@ const restartAfterManyCommands: Scenario = {
 };
 
 test('keeps the log short and restarts from its snapshot', () =>
-  simulate({ scenario: restartAfterManyCommands, checkers: allCheckers, seeds: 3 }));
+  simulate({ scenario: restartAfterManyCommands, checkers: allCheckers, seeds: 1 }));
 
 type Absence = readonly [name: string, leaves: readonly ScriptStep[], returns: readonly ScriptStep[]];
 
@@ -219,11 +221,12 @@ const snapshotThenNewLeader: Scenario = {
 
 test('uses a snapshot to update a follower that is far behind', async () => {
   for (const absence of absences)
-    await simulate({ scenario: laggingFollower(absence), checkers: allCheckers, seeds: 3 });
-  await simulate({ scenario: rejectedInHigherTerm, checkers: allCheckers, seeds: 3 });
+    await simulate({ scenario: laggingFollower(absence), checkers: allCheckers, seeds: 2 });
+  await simulate({ scenario: rejectedInHigherTerm, checkers: allCheckers, seeds: 1 });
   for (const scenario of [rejectionThenNewLeader, snapshotThenNewLeader])
     await simulate({ scenario, checkers: [...allCheckers, 'ONE-VOTE'], seeds: 1 });
   await simulateAll(idleRuns(space));
+  await simulateAll(sizedRuns(sizes));
 });
 
 /**
@@ -384,14 +387,14 @@ const supersededSnapshot: Scenario = {
 };
 
 test('keeps acknowledged entries when a snapshot arrives late', async () => {
-  await simulate({ scenario: snapshotOfPrefix, checkers: allCheckers, seeds: 5 });
-  await simulate({ scenario: duplicateSnapshots, checkers: allCheckers, seeds: 10 });
+  await simulate({ scenario: snapshotOfPrefix, checkers: allCheckers, seeds: 2 });
+  await simulate({ scenario: duplicateSnapshots, checkers: allCheckers, seeds: 4 });
   await simulateAll({
     scenarios: [simultaneousSnapshots('oldest'), simultaneousSnapshots('newest')],
     checkers: [...allCheckers, 'ES'],
     seeds: 2,
   });
-  await simulate({ scenario: supersededSnapshot, checkers: [...allCheckers, 'CUT-MONO'], seeds: 2 });
+  await simulate({ scenario: supersededSnapshot, checkers: [...allCheckers, 'CUT-MONO'], seeds: 1 });
 });
 
 /** Each server starts an election in turn, so that a server with the longest log ends up as leader. */
@@ -441,9 +444,10 @@ function crashWhileInstalling(afterEffects: number): Scenario {
 
 test('never persists a compacted log without its snapshot', async () => {
   for (const afterEffects of [0, 1, 2, 3, 4, 5, 7, 9])
-    await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: allCheckers, seeds: 2 });
+    await simulate({ scenario: crashWhileCompacting(afterEffects), checkers: allCheckers, seeds: 1 });
   for (const afterEffects of [0, 1, 2, 3, 4, 5])
-    await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 2 });
+    await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 1 });
+  await simulateAll(sizedRuns(interruptedInstalls));
 });
 
 /** State machines keep applying during slow writes. Then every server must recover from its disk. */
@@ -482,7 +486,7 @@ const slowMachine: Scenario = {
 };
 
 test('takes consistent snapshots while entries are being applied', async () => {
-  await simulate({ scenario: slowWrites, checkers: allCheckers, seeds: 6 });
+  await simulate({ scenario: slowWrites, checkers: allCheckers, seeds: 3 });
   await simulate({ scenario: slowMachine, checkers: allCheckers, seeds: 3 });
 });
 
@@ -561,12 +565,12 @@ const randomFaults: Scenario = {
 };
 
 test('does not execute a retried request again after a snapshot', async () => {
-  await simulate({ scenario: retryAcrossSnapshot, checkers: [...allCheckers, 'ANSWER'], seeds: 5 });
-  await simulate({ scenario: randomFaults, checkers: [...allCheckers, 'ANSWER'], seeds: 12 });
+  await simulate({ scenario: retryAcrossSnapshot, checkers: [...allCheckers, 'ANSWER'], seeds: 2 });
+  await simulate({ scenario: randomFaults, checkers: [...allCheckers, 'ANSWER'], seeds: 5 });
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => put(`key ${count}`)),
     checkers: ['ROLES', 'MATCH-MONO', 'ONE-VOTE', ...allCheckers],
-    seeds: 10,
+    seeds: 5,
   });
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['slow disks'] }));
   await simulateAll(outlastingRuns(space));

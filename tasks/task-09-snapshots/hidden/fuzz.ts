@@ -13,6 +13,7 @@ import {
 } from '#harness/suite';
 import { accessorsRow, compactionRows, trimmedRow } from './log-rows.ts';
 import { lateReplyRow, receiverRow } from './transfer-rows.ts';
+import { sizes } from './sizes.ts';
 
 const checkers = [
   'ROLES',
@@ -62,7 +63,7 @@ export const anyReceiver = transferTarget(receiverRow, 4);
 export const anyReply = transferTarget(lateReplyRow, 1);
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, searches: true, compacts: true, outlasts: true }), weight: 2 },
+  { ...swarm(space, { converges: true, searches: true, compacts: true, outlasts: true, sizes: [sizes] }), weight: 2 },
   anyLogAccess,
   anyTrim,
   anyCompaction,

@@ -20,6 +20,40 @@ const stringify = (value: unknown): string =>
     return item instanceof Map ? { map: [...item].sort(([a], [b]) => (String(a) < String(b) ? -1 : 1)) } : item;
   });
 
+/** The reasons for `hasValidSnapshot`. */
+export const snapshotReasons = {
+  'cut-beyond-snapshot': 'A server may discard only the entries that its snapshot covers.',
+  'wrong-snapshot': 'A snapshot ends at an applied entry, and records the index and the term of that entry.',
+};
+
+/** The reasons for what a row about compaction checks besides the length of the log. */
+export const compactionReasons = {
+  ...snapshotReasons,
+  log: 'Compaction discards only entries that the snapshot covers. The later ones stay, and state.log[0] is the entry after lastDiscardedIndex.',
+  'last-applied': 'Compaction must not change lastApplied.',
+  'wrong-machine': 'Compaction must not change the state machine.',
+  'wrong-sessions': 'Compaction must not change the sessions.',
+};
+
+/** The reasons for what a row about restoring checks besides the state machine and the sessions. */
+export const restoreReasons = {
+  'last-applied': 'A restored server continues after the snapshot’s last entry, so lastApplied is lastIncludedIndex.',
+  'commit-index':
+    'A snapshot covers only committed entries. A restarted server knows of no later ones that are committed.',
+  log: 'The entries after the snapshot stay in the log until the leader says which of them are committed.',
+};
+
+/** The reasons for the checks that most rows about InstallSnapshot share. */
+export const installReasons = {
+  'cut-beyond-snapshot': snapshotReasons['cut-beyond-snapshot'],
+  term: 'The reply carries the server’s currentTerm, after the server has adopted any higher term.',
+  'reply-before-write': 'Persist a new term or snapshot before replying, because the leader relies on the reply.',
+  'commit-index':
+    'An accepted snapshot raises commitIndex to its last index. commitIndex never decreases, and a rejected snapshot leaves it unchanged.',
+  'wrong-machine': 'The state machine must always be as it was after entry lastApplied.',
+  'wrong-sessions': 'The sessions must always be as they were after entry lastApplied.',
+};
+
 export const last = (outcomes: readonly CallOutcome[]): CallOutcome => outcomes.at(-1) as CallOutcome;
 
 const describeSnapshot = (index: Index): string => (index === 0 ? 'no snapshot' : `a snapshot up to entry ${index}`);

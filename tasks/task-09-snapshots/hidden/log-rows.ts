@@ -14,11 +14,13 @@ import { appliedState, drawHistory, drawNear, storedState } from './histories.ts
 import {
   appliedUpTo,
   commitIndexIs,
+  compactionReasons,
   followerState,
   hasBoundedLog,
   hasValidSnapshot,
   last,
   logEndsAt,
+  restoreReasons,
   RETAINED_MAX,
   trimsTo,
   type Check,
@@ -77,6 +79,10 @@ export function accessorsRow(random: Random): Row {
     check: allOf(...checks),
     because:
       'state.log[0] is the entry after lastDiscardedIndex. The server keeps only the term of the last discarded entry, not the terms of earlier entries.',
+    reasons: {
+      state:
+        'append and truncateFrom change only the end of the log. truncateFrom takes a log index, not a position in state.log.',
+    },
   };
 }
 
@@ -165,6 +171,7 @@ export function compactionRows(random: Random): readonly Row[] {
     ]),
     check: allOf(...compactionPoints.map(isCompacted)),
     because: `In any role, at most ${RETAINED_MAX} applied entries may stay in the log. A snapshot must replace the older entries.`,
+    reasons: compactionReasons,
   };
   const restartRow: Row = {
     ...compactRow,
@@ -173,6 +180,7 @@ export function compactionRows(random: Random): readonly Row[] {
     check: allOf(restoresSnapshot(history), logEndsAt(history, lastIndex)),
     because:
       'Restoring the snapshot must bring back the state machine and the sessions. Both can contain any plain data.',
+    reasons: restoreReasons,
   };
   return [compactRow, restartRow];
 }

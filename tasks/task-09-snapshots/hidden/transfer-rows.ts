@@ -15,6 +15,7 @@ import {
   commitIndexIs,
   compactTwice,
   hasValidSnapshot,
+  installReasons,
   last,
   logEndsAt,
   RETAINED_MAX,
@@ -154,6 +155,7 @@ export async function receiverRow(random: Random): Promise<Row> {
     because:
       'Reject a stale term and adopt a higher one. Install the snapshot if it is newer than your state. Keep ' +
       'the later entries only if your log matches the snapshot’s last index and term.',
+    reasons: installReasons,
   };
 }
 

@@ -38,6 +38,10 @@ import {
   followerState,
   hasBoundedLog,
   hasValidSnapshot,
+  compactionReasons,
+  installReasons,
+  restoreReasons,
+  snapshotReasons,
   last,
   logEndsAt,
   RETAINED_MAX,
@@ -448,6 +452,7 @@ async function restoreRow(name: string, source: History, before: Partial<RaftSta
     state,
     calls: [take, { call: 'restore', sets: { ...before, ...(await persistedAfter(state, [take])) } }],
     check: allOf(appliedUpTo(source, 22), commitIndexIs(22), logEndsAt(source, 26)),
+    reasons: restoreReasons,
     because:
       'A restored server must continue exactly as the original would have after entry 22, the last one that it had applied.',
   };
@@ -585,6 +590,7 @@ const restartAfterCompactRows: readonly Row[] = [
     state: stateAfterApplying(24),
     calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
     check: allOf(appliedUpTo(history, 24), commitIndexIs(24)),
+    reasons: restoreReasons,
     because: 'Restoring a snapshot must bring back lastApplied, the state machine and the sessions.',
   },
   {
@@ -593,6 +599,7 @@ const restartAfterCompactRows: readonly Row[] = [
     state: stateAfterApplying(22, { commitIndex: 24, length: 26 }),
     calls: [...compactTwice, { call: 'restore', sets: afterRestart }],
     check: allOf(appliedUpTo(history, 22), commitIndexIs(22), logEndsAt(history, 26)),
+    reasons: restoreReasons,
     because:
       'Restoring must bring back the state after entry 22. Entries 23 to 26 stay in the log until the leader says which of ' +
       'them are committed.',
@@ -657,6 +664,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
         state: stateAfterApplying(24),
         calls: [...compactTwice],
         check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 24)),
+        reasons: compactionReasons,
         because: `At most ${RETAINED_MAX} applied entries may stay in the log. A snapshot must replace the older entries.`,
       },
       {
@@ -664,6 +672,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
         state: stateAfterApplying(24, { commitIndex: 25, length: 27 }),
         calls: [...compactTwice],
         check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 27)),
+        reasons: compactionReasons,
         because:
           'A snapshot must replace older applied entries. Entries 25 to 27 are not applied yet, so they must stay in the log.',
       },
@@ -685,6 +694,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
           { call: 'compact' },
         ],
         check: allOf(hasBoundedLog, hasValidSnapshot(history), logEndsAt(history, 48)),
+        reasons: compactionReasons,
         because:
           'The log must be compacted every time it grows too long, and the new snapshot must cover the discarded entries.',
       },
@@ -693,6 +703,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
         state: stateAfterApplying(0, { length: 24 }),
         calls: [...compactTwice],
         check: allOf(hasValidSnapshot(history), logEndsAt(history, 24)),
+        reasons: snapshotReasons,
         because: 'A snapshot covers only applied entries. Unapplied entries must stay, even if the log is long.',
       },
       {
@@ -715,6 +726,7 @@ test('replaces applied entries with a snapshot, and loses none in a crash', asyn
           ...compactTwice,
         ],
         check: allOf(hasValidSnapshot(history), logEndsAt(history, 25)),
+        reasons: snapshotReasons,
         because:
           'Entry 25 is not applied yet, so it must stay in the log. Other handlers run during an await, so read the log again afterwards.',
       },
@@ -1054,7 +1066,7 @@ function installRow({
     const { done } = outcomes[2]?.result as InstallSnapshot;
     return roleCheck?.(outcomes) ?? (done ? allOf(...checks)(outcomes) : undefined);
   };
-  return { name, state: stateAfterApplying(24, leaderFields), calls, check, because };
+  return { name, state: stateAfterApplying(24, leaderFields), calls, check, because, reasons: installReasons };
 }
 
 const keepsWaitingClient: Check = (outcomes) => {

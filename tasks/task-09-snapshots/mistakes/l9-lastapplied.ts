@@ -12,16 +12,20 @@ export const mistake: Mistake = {
   why:
     'lastApplied and commitIndex are volatile and start at 0. That was correct while the state machine also ' +
     'started empty.',
-  fix:
-    'When you restore the state machine, set lastApplied to lastIncludedIndex and raise commitIndex to at least ' +
-    'that index. Do this both after a restart and after InstallSnapshot.',
+  fix: 'Whenever a snapshot replaces the state machine, set lastApplied to lastIncludedIndex and raise commitIndex to at least that index.',
   hints: [
-    'This server has just restarted with a snapshot up to entry 24. Which entry does it apply next, and is that entry in its log?',
+    'This server has just loaded a snapshot up to entry 24. What are its lastApplied and commitIndex now? Which entry does it apply next?',
     'Restoring resets the state machine to its state at lastIncludedIndex (Raft Fig. 13, receiver 8). ' +
       'lastApplied is the last entry that the state machine has applied (Fig. 2). Every entry in a snapshot is ' +
       'committed (§7).',
     'In restore, besides machine and sessions, set lastApplied to the snapshot’s last included index and raise commitIndex to it. Call restore wherever a snapshot replaces the state machine.',
   ],
+  fixes: {
+    restore:
+      'In restore, set lastApplied to the snapshot’s lastIncludedIndex, besides bringing back machine and sessions. If commitIndex is below that index, raise it too.',
+    onInstallSnapshot:
+      'After you store the message’s snapshot in state.snapshot, call restore. It loads the state machine, and moves lastApplied and commitIndex up to the snapshot’s last index.',
+  },
   source: 'Raft §7, Fig. 2 (volatile state), Fig. 13 (receiver 8)',
   step: 2,
   signals: [

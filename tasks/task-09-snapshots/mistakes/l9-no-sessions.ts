@@ -17,6 +17,12 @@ export const mistake: Mistake = {
       'they are replicated state (Raft §8; thesis §6.3). A snapshot must include them.',
     'Put state.sessions into the snapshot’s data next to state.machine, copied at the same moment. In restore, replace state.sessions with the copy.',
   ],
+  fixes: {
+    takeSnapshot:
+      'Put a deep copy of state.sessions into the snapshot’s data, next to state.machine. Copy both at the same moment.',
+    restore:
+      'In restore, replace state.sessions with a copy of the sessions in the snapshot’s data, just as you do for state.machine.',
+  },
   source: 'Raft §7, §8; thesis §6.3',
   step: 2,
   signals: [

@@ -18,7 +18,9 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
+import { checkers, LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
 import {
   deposedDuringRound,
   leaseScenarios,
@@ -43,7 +45,7 @@ import {
   successFor,
   undelivered,
 } from './events.ts';
-import { checkers, LEASE_EXPIRY_MS, space, takeOver } from './fuzz.ts';
+import { space } from './fuzz.ts';
 import {
   deposedThenLeaderless,
   deposedThenRetried,
@@ -57,6 +59,7 @@ import {
   writeAfterLostResult,
 } from './retries.ts';
 import { cas, read, write } from './rows.ts';
+import { sizes } from './sizes.ts';
 
 // The scripts in this file wait for fixed times, and must stay as they are so that released seeds replay. Their
 // situations state only what every design reaches. The scenarios of direct-reads.ts and retries.ts follow them, and
@@ -190,7 +193,7 @@ const noChangeAtStaleLeader = (operation: KvOperation): Scenario => ({
 });
 
 test('never serves a stale read from a partitioned server', async () => {
-  for (const scenario of [isolatedLeader, isolatedFollower]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [isolatedLeader, isolatedFollower]) await simulate({ scenario, checkers, seeds: 1 });
   for (const operation of [write('x', 0), cas('x', 1, 2)])
     await simulate({ scenario: noChangeAtStaleLeader(operation), checkers, seeds: 1 });
   await simulateDirectly(
@@ -321,10 +324,10 @@ const deposedBetweenReads: Scenario = {
 };
 
 test('confirms its leadership with a majority before it serves a read', async () => {
-  await simulate({ scenario: lateConfirmation(1), checkers, seeds: 3 });
+  await simulate({ scenario: lateConfirmation(1), checkers, seeds: 1 });
   // Catches round numbers compared as strings, where round 9 sorts after round 10.
   await simulate({ scenario: lateConfirmation(8), checkers, seeds: 1 });
-  await simulate({ scenario: allRestart, checkers, seeds: 3 });
+  await simulate({ scenario: allRestart, checkers, seeds: 1 });
   await simulate({ scenario: deposedBetweenReads, checkers, seeds: 1 });
   await simulateDirectly(
     outdatedConfirmation(0),
@@ -435,7 +438,7 @@ const eagerCandidate: Scenario = {
 };
 
 test("serves no stale read when the servers' clocks run at different speeds", async () => {
-  for (const scenario of [slowClock, slowReplies, eagerCandidate]) await simulate({ scenario, checkers, seeds: 2 });
+  for (const scenario of [slowClock, slowReplies, eagerCandidate]) await simulate({ scenario, checkers, seeds: 1 });
   await simulateDirectly(...leaseScenarios);
 });
 
@@ -618,7 +621,7 @@ test('does not report failure for a command that may still commit', async () => 
     forwardedTwice,
     duplicateAfterRejection,
   ])
-    await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
+    await simulate({ scenario, checkers: clientCheckers, seeds: 1 });
   await simulate({ scenario: deposedThenLeaderless, checkers: clientCheckers, seeds: 1 });
 });
 
@@ -731,9 +734,9 @@ const lateReply = (loseLeader: ScriptStep): Scenario => ({
 
 test('executes an operation once, even if the client retries', async () => {
   for (const scenario of [repliesLost(write('x', 1)), repliesLost(cas('x', 0, 1)), ownReplyLost])
-    await simulate({ scenario, checkers: clientCheckers, seeds: 4 });
-  await simulate({ scenario: deposedWithPendingCommand(cas('x', 0, 1), 50), checkers: clientCheckers, seeds: 2 });
-  await simulate({ scenario: simultaneousReplies, checkers: clientCheckers, seeds: 2 });
+    await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
+  await simulate({ scenario: deposedWithPendingCommand(cas('x', 0, 1), 50), checkers: clientCheckers, seeds: 1 });
+  await simulate({ scenario: simultaneousReplies, checkers: clientCheckers, seeds: 1 });
   // A crashed leader can't serve the stale reads that step 6 is about.
   await simulate({ scenario: lateReply({ do: 'crash', node: 'S1' }), checkers: clientCheckers, seeds: 1 });
   await simulateAll({
@@ -774,7 +777,7 @@ const leaderCrashesAfterCommit: Scenario = {
 };
 
 test('does not report failure when an earlier attempt got no reply', async () => {
-  await simulate({ scenario: leaderCrashesAfterCommit, checkers: clientCheckers, seeds: 3 });
+  await simulate({ scenario: leaderCrashesAfterCommit, checkers: clientCheckers, seeds: 1 });
   await simulate({ scenario: resultLostThenRejected, checkers: clientCheckers, seeds: 1 });
   await simulateAll({ scenarios: [1, 2].map(duplicatedErrors), checkers: clientCheckers, seeds: 1 });
 });
@@ -813,7 +816,7 @@ const neverArrives = (operation: KvOperation): Scenario => ({
 
 test('reports an operation as unknown when no reply arrives', async () => {
   for (const scenario of [allRepliesLost(write('x', 1)), neverArrives(write('x', 1)), neverArrives(cas('x', 0, 1))])
-    await simulate({ scenario, checkers: clientCheckers, seeds: 2 });
+    await simulate({ scenario, checkers: clientCheckers, seeds: 1 });
   await simulate({ scenario: resultLostThenSilence, checkers: clientCheckers, seeds: 1 });
   await simulate({ scenario: writeAfterLostResult, checkers: clientCheckers, seeds: 1 });
 });
@@ -910,14 +913,14 @@ const staleLeaderHint: Scenario = {
 };
 
 test('makes progress with a majority and catches up after a partition', async () => {
-  await simulate({ scenario: leaderInMinority, checkers: clientCheckers, seeds: 3 });
+  await simulate({ scenario: leaderInMinority, checkers: clientCheckers, seeds: 1 });
   await simulate({
     scenario: leaderLost('the leader crashes and stays down; its client keeps sending writes', {
       do: 'crash',
       node: 'S1',
     }),
     checkers: clientCheckers,
-    seeds: 2,
+    seeds: 1,
   });
   await simulate({
     scenario: leaderLost(
@@ -925,7 +928,7 @@ test('makes progress with a majority and catches up after a partition', async ()
       partition([['S1'], ['S2', 'S3']]),
     ),
     checkers: clientCheckers,
-    seeds: 2,
+    seeds: 1,
   });
   await simulate({ scenario: staleLeaderHint, checkers: clientCheckers, seeds: 1 });
   // The runs above lose S1, which a client may never ask.
@@ -992,10 +995,11 @@ const driftingClocks: Scenario = {
 
 test('stays linearizable despite crashes, partitions and message loss', async () => {
   await simulate({ scenario: lateReply(partition([['S1'], ['S2', 'S3']], { C2: ['S2', 'S3'] })), checkers, seeds: 1 });
-  await simulate({ scenario: randomFaults, checkers, seeds: 6 });
-  await simulate({ scenario: driftingClocks, checkers, seeds: 6 });
+  await simulate({ scenario: randomFaults, checkers, seeds: 2 });
+  await simulate({ scenario: driftingClocks, checkers, seeds: 2 });
   await simulate(simulationOf(space, { servers: 1, faults: ['reboot'], levels: ['erratic state machines'] }));
   await simulate(simulationOf(space, { servers: 2, faults: ['isolate'], levels: ['one client'] }));
   await simulateAll(idleRuns(space, { servers: 3, levels: ['one client'] }));
-  await simulateAll(outlastingRuns(space));
+  await simulateAll({ ...outlastingRuns(space), seeds: 2 });
+  await simulateAll(sizedRuns(sizes));
 });

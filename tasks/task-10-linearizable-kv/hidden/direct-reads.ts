@@ -17,6 +17,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { KvOperation, KvRequest, NodeId } from '#tasks/task-10-linearizable-kv';
+import { checkers, LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
 import {
   becomes,
   commits,
@@ -31,7 +32,6 @@ import {
   type Situation,
   type Steps,
 } from './events.ts';
-import { checkers, LEASE_EXPIRY_MS, takeOver } from './fuzz.ts';
 import { read, write } from './rows.ts';
 
 // A server must be correct with any client, and a stale read may be possible for only a few milliseconds. So these

@@ -28,7 +28,8 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
-import type { Command, KvOperation, NodeId, Plain } from '#tasks/task-10-linearizable-kv';
+import type { Command, KvOperation, Plain } from '#tasks/task-10-linearizable-kv';
+import { checkers, LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
 import {
   appends,
   asReply,
@@ -50,23 +51,7 @@ import {
   successRow,
   write,
 } from './rows.ts';
-
-/** Raft's invariants come first, because a violation of one of them is the root cause. */
-export const checkers = [
-  'DUR',
-  'COMMIT-MONO',
-  'MATCH-SOUND',
-  'SNAPSHOT',
-  'LM',
-  'ES',
-  'LC',
-  'SMS',
-  'APPLY-ORDER',
-  'RESULT',
-  'REPLICAS',
-  'DEFINITE',
-  'LIN',
-] as const;
+import { sizes } from './sizes.ts';
 
 export const space: ConfigurationSpace = {
   ...raftSpace,
@@ -99,21 +84,6 @@ export const space: ConfigurationSpace = {
 };
 
 const { until, elect } = stepsWithin(20_000);
-
-/**
- * Longer than the minimum election timeout on any server's clock, so that leases have expired and votes can be granted.
- */
-export const LEASE_EXPIRY_MS = 240;
-
-/**
- * Waits for leases to expire and starts an election at `node`. The node wins unless its log lacks an entry that was
- * just appended.
- */
-export const takeOver = (node: NodeId): readonly ScriptStep[] => [
-  wait(LEASE_EXPIRY_MS),
-  { do: 'timeout', node, timer: 'election' },
-  wait(100),
-];
 
 /**
  * Draws a scenario in which C1's leader fails permanently. Followers fail too, until only the smallest possible
@@ -256,7 +226,7 @@ export const anyOutcome = property({ rule: raftRules.replies, row: outcomeRow })
 export const anyOperation = property({ rule: raftRules.specification, row: registerRow, weight: 100 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(space, { converges: true, outlasts: true }), weight: 8 },
+  { ...swarm(space, { converges: true, outlasts: true, sizes: [sizes] }), weight: 8 },
   anyFailover,
   anyUpdates,
   anyOutcome,

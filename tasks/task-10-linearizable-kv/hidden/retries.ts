@@ -16,6 +16,7 @@ import {
   type ScriptStep,
 } from '#harness/suite';
 import type { KvOperation, NodeId } from '#tasks/task-10-linearizable-kv';
+import { LEASE_EXPIRY_MS, takeOver } from './cluster-setup.ts';
 import {
   appendsUpdate,
   becomes,
@@ -33,7 +34,6 @@ import {
   type Reaction,
   type Steps,
 } from './events.ts';
-import { LEASE_EXPIRY_MS, takeOver } from './fuzz.ts';
 import { cas, read, write } from './rows.ts';
 
 // Each fault in these scenarios follows an event of C1's operation, so it strikes at the same point whichever server

@@ -1,4 +1,5 @@
 import { allOf, canonicalText, isEqual, logOf, plainProblem, wrong, type CallOutcome, type Row } from '#harness/suite';
+import { isResultCode } from '#harness/unstable';
 import type {
   Command,
   KvOperation,
@@ -92,7 +93,7 @@ export const noEarlyResult: Check = (outcomes) => {
     // Errors 20 (no such key) and 22 (precondition failed) are results of the state machine.
     const early = replies
       .map(asReply)
-      .find((reply) => reply !== undefined && (reply.type !== 'error' || reply.code === 20 || reply.code === 22));
+      .find((reply) => reply !== undefined && (reply.type !== 'error' || isResultCode(reply.code)));
     if (early)
       return {
         kind: 'premature-reply',
@@ -123,6 +124,7 @@ export const requestRow = ({ name, state, requests, check, because, explains }: 
   check,
   because,
   ...(explains && { explains }),
+  reasons: { 'premature-reply': 'A client may get a result only after a majority has confirmed it.' },
 });
 
 /** Also the good case of tests that a store could pass by doing nothing. */

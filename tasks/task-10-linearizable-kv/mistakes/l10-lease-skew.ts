@@ -20,18 +20,11 @@ export const mistake: Mistake = {
     'By the leader’s own clock, the lease has not expired. But the followers measure their election timeouts ' +
     'with their own clocks. Their timers also started before their replies reached the leader. And unless ' +
     'admitsVote stops it, a follower votes for any candidate whose own timer has expired.',
-  fix:
-    'Start the lease when you send the heartbeats. Its length is the minimum election timeout divided by ' +
-    'clockDriftMax. A server must reject RequestVote for the minimum election timeout after it starts or hears ' +
-    'from a leader. After the lease expires, a read needs a new round of heartbeats.',
+  fix: 'Make sure that no other server can be elected before the lease ends, whatever the message delays and the clock drift.',
   hints: [
-    'A follower’s election timeout runs on its own clock, from when it received your message. Suppose your ' +
-      'lease runs on your clock, from when you received the reply. Which ends first if your clock is slow? ' +
-      'And what keeps that follower from voting for another server in the meantime?',
+    'When does your lease end at the latest, if your clock is slow? What keeps each follower from voting for another server until then?',
     'A lease begins when the heartbeats are sent, not when they are acknowledged. It lasts the minimum election timeout divided by the bound on clock drift. Voters must disregard RequestVotes within a minimum election timeout of hearing from a leader (thesis §6.4.1, §4.2.3).',
-    'Read ctx.now() before you send the first message of the round, and add electionTimeoutMsMin / ' +
-      'clockDriftMax. At each read, compare that expiry time with ctx.now(). In admitsVote, return false while ' +
-      'ctx.now() - state.heardAtMs is below electionTimeoutMsMin.',
+    'No other server may be elected before the lease ends. Read ctx.now() before you send the first message of the round, and add electionTimeoutMsMin / clockDriftMax. At each read, compare that expiry time with ctx.now(). Export admitsVote, and return false from it while ctx.now() - state.heardAtMs is below electionTimeoutMsMin.',
   ],
   source: 'Thesis §4.2.3, §6.4.1',
   step: 6,

@@ -13,8 +13,7 @@ export const mistake: Mistake = {
     'For a read, count only replies in the leader’s own term, to messages sent after the read arrived. A read ' +
     'that arrives during a round must wait for the next round.',
   hints: [
-    'A reply from S2 arrives one millisecond after the read. When did S2 send it, and what may S2 have done ' +
-      'since?',
+    'Take each reply that your code counts for a read. Does it prove that its sender was still in your term after the read arrived?',
     'With ReadIndex, the leader records commitIndex, sends a new round of heartbeats, and waits for a majority ' +
       'of replies (thesis §6.4). The round must start after the read arrives. Then each reply in your term ' +
       'proves that its sender had not yet voted in a higher term.',
@@ -33,7 +32,8 @@ export const mistake: Mistake = {
         'arrived',
       seen: ({ clients }) =>
         clients.reads.some(
-          ({ isLogged, isAtOnce, isConfirmed, wasLeader }) => !isLogged && !isAtOnce && !(isConfirmed && wasLeader),
+          ({ isLogged, isAtOnce, isConfirmed, wasLeader, wasReplaced }) =>
+            !isLogged && !isAtOnce && (!wasLeader || (wasReplaced && !isConfirmed)),
         ),
     },
     {

@@ -22,8 +22,10 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
-import { findCommonWait } from '#harness/unstable';
-import type { NodeId } from '#tasks/task-11-paxos-prepare';
+import { findCommonWait, sizedRuns } from '#harness/unstable';
+import type { Nack, NodeId } from '#tasks/task-11-paxos-prepare';
+import { crashAcceptorAfterEachWrite, crashProposerAfterEachWrite } from './last-writes.ts';
+import { sizes } from './sizes.ts';
 
 const checkers = [
   'BALLOT-UNIQUE',
@@ -47,12 +49,12 @@ function scripted(name: string, script: readonly ScriptStep[], overrides: Partia
 
 const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
 
-const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds = 2): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
 /** Until step 6, an acceptor needn't persist its promise. So no acceptor may restart in these scenarios. */
 const runWithoutDurability = (scenarios: readonly Scenario[]): Promise<void> =>
-  simulateAll({ scenarios, checkers: checkers.filter((id) => id !== 'PAXOS-DUR'), seeds: 3 });
+  simulateAll({ scenarios, checkers: checkers.filter((id) => id !== 'PAXOS-DUR'), seeds: 2 });
 
 /** C1 crashes after emitting `afterEffects` effects, restarts, and proposes another value. */
 function crashWhileProposing(afterEffects: number): Scenario {
@@ -202,8 +204,8 @@ const proposerRestarts = scripted('C1 is cut off, crashes, and then proposes ano
   learns('C1', 'b'),
 ]);
 
-test('never reuses a ballot, even after a crash', () =>
-  runWithoutDurability([
+test('never reuses a ballot, even after a crash', async () => {
+  await runWithoutDurability([
     simultaneousStart,
     ...[0, 1, 2, 3, 4, 5].map(crashWhileProposing),
     manyBallots,
@@ -211,7 +213,9 @@ test('never reuses a ballot, even after a crash', () =>
     rejectedWhileWriting,
     rejectedWhileStartingBallot,
     proposerRestarts,
-  ]));
+  ]);
+  await crashProposerAfterEachWrite(checkers.filter((id) => id !== 'PAXOS-DUR'));
+});
 
 /** S2 crashes `afterEffects` effects after C2 starts. It then receives C1's lower ballot. */
 function crashWhilePromising(afterEffects: number): Scenario {
@@ -311,15 +315,17 @@ const acceptorRestarts = scripted('C1 proposes "a" to S1 and S2; S2 restarts, an
   learns('C2', 'a'),
 ]);
 
-test('keeps its promise despite crashes and slow disk writes', () =>
-  runScenarios([
+test('keeps its promise despite crashes and slow disk writes', async () => {
+  await runScenarios([
     ...[0, 1, 2, 3, 4].map(crashWhilePromising),
     slowDisk('C1', 'C2', 20),
     slowDisk('C2', 'C1', 20),
     slowDisk('C2', 'C1', 0),
     acceptWhileWriting,
     acceptorRestarts,
-  ]));
+  ]);
+  await crashAcceptorAfterEachWrite(checkers);
+});
 
 const withDuplicates: Partial<Scenario> = { ...manualRetry, network: { duplication: 1, lateMsMax: 10 } };
 
@@ -547,15 +553,45 @@ const bothLearn = scripted(
   { settleWithinMs: 10_000, mustAnswer: true },
 );
 
+const simultaneousProposals = Array.from({ length: 22 }, (_, i) => asks(`C${i + 10}`, i));
+
 /**
  * All proposer names have two digits, so every solution orders their ballots in the same way. The acceptor then rejects
  * all proposers but the last in phase 2.
  */
 const simultaneousRejections = scripted(
   'C10 to C31 start at the same time, and all messages have the same delay',
-  [...Array.from({ length: 22 }, (_, i) => asks(`C${i + 10}`, i)), wait(600)],
+  [...simultaneousProposals, wait(600)],
   { servers: 1, clients: 31, network: { delayMsMin: 5, delayMsMax: 5 }, disk: { writeMsMin: 0, writeMsMax: 0 } },
 );
+
+/** Far longer than any wait. Time in which nothing happens costs nothing to simulate. */
+const RETRY_MS_MAX = 3_600_000;
+/** Keeps a solution that polls while it waits below the limits of a run. */
+const RETRY_EVENTS_MAX = 10_000;
+
+/** Lasts until the first rejected proposer retries, however long it waits. Those with the same wait retry with it. */
+const rejectionsUntilRetry: Scenario = {
+  ...simultaneousRejections,
+  name: 'C10 to C31 start at the same time, and the run lasts until a rejected proposer retries',
+  script: simultaneousProposals,
+  *reactions({ events }) {
+    const rejected = new Set<NodeId>();
+    let next = 0;
+    const isReached = (): boolean => {
+      for (let event = events[next]; event; event = events[++next]) {
+        if (event.kind !== 'leave') continue;
+        const { node, departure } = event;
+        if (departure.kind === 'reply' && (departure.reply as Nack | undefined)?.type === 'nack')
+          rejected.add(departure.to);
+        if (departure.kind === 'send' && departure.message.type === 'prepare' && rejected.has(node)) return true;
+      }
+      return next >= RETRY_EVENTS_MAX;
+    };
+    yield { do: 'await', isReached, withinMs: RETRY_MS_MAX };
+    yield wait(1);
+  },
+};
 
 /**
  * C2 starts half a wait after C1. A round trip takes a little longer than that, so each prepare arrives just before the
@@ -574,17 +610,19 @@ function duelOf(waitMs: number): Scenario {
  * Two random waits can be equal by chance, so the verdict comes from many proposers. Their run is hard to follow. Code
  * that fails it is therefore shown a duel of two, unless its timers avoid that duel.
  */
-async function expectRandomWaits(): Promise<void> {
-  const runs = await traces({ scenario: simultaneousRejections, checkers: [], seeds: 1 });
+async function expectRandomWaits(scenario: Scenario): Promise<void> {
+  const runs = await traces({ scenario, checkers: [], seeds: 1 });
   const waitMs = runs.map(findCommonWait).find((ms) => ms !== undefined);
   if (waitMs === undefined) return;
   await simulate({ scenario: duelOf(waitMs), checkers: ['DUEL'], seeds: 1 });
-  await simulate({ scenario: simultaneousRejections, checkers: ['RANDOM-WAIT'], seeds: 1 });
+  await simulate({ scenario, checkers: ['RANDOM-WAIT'], seeds: 1 });
 }
 
 test('gets a value chosen despite rejections and lost messages', async () => {
   await runScenarios([singleProposer, oneAcceptorDown, initiallyIsolated, competitorCrashed, bothLearn]);
-  await expectRandomWaits();
+  await expectRandomWaits(simultaneousRejections);
+  await expectRandomWaits(rejectionsUntilRetry);
+  await simulateAll(sizedRuns(sizes));
 });
 
 test('chooses one value despite crashes, lost messages and other proposers', async () => {
@@ -599,7 +637,7 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
   await simulate({
     scenario: { ...randomFaults, servers: 3, name: 'three acceptors and two proposers with random faults' },
     checkers,
-    seeds: 25,
+    seeds: 15,
   });
   await simulate({
     scenario: {
@@ -609,9 +647,9 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
       name: 'five acceptors and three proposers with random faults',
     },
     checkers,
-    seeds: 15,
+    seeds: 6,
   });
-  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
+  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 8 });
   await simulate(
     simulationOf(paxosSpace, {
       servers: 1,

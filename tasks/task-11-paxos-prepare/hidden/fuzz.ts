@@ -26,6 +26,7 @@ import { findAcceptorProblem } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, ProposerState } from '#tasks/task-11-paxos-prepare';
 import { drawAttemptsRow } from './attempts.ts';
 import { acceptedState, makeBallot, prepare, uniqueBallotsRow } from './calls.ts';
+import { sizes } from './sizes.ts';
 
 /** Returns a ballot for proposer `id` whose round is approximately `round`, in the solution's format. */
 async function ballotNear(round: number, id: NodeId): Promise<Ballot> {
@@ -171,7 +172,7 @@ export const proposerTarget: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(paxosSpace, { outlasts: true }), weight: 5 },
+  { ...swarm(paxosSpace, { outlasts: true, sizes: [sizes] }), weight: 5 },
   ballotTarget(anyRound),
   acceptorTarget,
   proposerTarget,

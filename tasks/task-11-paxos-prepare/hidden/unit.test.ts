@@ -375,6 +375,10 @@ test('promises higher ballots and rejects lower ones', async () => {
     returns: { type: 'promise', n },
     leaves: { promised: n as Ballot },
     because,
+    reasons: {
+      n: 'A promise repeats the ballot of the prepare, so that the proposer can tell which attempt it belongs to.',
+      promised: 'An acceptor records the ballot that it promises in state.promised.',
+    },
   });
   const rejectionRow = (
     name: string,
@@ -388,6 +392,7 @@ test('promises higher ballots and rejects lower ones', async () => {
     leaves: { promised: promised as Ballot },
     check: rejectsPrepare(n, promised),
     because,
+    reasons: { n: 'A nack repeats the rejected ballot, so that the proposer can tell which attempt it belongs to.' },
   });
   const rows: AcceptorRow[] = [
     tagged(

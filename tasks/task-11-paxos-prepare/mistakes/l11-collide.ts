@@ -9,14 +9,20 @@ export const mistake: Mistake = {
   why:
     'A counter gives increasing ballots, which seems enough. But every proposer counts 1, 2, 3, and an ' +
     'unpersisted counter restarts at 1 after a crash. A late nack may also lower the counter.',
-  fix: 'Put the proposer’s name into the ballot. Persist lastBallot before you send the prepare, and never lower it.',
+  fix: 'Give every attempt a ballot that no proposer has used before, including this one.',
   hints: [
-    'C1 and C2 both start, and neither knows of the other. Which ballots do they create? Which ballot does C1 ' +
-      'create after a crash?',
-    'No two proposers may share a ballot. Each proposer also persists the highest ballot that it has used ' +
-      '(Paxos Made Simple §2.5).',
-    'Build a ballot from a round and the proposer’s name. An integer also works, if it reserves enough digits for names up to C99. A ballot must be in lastBallot, and on disk, before you use it. Never lower lastBallot.',
+    'Which two attempts get the same ballot? What should have made their ballots differ?',
+    'Each proposal needs its own ballot. No two proposers may share one, and no proposer may use one twice, even after a restart (Paxos Made Simple §2.2, §2.5).',
+    'Every attempt needs a ballot of its own. Build it from a round and the proposer’s name; an integer also works, if it reserves enough digits for names up to C99. Each new ballot must be higher than all that this proposer has used, even after a crash or a late message.',
   ],
+  fixes: {
+    nextBallot:
+      'Build a ballot from a higher round and the proposer’s name, so that no two proposers get the same one. An integer also works, if it encodes both and reserves enough digits for names up to C99.',
+    startPrepare:
+      'Create the ballot from lastBallot and ctx.id, and store it in lastBallot. Then call ctx.persist(), and only then send the prepares. Otherwise the next attempt, or a restart, can use the same ballot again.',
+    onNack:
+      'Set lastBallot to the nack’s promised ballot only if lastBallot is null or lower. A nack may be stale, and lowering lastBallot lets the next attempt reuse a ballot.',
+  },
   source: 'Paxos Made Simple §2.5',
   step: 1,
   affects: ['nextBallot', 'startPrepare', 'onNack'],

@@ -11,14 +11,19 @@ export const mistake: Mistake = {
     'for earlier ballots.',
   fix: 'Keep promises by acceptor, and only those for the current ballot. Begin phase 2 when more than half of all acceptors have promised.',
   hints: [
-    'S1’s promise arrives twice, and S2’s promise is for a ballot that you abandoned. How many acceptors have ' +
-      'promised your current ballot?',
+    'Which promises has your code counted when phase 2 starts? Are they all for the current ballot, and from more than half of the acceptors?',
     'Phase 2 starts when a majority of the acceptors has promised exactly this ballot (Paxos Made Simple §2.2, ' +
       'phase 2 (a)).',
     'Clear the promises when a ballot starts. When a promise arrives, ignore it unless its n is the current ' +
       'ballot. Otherwise store it under the acceptor’s name. Then count the names: you need more than half of ' +
       'ctx.peers.',
   ],
+  fixes: {
+    startPrepare:
+      'Each ballot starts a new count. In startPrepare, empty state.promises, and reset any other record of promises that you keep.',
+    onPromise:
+      'Ignore a promise unless its n is the current ballot. Otherwise store it under the acceptor’s name, so that a duplicate counts once. Then count the names: you need more than half of ctx.peers.',
+  },
   source: 'Paxos Made Simple §2.2 (phase 2 (a))',
   step: 4,
   affects: ['startPrepare', 'onPromise'],

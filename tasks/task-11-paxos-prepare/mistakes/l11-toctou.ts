@@ -11,11 +11,10 @@ export const mistake: Mistake = {
     'both pass the comparison. Or the code sets promised regardless of the comparison.',
   fix: 'Compare the ballots and set promised with no await in between. A lower ballot must change nothing.',
   hints: [
-    'Prepares for ballots 7 and 5 arrive back to back, while the disk is slow. What is state.promised after ' +
-      'both handlers finish?',
+    'A prepare for ballot 7 arrives, and one for ballot 5 right after it. What is state.promised after both handlers finish?',
     'After promising a ballot, an acceptor never accepts a lower one (Paxos Made Simple §2.2, phase 1 (b), ' +
       'P1a). So promised must never decrease.',
-    'Set state.promised right after the comparison, before any await, and nowhere else in onPrepare. Reply with the ballot that you recorded.',
+    'Compare the prepare’s ballot with state.promised, and change nothing if it is lower. Otherwise set state.promised right after the comparison, before any await, and nowhere else in onPrepare. Reply with the ballot that you recorded.',
   ],
   source: 'Paxos Made Simple §2.2 (P1a)',
   step: 3,

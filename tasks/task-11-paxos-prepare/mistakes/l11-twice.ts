@@ -20,11 +20,17 @@ export const mistake: Mistake = {
     'Return the promises only when they first become a majority. Clear them only when you start a new ballot or ' +
     'abandon the current one.',
   hints: [
-    'Phase 2 has started with promises from S1 and S2. Then S3’s promise arrives and reports a value. What does your onPromise return? What if S2’s promise arrives again?',
+    'Phase 2 has started for your ballot. Which later messages can make onPromise return promises for that ballot again?',
     'Each proposal needs its own ballot (Paxos Made Simple §2.2). So a proposer picks a value only once per ' +
       'ballot.',
     'Return the promises only if the new promise completes the majority. Don’t empty state.promises anywhere while state.ballot stays the same.',
   ],
+  fixes: {
+    onPromise:
+      'Return the promises only from the call whose promise completes the majority. After that, return undefined for every promise of that ballot, whether it comes from another acceptor or is a duplicate.',
+    onNack:
+      'Leave state.promises unchanged in onNack while state.ballot stays the same. If you empty it, late or duplicate promises can complete a second majority for that ballot.',
+  },
   source: 'Paxos Made Simple §2.2',
   step: 4,
   affects: ['onPromise', 'onNack'],

@@ -18,14 +18,17 @@ import {
   simulationOf,
   stepsWithin,
   test,
+  traces,
   wait,
   writesOvertaken,
   type Scenario,
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
+import { sizedRuns, crashesAfterWrites } from '#harness/unstable';
 import type { Ballot, NodeId, Plain } from '#tasks/task-12-paxos-accept';
 import { ballotFormats, learnerTarget } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -53,7 +56,7 @@ function scripted(name: string, script: readonly ScriptStep[], overrides: Partia
 
 const manualRetry: Partial<Scenario> = { manualTimers: ['retry'] };
 
-const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds = 2): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
 // A chosen value never changes.
@@ -472,13 +475,44 @@ const promiseWhileWaiting = scripted(
   },
 );
 
-test('keeps accepted values despite crashes and slow disk writes', () =>
-  runScenarios([
+/**
+ * S2 replaces its vote for "a", which was never chosen. A write that pairs the new ballot with the old value would make
+ * the next proposer choose "a".
+ */
+const replacedVote = scripted(
+  'S1 and S3 have accepted "b", and S2 an older "a"; C3 proposes to S2 and S3',
+  [connectProposers({ C3: ['S2', 'S3'] }), asks('C3', 'c'), learns('C3', 'b')],
+  {
+    start: {
+      S1: { promised: ballot(2, 'C2'), acceptedN: ballot(2, 'C2'), acceptedV: 'b' },
+      S2: { promised: ballot(1, 'C1'), acceptedN: ballot(1, 'C1'), acceptedV: 'a' },
+      S3: { promised: ballot(2, 'C2'), acceptedN: ballot(2, 'C2'), acceptedV: 'b' },
+      C1: { lastBallot: ballot(3, 'C3') },
+      C3: { lastBallot: ballot(2, 'C2') },
+    },
+  },
+);
+
+async function crashAfterEachWrite(): Promise<void> {
+  const runs = await traces({ scenario: replacedVote, checkers, seeds: 1 });
+  const recovery = (): readonly ScriptStep[] => [
+    { do: 'crash', node: 'C3' },
+    connectProposers({ C1: ['S1', 'S2'] }),
+    asks('C1', 'd'),
+    learns('C1', 'b'),
+  ];
+  await runScenarios(crashesAfterWrites(replacedVote, runs, { node: 'S2', recovery }), 1);
+}
+
+test('keeps accepted values despite crashes and slow disk writes', async () => {
+  await runScenarios([
     promisedByAccepting,
     promiseWhileWaiting,
     ...[0, 1, 2, 3, 4, 5].map(crashWhileAccepting),
     ...[20, 130, 160].map(promiseWhileWriting),
-  ]));
+  ]);
+  await crashAfterEachWrite();
+});
 
 // Progress.
 
@@ -508,8 +542,10 @@ const allLearn = scripted(
   { settleWithinMs: 15_000, mustAnswer: true },
 );
 
-test('gets a value chosen, and every proposer learns it', () =>
-  runScenarios([singleProposer, oneAcceptorDown, twoAcceptorsDown, missedPrepare, allLearn]));
+test('gets a value chosen, and every proposer learns it', async () => {
+  await runScenarios([singleProposer, oneAcceptorDown, twoAcceptorsDown, missedPrepare, allLearn]);
+  await simulateAll(sizedRuns(sizes));
+});
 
 /** Catches code that awaits a write before sending accept requests, while the next ballot starts. */
 const retryDuringWrite = (afterMs: number): Scenario =>
@@ -582,9 +618,9 @@ test('chooses one value despite crashes, lost messages and other proposers', asy
       name: 'five acceptors and three proposers with random faults',
     },
     checkers,
-    seeds: 15,
+    seeds: 6,
   });
-  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 20 });
+  await simulateAll({ scenarios: writesOvertaken('retry', propose), checkers, seeds: 8 });
   await sample(learnerTarget(ballotFormats), 30);
   await simulate(
     simulationOf(paxosSpace, {

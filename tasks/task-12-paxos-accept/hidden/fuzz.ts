@@ -30,6 +30,7 @@ import {
 import { findAcceptorProblem } from '#harness/unstable';
 import type { AcceptorState, Ballot, NodeId, Plain, Promised, ProposerState } from '#tasks/task-12-paxos-accept';
 import { accept, acceptsSentBy, toPromises, wrongAccept, type Outcome } from './calls.ts';
+import { sizes } from './sizes.ts';
 
 /** Builds a ballot from a round and a proposer's number. */
 type BallotFormat = (round: number, proposer: number) => Ballot;
@@ -279,6 +280,6 @@ export const learnerTarget = (formats: readonly BallotFormat[]): FuzzTarget => (
 });
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(paxosSpace, { outlasts: true }), weight: 4 },
+  { ...swarm(paxosSpace, { outlasts: true, sizes: [sizes] }), weight: 4 },
   ...[valueChoiceTarget, acceptorTarget, learnerTarget].map((target) => target([...ballotFormats, zeroBasedFormat])),
 ];

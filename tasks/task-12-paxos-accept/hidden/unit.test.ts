@@ -226,6 +226,7 @@ function proposalRow(
     state: { proposal: { v: 'own' }, ballot: n, lastBallot },
     calls: [{ call: 'startAccept', with: toPromises(reported), mayWait: true }],
     leaves: { chosen: null },
+    reasons: { chosen: 'A value is chosen only when a majority has accepted it, not when it is proposed.' },
     check: (outcomes) => {
       const proposals = acceptsSentBy(outcomes.at(-1) as Outcome);
       const recipients = new Set(proposals.map(({ to }) => to));
@@ -353,6 +354,12 @@ const acceptanceRow = ({ before = [], n, v = 'a', ...row }: AcceptorExample): Ac
   calls: [...before, accept(n, v)],
   returns: { type: 'accepted', n, v },
   leaves: { acceptedN: n, acceptedV: v },
+  reasons: {
+    n: 'The reply repeats the accepted ballot, because the proposer counts votes per ballot.',
+    v: 'The reply repeats the accepted value.',
+    state:
+      'An acceptor records the ballot and the value that it accepts, because every later promise has to report them.',
+  },
 });
 
 /** Builds a row that requires either no reply or a nack with the correct ballots. */
@@ -364,6 +371,7 @@ function rejectionRow(
     ...row,
     calls: [...before, accept(n, v)],
     leaves: expectedState,
+    reasons: { n: 'A nack repeats the rejected ballot, so that the proposer can tell which attempt it belongs to.' },
     check: (outcomes) => {
       const result = outcomes.at(-1)?.result as
         | { readonly type?: unknown; readonly n?: unknown; readonly promised?: unknown }
@@ -698,6 +706,9 @@ function votesRow({
       })),
     ],
     leaves: { chosen },
+    ...(chosen !== null && {
+      reasons: { decide: 'The proposer calls ctx.decide with the value exactly once, when it sets state.chosen.' },
+    }),
     check: (outcomes) => {
       const decided = outcomes.flatMap(({ effects }) =>
         effects.flatMap((effect) => (effect.kind === 'decide' ? [effect.value] : [])),

@@ -28,6 +28,12 @@ export const mistake: Mistake = {
       'only if no promise reports one (Paxos Made Simple §2.2, P2c, phase 2 (a)).',
     'Go through the promises before you decide. If one has an acceptedN, take the value from the promises. Propose only what chooseValue returns.',
   ],
+  fixes: {
+    chooseValue:
+      'Go through all the promises. If any has an acceptedN, even just one, return the value with the highest acceptedN. Return the proposer’s own value only if every acceptedN is null.',
+    startAccept:
+      'In startAccept, send the value that chooseValue returns for these promises. Don’t take it from state.proposal.',
+  },
   source: 'Paxos Made Simple §2.2 (P2c)',
   step: 1,
   affects: ['chooseValue', 'startAccept'],

@@ -42,6 +42,12 @@ export const mistake: Mistake = {
     'Collect the votes for each ballot, and never remove any. When a ballot gets a majority, compare its value ' +
       'with every value chosen earlier.',
   ],
+  fixes: {
+    checkTrace:
+      'Collect the votes for each ballot, and never remove any. When a ballot gets a majority, compare its value with every value chosen earlier.',
+    explore:
+      'Keep every vote in a visit’s history, even after its acceptor votes again. Use that whole history to check the rules and to count statesWithChoice. The model’s state omits overwritten votes.',
+  },
   source: 'Paxos Made Simple §2.1, §2.2 (P2)',
   step: 2,
   affects: ['explore', 'checkTrace'],

@@ -32,8 +32,7 @@ export const mistake: Mistake = {
     'Try all events of ballots 1 to scope.ballots, and no others. Add no other limit: continue while there are ' +
     'unvisited states.',
   hints: [
-    'A proposer’s promises report two values, and it picks the wrong one. How many earlier ballots does that ' +
-      'need?',
+    'Which events and states does your search skip? Are those exactly the events above scope.ballots and the states that it has visited?',
     'P2c picks the highest of several reported ballots (Paxos Made Simple §2.2). With only two ballots, the ' +
       'promises never report more than one. A small scope finds many bugs, but proves nothing about larger ' +
       'scopes.',

@@ -20,8 +20,7 @@ export const mistake: Mistake = {
     'Your search finds nothing wrong in Paxos itself. In how many of its states is a value chosen? Which events have happened by then?',
     'Safety means that nothing bad happens, so a run in which nothing happens is safe too (Paxos Made Simple ' +
       '§2.1). A search must also show that it reached states with a chosen value.',
-    'Print the events that you try from the start state, and then from the following states. Queue each new ' +
-      'state, and later try all its events starting from that state.',
+    'Try every event within the scope from each visited state, and queue each new state. Count a state in statesWithChoice if its history has a chosen value. To find where your search stops, print the events that it tries from the start state, and then from the following states.',
   ],
   source: 'Paxos Made Simple §2.1',
   step: 5,

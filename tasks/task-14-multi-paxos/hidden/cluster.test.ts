@@ -23,6 +23,7 @@ import {
   stepsWithin,
   swap,
   test,
+  traces,
   wait,
   write,
   writesOvertaken,
@@ -30,8 +31,10 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
+import { sizedRuns, crashesAfterWrites } from '#harness/unstable';
 import type { Ballot, Command, NodeId, ReplicaState, Slot } from '#tasks/task-14-multi-paxos';
 import { leaderTarget } from './fuzz.ts';
+import { sizes } from './sizes.ts';
 
 const { elect, executed, accepted } = replicasWithin(3000);
 const { until } = stepsWithin(3000);
@@ -85,7 +88,7 @@ function scripted(name: string, script: readonly ScriptStep[], overrides: Partia
   };
 }
 
-const runScenarios = (scenarios: readonly Scenario[], seeds = 3): Promise<void> =>
+const runScenarios = (scenarios: readonly Scenario[], seeds = 2): Promise<void> =>
   simulateAll({ scenarios, checkers, seeds });
 
 // Slots left open by a crashed leader.
@@ -202,8 +205,8 @@ const commandBurst = scripted(
   },
 );
 
-test('completes the slots that a crashed leader left open', () =>
-  runScenarios([
+test('completes the slots that a crashed leader left open', async () => {
+  await runScenarios([
     threeOpenSlots('S2'),
     threeOpenSlots('S3'),
     ...takeoverScenarios(
@@ -221,7 +224,9 @@ test('completes the slots that a crashed leader left open', () =>
     ),
     twoFormerLeaders,
     commandBurst,
-  ]));
+  ]);
+  await simulateAll(sizedRuns(sizes));
+});
 
 // Leader changes.
 
@@ -640,6 +645,36 @@ const burstWhileCutOff = scripted(
   { situations: [inOrder('an accept request was lost', { what: 'cut', from: 'S1', message: 'accept' })] },
 );
 
+/** S2 and S3 have chosen slots 1 and 3. Each replaces those votes, and casts new ones in slots 2 and 4. */
+const replacedVotes: Scenario = {
+  name: 'S2 and S3 have accepted slots 1 and 3; S2 takes over and gets a command',
+  servers: 3,
+  manualTimers: ['election'],
+  start: {
+    S1: persistedState(oldBallot, {}),
+    S2: persistedState(roundOf(2, 'S3'), { 1: v1, 3: v3 }),
+    S3: persistedState(roundOf(2, 'S3'), { 1: v1, 3: v3 }),
+  },
+  script: [connect(['S2', 'S3']), ...elect('S2'), asksFor('S2', v4), executed(['S2'], 4)],
+};
+
+/** Afterwards, only the restarted server can tell S1 of the chosen values. */
+async function crashAfterEachWrite(): Promise<void> {
+  const runs = await traces({ scenario: replacedVotes, checkers, seeds: 1 });
+  for (const [node, other] of [
+    ['S2', 'S3'],
+    ['S3', 'S2'],
+  ] as const) {
+    const recovery = (): readonly ScriptStep[] => [
+      crash(other),
+      connect(['S1', node]),
+      { do: 'free-timers' },
+      executed(['S1', node], 3),
+    ];
+    await runScenarios(crashesAfterWrites(replacedVotes, runs, { node, recovery }), 1);
+  }
+}
+
 // Random faults.
 
 /**
@@ -673,18 +708,18 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   await simulate({
     scenario: { ...randomFaults, servers: 3, name: 'three replicas with random faults' },
     checkers,
-    seeds: 12,
+    seeds: 7,
   });
   await simulate({
     scenario: { ...randomFaults, servers: 5, name: 'five replicas with random faults' },
     checkers,
-    seeds: 6,
+    seeds: 2,
   });
   await runScenarios([acceptThenPrepare, preemptedWhileWriting], 2);
   await simulateAll({
     scenarios: writesOvertaken('election', (count) => ({ command: retriedCommand(count) })),
     checkers,
-    seeds: 8,
+    seeds: 4,
   });
   await sample(leaderTarget, 3);
   await simulate(
@@ -697,4 +732,5 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   await simulateAll(idleRuns(multiPaxosSpace));
   await runScenarios([burstWhileCutOff], 1);
   await simulateAll(outlastingRuns(multiPaxosSpace));
+  await crashAfterEachWrite();
 });

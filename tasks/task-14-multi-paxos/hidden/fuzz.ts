@@ -50,6 +50,7 @@ import {
 } from './calls.ts';
 import { drawLeaderRow } from './leader-rows.ts';
 import { commandIn, drawLogLength, learnUpTo, slotVotesOf, votesUpTo } from './logs.ts';
+import { sizes } from './sizes.ts';
 
 /** Checks that a promise reports every vote in the prepare's range, and nothing that wasn't accepted. */
 function checkReported({ result }: Outcome, votes: ReplicaState['accepted'], request: PrepareSlots): CheckResult {
@@ -207,7 +208,7 @@ export const leaderTarget: FuzzTarget = {
 };
 
 export const targets: readonly FuzzTarget[] = [
-  { ...swarm(multiPaxosSpace, { converges: true, searches: true, outlasts: true }), weight: 4 },
+  { ...swarm(multiPaxosSpace, { converges: true, searches: true, outlasts: true, sizes: [sizes] }), weight: 4 },
   acceptorTarget,
   executionTarget([...ordinaryClients, ['a', 'b', '1', '01']], 0),
   leaderTarget,

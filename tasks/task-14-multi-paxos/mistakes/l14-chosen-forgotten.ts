@@ -25,6 +25,12 @@ export const mistake: Mistake = {
     'In onPrepare, build the report from state.accepted, fromSlot and toSlot only. Ignore state.chosen and ' +
       'state.lastApplied. Don’t delete from state.accepted when you learn a slot.',
   ],
+  fixes: {
+    onPrepare:
+      'In onPrepare, report every vote in state.accepted from fromSlot to toSlot, even in slots that are chosen or executed. Ignore state.chosen and state.lastApplied.',
+    learn:
+      'Leave state.accepted unchanged in learn. Later promises must still report the vote in a slot that is chosen and executed.',
+  },
   source: 'Paxos Made Simple §2.2 (P2c), §3',
   step: 2,
   affects: ['onPrepare', 'learn'],

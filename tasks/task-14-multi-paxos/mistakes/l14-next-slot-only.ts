@@ -26,16 +26,21 @@ export const mistake: Mistake = {
   why:
     'The next command goes into the next slot, so preparing only that slot seems enough. But other open slots ' +
     'may hold values that are chosen, or may still be chosen. The new leader must complete all of them.',
-  fix:
-    'Send one prepare that starts at the first slot not known to be chosen and has no upper limit. The promises ' +
-    'report every accepted slot in that range. Propose again in each of those slots.',
+  fix: 'Make phase 1 cover every open slot, not just one of them.',
   hints: [
-    'S1 crashed after some servers had accepted slots 4, 5 and 6. The next leader has accepted them too, and ' +
-      'prepares slot 7. How will any server learn the value of slot 5?',
+    'S1 crashed after some servers had accepted slots 4, 5 and 6. Which of these slots does the next phase 1 cover in your code? How will any server learn the values of the others?',
     'With one prepare, a new leader runs phase 1 for all slots that it doesn’t know to be chosen. Each ' +
       'acceptor reports its accepted values in all those slots (Paxos Made Simple §3).',
-    'fromSlot is the first slot whose value isn’t in state.chosen. Phase 1 covers it and every later slot. So in onPrepare, report every slot in state.accepted from fromSlot on, and never use only one slot of a report.',
+    'Phase 1 must skip no slot that is still open. It covers fromSlot and every later slot, up to toSlot if there is one. A promise reports every vote in that range, and each of those votes matters.',
   ],
+  fixes: {
+    startPrepare:
+      'Start the prepare at the first slot that you don’t know to be chosen: lastApplied + 1. A slot in which you have only voted is still open, and so is a gap before a chosen slot. Leave out toSlot, so that the prepare covers every later slot too.',
+    onPrepare:
+      'In onPrepare, report every vote in state.accepted from fromSlot to toSlot. If toSlot is absent, there is no upper limit.',
+    onPromise:
+      'When you take over, go through every slot that any of the promises reports, not only the first. In each, propose the value with the highest ballot.',
+  },
   source: 'Paxos Made Simple §3',
   step: 2,
   affects: ['startPrepare', 'onPrepare', 'onPromise'],

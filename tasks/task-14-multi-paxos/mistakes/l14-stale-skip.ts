@@ -20,16 +20,27 @@ export const mistake: Mistake = {
   why:
     'Leadership looks like a permanent role. But it is valid for only one ballot, and only until the server sees ' +
     'a higher one.',
-  fix:
-    'Step down whenever any message carries a ballot above your own: a nack, prepare, accept, decide or ' +
-    'heartbeat. This applies to candidates too. To lead again, send a prepare with a new ballot, and count only ' +
-    'promises for that ballot.',
+  fix: 'Step down whenever any message carries a ballot above your own, and keep nothing that belongs to the old ballot.',
   hints: [
     'Under which ballot does this server act as the leader? Which servers have promised exactly that ballot, and has it seen a higher one since?',
     'A leader may skip phase 1 for later slots only while it uses the ballot that a majority has promised ' +
       '(Paxos Made Simple §3).',
-    'Drop what belongs to an old ballot. When any message shows a ballot above state.ballot, set the role to follower and state.ballot to null. No promise for an earlier ballot may count, whether it arrives late or is still stored.',
+    'When any message shows a ballot above state.ballot, set the role to follower and state.ballot to null. This applies to candidates too. Afterwards, nothing that belongs to the old ballot may count, whether it arrives late or is still stored.',
   ],
+  fixes: {
+    onBallot:
+      'If n is above state.ballot, set the role to follower and state.ballot to null, as a leader and as a candidate. Don’t just switch to a higher ballot: no majority has promised that one.',
+    onPrepare:
+      'When you promise a ballot above state.ballot, step down too: set the role to follower and state.ballot to null. Calling onBallot with the prepare’s ballot does that.',
+    onAccept:
+      'When you accept a ballot above state.ballot, step down too: set the role to follower and state.ballot to null. Calling onBallot with the request’s ballot does that.',
+    startPrepare:
+      'Each ballot needs its own majority of promises. In startPrepare, drop the promises for earlier ballots before you record your own.',
+    onPromise:
+      'Count a promise only if you are still a candidate, and request.n equals state.ballot by ctx.compare. A promise for one of your earlier ballots doesn’t count.',
+    onDecide:
+      'In onDecide, pass the message’s ballot to onBallot. An announcement with a ballot above your own must make you step down, like any other message.',
+  },
   source: 'Paxos Made Simple §2.4, §3',
   step: 2,
   signals: [

@@ -36,13 +36,17 @@ export const mistake: Mistake = {
   why:
     'In Multi-Paxos, heartbeats have their own message type. In Raft, they are AppendEntries, like the messages ' +
     'that carry entries. If you classify by type, you separate heartbeats in only one stack.',
-  fix: 'Look at what a message carries: an AppendEntries without entries is a heartbeat, and so is the reply to it. Count heartbeats separately for both stacks, and count every other message as often as it is sent.',
+  fix: 'Keep heartbeats apart from the other messages, by the same rule for both stacks. An AppendEntries without entries is a heartbeat, and so is the reply to it.',
   hints: [
     'Let the clients wait ten seconds between two entries. For which of your two stacks does the number of messages per command grow?',
     'Raft’s heartbeats are AppendEntries that carry no log entries (Raft §5.2). A fair comparison classifies the messages of both sides by the same rule.',
     'Classify by the request. It is a heartbeat if it carries no entries or snapshot, and asks for no vote, ' +
       'promise or missing entries. `requestHasEntries` from readMessage also works for a reply.',
   ],
+  fixes: {
+    measure:
+      'Count each message by its kind, in the same way for both stacks. Heartbeats count only towards heartbeatsPerCommand. Count every other message each time it is sent, even if it is a repeat or gets lost.',
+  },
   source: 'Raft §5.2',
   signals: [
     {

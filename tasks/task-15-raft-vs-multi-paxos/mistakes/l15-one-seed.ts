@@ -26,13 +26,11 @@ export const mistake: Mistake = {
   why:
     'A deterministic simulation gives the same result every time, which feels like proof. But one seed tests ' +
     'only one schedule.',
-  fix:
-    'Run every seed with both stacks. Report each run’s value, and summarise over all runs. Claim less, more or ' +
-    'same only if it holds in every run; otherwise claim mixed.',
+  fix: 'Run every seed with both stacks, and base everything in the report on all the runs.',
   hints: [
-    'How long does the new leader take to commit its first entry in your fastest run? And in your slowest?',
+    'Which seeds does your code run, and which of those runs does each part of your report use? Could another seed give a different result?',
     'Election times depend on randomised timeouts, so a single one says little. Raft’s own evaluation shows distributions over a thousand elections each (Raft §9.3).',
-    'Run each stack with every seed in the options. Compute a figure’s value from all samples, and a claim’s relation from all pairs of runs.',
+    'Run each stack with every seed in the options. Wherever you summarise or compare results, use all the runs, not just the first.',
   ],
   source: 'Raft §9.3',
   signals: [

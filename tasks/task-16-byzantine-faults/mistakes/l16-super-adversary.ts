@@ -15,8 +15,14 @@ export const mistake: Mistake = {
   hints: [
     'Go through your attack. Who sends each message, and whose key signs it? How many servers deviate from the protocol?',
     'At most f of the n servers are faulty. A faulty server can send anything, but it can’t forge signatures, and a receiver knows who sent each message (Lamport, Shostak & Pease 1982, §3, A2; §4, A4).',
-    'Put one server into `faulty`, and `inject` only from that server. In a shell, send the results of `lies` unchanged. They are already signed, so changing the signer or any field invalidates the signature.',
+    'Make only one server faulty, and let it act only under its own name. It can’t send for another server, or sign with another server’s key.',
   ],
+  fixes: {
+    attack:
+      'Put exactly one server into `faulty`, and `inject` only from that server. The script may control the network and the timers, but the other servers must stay correct and running.',
+    'byzantine.hears':
+      'Return the result of suppliedFaults.hears unchanged. If you build messages yourself, send the results of `view.lies` as they are. They are already signed, so changing the signer or any field invalidates the signature.',
+  },
   source: 'Lamport, Shostak & Pease 1982, §3, §4',
   step: 2,
   affects: ['attack', 'byzantine.hears'],

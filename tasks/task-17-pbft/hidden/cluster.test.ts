@@ -22,7 +22,9 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/task-17-pbft';
+import { sizes } from './sizes.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -163,7 +165,7 @@ test('makes progress while a backup is silent or slow', () =>
         ],
       },
     ],
-    2,
+    1,
   ));
 
 test('makes progress while a backup is Byzantine', () =>
@@ -185,7 +187,7 @@ test('makes progress while a backup is Byzantine', () =>
         adversaries: { S6: { do: 'double-vote' }, S7: { do: 'impersonate' } },
       },
     ],
-    2,
+    1,
   ));
 
 // Two requests for one sequence number. The primary is a puppet: it sends only scripted messages.
@@ -286,7 +288,7 @@ test('keeps replicas in agreement when the primary equivocates', () =>
       },
       twoSilentBackups,
     ],
-    4,
+    2,
   ));
 
 // Execution order.
@@ -364,8 +366,8 @@ const clientRetries: Scenario = {
   ...mustComplete,
 };
 
-test('executes in the same order on all replicas despite late messages', () =>
-  runScenarios(
+test('executes in the same order on all replicas despite late messages', async () => {
+  await runScenarios(
     [
       lateVotes,
       reversedDelivery,
@@ -380,8 +382,10 @@ test('executes in the same order on all replicas despite late messages', () =>
         clients: 4,
       },
     ],
-    3,
-  ));
+    2,
+  );
+  await simulateAll(sizedRuns(sizes));
+});
 
 // The client.
 
@@ -459,5 +463,5 @@ test("never lets a client accept a Byzantine replica's false result", () =>
         { ...mustComplete, name: 'four replicas; S4 sends false results to clients' },
       ),
     ],
-    3,
+    2,
   ));

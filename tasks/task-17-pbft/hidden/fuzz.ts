@@ -24,6 +24,7 @@ import {
 import { inCallAt } from '#harness/unstable';
 import type { NodeId, PbftClientState, PbftReply, PbftRequest, PbftState, Plain, Signed } from '#tasks/task-17-pbft';
 import { createReplicaCheck, type Incoming, type Replica } from './replica-judge.ts';
+import { sizes } from './sizes.ts';
 
 const clients: readonly NodeId[] = ['C1', 'C2', 'C11'];
 const handlers = {
@@ -199,4 +200,4 @@ export const replicaTarget = property({
 export const fourReplicaTarget = property({ rule: pbftRules.normalCase, row: (random) => drawReplicaRow(random, 1) });
 export const clientTarget = property({ rule: pbftRules.replies, row: drawClientRow, weight: 4 });
 
-export const targets: readonly FuzzTarget[] = [swarm(pbftSpace), replicaTarget, clientTarget];
+export const targets: readonly FuzzTarget[] = [swarm(pbftSpace, { sizes: [sizes] }), replicaTarget, clientTarget];

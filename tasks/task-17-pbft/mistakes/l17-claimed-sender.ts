@@ -22,8 +22,16 @@ export const mistake: Mistake = {
   hints: [
     'S4 sends three prepares that name S2, S3 and S5. Each has a valid signature. Who signed them?',
     'A replica accepts a message only if the replica i that it names has signed it: ⟨PREPARE, v, n, d, i⟩σi (Castro & Liskov 1999, §2, §4.2).',
-    'Before you count a prepare, a commit or a reply, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
+    'Before you count a message as a replica’s, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
   ],
+  fixes: {
+    onPrepare:
+      'Before you count a prepare, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
+    onCommit:
+      'Before you count a commit, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
+    onReply:
+      'Before you count a reply, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
+  },
   source: 'Castro & Liskov 1999, §2, §4.2',
   step: 3,
   signals: [

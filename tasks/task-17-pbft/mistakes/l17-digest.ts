@@ -18,8 +18,14 @@ export const mistake: Mistake = {
   hints: [
     'In a cluster of seven, prepares for sequence number 1 arrive for A, B and A. How many of them are votes for A?',
     'A prepare matches a pre-prepare if it has the same view, sequence number and digest (Castro & Liskov 1999, §4.2).',
-    'Make the digest part of the key under which you store prepares and commits. Count only the votes for the digest of the accepted pre-prepare.',
+    'Count only the votes for the digest of the accepted pre-prepare. So store each vote with its digest, or make the digest part of its key.',
   ],
+  fixes: {
+    onPrepare:
+      'Count only the prepares for the digest of the accepted pre-prepare. So store each prepare with its digest, or make the digest part of its key.',
+    onCommit:
+      'Count only the commits for the digest of the accepted pre-prepare. So store each commit with its digest, or make the digest part of its key.',
+  },
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,
   signals: [

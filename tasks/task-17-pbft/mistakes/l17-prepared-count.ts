@@ -17,9 +17,9 @@ export const mistake: Mistake = {
   symptom:
     'Two replicas prepare different requests for one sequence number. The commit phase may hide the bug at first, but a view change can’t rely on such certificates.',
   why: 'A certificate needs 2f + 1 replicas, and the primary votes with its pre-prepare. It is easy to count a replica twice: the primary for its prepare, or a backup for a duplicate. Counting the pre-prepare among the 2f prepares has the same effect.',
-  fix: 'Require matching prepares from 2f different backups. This replica counts if it is a backup, and the primary never counts. Alternatively, let the primary also send a prepare, and require 2f + 1.',
+  fix: 'Require a quorum of different replicas with matching votes. The pre-prepare is the primary’s only vote, and a backup counts its own prepare.',
   hints: [
-    'In a cluster of four, a Byzantine primary proposes A to S2 and B to S3. It also sends each a matching prepare. How many prepares does S2 count, and how many does S3 count?',
+    'Which replicas have voted for the request when your replica sends its commit? Is each counted only once, including the primary, and are they enough?',
     'A replica is prepared when it has the pre-prepare and matching prepares from enough different backups (Castro & Liskov 1999, §4.2). The pre-prepare is the primary’s only vote. Together, these replicas must be a quorum.',
     'Ignore prepares from ctx.primaryOf(view), and count each signer once. Add 1 for the pre-prepare, and compare the sum with the size of a quorum that your current step asks for.',
   ],

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   why: 'Map.set silently replaces the old value, so the last message wins. In crash-tolerant protocols, it is also normal for a leader to overwrite entries.',
   fix: 'Keep the first valid pre-prepare. Reject any other digest for the same view and sequence number, even if the first is not prepared yet.',
   hints: [
-    'In a cluster of four, two certificates share at least two replicas, and one of them may be Byzantine. Which rule must the correct one follow, so that A and B can’t both be committed?',
+    'A Byzantine primary sends this backup two pre-prepares for one sequence number, first for A and then for B. Which prepares does your code send?',
     'A backup accepts a pre-prepare only if it has not accepted one for the same view and sequence number with a different digest (Castro & Liskov 1999, §4.2).',
     'Before you store a pre-prepare, check whether you have one for this view and sequence number. If so, keep the old one, prepared or not. Don’t await between the check and the store, because another pre-prepare may arrive meanwhile.',
   ],

@@ -24,12 +24,20 @@ export const mistake: Mistake = {
   symptom:
     'A Byzantine replica sends a forged vote, a vote under another replica’s name, or two encodings of the same vote. Correct replicas then accuse a correct replica.',
   why: 'The message looks like evidence, or a trusted replica forwarded the vote. Or the code compares whole objects or their JSON text, which can differ for the same vote.',
-  fix: 'Verify both votes, regardless of who sent them. Use `signer` instead of `replica`, and compare only the digests.',
+  fix: 'Treat two votes as evidence only if both signatures are valid, the signer is the same, and the digests differ.',
   hints: [
     'S4 sends you two votes and says that both are S2’s. What can you check about each of them by yourself?',
     'Evidence must convince a third party. A signature does that, but a MAC or another replica’s claim does not (Castro & Liskov 1999, §2, §5.2). Two valid copies of one message may be encoded differently.',
-    'Call ctx.verify on every single vote before you compare or store it, also on those inside evidence and those embedded in other messages. Then compare the two digests.',
+    'Call ctx.verify on every vote before you compare or store it. Identify the voter by `signer`, not by `replica`. Then compare the two digests, not the whole votes.',
   ],
+  fixes: {
+    observe:
+      'In observe, return null unless ctx.verify accepts the vote, and don’t store a forged one. Identify the voter by `signer`, not by `replica`. Report a conflict only if the digests differ; don’t compare the whole votes.',
+    verifyEvidence:
+      'In verifyEvidence, return true only if both votes pass ctx.verify, have the same signer, type, view and seq, and have different digests. Compare nothing else.',
+    onMessage:
+      'In onMessage, keep only evidence that observe returns, or that verifyEvidence accepts. Don’t trust a notice because of who sent it.',
+  },
   source: 'Castro & Liskov 1999, §2',
   step: 1,
   affects: ['observe', 'verifyEvidence', 'onMessage', 'report'],

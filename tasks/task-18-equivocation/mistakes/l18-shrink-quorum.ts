@@ -15,8 +15,14 @@ export const mistake: Mistake = {
   hints: [
     'S1 is accused, and S2 now assumes n = 3. How many votes does S2 require? What if one of those votes is S1’s, and S1 sends S3 a vote for another request?',
     'A replica must not change the quorum size on its own. With n = 3f + 1, two certificates of 2f + 1 share a correct replica. Smaller certificates may not (Castro & Liskov 1999, §4.2).',
-    'Compare with state.config.quorum, and never change it, not even in report.',
+    'Require state.config.quorum votes, however many replicas are accused. Never change state.config.',
   ],
+  fixes: {
+    isCertified:
+      'Compare the number of signers with state.config.quorum, however many replicas are accused. Don’t compute a new n, f or quorum.',
+    onMessage:
+      'When you accuse a replica, only store the evidence and pass it on. Leave state.config unchanged: n, f and the quorum stay the same.',
+  },
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,
   affects: ['isCertified', 'onMessage'],

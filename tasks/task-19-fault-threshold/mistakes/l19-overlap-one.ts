@@ -35,7 +35,7 @@ export const mistake: Mistake = {
   hints: [
     '{S1, S2, S3} and {S3, S4, S5} are two majorities. What happens if S3 is Byzantine?',
     'Any two quorums must share at least one *correct* replica (Malkhi & Reiter 1998). They share at least 2Q - n replicas, and f of those may be Byzantine.',
-    'Where you check that the overlap is above 0, check that it is above f.',
+    'Two quorums of size Q may share as few as 2Q - n replicas. Require that this number is above f, not just above 0.',
   ],
   source: 'Malkhi & Reiter 1998',
   step: 1,

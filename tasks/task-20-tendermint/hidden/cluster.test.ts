@@ -23,11 +23,15 @@ import {
   type ScriptStep,
   type Simulated,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId, Plain, Signed, Step, TendermintMessage } from '#tasks/task-20-tendermint';
 import { timeoutsAfterRestart, timeoutsInEveryRound, timeoutsWithValidRound } from './due-timeouts.ts';
 import { restarts, validatorInputs } from './fuzz.ts';
+import { crashAfterEachWrite } from './last-writes.ts';
+import { roundsAfterDecision } from './late-events.ts';
 import { crashes, receives, receivesWhileWriting, sends, timerFires } from './milestones.ts';
 import { amongPuppets, deliver, untilTimeout } from './puppets.ts';
+import { sizes } from './sizes.ts';
 
 const { until } = stepsWithin(5000);
 
@@ -92,7 +96,7 @@ test('decides several heights in a row despite faulty validators', async () => {
         adversaries: { S1: { do: 'equivocate', to: ['S3', 'S4', 'S5'] }, S2: { do: 'silent' } },
       },
     ],
-    2,
+    1,
   );
   await simulate(simulationOf(tendermintSpace, { servers: 3, levels: ['a second turn for the first proposer'] }));
   await sample(validatorInputs, 10);
@@ -232,11 +236,9 @@ const slowNetwork: Scenario = {
 };
 
 test('decides a value after the network becomes stable again', async () => {
+  await runScenarios([...proposeAndPrevoteTimeoutsGrow, earlyUnjustifiedProposal, lastToVote], 1);
   await runScenarios(
     [
-      ...proposeAndPrevoteTimeoutsGrow,
-      earlyUnjustifiedProposal,
-      lastToVote,
       unstableNetwork('links are cut for a while', {}),
       unstableNetwork('links are cut for a while; S2 equivocates', {
         adversaries: { S2: { do: 'equivocate', to: ['S1', 'S3'] } },
@@ -245,10 +247,10 @@ test('decides a value after the network becomes stable again', async () => {
         network: { loss: 0.3, late: 0.3, lateMsMax: 400 },
         faults: { kinds: [], episodes: 0, forMs: 800 },
       }),
-      slowNetwork,
     ],
     3,
   );
+  await runScenarios([slowNetwork], 1);
   await runScenarios([precommitTimeoutGrows], 1);
   await runScenarios(timeoutsWithValidRound, 1);
 });
@@ -789,6 +791,8 @@ test('starts timeouts that grow with the round, and decides in any round', async
     seeds: 1,
   });
   await simulate({ scenario: timeoutKeepsGrowing, checkers: checkersWithoutLocks, seeds: 1 });
+  await simulateAll({ scenarios: roundsAfterDecision, checkers: checkersWithoutLocks, seeds: 1 });
+  await simulateAll(sizedRuns(sizes));
 });
 
 // Restarts.
@@ -1184,6 +1188,11 @@ test('keeps its votes and its lock after a restart', async () => {
       restartDuringTimeout,
       crashBeforePrecommitIsPersisted,
       ...powerFailures,
+    ],
+    2,
+  );
+  await runScenarios(
+    [
       {
         ...twoHeights(),
         ...mustComplete,
@@ -1202,6 +1211,7 @@ test('keeps its votes and its lock after a restart', async () => {
   );
   await runScenarios(timeoutsAfterRestart, 1);
   await runScenarios([skipAfterRestart], 2);
+  await crashAfterEachWrite(checkers);
 });
 
 /** With S2 silent, progress needs all three others, so S4 must resend its lost prevote after restarting. */

@@ -17,6 +17,7 @@ import {
 } from '#harness/suite';
 import type { NodeId, Plain, Step, ValidatorState } from '#tasks/task-20-tendermint';
 import { createValidatorCheck, exceedsThirds, proposerOf, type Input, type Validator } from './validator-judge.ts';
+import { sizes } from './sizes.ts';
 
 /** The `peers` form a quorum by themselves, so the course of a height does not depend on the solution's votes. */
 interface Cluster extends Validator {
@@ -225,4 +226,8 @@ export const restarts = property({
   weight: 1,
 });
 
-export const targets: readonly FuzzTarget[] = [swarm(tendermintSpace, { outlasts: true }), validatorInputs, restarts];
+export const targets: readonly FuzzTarget[] = [
+  swarm(tendermintSpace, { outlasts: true, sizes: [sizes] }),
+  validatorInputs,
+  restarts,
+];

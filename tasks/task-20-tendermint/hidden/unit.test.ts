@@ -4,6 +4,7 @@ import {
   isSignedBy,
   plainProblem,
   results,
+  simulate,
   table,
   tagged,
   tendermintRules,
@@ -18,6 +19,7 @@ import {
 } from '#harness/suite';
 import { differingField, inCallAt } from '#harness/unstable';
 import type { NodeId, Plain, Signed, TendermintMessage, ValidatorState } from '#tasks/task-20-tendermint';
+import { prevotesAfterDecision } from './late-events.ts';
 
 type Outcome = CallOutcome<ValidatorState>;
 type ValidatorRow = Row<ValidatorState>;
@@ -1265,6 +1267,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
     rows: [persistsDecisionRow, persistsBeforeDecidingRow],
   });
   await table({ rule: tendermintRules.locking, rows: [decidesDuringWriteRow] });
+  await simulate({ scenario: prevotesAfterDecision, checkers: ['TM-NO-EQUIV'], seeds: 1 });
 });
 
 test('proposes, votes and decides after timeouts and in later rounds', async () => {

@@ -13,6 +13,14 @@ export const mistake: Mistake = {
     'The lock is part of what a precommit promises, so it must be as durable as the vote (CometBFT specification, write-ahead log; Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36 to 41).',
     'Assign lockedValue, lockedRound, validValue and validRound before the persist that covers the precommit, and leave them alone in onStart. If you rebuild them from a log, make sure that the log has everything you need.',
   ],
+  fixes: {
+    onStart:
+      'In onStart, keep lockedValue, lockedRound, validValue and validRound as they were saved. If you rebuild them from a log, make sure that the log has everything you need.',
+    onPrevote:
+      'When you precommit a value, assign lockedValue and lockedRound first. Then the write that saves the precommit also saves the lock, before the vote is sent.',
+    onProposal:
+      'When you precommit a value, assign lockedValue and lockedRound first. Then the write that saves the precommit also saves the lock, before the vote is sent.',
+  },
   source: 'CometBFT specification, write-ahead log',
   signals: [
     {

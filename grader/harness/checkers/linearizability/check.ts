@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { defined } from '../../kernel/invariant.ts';
 import type { Plain } from '../../node/plain.ts';
 import { IMPOSSIBLE, TransitionTable, type CallKind } from './transition-table.ts';
@@ -154,16 +155,14 @@ function dropIrrelevant(history: readonly Operation[], transitions: TransitionTa
     const kind = transitions.kindOfOperation(operation);
     if (operation.returnedAt !== undefined || !kind.isBlind) return true;
     const state = transitions.blindState(kind);
-    let last = lastUses.get(state);
-    if (last === undefined) {
-      last = Math.max(
+    const last = getOrCreate(lastUses, state, () =>
+      Math.max(
         -Infinity,
         ...[...lastWitnesses]
           .filter(([witness]) => transitions.next(witness, state) !== IMPOSSIBLE)
           .map(([, at]) => at),
-      );
-      lastUses.set(state, last);
-    }
+      ),
+    );
     return last >= operation.invokedAt;
   });
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { defined } from '../../kernel/invariant.ts';
 
 /** The id of the empty set. */
@@ -31,12 +32,6 @@ export class ResultSets {
   /** Returns the id of the set of these results. */
   of(results: readonly number[]): number {
     const sorted = [...new Set(results)].sort((a, b) => a - b);
-    const text = sorted.join();
-    let id = this.#ids.get(text);
-    if (id === undefined) {
-      id = this.#sets.push(sorted) - 1;
-      this.#ids.set(text, id);
-    }
-    return id;
+    return getOrCreate(this.#ids, sorted.join(), () => this.#sets.push(sorted) - 1);
   }
 }

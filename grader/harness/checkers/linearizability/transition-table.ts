@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import { defined } from '../../kernel/invariant.ts';
 import { canonicalText, isEqual } from '../../kernel/plain.ts';
 import type { Plain } from '../../node/plain.ts';
@@ -44,23 +45,11 @@ export class TransitionTable {
   }
 
   stateId(state: Plain): number {
-    const text = canonicalText(state);
-    let id = this.#stateIds.get(text);
-    if (id === undefined) {
-      id = this.states.push(state) - 1;
-      this.#stateIds.set(text, id);
-    }
-    return id;
+    return getOrCreate(this.#stateIds, canonicalText(state), () => this.states.push(state) - 1);
   }
 
   resultId(result: Plain): number {
-    const text = canonicalText(result);
-    let id = this.#resultIds.get(text);
-    if (id === undefined) {
-      id = this.#results.push(result) - 1;
-      this.#resultIds.set(text, id);
-    }
-    return id;
+    return getOrCreate(this.#resultIds, canonicalText(result), () => this.#results.push(result) - 1);
   }
 
   result(id: number): Plain {
@@ -69,20 +58,15 @@ export class TransitionTable {
 
   kindOf(call: Plain, recorded?: { readonly result: Plain }): CallKind {
     const text = canonicalText(recorded ? [call, recorded.result] : [call]);
-    let kind = this.#kinds.get(text);
-    if (!kind) {
-      const { isRead, isBlind } = this.#specification;
-      kind = {
-        call,
-        ...(recorded && { recorded }),
-        isRead: isRead?.(call, recorded?.result) ?? false,
-        isBlind: isBlind?.(call) ?? false,
-        next: [],
-        results: [],
-      };
-      this.#kinds.set(text, kind);
-    }
-    return kind;
+    const { isRead, isBlind } = this.#specification;
+    return getOrCreate(this.#kinds, text, () => ({
+      call,
+      ...(recorded && { recorded }),
+      isRead: isRead?.(call, recorded?.result) ?? false,
+      isBlind: isBlind?.(call) ?? false,
+      next: [],
+      results: [],
+    }));
   }
 
   /**

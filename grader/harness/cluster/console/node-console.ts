@@ -1,4 +1,5 @@
 import type { InspectOptions } from 'node:util';
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Milliseconds } from '../../node/node.ts';
 import { formatTable } from './format-table.ts';
 import { formatArguments, formatValue, learnerFramesOf } from './format-values.ts';
@@ -29,9 +30,7 @@ const states = new WeakMap<object, ConsoleState>();
 
 function currentState(): ConsoleState {
   const { owner } = outputSource();
-  const state = states.get(owner) ?? { groupDepth: 0, counts: new Map(), startTimes: new Map() };
-  states.set(owner, state);
-  return state;
+  return getOrCreate(states, owner, () => ({ groupDepth: 0, counts: new Map(), startTimes: new Map() }));
 }
 
 function printLine(text: () => string): void {

@@ -13,7 +13,7 @@ import type { StepRecord } from './step-record.ts';
 import { delayMatchingSends, hoistDelayedSends, withoutOmissions } from './normalize-steps.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';
 import { toBoundedJson } from '../../kernel/bounded-json.ts';
-import type { Cause, Deviation } from '../findings.ts';
+import type { Cause, Contrast, Deviation } from '../findings.ts';
 
 /**
  * The step at which two runs diverge, and what each did there. Typically one run uses the submission, and the other
@@ -22,7 +22,7 @@ import type { Cause, Deviation } from '../findings.ts';
 export interface StepDifference
   extends
     Pick<StepRecord, 'node' | 'event' | 'function' | 'of' | 'stepNumber' | 'callNumber'>,
-    Pick<Cause, 'eventKey' | 'reply' | 'deviations'> {
+    Pick<Cause, 'eventKey' | 'reply' | 'deviations' | 'contrasts'> {
   /** The actual behaviour; `should` is the other run's. Both are absent if correct solutions may differ here. */
   readonly did?: string;
   readonly should?: string;
@@ -187,7 +187,8 @@ function withoutDiskSteps(steps: readonly StepRecord[]): readonly StepRecord[] {
   return steps.filter(({ of }) => !of);
 }
 
-type Mismatch = Required<Pick<StepDifference, 'did' | 'should' | 'fields'>> & Pick<StepDifference, 'deviations'>;
+type Mismatch = Required<Pick<StepDifference, 'did' | 'should' | 'fields'>> &
+  Pick<StepDifference, 'deviations' | 'contrasts'>;
 
 const DEVIATIONS_MAX = 8;
 
@@ -213,7 +214,18 @@ function diffSteps(step: StepRecord, other: StepRecord, ignoreAllowedDifferences
         should: wording('should'),
         fields: [...new Set(pairs.flatMap(({ fields }) => fields))],
         deviations: shown.flatMap(({ deviations = [] }) => deviations).slice(0, DEVIATIONS_MAX),
+        contrasts: shown.slice(0, DEVIATIONS_MAX).flatMap((one) => one.contrasts ?? contrastOf(one)),
       };
+}
+
+function contrastOf({ did, should, fields, deviations = [] }: Mismatch): Contrast {
+  const kind = deviations[0]?.kind;
+  if (kind === 'result' || kind === 'state') return { about: kind, fields, did, should };
+  // An effect that waits for a write is not yet among those of the other run's step.
+  const isEarly = kind === 'extra-effect' && fields.includes('disk');
+  return isEarly
+    ? { about: 'effect', fields, did: `${did}, without a write to disk`, should: `${should} first` }
+    : { about: 'effect', fields, did, should };
 }
 
 /** Whether the two steps represent a field, such as a ballot, with different types and so can't be compared. */
@@ -373,6 +385,7 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
             should: describeOrder(expectedTexts),
             fields: ['disk'],
             deviations: [{ kind: 'effect-order' }],
+            contrasts: [{ about: 'effect', fields: ['disk'], did: orderOf(effects), should: orderOf(expected) }],
           },
         ];
   return [
@@ -400,6 +413,10 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
 
 function textOf(effect: EmittedEffect): string {
   return joinPhrases([describeEffect(effect)]);
+}
+
+function orderOf(effects: readonly EmittedEffect[]): string {
+  return `in this order, ${joinPhrases(effects.map(describeEffect))}`;
 }
 
 function describeOrder(wording: readonly string[]): string {

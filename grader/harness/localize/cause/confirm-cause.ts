@@ -19,7 +19,7 @@ export function confirmCause(cause: Cause, executions: readonly Pick<Execution, 
   };
   const { deviations = [] } = cause;
   const { missing: _missing, ...withoutMissing } = cause;
-  const { did: _did, should: _should, ...withoutSentences } = withoutMissing;
+  const { did: _did, should: _should, contrasts: _contrasts, ...withoutSentences } = withoutMissing;
   if (deviations.some(isContradicted)) return withoutSentences;
   // The code may have set the field to another value, or too late for a write to disk.
   return deviations.some(isChanged) ? withoutMissing : cause;

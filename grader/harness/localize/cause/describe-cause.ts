@@ -6,7 +6,7 @@ import type { StepDifference } from './compare-steps.ts';
 import { describeSuspiciousOrder } from './action-order.ts';
 import { numberInFailedRun } from '../faulty-event.ts';
 import type { RerunOutcome, TrialResult } from './trials.ts';
-import type { TrialCall } from './trial-code-host.ts';
+import { isSameCall, type TrialCall } from './trial-code-host.ts';
 import { eventKeyOf } from '../../trace/event-key.ts';
 
 export interface CauseSearchResult {
@@ -20,20 +20,29 @@ export interface CauseSearchResult {
 export function describeFaultyCall(
   failed: RerunOutcome,
   call: TrialCall,
-  { outcome, actions }: TrialResult,
+  { outcome, actions, calls }: TrialResult,
   difference: StepDifference | undefined,
 ): CauseSearchResult {
   const { after = {} } = outcome.steps.findLast(({ node }) => node === call.during?.node) ?? {};
   const order = describeSuspiciousOrder(actions, adapterOf(after));
-  // An async call can go wrong at a later step than its first.
-  const { node, stepNumber } = (difference?.stepNumber === undefined ? call.during : difference) ?? {};
-  const eventNumber =
+  const numberOf = ({ node, stepNumber }: Pick<StepDifference, 'node' | 'stepNumber'> = {}): number | undefined =>
     failed.run && outcome.run && node !== undefined && stepNumber !== undefined
       ? numberInFailedRun(failed.run, outcome.run, node, stepNumber)
       : undefined;
+  // The difference may show at a later step than the call's first.
+  const eventNumber = numberOf(difference?.stepNumber === undefined ? call.during : difference);
+  const turnOf = ({ during, rowCall }: TrialCall): number | undefined => (outcome.run ? numberOf(during) : rowCall);
+  const number = turnOf(call);
+  const at = calls.findIndex((other) => isSameCall(other, call));
+  const earlier = calls
+    .slice(0, at)
+    .filter((one) => one.function === call.function && one.during?.node === call.during?.node);
+  // A completed write counts as its node's last event.
+  const nth = earlier.length - earlier.findLastIndex((one) => turnOf(one) !== number);
   const cause = {
     ...buildCause(call, outcome, difference),
     ...(eventNumber !== undefined && { eventNumber }),
+    ...(number !== undefined && { call: { number, nth } }),
     ...(order && { order }),
   };
   // Calls are numbered only for `grade debug`, which pauses at exactly this one.

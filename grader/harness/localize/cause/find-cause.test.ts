@@ -188,6 +188,7 @@ test('uses other runs to separate two functions that fail only together', async 
     {
       function: 'retry',
       isAlone: true,
+      call: { number: 1, nth: 1 },
     },
   );
   // A run in which the reference also fails is no evidence.
@@ -359,6 +360,30 @@ test('does not blame a function that fails differently because the reference omi
     function: 'startElection',
     isAlone: true,
   });
+});
+
+test('numbers the call that the trial replaced, and not the later one that fails the row', async () => {
+  const forgetful = {
+    ...election,
+    onRequestVote: (state: RaftState, message: RequestVote, ctx: RaftContext) => {
+      const reply = election.onRequestVote(state, message, ctx);
+      if (message.candidateId === 'S2') state.votedFor = null;
+      return reply;
+    },
+  };
+  const requestOf = (candidateId: string, term: number) => ({
+    call: 'onRequestVote',
+    with: { type: 'RequestVote', term, candidateId, lastLogIndex: 0, lastLogTerm: 0 },
+  });
+  const row: Row = {
+    name: 'two candidates of one term',
+    state: { currentTerm: 2 },
+    calls: [requestOf('S3', 1), requestOf('S2', 3), requestOf('S3', 3)],
+    returns: { term: 3, voteGranted: false },
+    because: 'A server votes once per term.',
+  };
+  const cause = await causeInRow(forgetful, row, electionBinding);
+  expect(cause).toMatchObject({ function: 'onRequestVote', call: { number: 2, nth: 1 } });
 });
 
 test('reports the order of actions in a call that awaits', async () => {

@@ -14,7 +14,7 @@ import {
   type FunctionGroup,
   type TrialResult,
 } from './trials.ts';
-import type { TrialCall, ExtraHandlerCall } from './trial-code-host.ts';
+import { isSameCall, type TrialCall, type ExtraHandlerCall } from './trial-code-host.ts';
 
 /** A whole test also repeats the suite's own work, which the budget doesn't count, so fewer of its calls are tried. */
 const WHOLE_TEST_CALLS_MAX = 4;
@@ -70,7 +70,8 @@ async function searchForCause(
   if (found && (arisesInExtraHandler(failed, found) || (await triggersExtraHandler(trials, failed, called, found))))
     return undefined;
   const isAlone = culprits.eachFailsAlone && culprits.groups.length === 1;
-  return found && isAlone ? { ...found, cause: { ...found.cause, isAlone } } : found;
+  const isGrouped = functionGroups.flat().some((name) => name === found?.cause.function);
+  return found && { ...found, cause: { ...found.cause, ...(isAlone && { isAlone }), ...(isGrouped && { isGrouped }) } };
 }
 
 /**
@@ -117,19 +118,19 @@ async function findFaultyCall(
   // reference's.
   const { outcome: reference } = await trials.runWithOnly([]);
   const divergence = rest.length > 0 ? findFirstDivergentCall(failed, reference, suspects) : undefined;
-  if (divergence) return divergence;
+  // A group's functions may differ from the reference in harmless ways, so there a trial counts for more.
+  if (divergence && !functionGroups.flat().includes(divergence.cause.function)) return divergence;
   const findFixIn = (among: readonly string[]): Promise<CauseSearchResult | undefined> => {
-    const functions = among.filter((name) => !functionGroups.flat().includes(name));
-    const searchInSubmission = (): Promise<CauseSearchResult | undefined> =>
-      findLastFixingCall(trials, failed, { functions, eachFailsAlone, reference, failed: failed.outcome });
+    const search = {
+      functions: among,
+      grouped: functionGroups.flat(),
+      eachFailsAlone,
+      reference,
+      failed: failed.outcome,
+    };
+    const searchInSubmission = (): Promise<CauseSearchResult | undefined> => findLastFixingCall(trials, failed, search);
     const searchInReference = (): Promise<CauseSearchResult | undefined> =>
-      findLastFixingCall(trials, alone, {
-        functions,
-        fromSubmission,
-        eachFailsAlone,
-        reference,
-        failed: failed.outcome,
-      });
+      findLastFixingCall(trials, alone, { ...search, fromSubmission });
     // A lone suspect is best tested among reference functions. Several suspects may share data that the reference can't
     // read.
     const [first, second] =
@@ -139,7 +140,10 @@ async function findFaultyCall(
   // The callee may be correct and merely use a format that the reference lacks, so try its callers too.
   const callers = fromSubmission.filter((name) => !suspects.includes(name));
   const found =
-    (await findFixIn(suspects)) ?? (await findFixingFunction(trials, groups, suspects)) ?? (await findFixIn(callers));
+    (await findFixIn(suspects)) ??
+    divergence ??
+    (await findFixingFunction(trials, groups, suspects)) ??
+    (await findFixIn(callers));
   const last = failed.outcome.isError
     ? failed.calls.findLast((call) => suspects.includes(call.function))?.function
     : undefined;
@@ -274,7 +278,11 @@ function findFirstDivergentCall(
     firstDifference(outcome.steps, reference.steps, { ignoreAllowedDifferences: true }) ??
     firstDifference(outcome.steps, reference.steps);
   const name = suspects.find((one) => one === difference?.function);
-  return difference && name !== undefined ? { cause: { ...toCauseFields(difference), function: name } } : undefined;
+  if (!difference || name === undefined) return undefined;
+  const { callNumber: number } = difference;
+  return {
+    cause: { ...toCauseFields(difference), function: name, ...(number !== undefined && { call: { number, nth: 1 } }) },
+  };
 }
 
 /**
@@ -302,6 +310,8 @@ function isLongStall({ run }: RerunOutcome): boolean {
 
 interface CallSearch {
   readonly functions: readonly string[];
+  /** The functions that share private data with the others of their group. */
+  readonly grouped: readonly string[];
   /** The functions that keep the submission's code. Defaults to all. */
   readonly fromSubmission?: readonly string[];
   readonly eachFailsAlone: boolean;
@@ -315,7 +325,7 @@ interface CallSearch {
 async function findLastFixingCall(
   trials: Trials,
   { outcome, calls }: TrialResult,
-  { functions, fromSubmission, eachFailsAlone, reference, failed }: CallSearch,
+  { functions, grouped, fromSubmission, eachFailsAlone, reference, failed }: CallSearch,
 ): Promise<CauseSearchResult | undefined> {
   if (outcome.failure === undefined) return undefined;
   if (outcome.run?.ceiling || isLongStall(outcome)) return undefined;
@@ -335,11 +345,12 @@ async function findLastFixingCall(
       ignoreOmissions: outcome.breaksInvariant === true,
     });
     if (!eachFailsAlone && (difference?.otherDoesLess ?? true)) continue;
+    // Without its group's data, the reference may do less than it should. So it must also do less in a run of its own.
+    const mayLackData = grouped.includes(call.function) && (difference?.otherDoesLess ?? true);
+    if (mayLackData && !matchesReference(patched.steps, outcome.steps, reference.steps)) continue;
     if (misreadsData(outcome, patched)) continue;
     const watched = await trials.run({ watched: call, ...(fromSubmission && { own: fromSubmission }) });
-    const replaced = patchedCalls.find(
-      ({ incarnation, callIndex }) => incarnation === call.incarnation && callIndex === call.callIndex,
-    );
+    const replaced = patchedCalls.find((other) => isSameCall(other, call));
     const differsInCall = difference?.node === call.during?.node && difference?.stepNumber === call.during?.stepNumber;
     const timers = outcome.run && replaced && !differsInCall ? compareTimers(call, replaced) : undefined;
     const found = describeFaultyCall(failed, call, watched, timers ? undefined : difference);

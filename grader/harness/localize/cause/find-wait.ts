@@ -3,6 +3,14 @@ import { describeFaultyCall, type CauseSearchResult } from './describe-cause.ts'
 import { CALLS_MAX, type Reproducer, type RerunOutcome, type TrialResult, type Trials } from './trials.ts';
 import type { TrialCall } from './trial-code-host.ts';
 
+const HARMFUL_WAIT = {
+  isWait: true,
+  did: 'waits for a write, while other events are handled',
+  should: 'acts before it waits, or checks again afterwards',
+  deviations: [],
+  contrasts: [],
+} as const;
+
 /**
  * Finds a call that fails because it awaits a disk write: a rerun passes if the call continues immediately.
  * Substituting the reference solution can't show this, because its different writes invalidate the schedule and it
@@ -36,21 +44,23 @@ async function findLastFixingCall(
   failed: RerunOutcome,
   latestFirst: readonly TrialCall[],
 ): Promise<CauseSearchResult | undefined> {
+  let latest: CauseSearchResult | undefined;
   for (const call of latestFirst) {
     const { outcome: patched } = await trials.run({ skipWaitFor: call });
     if (patched.failure !== undefined) continue;
     // Rerun the original failure to record this call's actions.
     const watched = await trials.run({ watched: call });
-    const found = describeFaultyCall(failed, call, watched, firstDifference(watched.outcome.steps, patched.steps));
-    return {
-      ...found,
-      cause: {
-        ...found.cause,
-        did: 'waits for a write, while other events are handled',
-        should: 'acts before it waits, or checks again afterwards',
-        deviations: [],
-      },
-    };
+    const { cause, ...rest } = describeFaultyCall(
+      failed,
+      call,
+      watched,
+      firstDifference(watched.outcome.steps, patched.steps),
+    );
+    const found = { ...rest, cause: { ...cause, ...HARMFUL_WAIT } };
+    // Another call's wait may only have made room for the one that changes the state too late.
+    const kinds = watched.actions.map(({ kind }) => kind);
+    if (kinds.includes('meanwhile') && kinds.lastIndexOf('change') > kinds.indexOf('meanwhile')) return found;
+    latest ??= found;
   }
-  return undefined;
+  return latest;
 }

@@ -1,5 +1,6 @@
 import { extraCostOf } from '../../cluster/code-error.ts';
 import { isSleep, type NodeInit, type HostedNode, type StepInput, type StepOutput } from '../../cluster/hosted-node.ts';
+import { extraCostOfState } from '../../cluster/state-cost.ts';
 import type { CallAction, RecordedCall, Trial } from '../../cluster/trial-data.ts';
 import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { CodeHost, Instance, LoadFault, PureCall, PureOutcome } from '../../cluster/code-host.ts';
@@ -13,8 +14,15 @@ export interface TrialCall extends RecordedCall {
   readonly callIndex: number;
   /** The event that the node was handling, and its 1-based position among the node's steps. */
   readonly during?: { readonly node: NodeId; readonly event: NodeEvent; readonly stepNumber: number };
+  /** In a table row, the 1-based position of the row's call during which it began. */
+  readonly rowCall?: number;
   /** The timers that the node set during that event, except those that implement waits. */
   readonly timers?: readonly string[];
+}
+
+/** Whether two trials' records are of the same call. */
+export function isSameCall(a: TrialCall, b: TrialCall): boolean {
+  return a.incarnation === b.incarnation && a.callIndex === b.callIndex;
 }
 
 export type ExtraHandlerCall = Pick<TrialCall, 'function' | 'during'>;
@@ -50,6 +58,7 @@ export class TrialCodeHost implements CodeHost {
   readonly #callCounts = new Map<string, number>();
   readonly #stepCounts = new Map<NodeId, number>();
   #pureCalls = 0;
+  #rowCalls = 0;
 
   constructor(host: CodeHost, plan: TrialPlan, spend: (work: number) => void) {
     this.width = host.width;
@@ -75,6 +84,7 @@ export class TrialCodeHost implements CodeHost {
 
   callPure(_instance: Instance, call: PureCall): PureOutcome | Promise<PureOutcome> {
     const incarnation = `call ${this.#pureCalls++}`;
+    this.#rowCalls++;
     const withRecording = (outcome: PureOutcome): PureOutcome => {
       this.#spend(1 + extraCostOf(outcome.fault));
       for (const reported of outcome.calls ?? []) this.#recordCall(incarnation, reported);
@@ -93,8 +103,9 @@ export class TrialCodeHost implements CodeHost {
       step: async (input: StepInput): Promise<StepOutput> => {
         const stepNumber = (this.#stepCounts.get(init.node) ?? 0) + 1;
         this.#stepCounts.set(init.node, stepNumber);
+        if (input.event.kind === 'client') this.#rowCalls++;
         const output = await node.step(input);
-        this.#spend(1 + output.effects.length + extraCostOf(output.fault));
+        this.#spend((1 + output.effects.length) * (1 + extraCostOfState(output.after)) + extraCostOf(output.fault));
         this.actions.push(...(output.doings ?? []));
         const timers = output.effects.flatMap((one) => (one.kind === 'timer' && !isSleep(one.name) ? one.name : []));
         for (const reported of output.calls ?? [])
@@ -132,6 +143,6 @@ export class TrialCodeHost implements CodeHost {
     }
     const callIndex = this.#callCounts.get(incarnation) ?? 0;
     this.#callCounts.set(incarnation, callIndex + 1);
-    this.calls.push({ ...reported, incarnation, callIndex, ...(during && { during }) });
+    this.calls.push({ ...reported, incarnation, callIndex, rowCall: this.#rowCalls, ...(during && { during }) });
   }
 }

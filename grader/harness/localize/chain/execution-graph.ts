@@ -16,15 +16,19 @@ export interface StateWrite {
   readonly change: StateChange;
 }
 
+/** Returns the turn that sent the message which a turn handles. */
+export type OriginOf = (turn: number) => number | undefined;
+
 /** Answers where a value of a recording came from, and which conditions led to a statement. */
 export class ExecutionGraph {
   readonly steps: Step[] = [];
   readonly statements: readonly Statement[];
+  readonly originOf: OriginOf;
   readonly #byCall = new Map<number, Step[]>();
   readonly #interrupted: Step[] = [];
-  readonly #changingRoots = new Set<number>();
 
-  constructor({ executions, turns }: Recording, statements: readonly Statement[]) {
+  constructor({ executions, turns }: Recording, statements: readonly Statement[], originOf: OriginOf) {
+    this.originOf = originOf;
     this.statements = statements;
     for (const [index, execution] of executions.entries()) {
       const step: Step = {
@@ -36,7 +40,6 @@ export class ExecutionGraph {
       };
       this.steps.push(step);
       if (this.isInterrupted(step)) this.#interrupted.push(step);
-      if (step.changes.length > 0) this.#changingRoots.add(step.root);
       if (!this.#byCall.get(step.call)?.push(step)) this.#byCall.set(step.call, [step]);
     }
   }
@@ -49,9 +52,9 @@ export class ExecutionGraph {
     return this.stepsOfCall(call).find((step) => step.index > index);
   }
 
-  /** Whether a call by the grader changed the state. */
-  hasChanged(root: number): boolean {
-    return this.#changingRoots.has(root);
+  /** Lists the steps of the call that begins at `entry`, with those of its helpers and callbacks. */
+  stepsInside(entry: Step): readonly Step[] {
+    return this.steps.filter((step) => step.root === entry.root && isInside(step, entry));
   }
 
   /** Returns the first step of the grader's call that led to a step. */
@@ -59,17 +62,13 @@ export class ExecutionGraph {
     return this.stepsOfCall(step.root)[0] ?? step;
   }
 
-  rootFunctionOf(step: Step): string {
-    return this.rootOf(step).statement.function;
-  }
-
   /** Orders steps by when they have their values. A statement that uses its helpers' results comes after them. */
   completionOf(step: Step): number {
     if (step.statement.kind === 'action' && step.changes.length + step.actions.length === 0) return step.index;
-    const isInside = (other: Step | undefined): boolean =>
-      other?.turn === step.turn && (other.caller === step || isInside(other.caller));
+    const isNested = (other: Step | undefined): boolean =>
+      other?.turn === step.turn && (other.caller === step || isNested(other.caller));
     let last = step.index;
-    while (isInside(this.steps[last + 1])) last++;
+    while (isNested(this.steps[last + 1])) last++;
     return last + 1 / (step.depth + 2);
   }
 
@@ -151,4 +150,8 @@ export class ExecutionGraph {
 
 export function operandOf({ operands }: Step, { slot }: Expression): Operand | undefined {
   return operands.find((operand) => operand.slot === slot);
+}
+
+export function isInside({ call, caller }: Step, entry: Step): boolean {
+  return call === entry.call || (caller !== undefined && isInside(caller, entry));
 }

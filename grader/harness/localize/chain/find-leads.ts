@@ -1,20 +1,25 @@
 import type { Run } from '../../cluster/simulation.ts';
-import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
+import type { NodeId } from '../../node/node.ts';
+import type { WrongFact } from '../../trace/wrong-fact.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
-import { actionOfDeviation } from '../action-of-deviation.ts';
-import type { Deviation, FailureFacts } from '../findings.ts';
+import type { FailureFacts } from '../findings.ts';
 import type { RecordedCase } from '../path/recorded-case.ts';
-import type { Turn } from '../path/recording.ts';
-import { localNameOf } from '../path/statements.ts';
-import type { Lead } from './start-links.ts';
+import type { ExecutionGraph } from './execution-graph.ts';
+import type { Link } from './link.ts';
+import { outcomeLinks, startLinks } from './start-links.ts';
 
-/** Lists where a failure's explanation may start. Of the leads from one source, the first that leads somewhere counts. */
-export function findLeads(
-  recorded: RecordedCase,
-  failure: FailureFacts,
-  stoppingLine: number | undefined,
-): readonly Lead[] {
-  const { cause, faultyEvent, decidingEvent, keyEvents = [], events } = failure;
+/** Something to explain: a fact, or else whatever a turn did. */
+export interface Lead {
+  readonly fact?: WrongFact;
+  readonly node: NodeId | undefined;
+  /** The first and the last turn that can have produced the fact. */
+  readonly since: number;
+  readonly turn: number;
+}
+
+/** Lists where a failure's explanation may start, the most direct first. */
+export function findLeads(recorded: RecordedCase, failure: FailureFacts): readonly Lead[] {
+  const { decidingEvent, keyEvents = [], events } = failure;
   const { turns, outcome } = recorded.rerun;
   const { run } = outcome;
   // The whole test was repeated. If it explores many runs, its last step need not belong to the one that is shown.
@@ -22,44 +27,37 @@ export function findLeads(
   const fact = failure.wrong && run ? withDisk(failure.wrong, run) : failure.wrong;
   const checked = run ? (run.ceiling ? undefined : events) : (fact?.call ?? outcome.checkedCall);
   const last = recorded.turnNumbered(checked) ?? turns.length - 1;
-  const lastWithCode = (isWanted: (turn: Turn) => boolean): number =>
-    turns.findLastIndex((turn, i) => i <= last && turn.entries.length > 0 && isWanted(turn));
-  const leadAt = (source: Lead['source'], turn = -1, about?: WrongFact): readonly Lead[] =>
-    turn < 0 || turn > last
-      ? []
-      : [
-          {
-            source,
-            fact: about,
-            node: recorded.nodeOf(turn),
-            turn,
-            isInTurn: true,
-            function: localNameOf(cause?.function),
-          },
-        ];
+  const lastWithCode = (node?: NodeId): number =>
+    turns.findLastIndex((turn, i) => i <= last && turn.entries.length > 0 && turn.node === (node ?? turn.node));
+  const leadAt = (turn = -1): readonly Lead[] =>
+    turn <= last && turns[turn]?.entries.length ? [{ node: recorded.nodeOf(turn), since: turn, turn }] : [];
   // What a server did before a request arrived can't be the guard that left it unanswered.
   const isUnanswered = fact?.kind === 'missing' && fact.action.kind === 'reply';
-  const since = run && isUnanswered ? recorded.turnNumbered(decidingEvent) : undefined;
-  const ofFact = leadAt('check', run ? lastWithCode(({ node }) => node === fact?.node) : last, fact).flatMap((lead) =>
-    fact ? { ...lead, function: fact.function, stoppingLine, since, isInTurn: false } : [],
-  );
   // A field that breaks an invariant has just changed. If no line of this turn did that, supplied code did.
   const isJustChanged = outcome.breaksInvariant === true && fact?.kind === 'state';
-  const ofCause = recorded.turnNumbered(run ? cause?.eventNumber : cause?.callNumber);
+  const since = isJustChanged ? last : ((run && isUnanswered ? recorded.turnNumbered(decidingEvent) : 0) ?? 0);
+  const turn = run ? lastWithCode(fact?.node ?? '') : last;
   const storm = run && failure.finding === 'MESSAGE-STORM' ? lastOfMostFrequentType(run) : undefined;
   return [
-    ...leadAt('check', endlessTurn(recorded, failure)),
-    ...leadAt('check', recorded.originOf(recorded.turnNumbered(storm))),
-    ...ofFact.flatMap((lead) => (!isJustChanged ? lead : lead.turn === last ? { ...lead, isInTurn: true } : [])),
-    ...(cause?.deviations ?? []).flatMap(factsOf).flatMap((deviation) => leadAt('cause', ofCause, deviation)),
-    ...leadAt('cause', ofCause),
-    ...leadAt('story', recorded.turnNumbered(faultyEvent ?? decidingEvent)),
-    ...keyEvents.toReversed().flatMap(({ number }) => leadAt('fallback', recorded.turnNumbered(number))),
-    ...leadAt(
-      'fallback',
-      lastWithCode(() => true),
-    ),
+    ...leadAt(endlessTurn(recorded, failure)),
+    ...leadAt(recorded.originOf(recorded.turnNumbered(storm))),
+    // The story has followed the violation's value back to an earlier event that lost it.
+    ...(outcome.breaksInvariant && decidingEvent !== events ? leadAt(recorded.turnNumbered(decidingEvent)) : []),
+    ...(fact && turn >= 0 ? [{ fact, node: recorded.nodeOf(turn), since, turn }] : []),
+    ...leadAt(recorded.turnNumbered(decidingEvent)),
+    ...keyEvents.toReversed().flatMap(({ number }) => leadAt(recorded.turnNumbered(number))),
+    ...leadAt(lastWithCode()),
   ];
+}
+
+/** Returns the starts of the first lead that has any. */
+export function startsOf(graph: ExecutionGraph, leads: readonly Lead[]): readonly Link[] {
+  for (const { fact, node, since, turn } of leads) {
+    const steps = graph.steps.filter((step) => step.node === node && since <= step.turn && step.turn <= turn);
+    const links = fact ? startLinks(graph, fact, steps) : outcomeLinks(graph, steps);
+    if (links.length > 0) return links;
+  }
+  return [];
 }
 
 /** The model checker's story stops before the event that never ends. */
@@ -79,15 +77,6 @@ function withDisk(fact: WrongFact, { trace }: Run): WrongFact {
       (event.kind === 'crash' || (event.kind === 'step' && event.changed.includes(field))) && event.node === fact.node,
   );
   return last?.kind === 'crash' && field in last.disk ? { ...fact, kind: 'disk' } : fact;
-}
-
-/** A difference from the reference only selects lines. The reference may do more than is required, so it is never quoted. */
-function factsOf(deviation: Deviation): readonly WrongFact[] {
-  const { kind, field } = deviation;
-  if (kind === 'result') return [wrong.result()];
-  if (kind === 'state') return field === undefined ? [] : [wrong.state(...field.split('.'))];
-  const action = actionOfDeviation(deviation);
-  return action ? [{ kind: kind === 'extra-effect' ? 'action' : 'missing', action }] : [];
 }
 
 /** Returns the number of the last event that delivers a message of the most common type. */

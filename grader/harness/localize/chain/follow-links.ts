@@ -1,21 +1,35 @@
 import type { ExecutionGraph } from './execution-graph.ts';
-import { COST, passesOn, type Link } from './link.ts';
-import { linksOf, type OriginOf } from './links-of.ts';
+import { passesOn, type Link, type ReachedLink } from './link.ts';
+import { linksOf } from './links-of.ts';
+
+/*
+ * This is a dynamic slice, as in Whyline (Ko and Myers): from the statement that produced a wrong fact, or the guard that
+ * prevented the right one, back along reads, writes, calls and messages. Supplied code is not recorded, so it ends there.
+ */
 
 const LINKS_MAX = 150;
+const INDIRECT_DISTANCE = 3;
 
-/** Follows the dependences of the `starts` along their cheapest paths. Each returned link has its path's total cost. */
-export function followLinks(graph: ExecutionGraph, starts: readonly Link[], originOf: OriginOf): readonly Link[] {
-  const open = [...starts];
-  const found = new Map<string, Link>();
+/** Lists what the `starts` depend on, the nearest first. It goes no further from a link that is not `isFollowed`. */
+export function followLinks(
+  graph: ExecutionGraph,
+  starts: readonly Link[],
+  isFollowed: (link: Link) => boolean = () => true,
+): readonly ReachedLink[] {
+  const open = starts.map((link): ReachedLink => ({ ...link, distance: 0 }));
+  const found = new Map<string, ReachedLink>();
   while (found.size < LINKS_MAX) {
-    const link = open.sort((a, b) => a.cost - b.cost).shift();
-    if (!link || link.cost > COST.max) break;
-    const key = [link.step.index, link.expression?.slot, link.isOccurrence, ...(link.fields ?? [])].join();
+    const link = open.sort((a, b) => a.distance - b.distance).shift();
+    if (!link) break;
+    const key = [link.step.index, link.expression?.slot, link.isOccurrence === true, ...(link.fields ?? [])].join();
     if (found.has(key)) continue;
     found.set(key, link);
-    for (const next of link.isEnd ? [] : linksOf(graph, link, originOf))
-      open.push({ ...next, parent: link, cost: link.cost + next.cost * (passesOn(next) ? COST.passingShare : 1) });
+    for (const next of link.isEnd || !isFollowed(link) ? [] : linksOf(graph, link))
+      open.push({
+        ...next,
+        parent: link,
+        distance: link.distance + (next.isIndirect ? INDIRECT_DISTANCE : Number(!passesOn(next))),
+      });
   }
   return [...found.values()];
 }

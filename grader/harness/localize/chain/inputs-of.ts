@@ -19,7 +19,7 @@ export type Input = (
   readonly isKey: boolean;
 };
 
-/** The name of the parameter whose value is not recorded, because it is the whole state. */
+/** The recorder skips the value of a variable with this name. Under any other name, the state has an empty path. */
 const STATE = 'state';
 
 /** Lists the inputs of an expression, as far as they bear on its `fields`, or on its truth if it `isTest`. */
@@ -82,13 +82,9 @@ export function inputsOf(step: Step, root: Expression, wanted: readonly string[]
     // A helper's parameters lead back to the arguments that it used.
     if (calls && call.operator === '') return results;
     // The functions of `ctx.log` get the whole state, and read its log.
+    const takesState = args[0] !== undefined && statePathOf(step, args[0])?.length === 0;
     const log: Input[] =
-      receivers[0]?.operator === 'log' && args[0]?.parts[0] === STATE
-        ? [{ kind: 'state', path: ['log'], fields: [], isKey }]
-        : [];
-    // In `ctx.apply(index, entry, result)`, the wrong `result` is the argument of that name.
-    const named = args.find(({ kind, parts }) => kind === 'name' && fields.length > 0 && parts[0] === fields[0]);
-    if (named) return visit(named, fields.slice(1), isKey);
+      takesState && receivers[0]?.operator === 'log' ? [{ kind: 'state', path: ['log'], fields: [], isKey }] : [];
     return [...results, ...log, ...[...receivers, ...args].flatMap((one) => visit(one, fields, isKey))];
   };
 

@@ -2,8 +2,9 @@ import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
 import { compareKeys } from '../compare-keys.ts';
 import { overlaps, type StatePath } from '../path/state-paths.ts';
-import { expressionsIn, isInRanges, splitCall, type Statement } from '../path/statements.ts';
+import { expressionsIn, isInRanges, type Statement } from '../path/statements.ts';
 import type { ExecutionGraph, Step } from './execution-graph.ts';
+import type { Link } from './link.ts';
 
 /*
  * "Why didn't it happen?" is answered in two stages. The source says which statements could have done it, directly or
@@ -19,21 +20,11 @@ export interface Goal {
   readonly keys: readonly string[];
 }
 
-/** A guard that skipped a statement, or a statement that ran without the wanted effect. */
-export interface MissedChance {
-  readonly step: Step;
-  readonly skipped: Statement | undefined;
-  /** Whether that statement only calls a helper that may have done it. */
-  readonly isIndirect: boolean;
-}
-
 export interface SearchRange {
   readonly node: NodeId | undefined;
   /** Indexes of steps. Both are excluded. */
   readonly after: number;
   readonly before: number;
-  /** Set to search only the grader's calls that changed nothing. */
-  readonly isIdleOnly?: true;
 }
 
 /** The methods of `ctx` that perform each action. */
@@ -50,7 +41,6 @@ const METHODS: Readonly<Record<Action['kind'], readonly string[]>> = {
 /** Every private field is below this one, so it says nothing about which one a statement writes. */
 const PRIVATE_FIELDS = 'own';
 const HELPER_DEPTH_MAX = 4;
-const CHANCES_MAX = 2;
 /** A guard is about a key if the key occurs in so many steps of its call before it. */
 const KEY_STEPS_MAX = 12;
 
@@ -92,28 +82,16 @@ export function goalOfWrite({ statements, steps }: ExecutionGraph, path: StatePa
   const seen = steps.filter(({ changes }) => changes.some((change) => overlaps(change.path, at > 0 ? path : field)));
   const appends = path[0] === 'log' ? statements.filter(({ reads }) => reads.includes('.append')) : [];
   return {
-    statements: [
-      ...writersOf(path[at] ?? ''),
-      ...appends,
-      ...statements.filter((one) => callsSuppliedHelper(one, statements)),
-      ...seen.map(({ statement }) => statement),
-    ],
+    statements: [...writersOf(path[at] ?? ''), ...appends, ...seen.map(({ statement }) => statement)],
     keys: path.filter((_, i) => i >= field.length && i !== at),
   };
 }
 
-/** Whether a statement hands the state to a function of `#harness`, such as `adoptTerm`, which may change any field. */
-function callsSuppliedHelper({ kind, expression }: Statement, all: readonly Statement[]): boolean {
-  if (kind !== 'action' || expression?.kind !== 'call' || expression.operator !== '') return false;
-  const takesState = splitCall(expression).args[0]?.parts[0] === 'state';
-  return takesState && !all.some((one) => one.function === expression.parts[0]);
-}
-
-/** Returns the best few missed chances of a goal, each at another statement. */
-export function missedChances(graph: ExecutionGraph, goal: Goal, range: SearchRange): readonly MissedChance[] {
+/** Returns the guard that came closest to a goal, or else a statement that ran without the wanted effect. */
+export function missedChance(graph: ExecutionGraph, goal: Goal, range: SearchRange): readonly Link[] {
   const levels = levelsOf(graph.statements, goal.statements);
   const scored = graph.steps.slice(range.after + 1, range.before).flatMap((step) => {
-    if (step.node !== range.node || (range.isIdleOnly && graph.hasChanged(step.root))) return [];
+    if (step.node !== range.node) return [];
     const { statement } = step;
     const level = levels.findIndex((statements) => skippedBy(graph, step, statements));
     const skipped = skippedBy(graph, step, levels[level] ?? []);
@@ -123,16 +101,11 @@ export function missedChances(graph: ExecutionGraph, goal: Goal, range: SearchRa
     return {
       step,
       skipped,
-      isIndirect: level > 0,
       order: [-keyCount(graph, step, goal.keys), Number(!skipped), level, distance, -step.index],
     };
   });
-  const best: MissedChance[] = [];
-  scored.sort((a, b) => compareKeys(a.order, b.order));
-  for (const { step, skipped, isIndirect } of scored)
-    if (best.length < CHANCES_MAX && !best.some((other) => other.step.statement === step.statement))
-      best.push({ step, skipped, isIndirect });
-  return best;
+  const [best] = scored.sort((a, b) => compareKeys(a.order, b.order));
+  return best ? [{ step: best.step, skipped: best.skipped }] : [];
 }
 
 /** Returns the first of the statements that a step kept from running. */

@@ -23,6 +23,8 @@ export interface Evidence {
   readonly omitsEffects?: true;
   /** Set if the step's message is shown in full, as the marked step's is. */
   readonly showsMessage?: true;
+  /** Set if the event takes the place of the step that sent the marked step's message. */
+  readonly replacesSender?: true;
 }
 
 /** The events that a failure's explanation needs, and those that are shown if there is room. The most telling come first. */

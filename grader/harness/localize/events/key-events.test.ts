@@ -110,3 +110,38 @@ describe('a server of unknown design', () => {
     expect(picture?.rows.map((row) => row[1])).toEqual(['', '8']);
   });
 });
+
+test('a stalled exchange shows the crash of the peer since its last useful reply', () => {
+  const request = { type: 'AppendEntries', term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+  const replyFrom = (peer: string) =>
+    ({ event: { kind: 'reply', from: peer, request, reply: { term: 1, success: true } } }) as const;
+  const log = [1, 1].map((term) => ({ term, command: { op: 'noop' } as const }));
+  const cluster = () => new TraceBuilder({ S1: { ...leader, log }, S2: {}, S3: {} });
+  const progress = { matchIndex: { S2: 1 } };
+  const story = (trace: TraceBuilder) => textOf(stalled(trace.step('S1', {}, replyFrom('S2')), 'S2'));
+  expect(story(cluster().step('S1', progress, replyFrom('S2')).crashAndRestart('S2'))).toMatch(
+    /S2 crashes[^]*received: /,
+  );
+  expect(story(cluster().crashAndRestart('S2').step('S1', progress, replyFrom('S2')))).not.toContain('crashes');
+});
+
+test('says if the reply that releases a read answers an older request', () => {
+  const ping = { type: 'ping' };
+  const [read, result] = [readBy('C1'), { type: 'read_ok', value: 1 }];
+  const storyWith = (isPingFirst: boolean) => {
+    const trace = new TraceBuilder({ S1: leader, S2: {}, C1: {} });
+    if (isPingFirst) trace.step('S1', {}).send('S1', 'S2', ping);
+    trace.step('S1', {}, from('C1', read));
+    if (!isPingFirst) trace.send('S1', 'S2', ping);
+    trace
+      .step('S2', {}, from('S1', ping))
+      .reply('S2', 'S1', ping, {})
+      .step('S1', {}, { event: { kind: 'reply', from: 'S2', request: ping, reply: {} } })
+      .reply('S1', 'C1', read, result)
+      .step('C1', {}, { event: { kind: 'reply', from: 'S1', request: read, reply: result } })
+      .answer('C1', read, { type: 'ok', result });
+    return textOf({ trace, broken: { isInvariant: true, violation: { nodes: ['C1'] } } } as unknown as Run);
+  };
+  expect(storyWith(true)).toContain('before the read arrived');
+  expect(storyWith(false)).not.toContain('before the read arrived');
+});

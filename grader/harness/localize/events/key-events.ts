@@ -14,6 +14,7 @@ import type { Story } from '../findings.ts';
 import { missingTransitions } from './continuity.ts';
 import { describeLoneEffect, unfinishedStepOf, describeUnfinishedStep } from './describe-evidence.ts';
 import { evidenceOf, lastChangesOf, lastCrashOf, lastOfEachKind, type Evidence, isInvocation } from './evidence.ts';
+import { forgeryIn } from './forgeries.ts';
 import { tellStory } from './narrator.ts';
 import { Selection } from './selection.ts';
 import { stallEvidence } from './stall-evidence.ts';
@@ -73,10 +74,13 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
   const sender = error?.event && 'from' in error.event ? [error.event.from] : [];
   for (const evidence of attempt(() => storedNaN(timeline, stall ? [stall.node] : [...involved, ...sender])) ?? [])
     selection.add(evidence, true);
-  for (const evidence of attempt(() => marked && sendingStepOf(timeline, marked)) ?? []) selection.add(evidence, true);
+  const needsSender = !essential.some(({ replacesSender }) => replacesSender);
+  for (const evidence of attempt(() => marked && sendingStepOf(timeline, marked)) ?? [])
+    selection.add(evidence, needsSender);
   // Prints must not affect the selection.
   const hasRoom = (): boolean =>
-    selection.size < KEY_EVENTS_MAX && selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
+    selection.size + missingTransitions(timeline, selection.inOrder()).length < KEY_EVENTS_MAX &&
+    selection.lengthWithoutPrints < BACKGROUND_LENGTH_MAX;
   for (const evidence of background) selection.add(evidence, hasRoom());
   for (const evidence of attempt(() => contextOf(timeline, involved, selection)) ?? [])
     selection.add(evidence, selection.size < KEY_EVENTS_MIN && hasRoom());
@@ -85,6 +89,7 @@ export function storyOf(run: Run, faultyEvents: readonly number[] = []): Story {
 
   const told = [...selection.inOrder(), ...(unfinished ? [unfinished] : [])];
   for (const event of missingTransitions(timeline, told)) selection.add({ event }, true);
+  for (const evidence of attempt(() => selection.inOrder().flatMap(forgeryIn)) ?? []) selection.add(evidence, false);
   // A delayed effect that ends the run is repeated if other events are listed after its step.
   const ending = unfinished ?? (last && selection.latest !== timeline.ownerOf(last) ? last : undefined);
   const condensed = attempt(() =>
@@ -131,7 +136,7 @@ function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Sele
 /** A run stops at a violating message, so the step's further messages are missing. */
 function endingOf(event: TraceEvent): Evidence {
   const isSend = event.kind === 'leave' && event.departure.kind === 'send';
-  return isSend ? { event, note: 'the run stops at this message' } : { event };
+  return isSend ? { event, note: 'the grader stops the run before any further message leaves' } : { event };
 }
 
 function nodeOf(event: TraceEvent): NodeId | undefined {

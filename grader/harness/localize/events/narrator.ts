@@ -3,6 +3,7 @@ import { voteOf } from '../../diagram/labels.ts';
 import { outcomesOf } from '../../diagram/node-state.ts';
 import { drawPicture } from '../../diagram/picture.ts';
 import { ValueNames, messageIn } from '../../diagram/value-names.ts';
+import { isEqual } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import { presentationOfTrace } from '../../protocol/registry.ts';
 import type { TraceEvent } from '../../trace/events.ts';
@@ -14,11 +15,14 @@ import type { Story, KeyEvent } from '../findings.ts';
 import { printsOf, withoutOtherEntries } from './describe-evidence.ts';
 import { type Evidence, evidenceOf } from './evidence.ts';
 import { startsLeading, leadingTitleOf } from './leading-title.ts';
-import { markedDetails, messageLine, namedChanges, describeLateWrite } from './step-details.ts';
+import { isFreeForm, markedDetails, messageLine, namedChanges, describeLateWrite } from './step-details.ts';
 import type { Timeline } from './timeline.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 
 // Events are selected and told beside the suites, because a result keeps only the end of a long trace.
+
+/** An event that only sets the scene should fit on one line of a terminal, beside its number. */
+const SCENE_LENGTH_MAX = 72;
 
 /** A selected event, with the evidence that concerns it or its effects. */
 export interface SelectedEvent {
@@ -29,7 +33,7 @@ export interface SelectedEvent {
   readonly condensed: CondensedEvent;
 }
 
-/** Tells the selected events in order, in the cluster view's sentences. Only the `marked` one shows all its fields. */
+/** Tells the selected events in order, in the cluster view's sentences. Only the `marked` one shows all its fields, and beside it the others are brief. */
 export function tellStory(
   timeline: Timeline,
   selected: readonly SelectedEvent[],
@@ -37,10 +41,10 @@ export function tellStory(
 ): Story {
   const run = timeline.events;
   const names = attempt(() => new ValueNames(run)) ?? new ValueNames([]);
-  const narrator = new Narrator(timeline, selected, names);
+  const narrator = new Narrator(timeline, selected, names, marked);
   const keyEvents = selected.map((one) => ({
     ...one.condensed,
-    ...attempt(() => narrator.tell(one, one.event === marked)),
+    ...attempt(() => narrator.tell(one)),
   }));
   const picture = attempt(() =>
     drawPicture(
@@ -79,16 +83,29 @@ function explainExcessFaults(run: readonly TraceEvent[]): readonly string[] {
   return [attempt(() => presentationOfTrace(run).explainExcessFaults?.(begin)) ?? []].flat();
 }
 
+/** If the learner has designed the state, a sentence can't say what a step means, so it needs all its parts. */
+function setsScene({ event, evidence, isRequired }: SelectedEvent): boolean {
+  if (event.kind !== 'step' || isRequired || isFreeForm(event)) return false;
+  return !evidence.some(({ isSuspect, showsMessage }) => isSuspect ?? showsMessage);
+}
+
 class Narrator {
   readonly #timeline: Timeline;
   readonly #names: ValueNames;
   readonly #nodes: readonly NodeId[];
   readonly #events: readonly TraceEvent[];
+  readonly #marked: TraceEvent | undefined;
   /** The leading role that the reader last saw each node in. */
   readonly #titles = new Map<NodeId, string | undefined>();
 
-  constructor(timeline: Timeline, selected: readonly SelectedEvent[], names: ValueNames) {
+  constructor(
+    timeline: Timeline,
+    selected: readonly SelectedEvent[],
+    names: ValueNames,
+    marked: TraceEvent | undefined,
+  ) {
     this.#timeline = timeline;
+    this.#marked = marked;
     this.#names = names;
     this.#events = selected.map(({ event }) => event);
     const [begin] = timeline.events;
@@ -96,21 +113,36 @@ class Narrator {
   }
 
   /** Call it for each event in order. */
-  tell(selected: SelectedEvent, isMarked: boolean): Pick<KeyEvent, 'sentence' | 'details' | 'notes'> {
+  tell(selected: SelectedEvent): Pick<KeyEvent, 'sentence' | 'details' | 'notes'> {
     const { event, condensed } = selected;
+    const isMarked = event === this.#marked;
     const effects = this.#effectsOf(selected, isMarked);
-    const sentence = sentenceOfEvents(this.#nodes, [event, ...effects], this.#names, this.#untoldTitle(event));
+    const arrival = this.#describeArrival(event);
+    const isBrief = !isMarked && setsScene(selected) && !arrival?.isNeeded && this.#mayBeBrief(event);
+    const told = [event, ...(isBrief ? this.#withoutOtherMessages(effects) : effects)];
+    const brevity = { lengthMax: SCENE_LENGTH_MAX, prefersSends: effects.some((one) => voteOf(one, String)) };
+    const title = this.#untoldTitle(event);
+    const sentence = sentenceOfEvents(this.#nodes, told, this.#names, title, isBrief ? brevity : undefined);
     const fields =
       event.kind === 'step'
         ? this.#detailsOf(event, selected, sentence, isMarked)
         : condensed.more.map(this.#names.rename);
     const prints = event.kind === 'step' && selected.isRequired ? printsOf(event) : [];
-    const notes = [...this.#describeArrival(event), ...(condensed.notes ?? [])].map(this.#names.rename);
+    const notes = [...(arrival && !isBrief ? [arrival.note] : []), ...(condensed.notes ?? [])].map(this.#names.rename);
     return {
       sentence,
       details: [...fields, ...prints, ...notes.map((note) => `(${note})`)],
       ...(notes.length > 0 && { notes }),
     };
+  }
+
+  /** The step of a marked restart needs its whole sentence, and so does a delivery that a duplicate's note refers to. */
+  #mayBeBrief(event: TraceEvent): boolean {
+    const timeline = this.#timeline;
+    if (!this.#marked) return false;
+    if (!isNumberedEvent(event)) return timeline.countBefore(event) !== timeline.countBefore(this.#marked) + 1;
+    const emission = timeline.emissionOf(event);
+    return !emission || !this.#events.some((other) => other !== event && timeline.emissionOf(other) === emission);
   }
 
   /** Of a step that is told for its changes, keeps only the effects that the story depends on. */
@@ -136,20 +168,35 @@ class Narrator {
     });
   }
 
+  /** If the story delivers one of a step's messages, keeps only its copies and the votes. */
+  #withoutOtherMessages(effects: readonly TraceEvent[]): readonly TraceEvent[] {
+    const delivered = effects.filter((one) => this.#events.some((other) => this.#timeline.emissionOf(other) === one));
+    const isKept = (effect: TraceEvent): boolean =>
+      !messageIn(effect) ||
+      voteOf(effect, String) !== undefined ||
+      delivered.some((one) => isEqual(messageIn(one), messageIn(effect)));
+    return delivered.length > 0 ? effects.filter(isKept) : effects;
+  }
+
   /** Points out a duplicate, and a message that is older than the last thing that the story says of its sender. */
-  #describeArrival(event: TraceEvent): readonly string[] {
+  #describeArrival(event: TraceEvent): { readonly note: string; readonly isNeeded: boolean } | undefined {
     const timeline = this.#timeline;
     const [emission, origin] = [timeline.emissionOf(event), timeline.originOf(event)];
-    if (!emission || !origin) return [];
+    if (!emission || !origin) return undefined;
     const numberOf = (told: TraceEvent): string => `#${timeline.countBefore(told) + 1}`;
     const earlier = this.#events.slice(0, this.#events.indexOf(event)).filter(isNumberedEvent);
     const original = earlier.find((other) => timeline.emissionOf(other) === emission);
-    if (original) return [`the same message as in ${numberOf(original)}`];
+    if (original) return { note: `the same message as in ${numberOf(original)}`, isNeeded: true };
     const overtaking = earlier.find(
       (other) =>
         'node' in other && other.node === origin.node && timeline.positionOf(other) > timeline.positionOf(emission),
     );
-    return overtaking ? [`${origin.node} sent this before ${numberOf(overtaking)}`] : [];
+    if (!overtaking) return undefined;
+    const sentIn = earlier.includes(origin) ? ` in ${numberOf(origin)},` : '';
+    return {
+      note: `${origin.node} sent this${sentIn} before ${numberOf(overtaking)}`,
+      isNeeded: overtaking === this.#marked,
+    };
   }
 
   #detailsOf(step: StepEvent, { evidence }: SelectedEvent, sentence: string, isMarked: boolean): readonly string[] {

@@ -4,6 +4,7 @@ import { isFaultEvent, type TraceEvent } from '../../trace/events.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { changesOf } from '../../transcript/describe-event.ts';
 import type { Stall } from '../explain-stall.ts';
+import { findStalledClient } from './client-attempts.ts';
 import {
   evidenceOf,
   evidenceOfChange,
@@ -22,6 +23,8 @@ import { historyOf, type ValueChange } from './value-history.ts';
 
 /** Leaves room for the stuck node's last changes. */
 const DELIVERIES_MAX = 3;
+/** Leaves room for a crash, the restart and the node's first step. */
+const EVENTS_BESIDE_CRASH_MAX = 3;
 /** A loop of retries is recognized among this many of a node's last deliveries. */
 const LOOP_LENGTH_MAX = 8;
 
@@ -32,6 +35,10 @@ export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
   // The server has no record of such a request, so its other events can't explain the silence.
   if (unanswered?.kind === 'step' && doesNothing(timeline, unanswered))
     return { essential: suspectsOf(unanswered), background: [] };
+  const client = findStalledClient(timeline, stall);
+  // A leader that gets no request has nothing to do, so only its election matters.
+  if (client?.missed?.node === node && evidence.length === 0)
+    return { essential: [...client.evidence, ...evidenceOf([client.missed.election])], background: [] };
   const subjects = presentationOfTrace(timeline.events).subjectsOf?.(timeline.events, true) ?? [];
   const losses = subjects.flatMap((subject) => historyOf(subject, timeline.events).filter(({ isLoss }) => isLoss));
   const deliveries = evidence.slice(-DELIVERIES_MAX).map((number) => timeline.numbered(number));
@@ -46,8 +53,11 @@ export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
   // A reply's delivery already shows the request and the answer.
   const showsReply = deliveries.some((delivery) => delivery?.kind === 'step' && delivery.event.kind === 'reply');
   const handling = lastHandled.length > 0 && !showsReply ? lastHandlingElsewhere(timeline, node) : undefined;
+  const lastDelivery = deliveries.at(-1);
+  const partner = lastDelivery?.kind === 'step' && 'from' in lastDelivery.event ? lastDelivery.event.from : undefined;
   const essential = [
     ...suspectsOf(unanswered),
+    ...(client?.evidence.slice(0, 1) ?? []),
     ...suspectsOf(stall.reliesOnWrite && lastChange ? completedWriteAfter(timeline, lastChange) : undefined),
     ...missingAnswer(timeline, stall),
     ...unprovokedLoss(
@@ -58,14 +68,15 @@ export function stallEvidence(timeline: Timeline, stall: Stall): Explanation {
       .filter(({ subject }) => subject.name !== undefined)
       .slice(-1)
       .map(evidenceOfChange),
-    ...evidenceOf([...deliveries.reverse(), otherDeliveryInLoop(timeline, node), lastChange, handling]),
+    ...evidenceOf([...deliveries.reverse(), otherDeliveryInLoop(timeline, node, partner), lastChange, handling]),
     // The request is marked, but the last exchange may show why it is stuck.
     ...(unanswered && lastChange ? [{ event: lastChange, showsMessage: true } as const] : []),
   ];
+  const crash = crashOfReplier(timeline, lastDelivery, essential);
   const shownKinds = essential.flatMap(({ event }) => (event.kind === 'step' ? [kindOf(event)] : []));
   const isNewKind = (step: StepEvent): boolean => !shownKinds.includes(kindOf(step));
   return {
-    essential,
+    essential: [...essential, ...crash],
     background: [
       ...evidenceOf([lastCrashOf(timeline, [node]), hasActedSinceFault ? partitionOf(timeline, [node]) : undefined]),
       ...evidenceOf(earlierChanges.slice(0, 1).filter((step) => isNewKind(step) || step.event.kind !== 'timer')),
@@ -97,14 +108,40 @@ function unprovokedLoss(timeline: Timeline, loss: ValueChange | undefined): read
 }
 
 /** If a node's last deliveries alternate between two kinds, such as a refusal and a snapshot, returns the other kind's last. */
-function otherDeliveryInLoop({ steps }: Timeline, receiver: NodeId): StepEvent | undefined {
+function otherDeliveryInLoop(
+  { steps }: Timeline,
+  receiver: NodeId,
+  partner: NodeId | undefined,
+): StepEvent | undefined {
+  const isPartner = (id: NodeId): boolean =>
+    !isClient(id) && (partner === undefined || isClient(partner) || id === partner);
   const [last, ...earlier] = steps
-    .filter(({ node, event }) => node === receiver && 'from' in event && !isClient(event.from))
+    .filter(({ node, event }) => node === receiver && 'from' in event && isPartner(event.from))
     .slice(-LOOP_LENGTH_MAX)
     .reverse();
   const others = earlier.filter((step) => last && kindOf(step) !== kindOf(last));
   const [other] = others;
   return other && others.filter((step) => kindOf(step) === kindOf(other)).length > 2 ? other : undefined;
+}
+
+/**
+ * If the stuck node's last reply changed nothing, shows it in full, with the replier's crash since the last reply that
+ * did. The stuck node may count on what the replier had before that crash.
+ */
+function crashOfReplier(
+  timeline: Timeline,
+  reply: TraceEvent | undefined,
+  shown: readonly Evidence[],
+): readonly Evidence[] {
+  if (reply?.kind !== 'step' || reply.event.kind !== 'reply' || changesOf(reply).length > 0) return [];
+  const { from } = reply.event;
+  const progress = lastChangesOf(timeline, reply.node).find(
+    ({ event }) => event.kind === 'reply' && event.from === from,
+  );
+  const crash = lastCrashOf(timeline, [from]);
+  if (!progress || !crash || timeline.positionOf(crash) < timeline.positionOf(progress)) return [];
+  const hasRoom = new Set(shown.map(({ event }) => timeline.ownerOf(event))).size <= EVENTS_BESIDE_CRASH_MAX;
+  return [{ event: reply, showsMessage: true }, ...evidenceOf([hasRoom ? crash : undefined])];
 }
 
 /** If the stuck node's last reply changed nothing, returns the last request of its kind that changed the other server. */

@@ -54,7 +54,7 @@ export function describeLateWrite({ timeline, step }: ToldStep, isMarked: boolea
 }
 
 /** Whether the learner has designed the state, so that the meaning of its fields is unknown. */
-function isFreeForm({ before }: StepEvent): boolean {
+export function isFreeForm({ before }: StepEvent): boolean {
   return adapterOf(before).briefChanges !== undefined;
 }
 

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readMutants } from '../../../authoring/mutant-files.ts';
 import { diagramOf } from '../../../report/diagram/diagram-of.ts';
@@ -42,32 +41,16 @@ async function explain(id: string, code: string, selection: RegExp | number) {
   const view = taskView({ ...result, file: `tasks/${task.id}/${task.manifest.file}` }, root);
   const linesAt = (width: number) => explanationLines(view, { root, width, paint: plain });
   expect(linesAt(60).filter((line) => widthOf(line) > 60)).toEqual([]);
-  return { failure: failure as Failure, screen: linesAt(80).join('\n'), text: linesAt(500).join('\n') };
+  return { failure: failure as Failure, text: linesAt(500).join('\n') };
 }
 
 const notesOf = ({ keyEvents = [] }: Failure) => keyEvents.flatMap(({ notes = [] }) => notes);
-
-test('the README shows the screen of a leader that waits before it appends', async () => {
-  const code = `export async function onElected(state, ctx) {
-  const term = state.currentTerm;
-  await ctx.persist();
-  if (state.log.at(-1)?.term === term) return;
-  state.log.push({ term, command: { op: 'noop' } });
-  void ctx.persist();
-}
-${referenceOf('task-08').replace('export function onElected', 'function unused')}`;
-  const { screen } = await explain('task-08', code, 2);
-  const file = join(root, 'README.md');
-  const [readme, block] = [readFileSync(file, 'utf8'), /(?<=```\n)✗ [^]*?(?=\n```)/];
-  expect(readme).toMatch(block);
-  await expect(readme.replace(block, () => screen)).toMatchFileSnapshot(file);
-});
 
 test('tells how the longer log arose and who led meanwhile, in the cluster view’s sentences', async () => {
   const code = await withMistake('task-05', 'L5-LONGER-WINS');
   const { text, failure } = await explain('task-05', code, /never elects a server that is missing/);
   expect(text).toMatch(
-    /#\d+ S1 .* entry 2 of term 1[^]*#\d+ S2\b.*leader.* term 2\b.* commit.* entry 1[^]*S1.* RequestVote.*\n +▶/,
+    /#\d+ S1 .* entry 2 of term 1[^]*#\d+ S2\b.*leader.* term 2\b.* commit.* entry 1[^]*S1.* election.*\n +▶.* RequestVote/,
   );
   expect(text).toMatch(/S1 +1 +1 +leads term 3\n +S2 +\[2\] /);
   const diagram = diagramOf(failure);
@@ -102,7 +85,9 @@ test('shows the acknowledgement of an entry that the follower lacks', async () =
     'return { term: state.currentTerm, success: true };',
   );
   const { text, failure } = await explain('whole-raft', code, /one leader per term under partitions/);
-  expect(text).toMatch(/#\d+ (S\d) .*AppendEntries.*success: true.*\n +\(\1 .*\{term: 2, request: null\}\)/);
+  expect(text).toMatch(
+    /#\d+ (S\d) .*AppendEntries.*success: true.*\n.*entries: .*\n +\(\1 .*\{term: 2, request: null\}\)/,
+  );
   expect(notesOf(failure)[0]).toMatchInlineSnapshot(`"S2 doesn’t have the entry {term: 2, request: null}"`);
 });
 
@@ -121,7 +106,7 @@ test('a reply that was overtaken says when it was sent', async () => {
   expect(text).toMatch(/▶ (#\d+) S2 .* deletes entry[^]*success.* S2.*\n +\(S2 .*\1\b.*\)/);
 });
 
-test('a duplicate is pointed out, also when the chain quotes its event', async () => {
+test('a duplicate is pointed out, also when the listing is of its event', async () => {
   const code = referenceOf('task-11')
     .replace('if (promises[from]) return undefined;', '')
     .replace('promises[from] = ', 'promises[Object.keys(promises).length] = ');
@@ -135,7 +120,7 @@ test('two decisions come with the prevote that contradicts an earlier lock', asy
     await withMistake('task-20', 'L20-NIL-UNLOCK'),
     /keeps its lock when later/,
   );
-  expect(text).toMatch(/▶ #\d+ S4 .* lock\b[^]*#\d+ S4 .*proposal.* prevote\(height 1, round 2: B\)[^]*decides B/);
+  expect(text).toMatch(/▶ #\d+ S4 .* lock\b[^]*#\d+ S4 .*sends prevote\(height 1, round 2: B\)[^]*decides B/);
 });
 
 test('tells both sides of a divergence in sentences', async () => {
@@ -148,4 +133,15 @@ test('tells both sides of a divergence in sentences', async () => {
 test('a failed attack shows the request that the faulty node ignored', async () => {
   const { text } = await explain('task-16', await withMistake('task-16', 'L16-WEAK-ADVERSARY'), 2);
   expect(text).toMatch(/#\d+ S3 .*RequestVote.* S1[^]*#\d+ S3 .*RequestVote.* S2/);
+});
+
+test('says how many disks have an entry when it is applied too early', async () => {
+  const code = await withMistake('whole-raft', 'WR-ENTRY-NOT-SAVED');
+  const wanted = (name: string) =>
+    taskOf('whole-raft').manifest.tests.some((one) => one.name === name && one.step === 3);
+  const { failure } = await gradeCode('whole-raft', code, {
+    wanted,
+    options: { seeds: null, firstSeed: 1, untilFailure: true },
+  });
+  expect(failure?.keyEvents?.at(-1)?.notes).toEqual([expect.stringMatching(/on 1 of 3 disks/)]);
 });

@@ -25,7 +25,7 @@ export function deliveriesBehind(timeline: Timeline, step: TraceEvent): readonly
 }
 
 /** Returns the steps in which other nodes sent those deliveries, each node's latest one only. */
-function supportFor(timeline: Timeline, step: TraceEvent): readonly StepEvent[] {
+export function supportFor(timeline: Timeline, step: TraceEvent): readonly StepEvent[] {
   const origins = deliveriesBehind(timeline, step).flatMap((delivery) => timeline.originOf(delivery) ?? []);
   return origins.filter(({ node }, i) => origins.findIndex((other) => other.node === node) === i);
 }

@@ -2,7 +2,7 @@ import type { RunViolation } from '../../cluster/judge.ts';
 import { isRecord } from '../../kernel/plain.ts';
 import { isClient, type NodeId } from '../../node/node.ts';
 import { presentationOfTrace } from '../../protocol/registry.ts';
-import type { TraceEvent } from '../../trace/events.ts';
+import type { StateCopy, TraceEvent } from '../../trace/events.ts';
 import { copiesOf, presenceOf, type Subject } from '../../trace/subject.ts';
 import type { StepEvent } from '../../trace/typed-events.ts';
 import { describeKvReply } from '../../transcript/narrate-kv.ts';
@@ -13,6 +13,7 @@ import {
   lastCrashOf,
   lastCrashWithUnwrittenChange,
   partitionOf,
+  type Evidence,
   type Explanation,
   isInvocation,
 } from './evidence.ts';
@@ -25,7 +26,7 @@ import {
   supportWithoutSubject,
 } from './support.ts';
 import type { Timeline } from './timeline.ts';
-import { historyOf, type ValueChange } from './value-history.ts';
+import { historyOf, readSubject, type ValueChange } from './value-history.ts';
 import { findWitnesses } from './witnesses.ts';
 import { writesOfValueRead } from './written-value.ts';
 
@@ -62,21 +63,19 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
   const counted =
     named || serverSteps.length + doubleSupport.length > 0 ? [] : deliveriesBehind(timeline, lastStep).slice(1, 3);
   const crashed = [...nodes, ...doubleSupport.map(({ node }) => node)];
-  const copiesNote = named && witnesses[0] && describeCopies(timeline, named, witnesses[0]);
   // A wrong result contradicts the last completed operation, and the server's history explains more than earlier ones.
   const essentialCount = serverSteps.length > 0 ? 1 : WITNESSES_MAX;
   // Where the value is intact, its storing is routine.
   const isRoutine = ({ subject }: ValueChange): boolean => subject === named || subject.isBackground === true;
   return {
     essential: [
-      ...evidenceOf([
-        ...(explainViolation?.(events) ?? []),
-        ...serverSteps.slice(0, 1),
-        ...writesOfValueRead(timeline),
-      ]),
-      ...witnesses
-        .slice(0, essentialCount)
-        .map((event, i) => (i === 0 && copiesNote ? { event, note: copiesNote } : { event })),
+      ...(explainViolation?.(events) ?? []).map((one): Evidence =>
+        'kind' in one ? { event: one } : { ...one, replacesSender: true },
+      ),
+      ...evidenceOf([...serverSteps.slice(0, 1), ...writesOfValueRead(timeline)]),
+      ...earlyConfirmation(timeline, serverSteps),
+      ...evidenceOf(witnesses.slice(0, essentialCount)),
+      ...(named && witnesses[0] ? copiesAtClaim(timeline, named, witnesses[0]) : []),
       ...losses.map(evidenceOfChange),
       ...(contradiction ? [contradiction] : []),
       ...(named && witnesses[0] ? supportWithoutSubject(timeline, timeline.ownerOf(witnesses[0]), named) : []),
@@ -104,6 +103,29 @@ export function violationEvidence(timeline: Timeline, { violation, checker }: Ru
       ...histories.flatMap((history) => history.slice(0, 1)).map(evidenceOfChange),
     ],
   };
+}
+
+/** Says who has the subject at the witness. If that only stores it, the copies matter when the last event applies it. */
+function copiesAtClaim(timeline: Timeline, subject: Subject, witness: TraceEvent): readonly Evidence[] {
+  const last = timeline.events.at(-1) as TraceEvent;
+  const lastStep = timeline.ownerOf(last);
+  const has = (state: StateCopy): boolean => readSubject(subject, state) !== undefined;
+  const isStore = witness.kind === 'step' && !has(witness.before) && has(witness.after);
+  const isApply = last.kind === 'leave' && last.departure.kind === 'apply';
+  const event = isStore && isApply && lastStep.kind === 'step' && has(lastStep.after) ? last : witness;
+  const note = describeCopies(timeline, subject, event);
+  return note === undefined ? [] : [{ event, note }];
+}
+
+/** Points out that a server answers a read on a peer's reply to a request that is older than the read. */
+function earlyConfirmation(timeline: Timeline, [answer, arrival]: readonly StepEvent[]): readonly Evidence[] {
+  if (answer?.event.kind !== 'reply' || arrival?.event.kind !== 'message') return [];
+  if (arrival.event.message.type !== 'read') return [];
+  const handling = timeline.requestHandlingOf(answer);
+  const sending = handling && timeline.originOf(handling);
+  if (!sending || timeline.positionOf(sending) >= timeline.positionOf(arrival)) return [];
+  const note = `${answer.event.from} replies to a request that ${answer.node} sent before the read arrived`;
+  return [{ event: answer, note }];
 }
 
 /** If a client's result is the violation, returns the steps in which a server replied and received the request. */

@@ -3,9 +3,12 @@ import type { Slip } from '../slips/slip.ts';
 
 /** What the submission did in a failure. All values are text for display. */
 export interface FailurePath {
-  /** The chain: the few lines that led to the wrong fact, cause first, grouped by the call or event in which they ran. */
+  /**
+   * The listing of the place's call, which has a `firstLine`. Without one, the chain: the few lines that led to the wrong
+   * fact, cause first, grouped by the call or event in which they ran.
+   */
   readonly excerpt: readonly CallPath[];
-  /** The slip that explains the failure, if there is one. The chain has its line. */
+  /** The slip that explains the failure, if there is one. The listing has its line. */
   readonly slip?: Slip;
   /** The whole paths of an example's last calls, or of a story's events. */
   readonly calls: readonly CallPath[];
@@ -19,7 +22,7 @@ export interface FailurePath {
   readonly chain?: ChainFacts;
 }
 
-/** What a chain consists of, for the diagnosis. */
+/** Summarizes the excerpt and the nearest lines that the wrong fact depends on, for the diagnosis. */
 export interface ChainFacts {
   /** The functions that hold its lines, and those that called them. */
   readonly functions: readonly string[];
@@ -41,13 +44,17 @@ export interface CallPath {
   readonly node?: NodeId;
   /** The functions that the grader called. Empty if none of the submission ran. */
   readonly functions: readonly string[];
-  /** Set for the call or event in which the chain ends. */
+  /** Set for a listing: the line on which its function begins. */
+  readonly firstLine?: number;
+  /** Set for the listed call, or for the call or event in which the chain ends. */
   readonly isDeciding?: true;
   /** Set if the code keeps data outside its state, so that the values may differ from those of the failure. */
   readonly isFromAnotherRun?: true;
   /** Set in a chain if an earlier call is shown too. */
   readonly isLaterCall?: true;
-  /** Set in a chain if the lines continue a function after its `await`. It has the number of the call or event that began it. */
+  /** Set after a listing, for a line that wrote what the listed call reads. */
+  readonly isEarlierCall?: true;
+  /** Set in an excerpt if the lines continue a function after its `await`. It has the number of the call or event that began it. */
   readonly continues?: Pick<CallPath, 'number'>;
   readonly lines: readonly PathLine[];
   /** Set if `lines` leaves some out. */
@@ -69,7 +76,7 @@ export interface PathLine {
   readonly lastLine: number;
   /** The source, on one line. */
   readonly text: string;
-  /** 0 in the function that the grader called, and one more in each helper or callback. */
+  /** 0 in the function that the grader called, and one more in each helper or callback. A listing also counts blocks. */
   readonly depth: number;
   /** Operands and results, and then what was changed, sent or returned. */
   readonly notes: readonly string[];
@@ -83,20 +90,8 @@ export interface PathLine {
   readonly isAfterWrite?: true;
   /** For a line after an `await`: the number of the earlier call or event that began its function. */
   readonly begunIn?: number;
-  /** In an excerpt, 0 for the line that bears most directly on the failure. A short window keeps it longest. */
+  /** In an excerpt, 0 for the line that bears most directly on the failure. Folding keeps it longest. */
   readonly rank?: number;
-  /** In an excerpt, what is special about this execution, if anything. */
-  readonly role?: LineRole;
-}
-
-/** `skips` and `passes` are guards, and `leaves-value` is a change that a later call or iteration reads. */
-export type LineRole = 'uses-undefined' | 'is-interrupted' | 'writes-late' | 'skips' | 'passes' | 'leaves-value';
-
-/** Returns the chain's lines that have values, the most relevant first. */
-export function rankedLines(path: FailurePath | undefined): readonly PathLine[] {
-  return (path?.excerpt ?? [])
-    .flatMap(({ lines }) =>
-      lines.filter(({ notes, remark }) => notes.some((note) => note !== 'returns') || remark !== undefined),
-    )
-    .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+  /** Set in a listing if the line's notes are only context. */
+  readonly isContext?: true;
 }

@@ -3,6 +3,7 @@ import { clip } from '../../protocol/value-text.ts';
 import { copyText, OBJECT, Opaque, PROMISE, type Copy } from './safe-copy.ts';
 import {
   decidingOperands,
+  expressionsIn,
   inEvaluationOrder,
   MUTATORS,
   operandsOf,
@@ -14,6 +15,8 @@ import {
 /** A longer argument or receiver is shown by its name. */
 const OPERAND_LENGTH = 32;
 const VALUE_LENGTH = 56;
+/** In a longer name of a compared value, calls lose their arguments. */
+const NAME_LENGTH = 28;
 const FACTS_MAX = 4;
 const TESTS_MAX = 2;
 
@@ -29,9 +32,26 @@ export interface ObservedValues {
   readonly hasWaited?: boolean;
 }
 
-/** Describes operands and the result, such as `2 > 3 is false`. `hasActed` leaves out what a change or effect says. */
-export function describeStatement(statement: Statement, values: ObservedValues, hasActed: boolean): readonly string[] {
-  return [...new Set(new StatementDescriber(values).describe(statement, hasActed))].slice(-FACTS_MAX);
+/** The fact that a call's notes have last stated about each variable or field, by its name. */
+export type StatedValues = Map<string, string>;
+
+/**
+ * Describes operands and the result, such as `state.term is 2`. `hasActed` leaves out what a change or effect says.
+ * Leaves out the values that are `stated` already, and adds the new ones there.
+ */
+export function describeStatement(
+  statement: Statement,
+  values: ObservedValues,
+  hasActed: boolean,
+  stated: StatedValues,
+): readonly string[] {
+  const describer = new StatementDescriber(values);
+  const known = new Set(values.result ? stated.values() : []);
+  const facts = [...new Set(describer.describe(statement, hasActed))]
+    .filter((fact) => !known.has(fact))
+    .slice(-FACTS_MAX);
+  for (const [name, fact] of describer.namedValues(statement, facts)) stated.set(name, fact);
+  return facts;
 }
 
 /** The one thing to say about an execution, apart from its changes and effects. */
@@ -84,6 +104,22 @@ class StatementDescriber {
       : [...facts, `${variables[0]} = ${text}`];
   }
 
+  /** Lists the variables and fields whose values a statement's `facts` give, each with the fact that would repeat it. */
+  namedValues(statement: Statement, facts: readonly string[]): readonly (readonly [name: string, fact: string])[] {
+    const { kind, expression, variables = [] } = statement;
+    const [target] = expression?.operator === '=' ? operandsOf(expression) : [];
+    const value = this.#values.result?.value;
+    const defined: readonly unknown[] =
+      kind === 'definition' || target ? [value] : kind === 'item' && Array.isArray(value) ? value : [];
+    const read = expressionsIn(statement).flatMap((operand) => {
+      const fact = operand.kind === 'name' ? this.#ownFact(operand, true) : undefined;
+      return fact !== undefined && facts.includes(fact) ? [[sourceOf(operand), fact] as const] : [];
+    });
+    const targets = target ? [this.#expand(target)] : variables;
+    const names = this.#values.result ? targets.slice(0, defined.length) : [];
+    return [...read, ...names.map((name, i) => [name, `${name} is ${copyText(defined[i], VALUE_LENGTH)}`] as const)];
+  }
+
   summarize(statement: Statement): Summary {
     const { kind, expression, variables: [variable] = [] } = statement;
     const { result } = this.#values;
@@ -97,7 +133,7 @@ class StatementDescriber {
       const tests = this.#decidingTests(expression).slice(-TESTS_MAX);
       const facts = new Set(tests.flatMap((test) => this.#describeTest(test) ?? []));
       const hasUndefined = tests.some((test) => this.#undefinedOperand(test));
-      const text = [...facts].join(' and ');
+      const text = [...facts].join('; ');
       return { text, line: tests.at(-1)?.line, oddity: hasUndefined ? text : undefined };
     }
     const odd = this.#undefinedOperand(expression);
@@ -122,20 +158,39 @@ class StatementDescriber {
     return decidingOperands(expression, isTruthy, true).flatMap((operand) => this.#decidingTests(operand));
   }
 
-  #describeTest(test: Expression): string | undefined {
-    return this.#describeEquality(test) ?? this.#ownFact(test, true);
+  #describeTest(test: Expression, isTested = true): string | undefined {
+    return this.#describeComparison(test) ?? this.#ownFact(test, isTested);
   }
 
-  /** Names the operands where their values alone would say nothing, as in `null === null`: `state.votedFor is null`. */
-  #describeEquality(test: Expression): string | undefined {
-    const [left, right] = operandsOf(test);
-    if (test.kind !== 'comparison' || !/^[!=]=/.test(test.operator ?? '') || !left || !right) return undefined;
-    if (right.kind === 'constant') return this.#ownFact(left, true);
-    if (left.kind === 'constant') return this.#ownFact(right, true);
-    const [a, b] = [this.#copyOf(left), this.#copyOf(right)];
-    return a && b && a.value === b.value && (a.value === null || a.value === undefined)
-      ? `${this.#expand(left)} and ${this.#expand(right)} are both ${String(a.value)}`
-      : undefined;
+  /** Names the compared values, as in `term is 2, state.term is 3, so > is false`. Leaves out an evident outcome. */
+  #describeComparison(test: Expression): string | undefined {
+    const outcome = this.#copyOf(test);
+    if (test.kind !== 'comparison' || !outcome) return undefined;
+    const sides = operandsOf(test).filter(({ kind }) => kind !== 'constant');
+    const [left, right] = sides;
+    if (!left || sides.some((side) => side.kind === 'other' || !this.#copyOf(side))) return undefined;
+    const { operator = '' } = test;
+    const isEquality = /^[!=]=/.test(operator);
+    const [a, b] = sides.map((side) => copyText(this.#copyOf(side)?.value, VALUE_LENGTH));
+    const so = `, so ${/^\w/.test(operator) ? `“${operator}”` : operator} is ${String(outcome.value)}`;
+    const first = `${this.#nameOf(left)} is ${a}`;
+    if (!right) return isEquality ? (this.#ownFact(left, true) ?? first) : first + so;
+    const named =
+      a === b
+        ? `${this.#nameOf(left)} and ${this.#nameOf(right)} are both ${a}`
+        : `${first}, ${this.#nameOf(right)} is ${b}`;
+    const isEqual = outcome.value === operator.startsWith('=');
+    return isEquality && isEqual === (a === b) ? named : named + so;
+  }
+
+  /** Returns how a note refers to an operand. A call or lookup shows its arguments' values, if they are short. */
+  #nameOf(operand: Expression): string {
+    if (isThreeWayComparison(operand)) return this.#expand(operand);
+    const names = [
+      ...(isFormula(operand) || operand.kind === 'logic' ? [] : [this.#expand(operand)]),
+      sourceOf(operand),
+    ];
+    return names.find((name) => name.length <= NAME_LENGTH) ?? sourceWithoutArguments(operand);
   }
 
   /** Finds a field or item that was undefined, and that is then ordered, computed with or replaced by a default. */
@@ -152,6 +207,9 @@ class StatementDescriber {
     if (first && (kind === 'await' || operator === 'void')) return this.#describeAction(first, hasActed);
     const facts = operandsOf(expression).flatMap((operand) => this.#facts(operand, kind === 'logic'));
     if (hasActed && kind === 'call' && sourceOf(expression).startsWith('ctx.send(')) return [];
+    // The change shows the new collection.
+    if (hasActed && operator === '=' && second && isObject(this.#copyOf(second)?.value))
+      return facts.filter((fact) => fact !== this.#ownFact(second, false));
     if (hasActed || !first) return facts;
     const { result, receiver } = this.#values;
     if (kind === 'assignment') {
@@ -184,9 +242,10 @@ class StatementDescriber {
         ? facts.filter((fact) => fact !== this.#ownFact(operand, decides))
         : facts;
     });
-    const own =
-      this.#describeEquality(expression) ??
-      this.#ownFact(expression, isTested || (includesVariables && this.#fits(expression, OPERAND_LENGTH)));
+    const own = this.#describeTest(
+      expression,
+      isTested || (includesVariables && this.#fits(expression, OPERAND_LENGTH)),
+    );
     return own === undefined ? inner : [...inner, own];
   }
 
@@ -196,6 +255,7 @@ class StatementDescriber {
     if (!this.#copyOf(parent)) return false;
     if (parent.kind === 'logic') return operand.kind === 'name' && isObject(value);
     if (parent.kind === 'lookup' && parent.parts[0] === operand) return true;
+    if (this.#describeComparison(parent) !== undefined) return operand.kind !== 'size';
     const showsValue =
       isFormula(parent) || parent.kind === 'comparison' || parent.kind === 'call' || parent.kind === 'lookup';
     const isUnexpandedCall = operand.kind === 'call' && !isObject(value) && this.#expand(operand) === sourceOf(operand);
@@ -268,6 +328,14 @@ function isThreeWayComparison(expression: Expression): boolean {
 /** A formula is shown with the values of its terms, as in `Math.floor(5 / 2) + 1`. */
 function isFormula({ kind, parts: [first] }: Expression): boolean {
   return kind === 'arithmetic' || (kind === 'call' && typeof first === 'object' && sourceOf(first) === 'Math');
+}
+
+function sourceWithoutArguments(expression: Expression): string {
+  const { kind, parts } = expression;
+  if (kind === 'other') return sourceOf(expression);
+  const isCut = kind === 'call' && !isFormula(expression) && splitCall(expression).args.length > 0;
+  const kept = isCut ? [...parts.slice(0, parts.lastIndexOf('(')), '(…)'] : parts;
+  return kept.map((part) => (typeof part === 'string' ? part : sourceWithoutArguments(part))).join('');
 }
 
 export function sourceOf({ kind, parts, operator }: Expression): string {

@@ -1,6 +1,6 @@
 import { clip } from '../../protocol/value-text.ts';
+import { SLIP_TEXTS } from '../slips/slip-texts.ts';
 import type { PathLine } from './call-path.ts';
-import { remarkOn } from './find-pitfall.ts';
 import type { Execution, Recording, StepPosition } from './recording.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
@@ -64,7 +64,7 @@ export function executedLines(
       target.notes.push(...execution.notes);
     }
     target.lastLine = Math.max(target.lastLine, lastLine);
-    target.remark ??= execution.pitfall && remarkOn(execution.pitfall);
+    target.remark ??= execution.pitfall && SLIP_TEXTS[execution.pitfall.kind].remark;
     lineOfExecution.set(i, target);
     lastOfCall.set(execution.call, target);
   }
@@ -106,10 +106,10 @@ function addCallbackNotes(
   for (const note of outcome === 'throws' ? facts : facts.slice(-1)) callbackNotes.add(note);
 }
 
-export function toPathLine(executed: ExecutedLine, source: readonly string[]): PathLine {
+export function describeExecutedLine(executed: ExecutedLine, source: readonly string[]): PathLine {
   const { line, lastLine, depth, nth, times, notes, callbackNotes, remark } = executed;
   const shown = [...callbackNotes].slice(0, CALLBACK_NOTES_MAX);
-  const inCallback = `in the callback: ${[...shown, ...(callbackNotes.size > shown.length ? ['…'] : [])].join(', ')}`;
+  const inCallback = [...shown, ...(callbackNotes.size > shown.length ? ['…'] : [])].join('; then ');
   return {
     line,
     lastLine,
@@ -122,7 +122,7 @@ export function toPathLine(executed: ExecutedLine, source: readonly string[]): P
 }
 
 /** A line comment would swallow the code that is joined after it. */
-function joinLines(lines: readonly string[]): string {
+export function joinLines(lines: readonly string[]): string {
   const texts = lines.map((text) => text.replace(/(^|[\s;])\/\/[^'"`]*$|^\s*\/\/.*/, '$1').trim());
   const joined = texts
     .filter((text) => text !== '')

@@ -16,26 +16,6 @@ const NOT_FOUND: ReadonlyMap<string, unknown> = new Map<string, unknown>([
 
 const VALUE_LENGTH = 40;
 
-const REMARKS: Readonly<Record<PitfallKind, string>> = {
-  'default-sort': 'without a comparator, numbers are sorted as text',
-  'return-in-for-each': 'this returns only from the callback, and forEach discards the result',
-  'uncalled-function': 'this is a function, and without () it is not called',
-  'promise-as-condition': 'a promise counts as true, whatever its result',
-  'brackets-on-collection': 'brackets use a property of the Map or Set, which is not one of its entries',
-  'object-as-key': 'an object as a key becomes the text "[object Object]"',
-  'object-as-text': 'every object becomes the same text, "[object Object]"',
-  'equal-objects': 'equal contents, but two different arrays or objects',
-  'equal-item': 'an equal item is there, but this looks for the very same object',
-  'ordered-objects': 'this turns an object or array into text before it compares',
-  'ordered-strings': 'these are strings, so they are compared character by character',
-  'not-a-number': 'the result is NaN, which is neither less than, equal to nor greater than any number',
-};
-
-/** Words a pitfall for its line of a path. */
-export function remarkOn({ kind }: Pitfall): string {
-  return REMARKS[kind];
-}
-
 /** Finds a pitfall of JavaScript that took effect in one execution of a statement. */
 export function findPitfall(
   { kind, expression, isInForEach }: Statement,

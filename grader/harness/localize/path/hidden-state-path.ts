@@ -1,6 +1,6 @@
 import type { Reproducer } from '../cause/trials.ts';
 import type { CallPath, FailurePath } from './call-path.ts';
-import { executedLines, toPathLine, type ExecutedLine } from './executed-lines.ts';
+import { executedLines, describeExecutedLine, type ExecutedLine } from './executed-lines.ts';
 import type { RecordableSubmission } from './recorded-case.ts';
 import { record } from './recording.ts';
 import type { Statement } from './statements.ts';
@@ -17,9 +17,9 @@ export async function findHiddenStatePath(
 ): Promise<FailurePath | undefined> {
   const { host, statements, source } = submission;
   const variables = changedOuterVariables(statements);
-  // If the data is changed only through an alias, any line may be the one that matters.
-  const isRelevant = (names: readonly string[]): boolean =>
-    variables.size === 0 || names.some((name) => variables.has(name));
+  // If the data is changed only through an alias, no line is known to matter.
+  if (variables.size === 0) return undefined;
+  const isRelevant = (names: readonly string[]): boolean => names.some((name) => variables.has(name));
   const watched = new Set(
     statements.flatMap(({ reads, changes = [] }, id) => (isRelevant([...reads, ...changes]) ? id : [])),
   );
@@ -40,7 +40,7 @@ export async function findHiddenStatePath(
       ...(turn === last.turn && { isDeciding: true }),
       isFromAnotherRun: true,
       ...(write && turn === last.turn && { isLaterCall: true }),
-      lines: firstExecutions.map((line, rank) => ({ ...toPathLine(line, source), depth: 0, rank })),
+      lines: firstExecutions.map((line, rank) => ({ ...describeExecutedLine(line, source), depth: 0, rank })),
     };
   };
   const calls = (write ? [write, last] : [last]).map(pathOf);

@@ -6,7 +6,15 @@ import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
 import { ValueCorrector } from '../slips/correct-value.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
-import { CONTROL_RECORDER, NOTE_LENGTH_MAX, type Recording, type RecordingPlan, type Turn } from './recording.ts';
+import type { StatedValues } from './describe-statement.ts';
+import {
+  CONTROL_RECORDER,
+  NOTE_LENGTH_MAX,
+  type Execution,
+  type Recording,
+  type RecordingPlan,
+  type Turn,
+} from './recording.ts';
 import { beginRunning, describeExecution, describeWait, type RunningStatement } from './running-statement.ts';
 import { safeCopy, type Copy } from './safe-copy.ts';
 import { StatePaths } from './state-paths.ts';
@@ -280,15 +288,27 @@ class PathRecorder implements StepObserver {
     }
   }
 
+  /** A call states a value once. It starts afresh after a wait, and in each iteration, because a path may omit some. */
+  #describeExecutions(): readonly Execution[] {
+    const passes = new Map<number, { readonly statements: Set<number>; readonly stated: StatedValues }>();
+    return this.#executions.map((running) => {
+      const { position } = running;
+      const { call, statement, turn } = position;
+      let pass = passes.get(call);
+      if (!pass || pass.statements.has(statement) || running.hasWaited)
+        pass = { statements: new Set(), stated: new Map() };
+      passes.set(call, pass);
+      pass.statements.add(statement);
+      const times = this.#turns[turn]?.counts.get(statement) ?? 1;
+      return describeExecution(running, this.#statementOf(position), times, pass.stated);
+    });
+  }
+
   report(): Recording {
     return {
       // The last turn is the call that asks for this report.
       turns: this.#turns.slice(0, -1).map(closeTurn),
-      executions: this.#executions.map((running) => {
-        const { position } = running;
-        const times = this.#turns[position.turn]?.counts.get(position.statement) ?? 1;
-        return describeExecution(running, this.#statementOf(position), times);
-      }),
+      executions: this.#describeExecutions(),
       reached: [...this.#reached],
       lostReplies: [...this.#lostReplies],
       failedCall: this.#failedCall,

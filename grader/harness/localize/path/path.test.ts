@@ -6,7 +6,7 @@ import { insertPathHooks } from '../../../runner/compile/insert-path-hooks.ts';
 import { setStepObserver, stepObserver } from '../../cluster/step-observer.ts';
 import type { Callable } from '../../cluster/exchange.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
-import { executedLines, toPathLine } from './executed-lines.ts';
+import { executedLines, describeExecutedLine } from './executed-lines.ts';
 import { connectRecorder } from './path-recorder.ts';
 import { CONTROL_RECORDER, isRecording, type Recording } from './recording.ts';
 
@@ -31,36 +31,60 @@ async function record(body: string, state: object = {}, helpers = '') {
   const executed = executedLines(recording, outline);
   const lines = executed
     .filter(({ kind }) => kind !== 'entry' && kind !== 'end')
-    .map((line) => toPathLine(line, outline.source));
+    .map((line) => describeExecutedLine(line, outline.source));
   return { result, recording, outline, lines, notes: lines.map(noteOf) };
 }
 
 test.each([
   [
     'if (state.term > 3 || state.log[2]?.term === 1) return;',
-    '2 > 3 is false; state.log[2] is undefined; state.log[2]?.term is undefined',
+    'state.term is 2, so > is false; state.log[2] is undefined; state.log[2]?.term is undefined',
   ],
-  ['if (state.term < 3 || state.log[2]) return;', '2 < 3 is true; returns'],
+  ['if (state.term < 3 || state.log[2]) return;', 'state.term is 2, so < is true; returns'],
   [
     'if (state.votes.length > Math.floor(state.term / 2)) return;',
-    'state.votes is ["S1"]; 1 > Math.floor(2 / 2) is false',
+    'state.votes is ["S1"]; state.votes.length and Math.floor(state.term / 2) are both 1, so > is false',
   ],
   [
     'state.votes.push("S2"), ctx.persist();',
     '["S1"].push("S2") is 2; ctx.persist() is undefined; votes ["S1"] → ["S1", "S2"]; begins a write to disk',
   ],
-  [
-    'return state.votes.some((id) => id === "S3");',
-    'in the callback: id is "S1"; ["S1"].some(…) is false; returns false',
-  ],
+  ['return state.votes.some((id) => id === "S3");', 'id is "S1"; ["S1"].some(…) is false; returns false'],
   ['if (state.votes.length !== 0) return;', 'state.votes is ["S1"]; returns'],
   ['const isFirst = 1 === state.term;', 'state.term is 2; isFirst = false'],
   ['if (state.vote === undefined) return;', 'state.vote is undefined; returns'],
   ['if (state.vote === state.leader) return;', 'state.vote and state.leader are both undefined; returns'],
+  ['if (state.votes[0] === state.term) return;', 'state.votes[0] is "S1", state.term is 2'],
+  [
+    'if (state.term / 0 - Infinity === state.term * NaN) return;',
+    expect.stringMatching(/are both NaN, so === is false/),
+  ],
+  [
+    'if (state.votes.indexOf("S1", state.term) + 1 > state.term) return;',
+    expect.stringContaining('state.votes.indexOf(…) + 1 is 0, state.term is 2'),
+  ],
+  [
+    'return [1, 2].find((term) => term === state.term);',
+    'term is 1, state.term is 2; then term and state.term are both 2; [1, 2].find(…) is 2; returns 2',
+  ],
+  ['state.votes = state.votes.slice(1);', 'votes ["S1"] → []'],
   ['await ctx.slow();', 'while it waits: term 2 → 9'],
   ['return state.log[0].term;', 'state.log is []; state.log[0] is undefined; stops with an error'],
 ])('describes %s', async (body, note) => {
   expect((await record(body, { term: 2, log: [], votes: ['S1'] })).notes).toEqual([note]);
+});
+
+test('gives a value once, and again after it has changed or the call has waited', async () => {
+  const check = 'if (ids.length === 0) return;';
+  const body = ['let ids = [1];', check, 'ids = [2];', check, check, 'await ctx.slow();', check].join('\n');
+  const { notes } = await record(body);
+  expect(notes).toEqual(['ids = [1]', '', 'ids = [2]', '', '', expect.any(String), 'ids is [2]']);
+});
+
+test('gives a value once in each call of a function', async () => {
+  const helper = 'function check(n) {\n  const ids = [n];\n  if (ids.length === 0) return;\n}';
+  const { lines } = await record('check(1);\ncheck(1);', {}, helper);
+  expect(lines.filter(({ depth }) => depth > 0).map(noteOf)).toEqual(['ids = [1]', '', 'ids = [1]', '']);
 });
 
 test('a closing brace has no note', async () => {

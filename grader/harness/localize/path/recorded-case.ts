@@ -7,7 +7,7 @@ import type { Reproducer } from '../cause/trials.ts';
 import { Timeline } from '../events/timeline.ts';
 import type { Correction } from '../slips/correct-value.ts';
 import type { ActiveStep, CallPath, PathLine } from './call-path.ts';
-import { executedLines, executionsUntil, toPathLine, type ExecutedLine } from './executed-lines.ts';
+import { executedLines, executionsUntil, describeExecutedLine, type ExecutedLine } from './executed-lines.ts';
 import { record, type RecordedRerun, type RecordingPlan, type StepPosition } from './recording.ts';
 import { turnsByNode, type RunTurn } from './run-turns.ts';
 import type { SourceOutline } from './statements.ts';
@@ -128,6 +128,14 @@ export class RecordedCase {
     return number !== undefined && this.#numbers.includes(number) ? this.#numbers.indexOf(number) : undefined;
   }
 
+  /** Returns the last turn, up to `end`, in which the grader called or resumed a function. */
+  lastTurnOf(name: string | undefined, end: number): number | undefined {
+    const turn = this.rerun.turns.findLastIndex(
+      ({ entries }, i) => i <= end && this.#functionsOf(entries).some((one) => one === name),
+    );
+    return turn < 0 ? undefined : turn;
+  }
+
   nodeOf(turn: number): NodeId | undefined {
     return this.rerun.turns[turn]?.node;
   }
@@ -220,19 +228,19 @@ export class RecordedCase {
     const own = kept.length > LINES_MAX ? kept.filter((line) => line.turn === start.turn) : kept;
     const shown = own.length > LINES_MAX ? [...own.slice(0, LINES_MAX / 2), ...own.slice(-LINES_MAX / 2)] : own;
     return {
-      lines: shown.map((line) => this.describe(line, start.turn, start.step)),
+      lines: shown.map((line) => this.#describeLine(line, start.turn, start.step)),
       ...(shown.length < all.length && { isShortened: true }),
       ...(prints.length > 0 && { prints }),
     };
   }
 
   /** Describes a line for the path that begins at a step of `turn`. */
-  describe(line: ExecutedLine, turn: number, step = 0): PathLine {
+  #describeLine(line: ExecutedLine, turn: number, step: number): PathLine {
     const during = line.turn === turn && line.step >= step ? undefined : this.#numbers[line.turn];
     const firstTurn = this.lines.find(({ root, kind }) => root === line.root && kind === 'entry')?.turn ?? turn;
     const begunIn = firstTurn < line.turn && firstTurn !== turn ? this.#numbers[firstTurn] : undefined;
     return {
-      ...toPathLine(line, this.#submission.source),
+      ...describeExecutedLine(line, this.#submission.source),
       ...(during !== undefined && { during }),
       ...(line.step > (during === undefined ? step : 0) && this.rerun.outcome.run && { isAfterWrite: true }),
       ...(begunIn !== undefined && { begunIn }),

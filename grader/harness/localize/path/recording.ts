@@ -77,7 +77,7 @@ export interface Execution {
   /** Its position among the statement's executions in the turn, from 1, and their number. */
   readonly nth: number;
   readonly times: number;
-  /** All its values and actions. */
+  /** Its actions, and the values that its call has not stated yet. */
   readonly notes: readonly string[];
   readonly waits: readonly Wait[];
   /** Only its result, or the operands that decided a test, and the line on which they stand. */

@@ -3,12 +3,12 @@ import type { Mutable } from '../../kernel/mutable.ts';
 import { isObject } from '../../kernel/plain.ts';
 import { clip } from '../../protocol/value-text.ts';
 import { describeEffects } from './describe-actions.ts';
-import { describeStatement, summarizeStatement } from './describe-statement.ts';
+import { describeStatement, summarizeStatement, type StatedValues } from './describe-statement.ts';
 import { findPitfall } from './find-pitfall.ts';
 import { NOTE_LENGTH_MAX, type Execution, type Operand, type StateChange, type Wait } from './recording.ts';
 import { copyText, type Copy } from './safe-copy.ts';
 import { pathKeyOf } from './state-paths.ts';
-import { inEvaluationOrder, type Statement } from './statements.ts';
+import { expressionsIn, type Statement } from './statements.ts';
 
 /** How many changes and effects a note names, and how many of each are kept as data. */
 const ACTIONS_MAX = 4;
@@ -52,11 +52,16 @@ export function beginRunning(index: number, position: RunningStatement['position
 
 /** Describes a statement that has just reached an `await`. */
 export function describeWait(running: RunningStatement, statement: Statement): Wait {
-  const { notes } = describeExecution(running, statement, 1);
+  const { notes } = describeExecution(running, statement, 1, new Map());
   return { notes: [...notes.filter((note) => note !== ENDLESS_WAIT), 'waits here'] };
 }
 
-export function describeExecution(running: RunningStatement, statement: Statement, times: number): Execution {
+export function describeExecution(
+  running: RunningStatement,
+  statement: Statement,
+  times: number,
+  stated: StatedValues,
+): Execution {
   const { position, changes, effects, changesMeanwhile, result, isWaiting, hasWaited, callsHelper } = running;
   const emitted = describeEffects(effects);
   const actions = [...firstFew(changes), ...firstFew(emitted)];
@@ -65,7 +70,7 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   // If a helper waits or throws, the note goes on the helper's line.
   const ending = result || callsHelper ? undefined : isWaiting ? ENDLESS_WAIT : error;
   const isUnawaited = hasWaited === true && statement.isInForEach === true;
-  const values = describeStatement(statement, running, actions.length > 0);
+  const values = describeStatement(statement, running, actions.length > 0, stated);
   const returns = statement.kind === 'return' && result ? values.slice(-1) : [];
   const notes = [
     ...values.slice(0, values.length - returns.length),
@@ -101,8 +106,8 @@ export function describeExecution(running: RunningStatement, statement: Statemen
   };
 }
 
-function operandsSeen({ slots }: RunningStatement, { expression }: Statement): readonly Operand[] {
-  return (expression ? inEvaluationOrder(expression) : []).flatMap(({ slot = -1, key }) => {
+function operandsSeen({ slots }: RunningStatement, statement: Statement): readonly Operand[] {
+  return expressionsIn(statement).flatMap(({ slot = -1, key }) => {
     const seen = slots.get(slot);
     if (!seen) return [];
     const { value, path, calls = [] } = seen;

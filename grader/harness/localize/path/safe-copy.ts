@@ -14,6 +14,9 @@ export class Opaque {
   }
 }
 
+/** Stands for data that exceeded the limit of its copy. */
+export class Omitted extends Opaque {}
+
 export const FUNCTION: Opaque = new Opaque('a function');
 export const PROMISE: Opaque = new Opaque('a promise');
 const GETTER = new Opaque('a getter');
@@ -53,7 +56,7 @@ export function safeCopy(original: unknown, itemsMax: number, onMember?: MemberV
     if (typeof value !== 'object' || value === null) return value;
     const size = sizeOf(value);
     if (size === undefined) return replaceWith(value instanceof Promise ? PROMISE : OBJECT);
-    if (size > itemsLeft || depth > DEPTH_MAX) return replaceWith(new Opaque(size === 1 ? '1 item' : `${size} items`));
+    if (size > itemsLeft || depth > DEPTH_MAX) return replaceWith(new Omitted(size === 1 ? '1 item' : `${size} items`));
     itemsLeft -= size;
     const inner = (item: unknown): unknown => copy(item, depth + 1);
     if (Array.isArray(value)) return Array.from({ length: size }, (_, i) => copyField(value, i, depth));

@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { isEqual } from '../../kernel/plain.ts';
 import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
-import { chooseLines, findDependences } from '../chain/find-chain.ts';
-import type { Lead } from '../chain/start-links.ts';
+import { placeOfCalls } from '../testing/explain-calls.ts';
 import { recordCalls, type Call, type RecordedCalls } from '../testing/record-calls.ts';
 import type { Correction } from './correct-value.ts';
-import { findSlip } from './find-slip.ts';
 
 interface Example {
   readonly state?: object;
@@ -23,15 +21,14 @@ async function explain(
 ) {
   const source = `export ${body.includes('await') ? 'async' : ''} function f(state, input, ctx) {\n${body}\n}
     export function set(state, fields) { Object.assign(state, fields); }`;
-  const { recording, statements } = await recordCalls(source, state, calls);
-  const leads: Lead[] = [{ source: 'check', fact, node: 'S1', turn: calls.length - 1, isInTurn: false }];
-  const dependences = findDependences(recording, statements, leads, () => undefined) ?? expect.fail();
   const passWith = async (corrections: readonly Correction[]) => {
     const trial = await recordCalls(source, state, calls, corrections);
     return isEqual({ ...trial.outcome, ...expected }, trial.outcome) ? trial.recording : undefined;
   };
-  const suspect = await findSlip(dependences, { leads, isExample: !isRun, passWith });
-  return { slip: suspect?.slip, chain: chooseLines(dependences, suspect).map(({ line, note }) => `${line} ${note}`) };
+  const { slip, listing } = await placeOfCalls(source, state, calls, fact, { isExample: !isRun, passWith });
+  // A slip's line is marked, and no other.
+  expect(listing?.line).toBe(slip?.line);
+  return { slip, listing: listing?.lines.map(({ line, note }) => `${line} ${note}`) };
 }
 
 const slipOf = async (body: string, example: Example) => (await explain(body, example)).slip;
@@ -61,7 +58,7 @@ describe('a default sort', () => {
   test('gets its own line in a chain of methods', async () => {
     expect(await explain(body, returning(10, [9, 10]))).toMatchObject({
       slip: { kind: 'default-sort', line: 4, value: '[10, 9]' },
-      chain: expect.arrayContaining(['4 sort() gives [10, 9]']) as unknown,
+      listing: expect.arrayContaining(['4 sort() gives [10, 9]; returns 9']) as unknown,
     });
   });
 
@@ -108,6 +105,16 @@ describe('the value of x++', () => {
     const example = { ...returning(5), state: { seq: 4 } };
     expect(await slipOf('return state.seq++;', example)).toMatchObject({ kind: 'postfix-value', value: '4' });
     expect(await slipOf('return state.seq++;', { ...example, ...returning(6) })).toBeUndefined();
+  });
+
+  test('is not named outside the function that the trials blame', async () => {
+    const source = 'export function f(state) {\nreturn state.seq++;\n}\nexport function g() {}';
+    const slipIfBlaming = async (name: string) => {
+      const passWith = async () => (await recordCalls(source, { seq: 4 }, [['f']])).recording;
+      const search = { failure: { cause: { function: name } }, passWith };
+      return (await placeOfCalls(source, { seq: 4 }, [['f']], wrong.result(), search)).slip?.kind;
+    };
+    expect([await slipIfBlaming('f'), await slipIfBlaming('g')]).toEqual(['postfix-value', undefined]);
   });
 
   test('is not named if it takes turns', async () => {
@@ -163,7 +170,7 @@ describe('a return in a loop', () => {
   test('is named if a later item needs what is missing', async () => {
     expect(await explain(body, sending([2, 3], [3]))).toMatchObject({
       slip: { kind: 'return-in-loop', line: 3 },
-      chain: expect.arrayContaining(['3 id is 2, so line 4 is skipped']) as unknown,
+      listing: ['2 id = 2', '3 id is 2'],
     });
   });
 
@@ -200,7 +207,7 @@ describe('a value from before an await', () => {
     const body = 'const next = state.n + 1;\nawait ctx.persist();\nstate.n = next;';
     expect(await explain(body, during({ n: 5 }, wrong.state('n')))).toMatchObject({
       slip: { kind: 'lost-update', line: 4, otherLine: 2, waitLine: 3, code: 'next', value: 'n 1 → 5' },
-      chain: ['2 next = 1 + 1 = 2', '3 while it waits, n 1 → 5', '4 n 5 → 2'],
+      listing: ['2 next = 1 + 1 = 2', '3 while it waits, n 1 → 5', '4 n 5 → 2'],
     });
     expect(await slipOf(body, during({ other: 5 }, wrong.state('n')))).toBeUndefined();
   });

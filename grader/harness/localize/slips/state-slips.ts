@@ -1,7 +1,7 @@
 import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
 import { inputsOf } from '../chain/inputs-of.ts';
-import type { Link } from '../chain/link.ts';
-import type { Lead } from '../chain/start-links.ts';
+import type { Lead } from '../chain/find-leads.ts';
+import type { ReachedLink } from '../chain/link.ts';
 import { sourceOf } from '../path/describe-statement.ts';
 import { overlaps, pathKeyOf, type StatePath } from '../path/state-paths.ts';
 import { variableOf } from '../path/statements.ts';
@@ -32,10 +32,10 @@ export function changesAfterPersist(graph: ExecutionGraph, { fact, node, turn }:
 }
 
 /** Finds a call of `ctx.now()` on which a later change of the state machine depends. */
-export function replicatedTimesAt(link: Link): readonly Suspect[] {
+export function replicatedTimesAt(link: ReachedLink): readonly Suspect[] {
   const { step } = link;
   const call = expressionsOf(step).find((one) => one.kind === 'call' && sourceOf(one).endsWith('.now()'));
-  let user: Link | undefined = link;
+  let user: ReachedLink | undefined = link;
   while (user && !user.step.changes.some(({ path }) => path[0] === 'machine')) user = user.parent;
   if (call?.slot === undefined || !user) return [];
   const slip = { kind: 'replicated-time', line: lineOf(step, call), otherLine: user.step.statement.line } as const;

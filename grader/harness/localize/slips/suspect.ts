@@ -12,9 +12,9 @@ export interface Suspect {
   readonly slip: Slip;
   /** The execution of the slip's line. */
   readonly step: Step;
-  /** What the chain says about that line, if its usual note doesn't show the slip. */
+  /** What the listing says about that line, if its usual note doesn't show the slip. */
   readonly note?: string | undefined;
-  /** Other steps that the chain must show with it, and any notes that replace their usual ones. */
+  /** Other steps that the listing must show with it, and any notes that replace their usual ones. */
   readonly context?: readonly { readonly step: Step; readonly note?: string }[];
   /** If it is set, the slip counts only if the failure vanishes with it. */
   readonly correction?: Correction | undefined;

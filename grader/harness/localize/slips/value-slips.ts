@@ -1,11 +1,11 @@
 import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { sourceOf } from '../path/describe-statement.ts';
-import { operandsOf, variableOf, type Expression } from '../path/statements.ts';
+import { inEvaluationOrder, operandsOf, variableOf, type Expression } from '../path/statements.ts';
 import type { Correction } from './correct-value.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
-/** Log indices and terms start at 1, so a truth test is right for them, as it is for an amount. */
-const ZERO_MEANS_NONE = /(?<!find)index|term|count|length|size|compare/i;
+/** Log indices and terms start at 1, so a truth test is right for them, as it is for a size or an order. */
+const ZERO_MEANS_NONE = /^(index|term|termAt|length|size|compare)$|^(?!find(Last)?Index$)\w+(Index|Term)$/;
 
 /** Returns the pitfall that the recorder saw in a step. */
 export function pitfallsIn(step: Step): readonly Suspect[] {
@@ -98,13 +98,22 @@ export function falsyValuesIn(graph: ExecutionGraph, step: Step): readonly Suspe
 /** Whether the code only read a value. If it computed a 0, that may be the mistake. */
 function isGiven(graph: ExecutionGraph, step: Step, expression: Expression): boolean {
   const name = variableOf(expression);
-  const source = name === undefined ? undefined : graph.assignmentsOf(step, name)[0]?.statement.expression;
+  const definition = name === undefined ? undefined : graph.assignmentsOf(step, name)[0]?.statement;
+  const source = definition?.expression;
   const origin = source?.operator === '=' ? operandsOf(source).at(-1) : source;
   // The `&&` has already tested the value.
   if (origin?.operator === '&&') return false;
+  // A parameter or a pattern may take a field, as `{ term }` does.
+  const isField = name !== undefined && definition?.reads.includes(`.${name}`) === true && !definition.variables;
+  if (isField && ZERO_MEANS_NONE.test(name)) return false;
   return [expression, origin ?? expression].every(
-    (one) => ['name', 'lookup', 'call', 'logic'].includes(one.kind) && !ZERO_MEANS_NONE.test(sourceOf(one)),
+    (one) => ['name', 'lookup', 'call', 'logic'].includes(one.kind) && !meansNoneByZero(one),
   );
+}
+
+/** Only the names of fields and methods count. What the learner calls a variable says nothing. */
+function meansNoneByZero(expression: Expression): boolean {
+  return inEvaluationOrder(expression).some(({ operator = '' }) => ZERO_MEANS_NONE.test(operator));
 }
 
 function falsyKeyOf(step: Step, expression: Expression): string | undefined {

@@ -1,6 +1,7 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, onTestFinished } from 'vitest';
+import { toScript } from '../../../runner/compile/compile-script.ts';
 import { insertPathHooks } from '../../../runner/compile/insert-path-hooks.ts';
 import type { Callable } from '../../cluster/exchange.ts';
 import { setStepObserver, stepObserver } from '../../cluster/step-observer.ts';
@@ -28,7 +29,9 @@ export async function recordCalls(
   corrections?: readonly Correction[],
 ): Promise<RecordedCalls> {
   onTestFinished(() => setStepObserver(undefined));
-  const compiled = transformSync(source, { loader: 'ts', format: 'iife', globalName: '$exports', sourcemap: true });
+  // A bundle also begins with a comment. Without it, the generated getters of the exports would map to line 1.
+  const bundle = transformSync(source, { loader: 'ts', format: 'esm', banner: '// submission', sourcemap: true });
+  const compiled = await toScript(bundle.code, bundle.map, 'submission.ts');
   const { code, statements } = insertPathHooks(compiled, 'script');
   const module = connectRecorder((compileFunction(`${code}; return $exports;`) as () => LoadedModule)());
   const control = module[CONTROL_RECORDER] as Callable;

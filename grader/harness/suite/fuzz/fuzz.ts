@@ -10,6 +10,7 @@ import { drawConfiguration, simulationOf, type ConfigurationSpace } from './spac
 import { decodeSeed } from '../seed-version.ts';
 import { drawOutlastingRun } from './outlasting-runs.ts';
 import { drawSearch } from './search-runs.ts';
+import { drawSizedRun, type SizeTable } from './sizes.ts';
 
 /*
  * A generated case depends only on its seed. Fuzzing processes report the seed that fails, and a new process shrinks
@@ -46,19 +47,22 @@ interface SwarmOptions {
   readonly outlasts?: boolean;
   /** Whether servers take snapshots, which changes the search's phases. */
   readonly compacts?: boolean;
+  /** Follows each run with one at a size from one of these tables. */
+  readonly sizes?: readonly SizeTable[];
 }
 
 /** Creates `swarm`, which makes a fuzz target that simulates configurations of a space. */
 export function defineSwarm(simulate: (simulated: Simulated) => Promise<void>) {
   return (
     space: ConfigurationSpace,
-    { converges, searches, outlasts, compacts = false }: SwarmOptions = {},
+    { converges, searches, outlasts, compacts = false, sizes }: SwarmOptions = {},
   ): FuzzTarget => ({
     weight: 1,
     check: (random) => simulate(simulationOf(space, drawConfiguration(space, random))),
     ...(converges && { followUp: (random) => simulate(simulationOf(space, drawIdleConfiguration(space, random))) }),
     ...(searches && { search: (random) => simulate(drawSearch(space, compacts, random)) }),
     ...(outlasts && { outlasting: (random) => simulate(drawOutlastingRun(space, random)) }),
+    ...(sizes && { sized: (random) => simulate(drawSizedRun(random.pick(sizes), random)) }),
   });
 }
 
@@ -79,7 +83,8 @@ export function defineFuzz(session: Session) {
     const weighted = targets.flatMap((target) => Array<FuzzTarget>(target.weight).fill(target));
     const checkSeed = async (seed: number): Promise<void> => {
       const target = randomFor(seed, 'fuzz target').pick(weighted);
-      for (const check of [target.check, target.followUp ?? [], target.search ?? [], target.outlasting ?? []].flat()) {
+      const checks = [target.check, target.followUp, target.search, target.outlasting, target.sized];
+      for (const check of checks.filter((one) => one !== undefined)) {
         const generated = new GeneratedCase(session, { ...target, check }, seed);
         await generated.check();
         if (options.tell === 'whole') await generated.rerun();

@@ -23,6 +23,8 @@ export interface FuzzTarget {
   readonly search?: FuzzTarget['check'];
   /** Likewise checks a fourth case, in which events outlast their round. */
   readonly outlasting?: FuzzTarget['check'];
+  /** Likewise checks a fifth case, from a table of sizes. */
+  readonly sized?: FuzzTarget['check'];
 }
 
 /** The budget for shrinking a case, in calls of the submission and in attempts per unit of the target's weight. */

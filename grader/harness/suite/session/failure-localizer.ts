@@ -1,4 +1,6 @@
 import { isEndlessLoop } from '../../cluster/code-error.ts';
+import type { Run } from '../../cluster/simulation.ts';
+import { extraCostOfRun } from '../../cluster/state-cost.ts';
 import { InvariantError } from '../../kernel/invariant.ts';
 import { isStrict } from '../../localize/attempt.ts';
 import type { CauseSearchResult } from '../../localize/cause/describe-cause.ts';
@@ -15,6 +17,9 @@ import type { FailureTriage } from './failure-triage.ts';
 import { breaksContract, runWithOutputChecks } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
 import type { TestReporter } from './test-reporter.ts';
+
+/** One repetition of such a run takes some seconds, and an explanation needs several. */
+const EXTRA_COST_MAX = 150_000;
 
 /** Finds the function that made a test fail, and logs the failures that are later rerun with instrumented code. */
 export class FailureLocalizer {
@@ -37,6 +42,11 @@ export class FailureLocalizer {
     this.#state.otherRuns = otherRuns;
   }
 
+  /** Leaves the imminent failure without a cause and a path, if recording this run would take many seconds. */
+  skipExplanationIfCostly({ trace }: Run): void {
+    this.#state.isTooCostly = extraCostOfRun(trace.events) > EXTRA_COST_MAX;
+  }
+
   /** @deprecated Has no effect. */
   logRow(_row: Omit<LoggedRow, 'test'>): void {}
 
@@ -54,7 +64,7 @@ export class FailureLocalizer {
     const isExplained = host.caveat?.function !== undefined;
     const { rows, culprits } = failed.failure;
     const isDiscarded = failed.verdict === 'fail' && !rows && this.#triage.willBeRetried(culprits);
-    if (isDiscarded || this.#triage.needsOnlyVerdict) return failed;
+    if (isDiscarded || this.#triage.needsOnlyVerdict || this.#state.isTooCostly) return failed;
     const failure = { ...failed.failure, ...(!isExplained && (await this.#findCause(failed, reproduce))) };
     const priority = binding.cases?.priorityOf(testName);
     if (isReproducible(failed) && standIns.length === 0)

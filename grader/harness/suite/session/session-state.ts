@@ -44,6 +44,8 @@ export class SessionState {
   reproduce: Reproducer | undefined;
   /** Runs that may fail in the same way. If the failing run was shrunk, the first is its original. */
   otherRuns: readonly Reproducer[] = [];
+  /** Whether the failing run is too costly to repeat for its explanation. */
+  isTooCostly = false;
   /** True during a warm-up or a trial, when nothing is emitted. */
   isRerun = false;
   /** The seed of the generated case that is running. */
@@ -69,6 +71,7 @@ export class SessionState {
     this.record = new TestRecord();
     this.reproduce = undefined;
     this.otherRuns = [];
+    this.isTooCostly = false;
     this.host.begin(this.binding.options.tell === 'whole');
   }
 

@@ -1,29 +1,13 @@
-import { splitProblem, type Problem as RowProblem } from '../../../harness/suite/problem.ts';
-import { wrong, type PathKey } from '../../../harness/trace/wrong-fact.ts';
 import type { Stack } from '../lab.ts';
 import { proxyMetrics, type Claim, type Figure, type MetricName, type Relation, type Report } from '../report.ts';
 import { formatMetric, isClose } from './numbers.ts';
-import type { Problem } from './report-problem.ts';
+import { problemAdder, type Problem } from './report-problem.ts';
 
 /** Checks that the claims cover both phases and follow from the samples. */
 export function checkClaims(report: Report): readonly Problem[] {
   const { stacks: byStack, claims } = report;
   const problems: Problem[] = [];
-  const add = (
-    name: string,
-    path: readonly PathKey[],
-    got: RowProblem | string,
-    expected: string,
-    because: string,
-  ): void =>
-    void problems.push({
-      aspect: 'claims',
-      name,
-      wrong: wrong.result('claims', ...path),
-      ...splitProblem(got),
-      expected,
-      because,
-    });
+  const add = problemAdder(problems, 'claims', 'claims');
   for (const phase of ['steady', 'change'] as const) {
     if (claims.some(({ metric }) => metric.startsWith(`${phase}.`))) continue;
     add(

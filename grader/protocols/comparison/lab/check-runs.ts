@@ -1,11 +1,10 @@
 import { canonicalText, isEqual } from '../../../harness/kernel/plain.ts';
-import { splitProblem, type Problem as RowProblem } from '../../../harness/suite/problem.ts';
-import { wrong, type PathKey } from '../../../harness/trace/wrong-fact.ts';
+import type { Problem as RowProblem } from '../../../harness/suite/problem.ts';
 import { differingField } from '../../wrong-facts.ts';
 import { stacks, type RunSpec } from '../lab.ts';
 import type { ComparisonOptions, Report } from '../report.ts';
 import { specKey, type CompletedRuns } from './completed-runs.ts';
-import type { Problem } from './report-problem.ts';
+import { problemAdder, type Problem } from './report-problem.ts';
 import { stackNames } from './stacks.ts';
 
 /** Checks that the listed runs were simulated, match the options, and use equal conditions for both stacks. */
@@ -15,21 +14,7 @@ export function checkRuns(
   completedRuns: CompletedRuns,
 ): readonly Problem[] {
   const problems: Problem[] = [];
-  const add = (
-    name: string,
-    path: readonly PathKey[],
-    got: RowProblem | string,
-    expected: string,
-    because: string,
-  ): void =>
-    void problems.push({
-      aspect: 'runs',
-      name,
-      wrong: wrong.result('stacks', ...path),
-      ...splitProblem(got),
-      expected,
-      because,
-    });
+  const add = problemAdder(problems, 'runs', 'stacks');
   const { raft, 'multi-paxos': multiPaxos } = byStack;
   for (const stack of stacks) {
     const { runs } = byStack[stack];

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import { canonicalText } from '../../../harness/kernel/plain.ts';
 import type { EventRange } from '../helpers/locate-phases.ts';
 import { sumBy } from '../helpers/counting.ts';
@@ -13,9 +14,7 @@ const cache = new WeakMap<ParsedTrace, Measures>();
  * against these.
  */
 export function recount(parsed: ParsedTrace): Measures {
-  const measures = cache.get(parsed) ?? computeMetrics(parsed);
-  cache.set(parsed, measures);
-  return measures;
+  return getOrCreate(cache, parsed, () => computeMetrics(parsed));
 }
 
 export function metricOf(parsed: ParsedTrace, name: MetricName): number {

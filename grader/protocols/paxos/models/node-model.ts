@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import { canonicalText, frozenCopy, isEqual, thawedCopy } from '../../../harness/kernel/plain.ts';
 import {
   isClient,
@@ -138,12 +139,7 @@ export class NodeModel implements PlainModel<State, Event> {
 
   #cachedStep(state: State, id: NodeId, event: NodeEvent, delivered: InFlightMessage | undefined): NodeStepResult {
     const key = canonicalText([id, state.nodes[id], state.disks[id], event]);
-    let result = this.#stepCache.get(key);
-    if (!result) {
-      result = this.#runStep(state, id, event, delivered);
-      this.#stepCache.set(key, result);
-    }
-    return result;
+    return getOrCreate(this.#stepCache, key, () => this.#runStep(state, id, event, delivered));
   }
 
   #runStep(state: State, id: NodeId, event: NodeEvent, delivered: InFlightMessage | undefined): NodeStepResult {

@@ -1,7 +1,7 @@
 import { findHistoryViolations, type HistoryViolation } from '../checkers/history-rules.ts';
 import { canonicalText, isRecord } from '../../../harness/kernel/plain.ts';
 import { createAbstractModel, type PaxosModelSpec } from './create-model.ts';
-import type { ModelEvent, PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope } from '../safety.ts';
+import type { PaxosEvent, PaxosModel, PaxosRule, PaxosTrace, Scope, SearchResult } from '../safety.ts';
 import { Placeholder, type Row } from '../../../harness/suite/row.ts';
 import { plainProblem, splitProblem, type CheckResult } from '../../../harness/suite/problem.ts';
 import { wrong } from '../../../harness/trace/wrong-fact.ts';
@@ -180,12 +180,6 @@ export function searchRow({ name, protocol, scope, truth, because }: Searched): 
   };
 }
 
-interface ReportedSearch {
-  readonly states: number;
-  readonly statesWithChoice: number;
-  readonly counterexample: { readonly violated: PaxosRule; readonly events: readonly ModelEvent[] } | null;
-}
-
 function checkSearchResult(
   protocol: PaxosModelSpec,
   { ballots }: Scope,
@@ -232,7 +226,7 @@ function checkSearchResult(
       );
 }
 
-function isSearchResult(result: unknown): result is ReportedSearch {
+function isSearchResult(result: unknown): result is SearchResult {
   if (!isRecord(result)) return false;
   const { states, statesWithChoice, counterexample } = result;
   if (!Number.isInteger(states) || !Number.isInteger(statesWithChoice) || (states as number) < 1) return false;
@@ -250,7 +244,7 @@ function isSearchResult(result: unknown): result is ReportedSearch {
 function checkCounterexample(
   protocol: PaxosModelSpec,
   ballots: number,
-  { violated, events }: NonNullable<ReportedSearch['counterexample']>,
+  { violated, events }: NonNullable<SearchResult['counterexample']>,
 ): CheckResult {
   // A `noded` model runs real node code, which isn't loaded here, so it cannot be replayed. That code is the reference
   // solution, so any counterexample is wrong.

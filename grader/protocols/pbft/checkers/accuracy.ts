@@ -5,6 +5,7 @@ import type { NodeId } from '../../../harness/node/node.ts';
 import { simulatedSigner } from '../../../harness/signing/simulated.ts';
 import { Broken } from '../../../harness/trace/checker.ts';
 import { defineChecker } from '../../../harness/trace/define-checker.ts';
+import { presenceOf } from '../../../harness/trace/subject.ts';
 import { wrong, type PathKey } from '../../../harness/trace/wrong-fact.ts';
 import type { PbftTypes } from '../trace-types.ts';
 
@@ -51,7 +52,7 @@ export const accuracy = defineChecker<PbftTypes, CheckerState>({
             ? `accuses ${signer} with evidence that proves nothing`
             : `accuses ${signer}, but ${signer} is a correct replica`,
           flaw,
-          signer,
+          evidence,
         );
     }
     return faulty;
@@ -64,13 +65,15 @@ function createViolation(
   path: readonly PathKey[],
   summary: string,
   got: string,
-  ...others: readonly NodeId[]
+  evidence?: Evidence,
 ): Broken {
+  const forged = evidence ? [evidence.first, evidence.second].filter((ballot) => !verify(ballot)) : [];
   return new Broken({
     summary: `${node} ${summary}`,
     got,
     expected: 'two messages signed by one replica, with the same type, view and sequence number but different digests',
-    nodes: [...new Set([node, ...others])],
+    nodes: [...new Set([node, evidence?.first.signer ?? node])],
+    subjects: forged.map((ballot) => ({ nodes: [node], ...presenceOf(ballot) })),
     wrong: { ...wrong.result(...path), function: 'report' },
   });
 }

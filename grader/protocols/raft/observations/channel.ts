@@ -1,15 +1,10 @@
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { Message, Milliseconds, NodeId } from '../../../harness/node/node.ts';
+import { ClusterObserver } from '../../cluster-observer.ts';
 import { snapshotIndexOf } from '../accessors.ts';
 import type { Index } from '../state.ts';
-import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
-import {
-  emissionOf,
-  type Emission,
-  type StepEvent,
-  type TypedEffect,
-  type TypedEvent,
-} from '../../../harness/trace/typed-events.ts';
+import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /**
@@ -65,41 +60,23 @@ export function observeApplyChannel(traces: readonly TestTrace[]): ApplyChannelO
   return readAll<ApplyChannelObservations>(traces, ApplyChannelObserver);
 }
 
-class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChannelObservations {
+class ApplyChannelObserver extends ClusterObserver<RaftTypes> implements ApplyChannelObservations {
   readonly lateReplies: Delay[] = [];
   readonly silences: Delay[] = [];
   readonly idleWrites: ObservationSite[] = [];
   readonly ahead: ObservationSite[] = [];
   readonly #incarnations = new Map<NodeId, Incarnation>();
-  readonly #disks = new Map<NodeId, unknown>();
-  #nowMs: Milliseconds = 0;
 
-  read(event: TypedEvent<RaftTypes>): void {
-    this.#nowMs = event.at;
-    const emission = emissionOf(event);
-    if (emission) return this.#readEffect(emission);
-    switch (event.kind) {
-      case 'begin':
-        for (const [node, state] of Object.entries(event.states))
-          this.#incarnations.set(node, newIncarnation(state.lastApplied, event.at));
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
-        return;
-      case 'restart':
-        this.#incarnations.set(event.node, newIncarnation(event.state.lastApplied, event.at));
-        return;
-      case 'crash':
-        this.#incarnations.delete(event.node);
-        return;
-      case 'pause':
-      case 'resume':
-        return this.#readPause(event.node, event.kind === 'pause');
-      case 'written':
-        return this.#readWrite(event.node, event.disk);
-      case 'step':
-        return this.#readStep(event);
-      default:
-        return;
-    }
+  protected override onBegin(): void {
+    for (const [node, state] of this.states) this.onRestart(node, state);
+  }
+
+  protected override onRestart(node: NodeId, { lastApplied }: RaftTypes['state']): void {
+    this.#incarnations.set(node, newIncarnation(lastApplied, this.nowMs));
+  }
+
+  protected override onCrash(node: NodeId): void {
+    this.#incarnations.delete(node);
   }
 
   /** Records the delays still in progress at the end of the run. */
@@ -112,60 +89,58 @@ class ApplyChannelObserver extends TraceReader<RaftTypes> implements ApplyChanne
   }
 
   #delay(node: NodeId, sinceMs: Milliseconds): Delay {
-    return { ...this.at(node), ms: this.#nowMs - sinceMs };
+    return { ...this.at(node), ms: this.nowMs - sinceMs };
   }
 
   /** Restarts all measurements, because the delay so far was caused by the disk or a pause. */
   #restartTiming(incarnation: Incarnation): void {
-    incarnation.silentSinceMs = this.#nowMs;
-    for (const pending of incarnation.unanswered) pending.sinceMs = this.#nowMs;
+    incarnation.silentSinceMs = this.nowMs;
+    for (const pending of incarnation.unanswered) pending.sinceMs = this.nowMs;
   }
 
-  #readPause(node: NodeId, isPaused: boolean): void {
+  protected override onPause(node: NodeId, isPaused: boolean): void {
     const incarnation = this.#incarnations.get(node);
     if (!incarnation) return;
     incarnation.isPaused = isPaused;
     this.#restartTiming(incarnation);
   }
 
-  #readWrite(node: NodeId, disk: unknown): void {
+  protected override onWritten(node: NodeId, diskBefore: unknown): void {
     const incarnation = this.#incarnations.get(node);
-    if (incarnation) {
-      incarnation.isWriting = false;
-      if (this.#nowMs - incarnation.writingSinceMs > QUICK_WRITE_MS) this.#restartTiming(incarnation);
-      if (incarnation.applied > 0 && isEqual(this.#disks.get(node), disk)) this.idleWrites.push(this.at(node));
-    }
-    this.#disks.set(node, disk);
+    if (!incarnation) return;
+    incarnation.isWriting = false;
+    if (this.nowMs - incarnation.writingSinceMs > QUICK_WRITE_MS) this.#restartTiming(incarnation);
+    if (incarnation.applied > 0 && isEqual(diskBefore, this.disks.get(node))) this.idleWrites.push(this.at(node));
   }
 
-  #readStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
+  protected onStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
     const incarnation = this.#incarnations.get(node);
     if (!incarnation) return;
     const { lastApplied } = before;
     if (!incarnation.isWriting && lastApplied > Math.max(incarnation.applied, snapshotIndexOf(before)))
       this.ahead.push(this.at(node));
     if (event.kind === 'message' && event.message.type === 'AppendEntries')
-      incarnation.unanswered.push({ request: event.message, sinceMs: this.#nowMs });
+      incarnation.unanswered.push({ request: event.message, sinceMs: this.nowMs });
     const isLeader = after.role === 'leader';
     if (isLeader === incarnation.isLeader) return;
     if (incarnation.isLeader && !incarnation.isWriting)
       this.silences.push(this.#delay(node, incarnation.silentSinceMs));
     incarnation.isLeader = isLeader;
-    incarnation.silentSinceMs = this.#nowMs;
+    incarnation.silentSinceMs = this.nowMs;
   }
 
-  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
+  protected onEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
     const incarnation = this.#incarnations.get(node);
     if (!incarnation) return;
     if (effect.kind === 'persist') {
       incarnation.isWriting = true;
-      incarnation.writingSinceMs = this.#nowMs;
+      incarnation.writingSinceMs = this.nowMs;
     }
     if (effect.kind === 'apply') incarnation.applied = effect.index;
     if (effect.kind === 'send' && effect.message.type === 'AppendEntries') {
       if (incarnation.isLeader && !incarnation.isWriting)
         this.silences.push(this.#delay(node, incarnation.silentSinceMs));
-      incarnation.silentSinceMs = this.#nowMs;
+      incarnation.silentSinceMs = this.nowMs;
     }
     if (effect.kind !== 'reply') return;
     const at = incarnation.unanswered.findIndex(({ request }) => isEqual(request, effect.request));

@@ -9,17 +9,12 @@ import {
   type KvRequest,
 } from '../../../harness/node/kv.ts';
 import { isClient, type Milliseconds, type NodeId } from '../../../harness/node/node.ts';
+import { ClusterObserver } from '../../cluster-observer.ts';
 import { lastIndexOf, entryOf, type RaftStateCopy } from '../accessors.ts';
 import { Confirmations } from './confirmations.ts';
-import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
 import type { Mutable } from '../../../harness/kernel/mutable.ts';
-import {
-  emissionOf,
-  type Emission,
-  type StepEvent,
-  type TypedEffect,
-  type TypedEvent,
-} from '../../../harness/trace/typed-events.ts';
+import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about client operations and how servers handled them. Used to diagnose task 10 mistakes. */
@@ -85,12 +80,11 @@ type MutableOperation = Mutable<ObservedOperation> & {
   readonly attempts: Attempt[];
 };
 
-class ClientObserver extends TraceReader<RaftTypes> implements ClientObservations {
+class ClientObserver extends ClusterObserver<RaftTypes> implements ClientObservations {
   readonly operations: MutableOperation[] = [];
   readonly reads: ServedRead[] = [];
   readonly denials: DefiniteErrorObservation[] = [];
   readonly #activeOperations = new Map<NodeId, MutableOperation>();
-  readonly #states = new Map<NodeId, RaftStateCopy>();
   readonly #pendingRequests = new Map<NodeId, PendingRequest[]>();
   /** The request that each server received in its latest step, if any. */
   readonly #lastArrivals = new Map<NodeId, PendingRequest>();
@@ -98,21 +92,21 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
   #confirmations = new Confirmations(0);
   #latestLeaderTerm = 0;
 
-  read(event: TypedEvent<RaftTypes>): void {
-    const emission = emissionOf(event);
-    if (emission) return isClient(emission.node) ? this.#readClientEffect(emission) : this.#readServerEffect(emission);
-    switch (event.kind) {
-      case 'begin':
-        this.#confirmations = new Confirmations(Object.keys(event.disks).length);
-        return;
-      case 'crash':
-        this.#pendingRequests.delete(event.node);
-        return this.#confirmations.forget(event.node);
-      case 'step':
-        return isClient(event.node) ? this.#readClientStep(event) : this.#readServerStep(event);
-      default:
-        return;
-    }
+  protected override onBegin(): void {
+    this.#confirmations = new Confirmations(this.disks.size);
+  }
+
+  protected override onCrash(node: NodeId): void {
+    this.#pendingRequests.delete(node);
+    this.#confirmations.forget(node);
+  }
+
+  protected onStep(step: StepEvent<RaftTypes>): void {
+    return isClient(step.node) ? this.#readClientStep(step) : this.#readServerStep(step);
+  }
+
+  protected onEffect(emission: Emission<TypedEffect<RaftTypes>>): void {
+    return isClient(emission.node) ? this.#readClientEffect(emission) : this.#readServerEffect(emission);
   }
 
   #readClientStep({ node, event }: StepEvent<RaftTypes>): void {
@@ -147,7 +141,6 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
 
   #readServerStep(step: StepEvent<RaftTypes>): void {
     const { node, event, before, after, changed } = step;
-    this.#states.set(node, after);
     if (after.role === 'leader') this.#latestLeaderTerm = Math.max(this.#latestLeaderTerm, after.currentTerm);
     this.#lastArrivals.delete(node);
     if (changed.includes('log')) this.#readLog(after);
@@ -200,8 +193,8 @@ class ClientObserver extends TraceReader<RaftTypes> implements ClientObservation
       const confirmedMs = this.#confirmations.lastConfirmedAt(node);
       this.reads.push({
         ...this.at(node),
-        wasLeader: this.#states.get(node)?.role === 'leader',
-        wasReplaced: (this.#states.get(node)?.currentTerm ?? 0) < this.#latestLeaderTerm,
+        wasLeader: this.states.get(node)?.role === 'leader',
+        wasReplaced: (this.states.get(node)?.currentTerm ?? 0) < this.#latestLeaderTerm,
         isLogged: this.#loggedReads.has(requestIdOf(request)),
         isAtOnce: this.#lastArrivals.get(node) === served,
         isConfirmed: confirmedMs >= served.arrivedMs,

@@ -1,17 +1,12 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { Milliseconds, NodeId } from '../../../harness/node/node.ts';
+import { ClusterObserver } from '../../cluster-observer.ts';
 import type { AppendEntries, AppendEntriesReply } from '../messages.ts';
-import { lastIndexOf, termOf, type RaftStateCopy, type RaftDisk } from '../accessors.ts';
+import { lastIndexOf, termOf, type RaftStateCopy } from '../accessors.ts';
 import type { Command, Index } from '../state.ts';
 import { isAppendEntries } from './logs.ts';
-import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
-import {
-  emissionOf,
-  type Emission,
-  type StepEvent,
-  type TypedEffect,
-  type TypedEvent,
-} from '../../../harness/trace/typed-events.ts';
+import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about the timing of replication and commits. Used to diagnose task 6 mistakes. */
@@ -81,7 +76,7 @@ export function observeReplication(traces: readonly TestTrace[]): ReplicationObs
   return readAll<ReplicationObservations>(traces, ReplicationObserver);
 }
 
-class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationObservations {
+class ReplicationObserver extends ClusterObserver<RaftTypes> implements ReplicationObservations {
   readonly relays: Relay[] = [];
   readonly hushes: ObservedInterval[] = [];
   readonly heldBack: ObservedInterval[] = [];
@@ -92,40 +87,24 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
   readonly lateWaits: ObservationSite[] = [];
   readonly misplacedWaits: ObservationSite[] = [];
   readonly ownCommits: ObservationSite[] = [];
-  readonly #states = new Map<NodeId, RaftStateCopy>();
-  readonly #disks = new Map<NodeId, RaftDisk>();
   readonly #leaderships = new Map<NodeId, Leadership>();
   readonly #repliesInProgress = new Map<NodeId, ReplyInProgress>();
   /** The start time of each server's pending write, which delays its later effects. */
   readonly #writeStartTimes = new Map<NodeId, Milliseconds>();
-  #nowMs: Milliseconds = 0;
 
-  read(event: TypedEvent<RaftTypes>): void {
-    this.#nowMs = event.at;
-    const emission = emissionOf(event);
-    if (emission) return this.#readEffect(emission);
-    switch (event.kind) {
-      case 'begin':
-        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
-        return;
-      case 'written':
-        this.#disks.set(event.node, event.disk);
-        if (event.at - (this.#writeStartTimes.get(event.node) ?? event.at) > SLOW_WRITE_MS)
-          this.#restartSilence(event.node);
-        this.#writeStartTimes.delete(event.node);
-        return;
-      case 'crash':
-        this.#forget(event.node);
-        this.#leaderships.delete(event.node);
-        return;
-      case 'resume':
-        return this.#restartSilence(event.node);
-      case 'step':
-        return this.#readStep(event);
-      default:
-        return;
-    }
+  protected override onWritten(node: NodeId): void {
+    if (this.nowMs - (this.#writeStartTimes.get(node) ?? this.nowMs) > SLOW_WRITE_MS) this.#restartSilence(node);
+    this.#writeStartTimes.delete(node);
+  }
+
+  protected override onCrash(node: NodeId): void {
+    this.#repliesInProgress.delete(node);
+    this.#writeStartTimes.delete(node);
+    this.#leaderships.delete(node);
+  }
+
+  protected override onPause(node: NodeId, isPaused: boolean): void {
+    if (!isPaused) this.#restartSilence(node);
   }
 
   /** Records the intervals still in progress at the end of the run. */
@@ -139,24 +118,18 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
   }
 
   #intervalSince(node: NodeId, sinceMs: Milliseconds): ObservedInterval {
-    return { ...this.at(node), ms: this.#nowMs - sinceMs };
-  }
-
-  #forget(node: NodeId): void {
-    this.#repliesInProgress.delete(node);
-    this.#writeStartTimes.delete(node);
+    return { ...this.at(node), ms: this.nowMs - sinceMs };
   }
 
   /** Restarts the silence measurement after a slow write or a pause. */
   #restartSilence(node: NodeId): void {
     const leadership = this.#leaderships.get(node);
-    if (leadership) leadership.silentSinceMs = this.#nowMs;
+    if (leadership) leadership.silentSinceMs = this.nowMs;
   }
 
-  #readStep(event: StepEvent<RaftTypes>): void {
+  protected onStep(event: StepEvent<RaftTypes>): void {
     const { node, before, after } = event;
     this.#finishReply(node);
-    this.#states.set(node, after);
     if (event.event.kind !== 'client' && isLateWait(before, after)) this.lateWaits.push(this.at(node));
     if (event.event.kind === 'client' && isMisplacedWait(before, after)) this.misplacedWaits.push(this.at(node));
     const isMessage = event.event.kind === 'message';
@@ -182,7 +155,7 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
     if (known?.term === currentTerm) return known;
     const leadership: Leadership = {
       term: currentTerm,
-      silentSinceMs: this.#nowMs,
+      silentSinceMs: this.nowMs,
       unanswered: new Map(),
       ackedIndexByPeer: new Map(),
       pendingCommit: undefined,
@@ -215,11 +188,11 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
     }
     const command = event.kind === 'client' ? (event.message as { command?: Command }).command : undefined;
     if (command && before.role === 'leader' && !isInLog(command))
-      leadership.unappended.push({ command, sinceMs: this.#nowMs });
+      leadership.unappended.push({ command, sinceMs: this.nowMs });
   }
 
   #recordCommit(node: NodeId, leadership: Leadership, before: RaftStateCopy, after: RaftStateCopy): void {
-    const peers = this.#states.size - 1;
+    const peers = this.states.size - 1;
     if (after.commitIndex > before.commitIndex) {
       const confirmed = [...leadership.ackedIndexByPeer.values()].filter((index) => index >= after.commitIndex).length;
       this.counted.push({ ...this.at(node), confirmed, peers });
@@ -230,41 +203,41 @@ class ReplicationObserver extends TraceReader<RaftTypes> implements ReplicationO
     }
     const index = this.#majorityIndex(node, leadership, after);
     if (!leadership.pendingCommit && index > after.commitIndex)
-      leadership.pendingCommit = { index, sinceMs: this.#nowMs };
+      leadership.pendingCommit = { index, sinceMs: this.nowMs };
   }
 
   /** Returns the highest index acknowledged by a majority if that entry is of the leader's term; otherwise 0. */
   #majorityIndex(node: NodeId, { term, ackedIndexByPeer }: Leadership, state: RaftStateCopy): Index {
-    const disk = this.#disks.get(node);
+    const disk = this.disks.get(node);
     const ownDurableIndex = disk ? Math.min(lastIndexOf(disk), lastIndexOf(state)) : 0;
     const matchIndices = [ownDurableIndex, ...ackedIndexByPeer.values()].sort((a, b) => b - a);
-    const index = matchIndices[Math.floor(this.#states.size / 2)] ?? 0;
+    const index = matchIndices[Math.floor(this.states.size / 2)] ?? 0;
     return termOf(state, index) === term ? index : 0;
   }
 
-  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
-    if (effect.kind === 'persist') this.#writeStartTimes.set(node, this.#nowMs);
+  protected onEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
+    if (effect.kind === 'persist') this.#writeStartTimes.set(node, this.nowMs);
     if (effect.kind === 'answer') return this.#readClientReply(node, effect.request, effect.reply);
     if (effect.kind !== 'send' || !isAppendEntries(effect.message)) return;
-    const state = this.#states.get(node);
+    const state = this.states.get(node);
     if (state && state.role !== 'leader' && effect.message.term === state.currentTerm) this.strays.push(this.at(node));
     const leadership = this.#leaderships.get(node);
     if (!leadership) return;
     this.#recordSilence(node, leadership);
-    leadership.silentSinceMs = this.#nowMs;
+    leadership.silentSinceMs = this.nowMs;
     leadership.unanswered.set(effect.to, (leadership.unanswered.get(effect.to) ?? 0) + 1);
     this.#repliesInProgress.get(node)?.to.add(effect.to);
   }
 
   #recordSilence(node: NodeId, { silentSinceMs, unanswered }: Leadership): void {
     const counts = [...unanswered.values()];
-    if (this.#nowMs - silentSinceMs > HEARTBEAT_INTERVAL_MS && counts.includes(0) && counts.some((count) => count > 0))
+    if (this.nowMs - silentSinceMs > HEARTBEAT_INTERVAL_MS && counts.includes(0) && counts.some((count) => count > 0))
       this.hushes.push(this.#intervalSince(node, silentSinceMs));
   }
 
   #readClientReply(node: NodeId, request: unknown, reply: unknown): void {
     const { command } = request as { command?: Command };
-    const state = this.#states.get(node);
+    const state = this.states.get(node);
     if (!state || !command || (reply as { ok?: unknown } | null)?.ok !== true) return;
     const committed = state.log.slice(0, Math.max(0, state.commitIndex - state.lastDiscardedIndex));
     if (state.lastDiscardedIndex === 0 && !committed.some((entry) => isEqual(entry.command, command)))

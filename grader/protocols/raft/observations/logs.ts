@@ -1,16 +1,11 @@
 import { isEqual, isRecord } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
+import { ClusterObserver } from '../../cluster-observer.ts';
 import type { Answer, AppendEntries, AppendEntriesReply, ClientCommand, InstallSnapshot } from '../messages.ts';
 import { entryOf, firstDifference, lastIndexOf, termOf, type RaftStateCopy, type RaftDisk } from '../accessors.ts';
 import type { Index, Term } from '../state.ts';
-import { readAll, TraceReader, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
-import {
-  emissionOf,
-  type Emission,
-  type StepEvent,
-  type TypedEffect,
-  type TypedEvent,
-} from '../../../harness/trace/typed-events.ts';
+import { readAll, type ObservationSite, type TestTrace } from '../../../harness/protocol/observations.ts';
+import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /** Facts from traces about Raft logs, used to diagnose mistakes. Each list has one item per occurrence. */
@@ -106,7 +101,7 @@ export function observeLogs(traces: readonly TestTrace[]): LogObservations {
 }
 
 /** Collects observations while tracking each server's state and disk. */
-class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
+class LogObserver extends ClusterObserver<RaftTypes> implements LogObservations {
   readonly elections: StepObservation[] = [];
   readonly answers: AppendReplyObservation[] = [];
   readonly appends: AppendObservation[] = [];
@@ -117,36 +112,16 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
   readonly installs: InstallObservation[] = [];
   readonly applies: ApplyObservation[] = [];
   readonly lateChanges: StepObservation[] = [];
-  readonly #states = new Map<NodeId, RaftStateCopy>();
   readonly #lastSteps = new Map<NodeId, StepEvent['event']['kind']>();
-  readonly #disks = new Map<NodeId, RaftDisk>();
   /** The indices that each server has applied since its last restart. */
   readonly #applied = new Map<NodeId, ReadonlySet<Index>>();
 
-  read(event: TypedEvent<RaftTypes>): void {
-    const emission = emissionOf(event);
-    if (emission) return this.#readEffect(emission);
-    switch (event.kind) {
-      case 'begin':
-        for (const [node, state] of Object.entries(event.states)) this.#states.set(node, state);
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
-        break;
-      case 'written':
-        this.#disks.set(event.node, event.disk);
-        break;
-      case 'restart':
-        this.#states.set(event.node, event.state);
-        this.#applied.delete(event.node);
-        break;
-      case 'step':
-        this.#readStep(event);
-        break;
-    }
+  protected override onRestart(node: NodeId): void {
+    this.#applied.delete(node);
   }
 
-  #readStep({ node, event, before, after, changed }: StepEvent<RaftTypes>): void {
+  protected onStep({ node, event, before, after, changed }: StepEvent<RaftTypes>): void {
     const step = { ...this.at(node), before, after };
-    this.#states.set(node, step.after);
     this.#lastSteps.set(node, event.kind);
     if (event.kind === 'durable' && isLateChange(step, changed)) this.lateChanges.push(step);
     if (event.kind === 'message' && isInstallSnapshot(event.message))
@@ -169,11 +144,11 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
   #observeCommit(step: StepObservation): CommitObservation {
     const index = step.after.commitIndex;
     const term = termOf(step.after, index);
-    const disksWithEntry = [...this.#disks].filter(
+    const disksWithEntry = [...this.disks].filter(
       ([, disk]) => index <= lastIndexOf(disk) && termOf(disk, index) === term,
     );
     const hasOwnCopy = disksWithEntry.some(([node]) => node === step.node);
-    return { ...step, index, term, servers: this.#disks.size, copies: disksWithEntry.length, hasOwnCopy };
+    return { ...step, index, term, servers: this.disks.size, copies: disksWithEntry.length, hasOwnCopy };
   }
 
   #readApply(node: NodeId, index: Index, state: RaftStateCopy | undefined): void {
@@ -183,9 +158,9 @@ class LogObserver extends TraceReader<RaftTypes> implements LogObservations {
     this.#applied.set(node, new Set(applied).add(index));
   }
 
-  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
-    const state = this.#states.get(node);
-    const disk = this.#disks.get(node);
+  protected onEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
+    const state = this.states.get(node);
+    const disk = this.disks.get(node);
     if (effect.kind === 'persist')
       this.unpersistedCommands = this.unpersistedCommands.filter((step) => step.node !== node);
     if (effect.kind === 'apply') this.#readApply(node, effect.index, state);

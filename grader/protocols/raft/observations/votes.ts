@@ -1,22 +1,16 @@
+import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import { isEqual } from '../../../harness/kernel/plain.ts';
 import type { NodeId } from '../../../harness/node/node.ts';
+import { ClusterObserver } from '../../cluster-observer.ts';
 import type { RequestVote, RequestVoteReply } from '../messages.ts';
-import type { RaftDisk } from '../accessors.ts';
 import type { StepObservation } from './logs.ts';
 import {
   readAll,
-  TraceReader,
   type ObservationSite,
   type TestTrace,
   type WrongRow,
 } from '../../../harness/protocol/observations.ts';
-import {
-  emissionOf,
-  type Emission,
-  type StepEvent,
-  type TypedEffect,
-  type TypedEvent,
-} from '../../../harness/trace/typed-events.ts';
+import type { Emission, StepEvent, TypedEffect } from '../../../harness/trace/typed-events.ts';
 import type { RaftTypes } from '../trace-types.ts';
 
 /**
@@ -72,37 +66,21 @@ export function observeWrongVotes(rows: readonly WrongRow[]): readonly WrongVote
 }
 
 /** Collects observations while tracking each server's disk and received votes. */
-class VoteObserver extends TraceReader<RaftTypes> implements VoteObservations {
+class VoteObserver extends ClusterObserver<RaftTypes> implements VoteObservations {
   readonly granted: GrantedVote[] = [];
   readonly wins: ElectionWin[] = [];
   readonly forgotten: StepObservation[] = [];
-  readonly #disks = new Map<NodeId, RaftDisk>();
   /** The voters for each candidate and term, since the candidate's last restart. */
   readonly #voters = new Map<string, Set<NodeId>>();
   /** Number of vote replies that each server has received since its last restart. */
   readonly #replyCounts = new Map<NodeId, number>();
 
-  read(event: TypedEvent<RaftTypes>): void {
-    const emission = emissionOf(event);
-    if (emission) return this.#readEffect(emission);
-    switch (event.kind) {
-      case 'begin':
-        for (const [node, disk] of Object.entries(event.disks)) this.#disks.set(node, disk);
-        break;
-      case 'written':
-        this.#disks.set(event.node, event.disk);
-        break;
-      case 'crash':
-        for (const key of this.#voters.keys()) if (key.startsWith(`${event.node} `)) this.#voters.delete(key);
-        this.#replyCounts.delete(event.node);
-        break;
-      case 'step':
-        this.#readStep(event);
-        break;
-    }
+  protected override onCrash(node: NodeId): void {
+    for (const key of this.#voters.keys()) if (key.startsWith(`${node} `)) this.#voters.delete(key);
+    this.#replyCounts.delete(node);
   }
 
-  #readStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
+  protected onStep({ node, event, before, after }: StepEvent<RaftTypes>): void {
     const step = { ...this.at(node), before, after };
     if (event.kind === 'reply' && isRequestVote(event.request)) {
       this.#replyCounts.set(node, (this.#replyCounts.get(node) ?? 0) + 1);
@@ -115,20 +93,20 @@ class VoteObserver extends TraceReader<RaftTypes> implements VoteObservations {
       this.forgotten.push(step);
     if (after.role !== 'leader' || (before.role === 'leader' && isSameTerm)) return;
     const voters = new Set(this.#votersOf(node, after.currentTerm)).add(node);
-    const disk = this.#disks.get(node);
+    const disk = this.disks.get(node);
     this.wins.push({
       ...step,
       votes: voters.size,
       answers: this.#replyCounts.get(node) ?? 0,
-      servers: this.#disks.size,
+      servers: this.disks.size,
       wasUnwritten: after.votedFor === node && (disk?.currentTerm !== after.currentTerm || disk.votedFor !== node),
     });
   }
 
-  #readEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
+  protected onEffect({ node, effect }: Emission<TypedEffect<RaftTypes>>): void {
     if (effect.kind !== 'reply' || !isRequestVote(effect.request) || !isGranted(effect.reply)) return;
     const { request } = effect;
-    const disk = this.#disks.get(node);
+    const disk = this.disks.get(node);
     const isWritten =
       disk &&
       (disk.currentTerm > request.term || (disk.currentTerm === request.term && disk.votedFor === request.candidateId));
@@ -137,9 +115,7 @@ class VoteObserver extends TraceReader<RaftTypes> implements VoteObservations {
 
   #votersOf(node: NodeId, term: number): Set<NodeId> {
     const key = `${node} ${term}`;
-    const voters = this.#voters.get(key) ?? new Set();
-    this.#voters.set(key, voters);
-    return voters;
+    return getOrCreate(this.#voters, key, () => new Set());
   }
 }
 

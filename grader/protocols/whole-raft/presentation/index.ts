@@ -3,8 +3,10 @@ import type { ProtocolPresentation } from '../../../harness/protocol/presentatio
 import { isWrappedMessage } from '../trace-types.ts';
 import { wholeRaftAdapter } from './adapter.ts';
 import { findLaterCode } from './later-code.ts';
+import { findLostField } from './lost-field.ts';
 import { observeWholeRaft } from './observations.ts';
 import { explainWrongResult } from './request-history.ts';
+import { explainBySnapshot } from './snapshot-history.ts';
 import { explainWholeRaftStall } from './stall.ts';
 import { subjectsOf } from './subjects.ts';
 
@@ -15,7 +17,8 @@ export const wholeRaftPresentation = {
   adapter: wholeRaftAdapter,
   explainStall: defineStallExplainer(explainWholeRaftStall),
   subjectsOf,
-  explainViolation: explainWrongResult,
+  explainViolation: (events) => [...explainWrongResult(events), ...explainBySnapshot(events)],
+  findLostField,
   findLaterCode,
   observe: observeWholeRaft,
 } satisfies ProtocolPresentation;

@@ -16,6 +16,7 @@ const HOME_PARTIALS = {
   nextTask: 'site/home-next-task.html.hbs',
   taskList: 'site/home-task-list.html.hbs',
   standing: 'report/standing.html.hbs',
+  strip: 'report/strip.html.hbs',
   taskRow: 'report/task-row.html.hbs',
 };
 

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { WRITE_OPENING } from '../../../harness/transcript/opening.ts';
@@ -7,6 +8,8 @@ import type { SiteServer } from './serve-site.ts';
 import { grade, write } from './testing/workbench.ts';
 
 const TASK = 'task-08-no-op';
+const SNAPSHOTS = 'task-09-snapshots';
+const COMMITMENT = 'task-06-live-commitment';
 const viewport = { width: 1280, height: 720 };
 /** Appends after a wait, when it may no longer lead. */
 const LATE_NO_OP = `import type { RaftContext, RaftState } from '#harness';
@@ -41,7 +44,7 @@ async function expectWholeCaption(page: Page): Promise<void> {
 describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
   let site: SiteServer;
   beforeAll(async () => {
-    site = await serveTestSite(await buildTestSite({ tasks: [TASK] }));
+    site = await serveTestSite(await buildTestSite({ tasks: [COMMITMENT, TASK, SNAPSHOTS] }));
   }, 120_000);
 
   test('shows a failing run’s lines at the events in which they ran', async () => {
@@ -67,6 +70,80 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     expect(problems).toEqual([]);
   });
 
+  test('agrees with the summary and the hints on a proven call, and marks none of its lines', async () => {
+    const { page, problems } = await openSitePage(site, `tasks/${SNAPSHOTS}/`, { viewport });
+    const reference = readFileSync(new URL(`../../../../solutions/${SNAPSHOTS}/snapshots.ts`, import.meta.url), 'utf8');
+    const movedOffset = 'else state.lastDiscardedIndex = lastIncludedIndex;';
+    await grade(page, reference.replace('!== lastIncludedTerm) state.log = [];', `$&\n    ${movedOffset}`));
+    const faultyLine = page.locator('.cm-excerpt-line, .cm-path-line').filter({ hasText: movedOffset });
+    const expectUnmarkedInView = async (): Promise<void> => {
+      const pane = (await page.locator('.cm-scroller').boundingBox()) ?? expect.fail();
+      const isInView = async (): Promise<boolean> => {
+        const box = await faultyLine.boundingBox();
+        return box !== null && box.y >= pane.y && box.y + box.height <= pane.y + pane.height;
+      };
+      await expect.poll(isInView).toBe(true);
+      expect(await page.locator('.result .is-marked, .cm-suspect-line').count()).toBe(0);
+    };
+
+    const title = await page.locator('.excerpt > .suspect').innerText();
+    const [, event] = /event #(\d+), in onInstallSnapshot/.exec(title) ?? expect.fail(title);
+    expect(await page.locator('.excerpt').innerText()).toContain(movedOffset);
+    expect(await page.locator('.cm-path-title [role=status]').innerText()).toBe(title);
+    await expectUnmarkedInView();
+
+    await click(page, 'Hint');
+    await click(page, 'Next hint');
+    expect(await page.locator('.hints > div').nth(1).innerText()).toContain(`event #${event}.`);
+    await click(page, 'Next hint: the walkthrough');
+    const walkthrough = await page
+      .locator('#step-7-walkthrough ~ *')
+      .evaluateAll((all: { outerHTML: string }[]) => all.map((one) => one.outerHTML));
+    expect(walkthrough.join('')).toMatch(/<ol>.*<code/s);
+    expect(await page.locator('.hints .prose').innerHTML()).toBe(walkthrough.join(''));
+    expect(await page.getByRole('link', { name: 'Open the walkthrough' }).count()).toBe(0);
+    expect(await accessibilityProblems(page, { exclude: ['.lesson'] })).toEqual([]);
+
+    await click(page, 'Watch this run');
+    await page.locator('.cluster-caption summary', { hasText: new RegExp(`^Event ${event}$`) }).waitFor();
+    await page.getByRole('button', { name: 'Go to the cause', pressed: true }).waitFor();
+    await notesOf(page, new RegExp(`What onInstallSnapshot .* in event #${event}\\D`));
+    await expectUnmarkedInView();
+    expect(problems).toEqual([]);
+  });
+
+  test('keeps the ring’s size up to a planned violation, which it tells as the summary does', async () => {
+    const { page, problems } = await openSitePage(site, `tasks/${COMMITMENT}/`, { viewport });
+    const file = new URL(`../../../../solutions/${COMMITMENT}/live-commitment.ts`, import.meta.url);
+    await grade(page, readFileSync(file, 'utf8').replace(/term === entry.term \? result : \{.*?\}/, 'result'));
+    const headline = await page.locator('.counterexample > .suspect').first().innerText();
+    await click(page, 'Watch this run');
+    expect(await page.locator('.cluster-ending').innerText()).toBe(`✗ ${headline}`);
+    expect(await page.locator('.cluster-facts').isVisible()).toBe(false);
+    expect(await page.locator('.log-leader-key').isVisible()).toBe(true);
+    await expectWholeCaption(page);
+    const marksFit = await page.evaluate<
+      readonly boolean[]
+    >(`[...document.querySelectorAll('td .log-mark')].map((mark) => {
+      const text = document.createRange();
+      text.selectNodeContents(mark.parentElement.firstChild.firstChild ?? mark.parentElement.firstChild);
+      const [own, cell, term] = [mark, mark.parentElement, text].map((one) => one.getBoundingClientRect());
+      return own.top >= cell.top && own.bottom <= cell.bottom && (own.left >= term.right || own.right <= term.left);
+    })`);
+    expect(new Set(marksFit)).toEqual(new Set([true]));
+
+    const ring = page.locator('.ring-area');
+    const { height } = (await ring.boundingBox()) ?? expect.fail();
+    expect(height).toBeGreaterThan(230);
+    await page.getByText('Rule and details').click();
+    expect(await page.locator('.cluster-facts dt').allInnerTexts()).toEqual(['Rule', 'Expected', 'Got', 'Last event']);
+    for (const key of ['End', 'ArrowLeft', 'Home', 'ArrowRight']) {
+      await page.locator('.cluster-caption').press(key);
+      expect([key, (await ring.boundingBox())?.height]).toEqual([key, height]);
+    }
+    expect(problems).toEqual([]);
+  });
+
   test('opens a live run’s code where it last ran, even if it only continued there', async () => {
     const { page, problems } = await openSitePage(site, `tasks/${TASK}/`, { viewport });
     await write(page, LATE_NO_OP);
@@ -74,18 +151,12 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     await click(page, 'Run your code');
     await page.locator('td .log-entry.is-committed').first().waitFor();
     await click(page, 'Show code');
-    expect(await notesOf(page, 'What onElected did on S1 when a write ended')).toMatch(/=== 1 is (true|false)/);
+    expect(await notesOf(page, 'What onElected did on S1 when a write ended')).toMatch(/term (is|are both) 1\b/);
     await page.keyboard.press('[');
     expect(await notesOf(page, /What onElected did on S1 in event #\d+/)).toMatch(/waits here$/);
 
     await click(page, 'Timeline');
     await expectWholeCaption(page);
-    const overlaps = await page.evaluate<
-      readonly number[]
-    >(`[...document.querySelectorAll('td .log-mark')].map((mark) =>
-      mark.parentElement.firstChild.getBoundingClientRect().bottom - mark.getBoundingClientRect().top)`);
-    expect(overlaps).not.toEqual([]);
-    expect(Math.max(...overlaps)).toBeLessThanOrEqual(0);
     expect(problems).toEqual([]);
   });
 });

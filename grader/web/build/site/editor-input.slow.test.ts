@@ -16,11 +16,15 @@ const CLIPBOARD = 'one\ntwo';
 
 const MARKS = DECORATED.map((line) => ({ line, message: 'Is `next` right?' }));
 const PATH = { title: 'Path', rows: DECORATED.map((line) => ({ line, lastLine: line, note: 'a is 1\nb is 2' })) };
-const CHAIN = {
-  parts: PATH.rows.map((row) => ({ title: 'In call 1', rows: [{ ...row, note: 'b is 2' }] })),
+const EXCERPT = {
+  parts: PATH.rows.map((row) => ({
+    title: 'In call 1',
+    moment: '',
+    rows: [{ ...row, moment: '', untimedNote: 'b is 2' }],
+  })),
   wholePath: PATH,
 };
-const showChain = `editor.showChain(${JSON.stringify(CHAIN)})`;
+const showExcerpt = `editor.showExcerpt(${JSON.stringify(EXCERPT)})`;
 const showMarks = `editor.markLines(${JSON.stringify(MARKS)})`;
 const showPath = `editor.showPath(${JSON.stringify(PATH)})`;
 const showErrors = `view.dispatch(setDiagnostics(view.state, ${JSON.stringify(DECORATED)}.map((line) => (
@@ -30,7 +34,7 @@ const hidePath = `document.querySelector('.cm-path-title > button:last-child').c
 
 const DECORATIONS: Readonly<Record<string, readonly string[]>> = {
   'a path': [showPath],
-  'marks and a chain': [showMarks, showChain],
+  'marks and an excerpt': [showMarks, showExcerpt],
   'marks, a path and errors': [showMarks, showPath, showErrors],
   'marks after Hide': [showMarks, showPath, hidePath],
 };
@@ -156,8 +160,8 @@ for (const [browser, isAvailable, open, inputs] of [
 
     test.each([
       ['path', showPath],
-      ['chain', showChain],
-    ])('each decoration is drawn at its line, with a %s', async (_, showValues) => {
+      ['excerpt', showExcerpt],
+    ])('each decoration is drawn at its line, with the %s', async (_, showValues) => {
       await reset(page, 1, [showMarks, showValues, showErrors]);
       const rows = await page.evaluate<string[]>('[...view.contentDOM.children].map((row) => row.textContent)');
       expect(rows).toEqual(

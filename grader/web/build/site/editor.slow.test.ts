@@ -83,7 +83,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
-  test('the editor explains JavaScript slips and a missing brace', async () => {
+  test('the editor explains misused JavaScript and a missing brace', async () => {
     const { page, problems } = await openSitePage(server);
     const withBody = (body: string) => call(page, 'editor.setSource', HANDLER.replace('state.commitIndex = 0;', body));
     await withBody("if (state.role = 'leader') return;\n  for (const peer in ctx.peers) state.nextIndex[peer] = 1;");
@@ -98,9 +98,9 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toEqual([]);
   });
 
-  test('a chain is shown at once, and one key away from the whole path', async () => {
+  test('an excerpt is shown at once, and one key away from the whole path', async () => {
     const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
-    const partOf = (number: number, lines: readonly number[], isChain: boolean) =>
+    const partOf = (number: number, lines: readonly number[], role: 'excerpt' | 'whole') =>
       pathView(
         {
           number,
@@ -108,37 +108,35 @@ describe.runIf(hasBrowser())('in a browser', () => {
           ...(number === 2 && { isDeciding: true }),
           lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: '', notes: [`<b>${line}</b>`] })),
         },
-        { isChain, hasNumberedCalls: true },
+        { role, hasNumberedCalls: true },
       );
-    const parts = [partOf(1, [3], true), partOf(2, [152, 150], true)];
-    const notes = [`3 <b>150</b> ${parts[1]?.title}`, `2 <b>152</b> ${parts[1]?.title}`];
+    const parts = [partOf(1, [153], 'excerpt'), partOf(2, [150, 152], 'excerpt')];
+    const notes = ['← In call 2, onTimer: <b>150</b>', '← <b>152</b>', '← In call 1, onTimer: <b>153</b>'];
     await call(page, 'editor.setSource', 'step();\n'.repeat(200));
-    await call(page, 'editor.showChain', { parts, wholePath: partOf(2, [149, 152, 150], false) });
-    await textsOf(page, '.cm-chain-note').toEqual(expect.arrayContaining(notes));
-    await textsOf(page, '.cm-chain-end .cm-chain-note').toEqual(notes.slice(0, 1));
-    expect(await page.locator('.cm-path-skipped').count()).toBe(0);
+    await call(page, 'editor.showExcerpt', { parts, wholePath: partOf(2, [149, 150, 152], 'whole') });
+    await textsOf(page, '.cm-excerpt-line .cm-path-note').toEqual(notes);
+    expect(await page.locator('.cm-path-skipped, .cm-suspect-line').count()).toBe(0);
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
       expect([colorScheme, await accessibilityProblems(page)]).toEqual([colorScheme, []]);
     }
-    await page.getByRole('button', { name: /^1: .*line 3$/ }).click();
-    await textsOf(page, '.cm-chain-note').toContain(`1 <b>3</b> ${parts[0]?.title}`);
 
     await page.getByRole('button', { name: 'Whole path' }).press('Enter');
-    await textsOf(page, '.cm-path-note').toHaveLength(3);
-    await textsOf(page, '.cm-chain-note').toEqual([]);
+    await textsOf(page, '.cm-path-note').toEqual([149, 150, 152].map((line) => `← <b>${line}</b>`));
+    await textsOf(page, '.cm-excerpt-line').toEqual([]);
     await page.keyboard.press('Enter');
-    await textsOf(page, '.cm-chain-note').toEqual(expect.arrayContaining(notes));
+    await textsOf(page, '.cm-excerpt-line .cm-path-note').toEqual(notes);
     await page.locator('.cm-content').press('Space');
-    await textsOf(page, '.cm-path-title, .cm-chain-note').toEqual([]);
+    await textsOf(page, '.cm-path-title, .cm-path-note, .cm-excerpt-line').toEqual([]);
     expect(problems).toEqual([]);
   });
 
-  test('a whole path shows one call, and the failure’s value on its own line', async () => {
+  test('a whole path shows one call at a time, first the excerpt’s', async () => {
     const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
     const pathOf = (...rows: readonly (readonly [line: number, lastLine: number, note: string])[]) =>
       pathView({
         functions: ['make'],
+        isDeciding: true,
         lines: rows.map(([line, lastLine, note]) => ({ line, lastLine, depth: 0, text: '', notes: [note] })),
       });
     const wholePath = pathOf([1, 1, 'n = 0'], [2, 2, 'returns'], [1, 1, 'n = 4'], [3, 5, 'returns {term: 0}']);
@@ -147,10 +145,9 @@ describe.runIf(hasBrowser())('in a browser', () => {
       'editor.setSource',
       'function make(n) {\n  if (!n) return;\n  return {\n    term: at(n),\n  };\n}',
     );
-    await call(page, 'editor.showChain', { parts: [pathOf([4, 4, 'term is 0'])], wholePath });
+    await call(page, 'editor.showExcerpt', { parts: [pathOf([3, 5, 'returns {term: 0}'])], wholePath });
     await page.getByRole('button', { name: 'Whole path' }).click();
-    await textsOf(page, '.cm-path-note').toEqual(['← n = 4', '← term is 0', '← returns {term: 0}']);
-    await textsOf(page, '.cm-chain-end').toEqual(['    term: at(n),← term is 0']);
+    await textsOf(page, '.cm-path-note').toEqual(['← n = 4', '← returns {term: 0}']);
     await page.getByLabel('Part of the path').selectOption('Part 1 of 2');
     await textsOf(page, '.cm-path-note').toEqual(['← n = 0', '← returns']);
     expect(await accessibilityProblems(page)).toEqual([]);

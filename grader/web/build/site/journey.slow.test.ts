@@ -35,7 +35,7 @@ test.runIf(hasBrowser() && sandbox)('a learner solves task 1 offline, and a cour
   expect(await score.innerText()).toBe('20 of 20 points');
   await page.getByRole('button', { name: 'Watch it run' }).click();
   await page.getByLabel('Speed').selectOption('4');
-  await page.getByRole('button', { name: /^Your onClientCommand, line \d+$/ }).dispatchEvent('click');
+  await page.getByRole('button', { name: /^Your onClientCommand$/ }).dispatchEvent('click');
   const line = reference.split('\n').findIndex((one) => one.includes('function onClientCommand')) + 1;
   expect(await page.locator('.cm-lineNumbers .cm-activeLineGutter').innerText()).toBe(String(line));
   await page.locator('tbody tr:last-child .log-entry.is-committed').first().waitFor();

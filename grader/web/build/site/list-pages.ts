@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { playableTasks } from '../../../protocols/index.ts';
 import { taskStatuses } from '../../../progress/task-status.ts';
 import type { Task } from '../../../results/model.ts';
-import { stepTextsOf } from '../../../study/step-texts.ts';
 import { homeView } from '../../site/home/home-view.ts';
 import { isElective } from '../../../workbook/task-id.ts';
 import { taskLabel, taskTitle } from '../../../workbook/task-title.ts';
@@ -99,10 +98,9 @@ function articlePage(path: string, { title, html, headings }: RenderedMarkdown):
 async function taskPages(
   { tasks, hasSolutions }: SiteSource,
   task: Task,
-  { pages, sources }: Documents,
+  { pages }: Documents,
 ): Promise<readonly SitePage[]> {
   const lesson = pages.get(taskPage(task.id));
-  const markdown = sources.find(({ path }) => path === taskPage(task.id))?.markdown ?? '';
   const contract = await readFile(join(task.folder, 'contract.ts'), 'utf8').catch(() => null);
   const peers = tasks.filter(({ id }) => isElective(id) === isElective(task.id));
   const neighbour = (offset: number): object | null => {
@@ -121,7 +119,6 @@ async function taskPages(
       heading: task.manifest.title,
       label: isElective(task.id) ? taskLabel(task) : `${taskLabel(task)} · ${task.manifest.subtrack}`,
       html: lesson?.html ?? '',
-      stepTexts: JSON.stringify(stepTextsOf(markdown)),
       steps: steps.map((heading, i) => ({ ...heading, number: i + 1 })),
       hasContract: contract !== null,
       hasSolutions,

@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import glob from 'fast-glob';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { homeClusterBytes } from './testing/home-cluster-bytes.ts';
+import { write } from './testing/workbench.ts';
 import { accessibilityProblems, hasBrowser, openPage, sharedBrowser } from '../../../testing/browser.ts';
 import { buildTestSite, openSitePage, serveTestSite } from '../../../testing/site.ts';
 import type { SiteServer } from './serve-site.ts';
@@ -210,17 +211,28 @@ describe.runIf(hasBrowser())('in a browser', () => {
     expect(problems).toHaveLength(1);
   });
 
+  test.each([
+    { width: 1280, height: 720 },
+    { width: 360, height: 740 },
+  ])('the home page has all tasks on its first screen, at $width pixels', async (viewport) => {
+    const { page } = await openSitePage(server);
+    await page.setViewportSize(viewport);
+    expect(await page.locator('.strip a').count()).toBeGreaterThan(1);
+    const { y, height } = (await page.locator('.strip').boundingBox()) ?? { y: Infinity, height: 0 };
+    expect(y + height).toBeLessThan(viewport.height);
+  });
+
   test('the home page follows the work in another tab', async () => {
     const home = await openSitePage(server);
     const { page } = await openSitePage(server, FIRST_TASK, home.page.context());
     const reference = new URL('../../../../solutions/task-01-log-replication/log-replication.ts', import.meta.url);
-    await page.locator('.cm-content').fill(readFileSync(reference, 'utf8'));
+    await write(page, readFileSync(reference, 'utf8'));
     await home.page.getByRole('link', { name: 'Continue task 1' }).waitFor();
     await page.keyboard.press('Control+Enter');
     await home.page.getByRole('link', { name: 'Start task 2' }).waitFor({ timeout: 120_000 });
     await home.page.reload();
     await home.page.getByText('1 of 20 tasks done').waitFor();
-    await home.page.locator('a.task-row.is-solved').click();
+    await home.page.locator('.strip a:has(.is-solved)').click();
     expect(home.page.url()).toBe(server.url + FIRST_TASK);
     expect(home.problems).toEqual([]);
   });

@@ -200,6 +200,8 @@ describe.runIf(hasBrowser())('work in the browser', () => {
     // The second tab types before it has heard of the first tab's edit.
     await second.evaluate('self.isDeaf = true');
     await write(first, '// overwritten');
+    // Each tab has a process of its own, so two writes could otherwise arrive in either order.
+    await expect.poll(() => second.evaluate('JSON.stringify(localStorage)')).toContain('// overwritten');
     await write(second, '// latest');
     await expect.poll(() => editorText(first)).toBe('// latest');
     expect(await alertText(first)).toContain('in two tabs at once');

@@ -62,12 +62,17 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(/^In (call|event) [^]*Most likely: .*does not persist[^]*Rule:/m);
+    expect(await text(page, '.result')).toMatch(/^It goes wrong [^]*Most likely: .*does not persist[^]*Rule:/m);
+    const suspicion = (await page.locator('.suspicion').boundingBox()) ?? expect.fail();
+    for (const part of await page.locator('#panel-summary .counterexample > :not(.suspicion):visible').all()) {
+      const { y, height } = (await part.boundingBox()) ?? expect.fail();
+      expect(y + height <= suspicion.y || y >= suspicion.y + suspicion.height, await part.innerText()).toBe(true);
+    }
     const interview = await openSitePage(site, 'interview/', page.context());
     expect(await text(interview.page, '.drill')).toMatch(/mistake in your task-01 code[^]*persist an entry/);
     await interview.page.close();
     await expectHeadlineInView(page);
-    for (const selector of ['.suspicion', '.cm-chain-end .cm-chain-note']) {
+    for (const selector of ['.suspicion', '.cm-excerpt-line .cm-path-note']) {
       const boxes = await Promise.all((await page.locator(selector).all()).map((one) => one.boundingBox()));
       const inView = boxes.filter((box) => box && box.y > 0 && Math.floor(box.y + box.height) <= viewport.height);
       expect(inView, selector).not.toEqual([]);
@@ -76,12 +81,16 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await stepLabel(page, 4)).toMatch(/\(passed\)$/);
     expect(await stepLabel(page, 5)).toMatch(/\(failing\)$/);
     expect(await text(page, '.announcer')).toMatch(/^\d+ of 14 tests passed/);
-    expect(await page.locator('.cm-chain-links button').count()).toBe(await page.locator('.chain [data-line]').count());
+    const listedCount = await page.locator('.excerpt [data-line]').count();
+    expect(await page.locator('.cm-excerpt-line').count()).toBe(listedCount);
+    expect(await page.locator('.result .is-marked, .cm-suspect-line').count()).toBe(0);
+    const notes = await page.locator('.cm-excerpt-line .cm-path-note').allInnerTexts();
     await click(page, 'Hide');
-    const lastLink = page.locator('.chain-end [data-line]');
+    expect(await page.locator('.cm-excerpt-line').count()).toBe(0);
+    const lastLink = page.locator('.excerpt [data-line]').last();
     await lastLink.click();
     expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(await lastLink.getAttribute('data-line'));
-    await page.locator('.cm-chain-line.cm-chain-end').waitFor();
+    await expect.poll(() => page.locator('.cm-excerpt-line').count()).toBe(listedCount);
 
     const translatedCode = `[...document.querySelectorAll('.result :is(pre, code, .schedule, .counterexample dd)')]
       .filter((element) => element.translate).map((element) => element.outerHTML)`;
@@ -106,6 +115,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect((await page.locator('.inspector').boundingBox())?.y).toBeGreaterThanOrEqual(logs.y + logs.height);
 
     await page.reload();
+    await expect.poll(() => page.locator('.cm-excerpt-line .cm-path-note').allInnerTexts()).toEqual(notes);
     await openTab(page, 'Result');
     await click(page, 'Hint');
     await page.getByRole('button', { name: 'Next hint: the fix' }).waitFor();
@@ -134,16 +144,17 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const shown = await text(page, '.result');
     expect(shown).toMatch(/\d+ of 20 points[^]*graded by an earlier version[^]*Hint 2 of 3/);
     expect(await page.locator('.result').textContent()).not.toMatch(/\blines? \d|\.ts:\d/);
-    expect(await page.locator('.result [data-line], .cm-suspect-line, .cm-chain-line').count()).toBe(0);
+    expect(await page.locator('.result [data-line], .cm-suspect-line, .cm-excerpt-line').count()).toBe(0);
     expect(problems).toEqual([]);
   });
 
-  test('marks a suspect line, also after a reload, until the code changes', async () => {
+  test('marks a line that throws, also after a reload, until the code changes', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = startingWith('state.missing.field = 1;');
     const line = faulty.split('\n').findIndex((one) => one.includes('state.missing')) + 1;
     await grade(page, faulty);
     expect(await text(page, '.cm-suspect-line')).toContain('state.missing');
+    expect(await page.locator('.excerpt .is-marked [data-line]').getAttribute('data-line')).toBe(String(line));
     await page.reload();
     await openTab(page, 'Result');
     await page.locator(`.path [data-line="${line}"]`).first().click();
@@ -155,7 +166,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.locator('.outdated').waitFor();
     await page.locator(`.path [data-line="${line}"]`).first().click();
     await page.locator('.cm-line:has-text("state.missing")').waitFor();
-    expect(await page.locator('.cm-suspect-line').count()).toBe(0);
+    expect(await page.locator('.cm-suspect-line, .cm-path-note').count()).toBe(0);
     expect(problems).toEqual([]);
   });
 
@@ -258,7 +269,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(problems).toEqual([]);
   });
 
-  test('opens a walkthrough by keyboard, by a link and as the last hint', async () => {
+  test('opens a walkthrough by keyboard and by a link, and quotes it as the last hint', async () => {
     const { page, problems } = await openSitePage(site, `tasks/${PAXOS}/#step-2-walkthrough`, { viewport });
     const opened = () => page.locator('.prose details[open] > summary').allInnerTexts();
     await waitForResult(page, 'idle');
@@ -287,10 +298,13 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(await link.count()).toBe(0);
     await click(page, 'Next hint');
     await page.getByRole('link', { name: 'See the solution' }).waitFor();
-    await link.click();
-    expect(await opened()).toEqual(['Walkthrough of step 3']);
+    const walkthrough = await page.locator('#step-3-walkthrough + *').textContent();
+    expect(await page.locator('.result').textContent()).toContain(walkthrough);
+    expect(await link.count()).toBe(0);
     await expectAccessible(page);
 
+    await openTab(page, 'Lesson');
+    await page.locator('#step-3-walkthrough').press('Enter');
     await openTab(page, 'Result');
     await page.emulateMedia({ media: 'print' });
     expect(await visiblePanes(page)).toEqual(['Lesson']);

@@ -2,10 +2,11 @@ import { history, undo } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
 import { EditorState, type StateEffect } from '@codemirror/state';
 import { describe, expect, test } from 'vitest';
-import { pathView } from '../../../report/views/path-view.ts';
+import { pathView, type PathView } from '../../../report/views/path-view.ts';
+import { excerptNotes } from './excerpt-notes.ts';
 import { replaceSource } from './replace-source.ts';
-import { chainEndInPath, setChain, setPartIndex, setPath, shownRows, shownValues } from './shown-values.ts';
-import { lineMarks, setSuspectLines, shownMarks, suspectLines } from './suspect-lines.ts';
+import { setExcerpt, setPartIndex, setPath, shownKeyRow, shownRows, shownValues } from './shown-values.ts';
+import { lineMarks, setSuspectLines } from './suspect-lines.ts';
 
 describe('the mark of line 2', () => {
   const marked = EditorState.create({ doc: 'a();\n  b();\n  b();\n', extensions: lineMarks }).update({
@@ -26,48 +27,70 @@ describe('the mark of line 2', () => {
   });
 });
 
-test('a mark leaves out its values only while a path shows those of its statement', () => {
-  const lines = [{ line: 1, lastLine: 3, depth: 0, text: 'send({ term })', notes: ['term is 4'] }];
-  const { state } = EditorState.create({ doc: 'send({\n  term,\n});\nsave(term);', extensions: suspectLines }).update({
-    effects: [
-      setSuspectLines.of([2, 4].map((line) => ({ line, message: 'term is 4', withoutValues: 'Suspect.' }))),
-      setPath.of(pathView({ functions: ['onTimer'], lines })),
-    ],
+test('an excerpt’s key line is the marked one, or else the one nearest to the wrong value', () => {
+  const lines = [2, 0, 1].map((rank, i) => ({ line: i + 1, lastLine: i + 1, depth: 0, text: '', notes: [], rank }));
+  const keyLine = (markedLine?: number) => {
+    const excerpt = { parts: [pathView({ functions: [], lines }, { markedLine })], wholePath: null };
+    return shownKeyRow({ excerpt, shown: 'excerpt', pathParts: [], partIndex: 0 })?.line;
+  };
+  expect([keyLine(3), keyLine()]).toEqual([3, 2]);
+});
+
+describe('an excerpt’s captions', () => {
+  const partOf = (number: number, ...rows: readonly (readonly [line: number, during?: number])[]) => {
+    const lines = rows.map(([line, during]) => ({
+      line,
+      lastLine: line,
+      depth: 0,
+      text: '',
+      notes: ['n = 1'],
+      ...(during && { during }),
+    }));
+    return pathView({ node: 'S1', number, functions: ['onVote'], lines }, { role: 'excerpt' });
+  };
+  const captionsOf = (...parts: readonly PathView[]) => excerptNotes(parts).map(({ caption }) => caption);
+
+  test('name another event of the only call once, and then the return to its own', () => {
+    const part = partOf(3, [1], [2, 5], [3, 5], [4]);
+    expect(captionsOf(part)).toEqual(['', 'event #5', '', 'event #3']);
+    expect(new Set(excerptNotes([part]).map(({ values }) => values))).toEqual(new Set(['n = 1']));
   });
-  const messagesOf = (shown: EditorState) => shownMarks(shown).map(({ message }) => message);
-  expect(messagesOf(state)).toEqual(['Suspect.', 'term is 4']);
-  expect(messagesOf(state.update({ effects: setPath.of(null) }).state)).toEqual(['term is 4', 'term is 4']);
+
+  test('name each of several calls once, and again only below a line of another', () => {
+    const [third, fifth] = ['In event #3, onVote on S1', 'In event #5, onVote on S1'];
+    expect(captionsOf(partOf(3, [7], [8]), partOf(5, [1], [2]))).toEqual([fifth, '', third, '']);
+    expect(captionsOf(partOf(3, [1], [8]), partOf(5, [4]))).toEqual([third, fifth, third]);
+  });
 });
 
 describe('a path in which a function is called three times', () => {
   const doc = 'function apply(n) {\n  for (const one of n)\n    reply(one);\n}\nfunction stop() {\n}';
-  const pathOf = (lines: readonly number[], note: string) =>
+  const pathOf = (lines: readonly number[], isDeciding: boolean) =>
     pathView({
       functions: [],
-      lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: '', notes: [note] })),
+      ...(isDeciding && { isDeciding }),
+      lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: '', notes: [] })),
     });
   const calls = [
     [1, 2, 4],
     [1, 2, 3, 2, 3, 4],
     [1, 2, 4, 5, 6],
   ];
-  const chain = { parts: [pathOf([3], 'replies')], wholePath: pathOf(calls.flat(), 'n = 1') };
+  const excerpt = { parts: [pathOf([3], true)], wholePath: pathOf(calls.flat(), true) };
   const start = EditorState.create({ doc, extensions: [javascript(), shownValues] });
-  const valuesWith = (note: string, ...more: readonly StateEffect<number>[]) =>
-    start
-      .update({ effects: [setChain.of(chain), setPath.of(pathOf(calls.flat(), note)), ...more] })
-      .state.field(shownValues);
+  const valuesWith = (path: PathView, ...more: readonly StateEffect<number>[]) =>
+    start.update({ effects: [setExcerpt.of(excerpt), setPath.of(path), ...more] }).state.field(shownValues);
   const linesOf = (rows: readonly { line: number }[]) => rows.map(({ line }) => line);
 
-  test('shows one call at a time, first the one in which the chain ends', () => {
-    expect(valuesWith('n = 1').pathParts.map(linesOf)).toEqual(calls);
-    expect(linesOf(shownRows(valuesWith('n = 1')))).toEqual(calls[1]);
-    expect(linesOf(shownRows(valuesWith('n = 1', setPartIndex.of(2))))).toEqual(calls[2]);
+  test('shows one call at a time, first the one with the excerpt’s key line', () => {
+    const { wholePath } = excerpt;
+    expect(valuesWith(wholePath).pathParts.map(linesOf)).toEqual(calls);
+    expect(linesOf(shownRows(valuesWith(wholePath)))).toEqual(calls[1]);
+    expect(linesOf(shownRows(valuesWith(wholePath, setPartIndex.of(2))))).toEqual(calls[2]);
   });
 
-  test('stresses no line if its values are not those of the failure', () => {
-    expect(chainEndInPath(valuesWith('n = 1'))?.line).toBe(3);
-    expect(chainEndInPath(valuesWith('n = 2'))).toBeUndefined();
+  test('starts at the first call if it is not the path of the failure', () => {
+    expect(linesOf(shownRows(valuesWith(pathOf(calls.flat(), false))))).toEqual(calls[0]);
   });
 });
 

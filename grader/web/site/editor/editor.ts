@@ -20,12 +20,12 @@ import { isReplacement, replaceSource } from './replace-source.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { executedLines } from './executed-lines.ts';
 import { lineAt } from './line-at.ts';
-import type { Chain } from './shown-values.ts';
+import type { Excerpt } from './shown-values.ts';
 import { setSuspectLines, suspectLines, type LineMark } from './suspect-lines.ts';
 import { theme } from './theme.ts';
 import { typeErrors } from './type-errors.ts';
 import { typeOverLines } from './type-over-lines.ts';
-import { showChain, showPath } from './values-title.ts';
+import { showExcerpt, showPath } from './values-title.ts';
 
 export type { LineMark };
 
@@ -46,8 +46,8 @@ export interface Editor {
   readonly setSource: (source: string) => void;
   /** Replaces the marks of suspect lines. A mark disappears when its line is edited. */
   readonly markLines: (marks: readonly LineMark[]) => void;
-  /** Shows the lines that led to a failure, with their values, until the next edit. Scrolls to the last one. */
-  readonly showChain: (chain: Chain | null) => void;
+  /** Shows a failure's excerpt, with its values, until the next edit. Scrolls to its key line. */
+  readonly showExcerpt: (excerpt: Excerpt | null) => void;
   /** Shows the lines that ran instead, with their values, until the next edit. Scrolls to them. */
   readonly showPath: (path: PathView | null) => void;
   /** Puts the cursor on a line, scrolls to it and focuses the editor. */
@@ -84,7 +84,7 @@ export function createEditor({ parent, task, source, onChange, onGrade }: Editor
     getSource: () => view.state.doc.toString(),
     setSource: (text) => view.dispatch(replaceSource(view.state, text)),
     markLines: (marks) => view.dispatch({ effects: setSuspectLines.of(marks) }),
-    showChain: (chain) => showChain(view, chain),
+    showExcerpt: (excerpt) => showExcerpt(view, excerpt),
     showPath: (path) => showPath(view, path),
     goToLine: (number) => {
       const { from, text } = lineAt(view, number);

@@ -7,18 +7,14 @@ import {
   type Transaction,
 } from '@codemirror/state';
 import { Decoration, EditorView, gutter, GutterMarker, type DecorationSet } from '@codemirror/view';
-import { spansLine } from '../../../harness/localize/path/statements.ts';
 import { html } from '../../viewer/elements.ts';
 import { withCodeSpans } from '../code-spans.ts';
 import { noteBelow } from './notes.ts';
-import { shownRows, shownValues } from './shown-values.ts';
 
 export interface LineMark {
   /** 1-based. */
   readonly line: number;
   readonly message: string;
-  /** Replaces the message while a chain or path shows the values of the line's statement. */
-  readonly withoutValues?: string;
 }
 
 export const setSuspectLines = StateEffect.define<readonly LineMark[]>();
@@ -54,17 +50,8 @@ class SuspectMarker extends GutterMarker {
 const marker = new SuspectMarker();
 const highlight = Decoration.line({ class: 'cm-suspect-line' });
 
-/** Returns the marks, each with the message to show now. */
-export function shownMarks(state: EditorState): readonly LineMark[] {
-  const rowsWithValues = shownRows(state.field(shownValues)).filter(({ note }) => note !== '');
-  return state.field(lineMarks).map(({ line, message, withoutValues = message }) => ({
-    line,
-    message: rowsWithValues.some((row) => spansLine(row, line)) ? withoutValues : message,
-  }));
-}
-
 function decorate(state: EditorState): DecorationSet {
-  const ranges = shownMarks(state).flatMap(({ line: number, message }) => {
+  const ranges = state.field(lineMarks).flatMap(({ line: number, message }) => {
     const line = state.doc.line(number);
     const notes = message === '' ? [] : [noteBelow(state.doc, line, { text: message, render: renderMessage })];
     return [highlight.range(line.from), ...notes];
@@ -72,11 +59,10 @@ function decorate(state: EditorState): DecorationSet {
   return Decoration.set(ranges, true);
 }
 
-/** Highlights the lines that a grading suspects, with a mark in the gutter and the message below. */
+/** Highlights the line that a grading has proven faulty, with a mark in the gutter and the message below. */
 export const suspectLines: Extension = [
   lineMarks,
-  shownValues,
-  EditorView.decorations.compute([lineMarks, shownValues], decorate),
+  EditorView.decorations.compute([lineMarks], decorate),
   gutter({
     class: 'cm-suspect-gutter',
     markers: ({ state }) => {

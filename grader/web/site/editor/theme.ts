@@ -49,7 +49,7 @@ const text = EditorView.theme({
 
   '.cm-path-line': { background: tint('--link', 7) },
   '.cm-path-skipped, .cm-path-skipped span': { color: 'var(--quiet)', fontWeight: '300' },
-  '.cm-path-note, .cm-chain-note': {
+  '.cm-path-note': {
     display: 'inline-block',
     maxWidth: 'min(34rem, 80vw)',
     marginLeft: '2ch',
@@ -59,28 +59,8 @@ const text = EditorView.theme({
     verticalAlign: 'top',
     whiteSpace: 'pre-wrap',
   },
-  '.cm-chain-line': { background: tint('--open', 6) },
-  '.cm-line.cm-chain-end': { background: tint('--open', 12), boxShadow: 'inset 3px 0 var(--open)' },
-  '.cm-chain-end .cm-chain-note, .cm-chain-end .cm-path-note': { fontWeight: '700' },
-  '.cm-chain-number': {
-    display: 'inline-block',
-    width: '1.1rem',
-    padding: '0',
-    border: '1px solid var(--open)',
-    borderRadius: '50%',
-    background: 'var(--paper)',
-    color: 'var(--open)',
-    font: '700 0.6875rem/calc(1.1rem - 2px) var(--sans)',
-    textAlign: 'center',
-  },
-  '.cm-chain-end .cm-chain-number, .cm-chain-end.cm-chain-number': { background: 'var(--open)', color: 'var(--paper)' },
-  '.cm-chain-occasion': {
-    display: 'inline-block',
-    marginLeft: '0.5ch',
-    color: 'var(--quiet)',
-    fontSize: '0.75rem',
-    fontWeight: '400',
-  },
+  '.cm-excerpt-line': { background: tint('--open', 6) },
+  '.cm-excerpt-caption': { color: 'var(--ink)', fontWeight: '600' },
 
   '.cm-path-title': {
     display: 'flex',
@@ -92,8 +72,7 @@ const text = EditorView.theme({
   },
   '.cm-path-title :is(button, select)': { minHeight: '1.5rem', cursor: 'pointer' },
   '.cm-path-title button:hover': { outline: '1px solid currentColor' },
-  '.cm-chain-links': { display: 'flex', gap: '0.25rem', marginRight: 'auto' },
-  '.cm-chain-links button': { width: '1.5rem', fontSize: '0.75rem' },
+  '.cm-path-title > span': { flex: '1 1 12rem' },
   '.cm-path-action': {
     padding: '0 0.6rem',
     border: '1px solid var(--rail)',

@@ -21,7 +21,7 @@ function failureNotice(): Panel {
   return { dom: html('div', { class: 'cm-notice', role: 'status' }, text) };
 }
 
-/** Underlines TypeScript's errors and JavaScript slips. F8 moves to the next one, and Ctrl-Shift-M lists them. */
+/** Underlines TypeScript's errors and lint warnings. F8 moves to the next one, and Ctrl-Shift-M lists them. */
 export function typeErrors(path: string): Extension {
   return [
     hasFailed,

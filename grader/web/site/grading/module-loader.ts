@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../harness/kernel/get-or-create.ts';
 import type { LoadedModule } from '../../../harness/protocol/node-factory.ts';
 import { parseSourceMap, withInlineSourceMap, type SourceMap } from '../../../runner/compile/source-map.ts';
 
@@ -43,9 +44,7 @@ export class ModuleLoader {
 
   /** Evaluates a module once for each distinct URL. Its import of `specifier` resolves to the URL from `resolve`. */
   import(url: string, specifier: string, resolve: () => string): Promise<LoadedModule> {
-    const module = this.#imported.get(url) ?? this.#evaluate(url, specifier, resolve);
-    this.#imported.set(url, module);
-    return module;
+    return getOrCreate(this.#imported, url, () => this.#evaluate(url, specifier, resolve));
   }
 
   async #evaluate(url: string, specifier: string, resolve: () => string): Promise<LoadedModule> {

@@ -1,6 +1,6 @@
 import { ts } from 'ts-morph';
 import { readContract } from '../../../diagnosis/syntax/contract.ts';
-import { findSlips } from '../../../diagnosis/syntax/slips/find-slips.ts';
+import { findLintWarnings } from '../../../diagnosis/syntax/lint/find-warnings.ts';
 import { LIBRARY } from '../../../diagnosis/syntax/type-errors.ts';
 import { nodesIn } from '../../../diagnosis/syntax/value-sources.ts';
 import { findMissingBrace } from '../../../support/find-missing-brace.ts';
@@ -61,12 +61,12 @@ export function createEditorService(types: WorkbookTypes): EditorService {
         service.getSyntacticDiagnostics(file.path),
         service.getSemanticDiagnostics(file.path),
       ];
-      const slips = syntactic.length > 0 ? braceErrors(file.source) : slipErrors(service, file.path, semantic);
+      const warnings = syntactic.length > 0 ? braceErrors(file.source) : lintErrors(service, file.path, semantic);
       const errors = [...syntactic, ...semantic].map(({ start = 0, length = 0, messageText }) => ({
         ...spanOf({ start, length }),
         message: ts.flattenDiagnosticMessageText(messageText, '\n'),
       }));
-      return [...slips, ...errors].slice(0, ERRORS_MAX);
+      return [...warnings, ...errors].slice(0, ERRORS_MAX);
     },
 
     completions: (file, position) => {
@@ -108,7 +108,7 @@ function contractOf(path: string): string {
   return path.replace(/[^/]*$/, 'contract.ts');
 }
 
-function slipErrors(
+function lintErrors(
   service: ts.LanguageService,
   path: string,
   diagnostics: readonly ts.Diagnostic[],
@@ -118,7 +118,7 @@ function slipErrors(
   if (!program || !source) return [];
   const file = { source, checker: program.getTypeChecker(), nodes: nodesIn(source) };
   const contract = readContract(program.getSourceFile(contractOf(path)), file);
-  return findSlips(file, contract, diagnostics).map(({ node, message }) => ({
+  return findLintWarnings(file, contract, diagnostics).map(({ node, message }) => ({
     from: node.getStart(),
     to: node.end,
     message,

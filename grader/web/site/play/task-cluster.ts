@@ -2,6 +2,7 @@ import type { Schedule } from '../../../harness/cluster/schedule.ts';
 import { playableTasks } from '../../../protocols/index.ts';
 import { failedRuns } from '../../../play/failed-runs.ts';
 import { describeCode, playSetupOf, type PlayOptions, type PlaySetup } from '../../../play/play-setup.ts';
+import { shownDiagram } from '../../../report/diagram/shown-diagram.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { anchorOf } from '../../../report/views/view.ts';
 import type { LoadProblem, Task, TestResult } from '../../../results/model.ts';
@@ -35,6 +36,8 @@ export interface RecordedFailure {
   readonly playback: Playback;
   readonly paths: FailurePaths;
   readonly replay: PlayOptions | undefined;
+  /** Whether the lesson plans this failure, so that its cause is left to the hints. */
+  readonly isPlanned: boolean;
 }
 
 export interface LiveCluster {
@@ -128,7 +131,9 @@ export class TaskCluster {
     const replay = this.isPlayable && failed.length > 0 ? { failed } : undefined;
     const { book, task, currentSources } = this.options;
     const paths = new FailurePaths(book, task, { ...currentSources(), [task.id]: source }, test.failure);
-    this.#show({ kind: 'recorded', source, test, paths, playback: playbackOf(test.diagram), replay });
+    const playback = playbackOf(shownDiagram(test.diagram, result));
+    const isPlanned = result.isPlannedFailure === true;
+    this.#show({ kind: 'recorded', source, test, paths, playback, replay, isPlanned });
   }
 
   /** Closes a failing run, recorded or taken over, once a grading has passed its test. */
@@ -142,9 +147,9 @@ export class TaskCluster {
   }
 
   /** Replays the failure with the code that failed, and stops at the event that was shown. */
-  async takeOver({ source, playback: { index, cursor }, replay = {} }: RecordedFailure): Promise<void> {
+  async takeOver({ source, playback: { index, cursor }, replay = {}, isPlanned }: RecordedFailure): Promise<void> {
     const event = index.diagram.moments.slice(0, cursor.row + 1).findLast((row) => row.number !== undefined)?.number;
-    const live = await this.#start(source, replay);
+    const live = await this.#start(source, replay, { findsCauses: !isPlanned });
     if (!live) return;
     const { session, setup } = live;
     const [point] = setup.startingPoints;
@@ -157,7 +162,7 @@ export class TaskCluster {
   }
 
   /** Returns undefined if the code doesn't compile, or something else has been shown meanwhile. */
-  async #start(source: string, options: PlayOptions): Promise<LiveCluster | undefined> {
+  async #start(source: string, options: PlayOptions, { findsCauses = true } = {}): Promise<LiveCluster | undefined> {
     const { book, task, currentSources } = this.options;
     const compiling = { kind: 'compiling' } as const;
     this.#show(compiling);
@@ -167,7 +172,8 @@ export class TaskCluster {
       if ('message' in code) content = { kind: 'problem', problem: code };
       else {
         const setup = playSetupOf(task, code, options);
-        const session = new PlaySession(new EngineThread(await engineScriptFor(task, code)), setup.runsLearnerCode);
+        const engine = new EngineThread(await engineScriptFor(task, code));
+        const session = new PlaySession(engine, setup.runsLearnerCode && findsCauses);
         content = { kind: 'live', source, session, setup, options, description: describeCode(task, code, {}) };
       }
     } catch (error) {

@@ -1,9 +1,9 @@
 import { adviceFor } from '../../../diagnosis/advice.ts';
 import { HINT_LEVELS } from '../../../progress/hint-level.ts';
-import { hintsFor, hintTitle, type HintSequence } from '../../../report/views/hint-sequence.ts';
+import { hintsFor } from '../../../report/views/hint-sequence.ts';
+import { hintTitle, type HintSequence } from '../../../report/views/hints.ts';
 import { hintedStep, type HintedStep } from '../../../report/views/hinted-step.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
-import type { StepText } from '../../../study/step-texts.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { html } from '../../viewer/elements.ts';
 import { siteUrl } from '../assets.ts';
@@ -32,11 +32,16 @@ export async function showHints(
   const step = stepWithWalkthrough(result, task);
   try {
     const sequence = await loadHints(result, task);
-    const furtherHelp = [...(step ? [walkthroughLink(step)] : []), ...(allowsReveal ? [solutionLink(task, step)] : [])];
+    const needsLink = step && sequence?.lastTitle !== 'the walkthrough';
+    const furtherHelp = [
+      ...(needsLink ? [walkthroughLink(step)] : []),
+      ...(allowsReveal ? [solutionLink(task, step)] : []),
+    ];
     if (!sequence)
       return step && showUnwrittenStep(parent, step, task.manifest.checkpoints ? furtherHelp : [walkthroughLink(step)]);
     const advance = (): number => workspace.advanceHintLevel(result.task, sequence.id);
-    showUpTo(workspace.hintLevel(result.task, sequence.id) || advance(), parent, sequence, advance, furtherHelp);
+    const level = workspace.hintLevel(result.task, sequence.id) || advance();
+    showUpTo(level, parent, sequence, step, advance, furtherHelp);
   } catch (error) {
     parent.replaceChildren(
       retryNotice(messageOf(error), () => void showHints(parent, result, task, workspace, allowsReveal)),
@@ -50,35 +55,43 @@ async function loadHints(result: TaskResult, task: Task): Promise<HintSequence |
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return undefined;
   const hints = await hintsFor(result, advice, {
     loadMistakes: () => mistakesOf(result.task),
-    loadStepTexts: () => (hintedStep(result, task) ? loadStepTexts() : []),
+    walkthroughStep: stepWithWalkthrough(result, task)?.number,
     pointersFor: sitePointers,
   });
   // A stored result can name a mistake that this deployment no longer has.
   return hints ?? loadHints({ ...result, diagnoses: [] }, task);
 }
 
-function loadStepTexts(): readonly StepText[] {
-  return JSON.parse(document.querySelector<HTMLElement>('.lesson')?.dataset['stepTexts'] ?? '[]') as StepText[];
-}
-
 function showUpTo(
   level: number,
   parent: HTMLElement,
   sequence: HintSequence,
+  step: HintedStep | undefined,
   advance: () => number,
   furtherHelp: readonly HTMLElement[],
 ): void {
   const { hints, afterLastHint, lastTitle } = sequence;
-  const endTitle = lastTitle === 'the fix' ? 'the fix in short' : 'other possible mistakes';
+  const endTitle = sequence.hasShortFix ? 'the fix in short' : 'other possible mistakes';
   const all = [
     ...hints.map((text, i) => hintElement(`Hint ${i + 1} of ${HINT_LEVELS}: ${hintTitle(sequence, i + 1)}`, [text])),
     ...(afterLastHint.length > 0 ? [hintElement(`After the hints: ${endTitle}`, afterLastHint)] : []),
   ];
+  if (step && lastTitle === 'the walkthrough') all[HINT_LEVELS - 1]?.append(copyWalkthrough(step));
   const shown = all.slice(0, level);
   const label = level < HINT_LEVELS ? `Next hint: ${hintTitle(sequence, level + 1)}` : `Show ${endTitle}`;
   const next = html('button', { type: 'button' }, label);
-  next.addEventListener('click', () => showUpTo(advance(), parent, sequence, advance, furtherHelp));
+  next.addEventListener('click', () => showUpTo(advance(), parent, sequence, step, advance, furtherHelp));
   show(parent, shown, [...(shown.length < all.length ? [next] : []), ...(level >= HINT_LEVELS ? furtherHelp : [])]);
+}
+
+function copyWalkthrough({ number }: HintedStep): HTMLElement {
+  const summary = document.getElementById(walkthroughId(number));
+  const body = [...(summary?.parentElement?.children ?? [])].filter((child) => child !== summary);
+  return html(
+    'div',
+    { class: 'prose' },
+    body.map((child) => child.cloneNode(true) as HTMLElement),
+  );
 }
 
 function showUnwrittenStep(parent: HTMLElement, step: HintedStep, furtherHelp: readonly HTMLElement[]): void {
@@ -102,6 +115,8 @@ function show(parent: HTMLElement, hints: readonly HTMLElement[], controls: read
   parent.hidden = false;
   hints.at(-1)?.focus({ preventScroll: true });
   parent.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  // A walkthrough may be taller than the pane.
+  hints.at(-1)?.firstElementChild?.scrollIntoView({ block: 'nearest' });
 }
 
 function hintElement(title: string, paragraphs: readonly string[]): HTMLElement {

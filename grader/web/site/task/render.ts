@@ -4,6 +4,7 @@ import path from '../../../../templates/report/path.html.hbs';
 import pathLink from '../../../../templates/site/result-path-link.html.hbs';
 import picture from '../../../../templates/report/picture.html.hbs';
 import problem from '../../../../templates/report/problem.html.hbs';
+import run from '../../../../templates/report/run.html.hbs';
 import scorecard from '../../../../templates/report/scorecard.html.hbs';
 import tests from '../../../../templates/report/tests.html.hbs';
 import explanation from '../../../../templates/site/result-explanation.html.hbs';
@@ -24,6 +25,7 @@ const PARTIALS = {
   pathLink,
   picture,
   problem,
+  run,
   scorecard,
   steps,
   tests,

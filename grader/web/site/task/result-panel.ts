@@ -3,7 +3,7 @@ import { stepsView } from '../../../report/views/steps-view.ts';
 import { anchorOf } from '../../../report/views/view.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { html } from '../../viewer/elements.ts';
-import type { Chain } from '../editor/shown-values.ts';
+import type { Excerpt } from '../editor/shown-values.ts';
 import { render } from './render.ts';
 import type { ResultView } from './result-view.ts';
 import { RunStatus } from './run-status.ts';
@@ -14,7 +14,7 @@ import { GRADE_SHORTCUT } from './toolbar.ts';
 
 export interface ResultActions {
   readonly goToLine: (line: number) => void;
-  readonly showChain: (chain: Chain) => void;
+  readonly showExcerpt: (excerpt: Excerpt) => void;
   readonly showPath: (path: PathView) => void;
   readonly showHints: (parent: HTMLElement, result: TaskResult) => void;
   readonly watchFailure: (testIndex: number) => void;
@@ -118,15 +118,17 @@ export class ResultPanel {
     const control = (event.target as Element).closest<HTMLElement>('button, a');
     if (!control) return;
     const { line, path, run, watchCode, hint } = control.dataset;
-    // The learner may have hidden the chain, or reloaded the page.
-    const chain = this.#shown?.view.chain;
-    if (chain && control.closest('.counterexample .chain')) this.#actions.showChain(chain);
+    // The learner may have hidden the excerpt.
+    const excerpt = this.#shown?.view.excerpt;
+    if (excerpt && control.closest('.counterexample .excerpt')) this.#actions.showExcerpt(excerpt);
     if (line !== undefined) this.#actions.goToLine(Number(line));
     if (!this.#shown) return;
     const { result, view } = this.#shown;
-    const chosen = view.counterexample?.paths.find(({ number, isDeciding }) =>
-      path === '' ? isDeciding : String(number) === path,
-    );
+    // A path without a number, such as that of a completed write, is known by its title.
+    const paths = view.counterexample?.paths ?? [];
+    const titled = paths.filter(({ title }) => path === '' && title === control.title);
+    const chosen =
+      titled.find(({ isDeciding }) => isDeciding) ?? titled[0] ?? paths.find(({ number }) => String(number) === path);
     if (chosen) this.#actions.showPath(chosen);
     if (run !== undefined)
       this.#actions.watchFailure(result.tests.findIndex((_, i) => anchorOf(result.task, i) === run));

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { adviceFor } from '../../../diagnosis/advice.ts';
 import type { CallPath } from '../../../harness/localize/path/call-path.ts';
+import type { Place } from '../../../harness/suite/outcome.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
 import type { Task, TaskResult, TestResult } from '../../../results/model.ts';
+import { withPlace } from '../../../results/place.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { resultView } from './result-view.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -52,7 +54,7 @@ test('marks each step by its own tests, whichever function is at fault', () => {
   expect(view.stepMarks?.map(({ status }) => status)).toEqual(['failing', 'passed']);
 });
 
-test('gives the editor every part of the chain, and the whole path of the last', () => {
+test('gives the editor every part of the excerpt, and the whole path of the deciding call', () => {
   const callOf = (number: number, lines: readonly number[]): CallPath => ({
     number,
     functions: ['quorumMatch'],
@@ -65,25 +67,43 @@ test('gives the editor every part of the chain, and the whole path of the last',
     uncalled: [],
     usedFields: [],
   };
-  expect(viewOf(failingWith({ summary: 'Wrong.', path })).chain).toMatchObject({
-    parts: [{ rows: [{ line: 9, isStressed: false }] }, { rows: [{ line: 4, isStressed: true }] }],
+  expect(viewOf(failingWith({ summary: 'Wrong.', path })).excerpt).toMatchObject({
+    parts: [{ rows: [{ line: 9, isMarked: false }] }, { rows: [{ line: 4, isMarked: false }] }],
     wholePath: { rows: [{ line: 3 }, { line: 4 }] },
   });
-  expect(viewOf(failingWith({ summary: 'Wrong.' })).chain).toBeNull();
+  expect(viewOf(failingWith({ summary: 'Wrong.' })).excerpt).toBeNull();
 });
 
-test('a planned failure shows the same chain in the editor and the summary, but no suspect line or mistake', () => {
-  const lines = [{ line: 4, lastLine: 4, depth: 0, text: 'step();', notes: ['n = 1'] }];
-  const path = { excerpt: [{ functions: ['quorumMatch'], lines }], calls: [], uncalled: [], usedFields: [] };
-  const frame = { marks: [{ line: 4, function: 'quorumMatch', notes: [] }], source: [{ line: 4, text: 'step();' }] };
+function failingAt(place: Place | undefined): TaskResult {
+  const lines = [4, 5].map((line) => ({ line, lastLine: line, depth: 0, text: 'step();', notes: ['n = 1'] }));
+  const excerpt = [{ functions: ['quorumMatch'], firstLine: 3, lines }];
+  const path = { excerpt, calls: [], uncalled: [], usedFields: [] };
+  return failingWith({ summary: 'Wrong.', path, ...(place && { place }) });
+}
+
+test.each<[string, Place | undefined, readonly number[]]>([
+  ['a line', { kind: 'line', proof: 'throw', line: 4 }, [4]],
+  ['a call', { kind: 'call', proof: 'trial', function: 'quorumMatch' }, []],
+  ['a function', { kind: 'function', proof: 'trial', function: 'quorumMatch' }, []],
+  ['nothing', undefined, []],
+])('the editor and the summary list the same lines, and mark only a proven one, if %s is proven', (_, place, lines) => {
+  const { excerpt, counterexample, marks } = viewOf(failingAt(place));
+  const rows = excerpt?.parts.flatMap((part) => part.rows) ?? [];
+  expect(excerpt?.parts).toEqual(counterexample?.excerpt);
+  expect(rows.map(({ line }) => line)).toEqual([4, 5]);
+  expect(rows.filter(({ isMarked }) => isMarked).map(({ line }) => line)).toEqual(lines);
+  expect(marks.map(({ line }) => line)).toEqual(lines);
+});
+
+test('a planned failure shows the same excerpt in the editor and the summary, but no marked line or mistake', () => {
   const result: TaskResult = {
-    ...failingWith({ summary: 'Wrong.', path, frame }),
+    ...failingAt({ kind: 'line', proof: 'throw', line: 4 }),
     diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
   };
   expect(viewOf(result)).toMatchObject({ marks: [{ line: 4 }], mistake: 'it forgets' });
-  const { chain, counterexample, marks, mistake } = viewOf({ ...result, isPlannedFailure: true });
-  expect(chain?.parts).toMatchObject([{ rows: [{ line: 4, note: 'n = 1', isMarked: false }] }]);
-  expect([counterexample?.excerpt, marks, mistake]).toEqual([chain?.parts, [], '']);
+  const { excerpt, counterexample, marks, mistake } = viewOf({ ...result, isPlannedFailure: true });
+  expect(excerpt?.parts).toMatchObject([{ rows: [{ line: 4, note: 'n = 1', isMarked: false }, { line: 5 }] }]);
+  expect([counterexample?.excerpt, marks, mistake]).toEqual([excerpt?.parts, [], '']);
 });
 
 test('marks the line of a load problem', () => {
@@ -92,21 +112,23 @@ test('marks the line of a load problem', () => {
 });
 
 test("marks an error's line only if it is in the task's own file", () => {
+  const error = { name: 'Error', message: 'Threw.' };
   const marksAt = (file: string) =>
-    viewOf(failingWith({ summary: 'Threw.', location: { file, line: 7, column: 1 } })).marks;
+    viewOf(withPlace(failingWith({ summary: 'Threw.', error, location: { file, line: 7, column: 1 } }), '')).marks;
   expect(marksAt('/workbook/tasks/task-03-commitment/commitment.ts')).toEqual([{ line: 7, message: 'Threw.' }]);
   expect(marksAt('/workbook/tasks/task-02-log-matching/log-matching.ts')).toEqual([]);
 });
 
-test('marks a slip that causes the failure with its message, and omits one that did not run', () => {
-  const { marks, typeErrors } = viewOf({
+test('marks a lint warning that causes the failure with its message, and omits one that did not run', () => {
+  const result: TaskResult = {
     ...failingWith({ summary: 'Wrong.' }),
-    cause: { function: 'quorumMatch', lines: [4] },
+    cause: { function: 'quorumMatch' },
     typeSlips: [
       { line: 4, kind: 'slip', message: 'Write `===`.', hasRun: true, isCause: true },
       { line: 9, kind: 'slip', message: 'Write `of`.', hasRun: false },
     ],
-  });
+  };
+  const { marks, typeErrors } = viewOf(withPlace(result, ''));
   expect(marks).toEqual([{ line: 4, message: 'Write `===`.' }]);
   expect(typeErrors.map(({ line }) => line)).toEqual([4]);
 });
@@ -118,11 +140,10 @@ test('points to the page instead of commands and files', async () => {
     advice.kind === 'counterexample'
       ? await hintsFor(result, advice, {
           loadMistakes: () => Promise.resolve([]),
-          loadStepTexts: () => [],
           pointersFor: sitePointers,
         })
       : undefined;
   expect(viewOf(result).counterexample?.facts.at(-1)?.text).toContain('(2 more lines, shown under “All tests”)');
   expect(sequence?.hints[2]).toMatch(/following .*the lesson\.$/);
-  expect(sequence?.hints[1]).toMatch(/and grade again\. The output appears under “Printed”\.$/);
+  expect(sequence?.hints[1]).toMatch(/To see them in the editor, choose a call of the example\.$/);
 });

@@ -1,8 +1,9 @@
 import { playableTasks } from '../../../harness/protocol/registry.ts';
-import { drawnCounterexample, type DrawnCounterexample } from '../../../report/html/picture-view.ts';
+import { drawnTask, type DrawnTask, type DrawnTest } from '../../../report/html/picture-view.ts';
 import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
+import { nameOfSlip, slipOf } from '../../../report/views/slip-hints.ts';
 import { describeLaterFailure, type StepsView } from '../../../report/views/steps-view.ts';
 import { relevantTypeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
 import { failuresFirst, taskView, type TaskView, type TestView } from '../../../report/views/view.ts';
@@ -12,14 +13,16 @@ import { isNotWritten } from '../../../results/is-not-written.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
-import type { Chain } from '../editor/shown-values.ts';
+import type { Excerpt } from '../editor/shown-values.ts';
 import type { LineMark } from '../editor/suspect-lines.ts';
 import { sitePointers } from './site-pointers.ts';
 import { stepMarksOf, type StepMark } from './step-marks.ts';
 
 /** The view model of a result on a task's page. */
-export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' | 'typeSlips' | 'relevantTypeErrors'> {
-  readonly counterexample: DrawnCounterexample | null;
+export interface ResultView extends Omit<
+  DrawnTask,
+  'steps' | 'results' | 'next' | 'typeErrors' | 'relevantTypeErrors'
+> {
   readonly tone: TestView['tone'];
   /** The outcome in a few sentences, for a screen reader. */
   readonly announcement: string;
@@ -44,10 +47,10 @@ export interface ResultView extends Omit<TaskView, 'steps' | 'results' | 'next' 
   readonly run: ListedTest | null;
   readonly marks: readonly LineMark[];
   /** What the editor shows after a grading. */
-  readonly chain: Chain | null;
+  readonly excerpt: Excerpt | null;
 }
 
-export interface ListedTest extends TestView {
+export interface ListedTest extends DrawnTest {
   /** Whether the test is the counterexample. */
   readonly isOpen: boolean;
   /** Whether the Cluster tab can show the test's failing run. */
@@ -73,7 +76,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
   const { task, solved = null, graderError, hasWalkthrough = false } = context;
   // The page shows one file, so its name needs no folder.
   const result = { ...withWithheldPoints(graded, task), file: task.manifest.file };
-  const view = taskView(result, task.folder, sitePointers);
+  const view = drawnTask(taskView(result, task.folder, sitePointers));
   const isPlayable = playableTasks().includes(task.id);
   const results = listTests(view, result, isPlayable);
   const stepMarks = view.problem ? null : stepMarksOf(result);
@@ -84,7 +87,6 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
   const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
   const page = {
     ...view,
-    counterexample: drawnCounterexample(view.counterexample),
     tone: toneOf(result, view),
     graderErrors: describeGraderErrors(result, graderError),
     typeErrors: view.problem ? [] : relevantTypeErrorViews(result),
@@ -100,7 +102,7 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     results,
     run: offeredRun(view, results),
     marks,
-    chain: chainOf(view),
+    excerpt: excerptOf(view),
     mistake,
   };
   return { ...page, announcement: announcementOf(page) };
@@ -112,7 +114,7 @@ function unwrittenRemark(result: TaskResult): string {
 }
 
 function offeredRun({ featuredRun, results }: TaskView, listed: readonly ListedTest[]): ResultView['run'] {
-  const featured = featuredRun && results[featuredRun.testIndex];
+  const featured = results[featuredRun ?? -1];
   return listed.find(({ anchor, isWatchable }) => isWatchable && anchor === featured?.anchor) ?? null;
 }
 
@@ -122,7 +124,7 @@ function toneOf(result: TaskResult, { problem, counterexample, planned }: TaskVi
 }
 
 function listTests(
-  { results, counterexample }: TaskView,
+  { results, counterexample }: DrawnTask,
   { tests }: TaskResult,
   isPlayable: boolean,
 ): readonly ListedTest[] {
@@ -156,21 +158,15 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   if (problem) return problem.line === null ? [] : [{ line: problem.line, message: problem.message }];
   const failure = counterexampleOf(result)?.failure;
   if (!failure || !counterexample) return [];
-  const { headline, missing } = counterexample;
-  if (failure.frame)
-    return failure.frame.marks.map(({ line, notes }, i) => {
-      const remark = i === 0 ? missing : '';
-      const withoutValues = remark || 'This line may cause the failure.';
-      const parts = [escapeText(notes.join(', ')), remark].filter((part) => part !== '');
-      return { line, message: parts.join('; ') || withoutValues, withoutValues };
-    });
-  // The line on which a faulty function starts is not itself suspect.
-  const line = result.cause?.lines || failure.location ? (counterexample.frame?.line ?? null) : null;
-  const typeError = result.typeSlips?.find((error) => error.isCause && error.line === line);
-  return line === null ? [] : [{ line, message: typeError ? escapeText(typeError.message) : headline }];
+  const line = failure.place?.line;
+  if (line === undefined) return [];
+  const typeError = result.typeSlips?.find((error) => error.isCause);
+  const slip = slipOf(result);
+  const message = escapeText(typeError?.message ?? (slip ? `Most likely: ${nameOfSlip(slip)}.` : ''));
+  return [{ line, message: message || counterexample.headline }];
 }
 
-function chainOf({ counterexample }: TaskView): Chain | null {
+function excerptOf({ counterexample }: TaskView): Excerpt | null {
   const parts = counterexample?.excerpt.filter(({ rows }) => rows.length > 0) ?? [];
   const wholePath = counterexample?.paths.find(({ isDeciding, rows }) => isDeciding && rows.length > 0) ?? null;
   return parts.length > 0 ? { parts, wholePath } : null;

@@ -4,6 +4,6 @@ import type { PointersFor } from '../../../report/views/pointers.ts';
 export const sitePointers: PointersFor = () => ({
   omittedLines: 'shown under “All tests”',
   lesson: 'the lesson.',
-  wholePath: 'To see them all in the editor, choose a call or an event of the failure.',
-  afterPrinting: 'and grade again. The output appears under “Printed”.',
+  stepThrough: (at) =>
+    `Check each line that ran. To see them in the editor, choose ${at ? `event #${at.event} in the Cluster tab` : 'a call of the example'}.`,
 });

@@ -76,8 +76,8 @@ class Workbench {
     };
     this.#panel = new ResultPanel(panes.element('result'), task, {
       goToLine,
-      showChain: (chain) => {
-        if (this.#shown?.source === this.#editor.getSource()) this.#editor.showChain(chain);
+      showExcerpt: (excerpt) => {
+        if (this.#shown?.source === this.#editor.getSource()) this.#editor.showExcerpt(excerpt);
       },
       showPath: (path) => {
         panes.show('code');
@@ -125,7 +125,7 @@ class Workbench {
     this.#listen();
   }
 
-  /** Shows the stored points, and their result if this browser has it. */
+  /** Shows the stored points, and their result and its notes if this browser has it. */
   async showLastGrading(): Promise<void> {
     const shown = this.#shown;
     const last = await this.#workspace.lastGrading(this.#task.id).catch(() => undefined);
@@ -133,7 +133,7 @@ class Workbench {
     if (this.#shown && this.#shown !== shown) return;
     this.#showStoredGrade();
     try {
-      if (last) this.#show(last);
+      if (last) this.#revealFailure(this.#show(last), last.source);
     } catch {
       // The stored result is damaged. The next grading replaces it.
     }
@@ -201,10 +201,10 @@ class Workbench {
     this.#editor.showPath(isCurrent ? path : path && { ...path, title: PATH_OUTDATED, isShortened: false, rows: [] });
   }
 
-  /** Scrolls the editor to a failure's chain or marked line, if it still has the `source` that ran. */
-  #revealFailure({ chain, marks: [mark] }: ResultView, source: string): void {
+  /** Scrolls the editor to a failure's excerpt or marked line, if it still has the `source` that ran. */
+  #revealFailure({ excerpt, marks: [mark] }: ResultView, source: string): void {
     if (source !== this.#editor.getSource()) return;
-    if (chain) this.#editor.showChain(chain);
+    if (excerpt) this.#editor.showExcerpt(excerpt);
     else if (mark) this.#editor.revealLine(mark.line);
   }
 
@@ -282,7 +282,7 @@ class Workbench {
     });
     this.#panel.showResult(result, view);
     this.#shown = { source, result, marks: view.marks };
-    this.#editor.showChain(null);
+    this.#editor.showExcerpt(null);
     this.#editor.markLines([]);
     this.#compareWithResult();
     return view;

@@ -11,7 +11,7 @@ export const checkpoints = [
       { find: 'const proposed = prePrepares.map(({ seq, request }) => ({ seq, request }));', replace: '' },
       { find: 'return ctx.digest(proposed) === ctx.digest(planNewView(viewChanges));', replace: 'return true;' },
     ],
-    shows: [/COMMIT-KEPT/, /from S2.*new-view\(view 1, from S2 S3 S4/],
+    shows: [/prepared a different request for that sequence number/, /from S2.*new-view\(view 1, from S2 S3 S4/],
   },
   {
     step: 5,

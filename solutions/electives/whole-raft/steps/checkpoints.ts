@@ -125,7 +125,11 @@ const withoutReplication = [
 /** Each entry turns the next step's checkpoint into the file of a learner who has finished `step`. */
 export const checkpoints = [
   { step: 4, edits: withoutSnapshots, shows: [/durable state is too large/] },
-  { step: 3, edits: withoutSessions, shows: [/executes a retried request only once/] },
+  {
+    step: 3,
+    edits: withoutSessions,
+    shows: [/applies entry \d+: \{term: \d+, (request: [^}]*)\}.*applies entry \d+: \{term: \d+, \1\}/],
+  },
   { step: 2, edits: withoutPersistence, shows: [/durableFields/] },
   { step: 1, edits: withoutReplication, shows: [/never got a result/] },
 ];

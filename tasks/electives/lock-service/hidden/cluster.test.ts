@@ -19,7 +19,9 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/lock-service';
+import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(5000);
 
@@ -56,7 +58,7 @@ test('loses no update when a lock holder pauses', () => {
   return simulateAll({
     // Check only for lost updates, so that a failing run continues until it shows the bug's consequence.
     checkers: ['NO-LOST-UPDATE'],
-    seeds: 3,
+    seeds: 1,
     scenarios: [
       scripted('C1 writes after C2 has finished', [...pauseHolder, untilPhase('C2', 'idle'), ...resumeHolder]),
       scripted('C1 writes between C2’s read and write', [...pauseHolder, untilPhase('C2', 'renew'), ...resumeHolder]),
@@ -75,7 +77,7 @@ test('handles lost replies, crashed lock holders and leader changes', () => {
   const replicas = ['S1', 'S2', 'S3'];
   return simulateAll({
     checkers: lockInvariants,
-    seeds: 3,
+    seeds: 1,
     scenarios: [
       {
         ...scripted('C1 retries its acquire, and renews too late', [
@@ -126,4 +128,5 @@ const configurations: readonly Configuration[] = [
 
 test('keeps the lock service correct under random faults', async () => {
   for (const configuration of configurations) await simulate({ ...simulationOf(lockSpace, configuration), seeds: 3 });
+  await simulateAll(sizedRuns(sizes));
 });

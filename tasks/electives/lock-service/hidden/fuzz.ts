@@ -12,6 +12,7 @@ import {
 import type { LockRequest } from '#tasks/electives/lock-service';
 import { LogHistory } from './log-history.ts';
 import { read, storageRow, write, type StorageEvent } from './storage-rows.ts';
+import { sizes } from './sizes.ts';
 
 const drawLock = (random: Random): string => random.pick(['a', 'a', 'a', 'b']);
 const drawClient = (random: Random): string => random.pick(['C1', 'C2', 'C3']);
@@ -70,4 +71,4 @@ export const anyAccesses = property({
   },
 });
 
-export const targets: readonly FuzzTarget[] = [swarm(lockSpace), anyLog, anyAccesses];
+export const targets: readonly FuzzTarget[] = [swarm(lockSpace, { sizes: [sizes] }), anyLog, anyAccesses];

@@ -90,6 +90,10 @@ export class LogHistory {
     return {
       name,
       because,
+      reasons: {
+        token: 'Each grant needs an integer token above that of every earlier grant of the lock.',
+        'not-a-lease': 'findExpired reports only leases that are currently held.',
+      },
       tags: [tag],
       state: {},
       ...inSteps(() => createSteps(calls)),

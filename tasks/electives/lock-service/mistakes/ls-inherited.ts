@@ -11,6 +11,12 @@ export const mistake: Mistake = {
     'A new master does not know when old leases end, so it assumes the longest possible lease (Burrows 2006, §2.9).',
     'Keep deadlines in state.own. If findExpired meets a lease without one, store now plus ttlMs.',
   ],
+  fixes: {
+    applyEntry:
+      'Store each lease’s ttlMs in state.machine, but no deadline or other clock reading. A snapshot takes the machine to servers whose clocks differ.',
+    findExpired:
+      'Keep deadlines in state.own, not in state.machine. If findExpired meets a lease without a deadline, store now plus ttlMs. A lease from a snapshot has none, because this server never applied its entry.',
+  },
   source: 'Burrows 2006, §2.9',
   step: 3,
   affects: ['applyEntry', 'findExpired'],

@@ -11,6 +11,12 @@ export const mistake: Mistake = {
     'A renewal moves the end of the lease (Burrows 2006, §2.8).',
     'Store the renewal’s ttlMs, and tie each deadline to the index of the lease’s entry.',
   ],
+  fixes: {
+    applyEntry:
+      'On each successful acquire and renew, store the command’s ttlMs and the entry’s index with the lease. If you set deadlines in applyEntry, set a new one too.',
+    findExpired:
+      'Tie each deadline to the index of the entry that began the lease, not to the lock or the token. A renewal keeps both of those, but needs a new deadline with its own ttlMs.',
+  },
   source: 'Burrows 2006, §2.8',
   step: 3,
   affects: ['applyEntry', 'findExpired'],

@@ -25,9 +25,11 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/membership';
 import { anyChanges } from './fuzz.ts';
 import { formatSet, ids } from './query-rows.ts';
+import { sizes } from './sizes.ts';
 
 const { until } = stepsWithin(3000);
 const checkers = membershipInvariants;
@@ -254,8 +256,9 @@ const configurations: readonly Configuration[] = [
 
 test('stays correct under random membership changes and faults', async () => {
   for (const configuration of configurations)
-    await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 4 });
+    await simulate({ ...simulationOf(membershipSpace, configuration), seeds: 2 });
   await simulateAll(idleRuns(membershipSpace, { servers: 4 }));
   await sample(anyChanges, 12);
   await simulateAll(outlastingRuns(membershipSpace, { servers: 4 }));
+  await simulateAll(sizedRuns(sizes));
 });

@@ -19,6 +19,7 @@ import {
   drawVoteRow,
   allServers,
 } from './query-rows.ts';
+import { sizes } from './sizes.ts';
 
 /** Sometimes adds a change request. Call this only where the leader must reject every change request. */
 function drawRejectedRequest(random: Random, history: LeaderHistory): void {
@@ -77,7 +78,7 @@ export const anyVote = property({ rule: membershipRules.disruption, row: drawVot
 export const anyChanges = property({ rule: membershipRules.oneChange, row: drawHistory, weight: 4 });
 
 export const targets: readonly FuzzTarget[] = [
-  swarm(membershipSpace, { converges: true, outlasts: true }),
+  swarm(membershipSpace, { converges: true, outlasts: true, sizes: [sizes] }),
   anyLog,
   anySnapshot,
   anyQuorum,

@@ -13,6 +13,19 @@ import { formatSet } from './query-rows.ts';
 
 type Outcome = CallOutcome<MembershipState>;
 
+const targetsReason =
+  'The leader replicates to the members and to a server that is catching up, but not to one whose removal is committed.';
+
+/** The reasons for what is checked after every event, whatever the row is about. */
+export const sharedReasons = {
+  'log-rewritten': 'A leader only appends to its log. It never changes or deletes an entry.',
+  'not-persisted': 'The leader persists a configuration entry like any other, or a restart would undo the change.',
+  'other-request': 'A reply belongs to the request that started the change.',
+  'no-targets': targetsReason,
+  'missing-target': targetsReason,
+  'extra-target': targetsReason,
+};
+
 export type ReplyKind = 'ok' | Extract<ChangeReply, { ok: false }>['error'];
 
 /** What must happen during a stage. Anything that is not listed must not happen. */

@@ -1,6 +1,6 @@
 import { addServer, inSteps, put, removeServer, type Call, type Row } from '#harness/suite';
 import type { ChangeRequest, Index, MembershipState, NodeId } from '#tasks/electives/membership';
-import { toSteps, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
+import { sharedReasons, toSteps, type Expectation, type ReplyKind, type Stage } from './judge-stage.ts';
 import { formatSet, initialConfiguration, allServers } from './query-rows.ts';
 
 /** One more than the highest limit on catch-up rounds that the lesson allows. */
@@ -178,6 +178,7 @@ export class LeaderHistory {
     return {
       name,
       because,
+      reasons: sharedReasons,
       tags: ['history'],
       servers: allServers,
       state: {

@@ -8,9 +8,9 @@ export const mistake: Mistake = {
   why: 'The code steps down when it replies to the request. But the entry may be committed in a later term, when no request is waiting.',
   fix: 'Step down whenever your configuration is committed and excludes you.',
   hints: [
-    'You append your own removal, lose leadership, and are elected again. When should you step down?',
+    'You append your own removal. At which moment should you step down? Is it the same moment if you lose leadership first, and are elected again?',
     'A removed leader steps down once the new configuration is committed (thesis §4.2.2).',
-    'In advanceChange, check the configuration and commitIndex, whether or not a request is pending.',
+    'In advanceChange, step down once the configuration excludes you and its index is at most commitIndex, and not before. Check this whether or not a request is pending.',
   ],
   source: 'Raft thesis §4.2.2',
   step: 4,

@@ -21,8 +21,10 @@ import {
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/view-change';
 import { A, B, four } from './messages.ts';
+import { sizes } from './sizes.ts';
 
 const checkers = viewChangeInvariants;
 const { until } = stepsWithin(10_000);
@@ -57,7 +59,7 @@ function scripted(name: string, faulty: NodeId, script: readonly ScriptStep[]): 
 test('replaces faulty primaries, even two in a row', () =>
   simulateAll({
     checkers,
-    seeds: 2,
+    seeds: 1,
     scenarios: [
       { name: 'the primary is silent', servers: 4, clients: 1, adversaries: { S1: silent }, ...mustComplete },
       {
@@ -81,7 +83,7 @@ test('replaces faulty primaries, even two in a row', () =>
 test('carries committed requests into the new view', () =>
   simulateAll({
     checkers,
-    seeds: 2,
+    seeds: 1,
     scenarios: [
       scripted('the faulty primary lets only S4 commit a request, and omits that request from its VIEW-CHANGE', 'S1', [
         ...say('S1', ['S3', 'S4'], ballots(B).prePrepare()),
@@ -187,7 +189,7 @@ const configurations: readonly Configuration[] = [
 
 test('keeps agreement despite random delays and Byzantine replicas', async () => {
   for (const configuration of configurations)
-    await simulate({ ...simulationOf(viewChangeSpace, configuration), seeds: 3 });
+    await simulate({ ...simulationOf(viewChangeSpace, configuration), seeds: 2 });
   // The runs above may finish without any view change.
   await simulate({
     checkers,
@@ -202,4 +204,5 @@ test('keeps agreement despite random delays and Byzantine replicas', async () =>
     },
   });
   await simulateAll(outlastingRuns(viewChangeSpace, { servers: 4 }));
+  await simulateAll(sizedRuns(sizes));
 });

@@ -13,6 +13,7 @@ import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
 import { planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
 import { Cluster } from './messages.ts';
 import { ReplicaHistory } from './replica-history.ts';
+import { sizes } from './sizes.ts';
 
 const drawReplicas = (random: Random): Cluster => new Cluster(random.pick([1, 1, 1, 2, 2, 3]));
 
@@ -122,7 +123,7 @@ export const anyTimedMoves = property({
 });
 
 export const targets: readonly FuzzTarget[] = [
-  swarm(viewChangeSpace, { outlasts: true }),
+  swarm(viewChangeSpace, { outlasts: true, sizes: [sizes] }),
   anyReport,
   anyViewChange,
   anyPlan,

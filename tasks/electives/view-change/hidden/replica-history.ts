@@ -136,6 +136,11 @@ export class ReplicaHistory {
     return {
       name,
       ...(typeof reason === 'string' ? { because: reason } : reason),
+      reasons: {
+        'no-view-change': 'A replica that leaves its view sends its VIEW-CHANGE to all others.',
+        'no-backoff':
+          'The timeout doubles with each move to a view, so that it is eventually long enough even on a slow network.',
+      },
       tags: ['history', tag],
       self: this.#self,
       servers: this.#cluster.servers,

@@ -12,6 +12,11 @@ export const mistake: Mistake = {
     'A NEW-VIEW needs valid VIEW-CHANGEs for the new view from 2f + 1 replicas (the set V in §4.4, §4.5.1).',
     'Check each message’s view, and count the signers in a set. Call isValidNewView before entering.',
   ],
+  fixes: {
+    isValidNewView:
+      'Require valid VIEW-CHANGEs for exactly the NEW-VIEW’s view, from 2f + 1 different replicas. Check each message’s view, and count the signers in a set.',
+    onNewView: 'In onNewView, enter a view only if isValidNewView accepts the message. ctx.enterView checks nothing.',
+  },
   source: 'Castro & Liskov 1999, §4.4, §4.5.1',
   step: 6,
   signals: [

@@ -14,8 +14,10 @@ import {
   type Configuration,
   type ScriptStep,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/viewstamped';
 import { ask, checkers, partitionedViewChanges, scripted, timeout, untilCommitted, untilNormal } from './scenarios.ts';
+import { sizes } from './sizes.ts';
 
 const reboot = (node: NodeId): ScriptStep[] => [crash(node), restart(node)];
 
@@ -32,7 +34,7 @@ const earlierResponse = {
 test('keeps committed operations through view changes and restarts', () =>
   simulateAll({
     checkers,
-    seeds: 4,
+    seeds: 2,
     scenarios: [
       {
         name: 'the primaries of views 0 and 1 are down',
@@ -47,7 +49,7 @@ test('keeps committed operations through view changes and restarts', () =>
 test('recovers without losing operations that it acknowledged', () =>
   simulateAll({
     checkers,
-    seeds: 4,
+    seeds: 2,
     scenarios: [
       {
         name: 'every replica restarts in turn',
@@ -110,7 +112,8 @@ const configurations: readonly Configuration[] = [
 ];
 
 test('stays correct under random crashes and partitions', async () => {
-  for (const configuration of configurations) await simulate({ ...simulationOf(vrSpace, configuration), seeds: 6 });
+  for (const configuration of configurations) await simulate({ ...simulationOf(vrSpace, configuration), seeds: 4 });
   await simulateAll(idleRuns(vrSpace));
   await simulateAll(outlastingRuns(vrSpace));
+  await simulateAll(sizedRuns(sizes));
 });

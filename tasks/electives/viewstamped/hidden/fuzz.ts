@@ -1,5 +1,6 @@
 import { drawList, property, shuffled, swarm, vrRules, vrSpace, type FuzzTarget, type Random } from '#harness/suite';
 import { ReplicaHistory, type LogShape } from './replica-history.ts';
+import { sizes } from './sizes.ts';
 
 /** The lesson step that introduces each kind of event. A generator that takes a `step` leaves out later events. */
 const STEP_OF = { startView: 3, recovery: 4, peerRestart: 5, viewChangeDuringRecovery: 6 };
@@ -96,7 +97,7 @@ export const anyRecovery = ({ step = LAST_STEP } = {}): FuzzTarget =>
   });
 
 export const targets: readonly FuzzTarget[] = [
-  swarm(vrSpace, { converges: true, outlasts: true }),
+  swarm(vrSpace, { converges: true, outlasts: true, sizes: [sizes] }),
   anyBackup(),
   anyPrimary(),
   anyRecovery(),

@@ -12,6 +12,14 @@ export const mistake: Mistake = {
     'Each step counts messages for the replica’s own view number (§4.2).',
     'Clear the collected messages on every move, and ignore messages for lower views.',
   ],
+  fixes: {
+    onTimeout:
+      'Each view starts a new count. When a timeout moves you to the next view, clear the messages that you collected for the old one.',
+    onStartViewChange:
+      'Count a StartViewChange only if it is for the view that you are changing to. When it moves you to a higher view, first clear the messages that you collected for the old one.',
+    onDoViewChange:
+      'Count a DoViewChange only if it is for the view that you are changing to. When it moves you to a higher view, first clear the messages that you collected for the old one.',
+  },
   source: 'VR Revisited §4.2',
   step: 1,
   signals: [

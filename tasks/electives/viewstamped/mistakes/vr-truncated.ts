@@ -9,8 +9,16 @@ export const mistake: Mistake = {
   hints: [
     'You acknowledged operation 3, and your commit number is 2. Can operation 3 be committed?',
     'A committed operation survives because f + 1 replicas keep it. Truncating as in §5.2 breaks that.',
-    'Don’t shorten the log when you move or send GetState, and put all of it into the DoViewChange.',
+    'Keep your whole log until you enter a view, including the operations above your commit number. Put all of it into the DoViewChange.',
   ],
+  fixes: {
+    onTimeout:
+      'When a timeout moves you to the next view, keep your whole log, including the operations above your commit number.',
+    onStartViewChange:
+      'Keep your whole log when you move to a view, and put all of it into the DoViewChange. That includes the operations above your commit number.',
+    onMissedView:
+      'In onMissedView, send the GetState and change nothing. Keep your whole log: another view change may need it before the answer arrives.',
+  },
   source: 'VR Revisited §4.2, §5.2',
   step: 1,
   signals: [

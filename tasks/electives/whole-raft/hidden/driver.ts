@@ -22,9 +22,9 @@ export type Steps<Result = void> = Generator<Reaction, Result, undefined>;
 export const ELECTION_MS = 10_000;
 export const PROGRESS_MS = 30_000;
 /** A leader may repair a log by one entry per heartbeat, first backwards and then forwards. */
-const MS_PER_REQUEST = 200;
+export const MS_PER_REQUEST = 200;
 /** How long the lesson's clients wait for a reply. */
-const CLIENT_TIMEOUT_MS = 500;
+export const CLIENT_TIMEOUT_MS = 500;
 /** A heartbeat or a vote has fewer characters than this. */
 const LARGE_MESSAGE_LENGTH = 300;
 

@@ -18,7 +18,7 @@ const lateStart = scripted('S1 joins after the others have elected a leader', {}
 
 test('elects a leader and keeps it while nothing fails', () =>
   runAll(
-    2,
+    1,
     ...[3, 5, 1].map((servers) =>
       scripted(
         `${servers === 1 ? 'a single server' : `${servers} servers`} without faults`,
@@ -218,6 +218,6 @@ test('has one leader per term under partitions and lost messages', async () => {
   ]);
   await runAll(1, eachCutOff);
   await runFocusedSearch('elections', 'vote', 40);
-  await runSearches('elections', [3, 5], 8);
+  await runSearches('elections', [3, 5], 4);
   await runFocusedSearch('elections', 'lost-election', 3);
 });

@@ -1,6 +1,7 @@
 import { swarm, type FuzzTarget, type Random } from '#harness/suite';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { runAll } from './scenario.ts';
+import { recoverySizes, replicationSizes, retrySizes, snapshotSizes } from './sizes.ts';
 import { electionSpace, requestSpace, snapshotSpace } from './spaces.ts';
 import { runFocusedSearch, runSearches, type Feature } from './search.ts';
 
@@ -23,13 +24,13 @@ function searchesOf(...features: readonly Feature[]): FuzzTarget['check'] {
 export const targets: readonly FuzzTarget[] = [
   { ...swarm(electionSpace), search: searchesOf('elections', 'replication', 'crashes') },
   {
-    ...swarm(requestSpace, { outlasts: true }),
+    ...swarm(requestSpace, { outlasts: true, sizes: [replicationSizes, retrySizes] }),
     weight: 2,
     followUp: checkMajorities,
     search: searchesOf('replication', 'crashes', 'retries'),
   },
   {
-    ...swarm(snapshotSpace, { converges: true, outlasts: true }),
+    ...swarm(snapshotSpace, { converges: true, outlasts: true, sizes: [recoverySizes, snapshotSizes] }),
     weight: 2,
     search: searchesOf('crashes', 'snapshots'),
   },

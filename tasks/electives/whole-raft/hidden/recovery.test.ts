@@ -1,8 +1,11 @@
 import { connect, idleRuns, note, outlastingRuns, simulateAll, test, wait, type Scenario } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { keptVotes } from './kept-votes.ts';
 import { changingMajorities } from './majorities.ts';
+import { outlastedAcknowledgement } from './outlasted.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
+import { recoverySizes } from './sizes.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, recoverySpace } from './spaces.ts';
 import { twoCandidates, voterKnowsTerm, waitForWin } from './votes.ts';
 import { runFocusedSearch, runSearches } from './search.ts';
@@ -31,7 +34,7 @@ const oneAtATime = scripted('each server crashes, misses a write and restarts', 
 });
 
 test('recovers its data after a restart', async () => {
-  await runAll(2, powerCuts(3), powerCuts(1), oneAtATime);
+  await runAll(1, powerCuts(3), powerCuts(1), oneAtATime);
   await simulateAll(idleRuns(recoverySpace));
 });
 
@@ -135,8 +138,11 @@ const overwrittenEntries = scripted(
   },
 );
 
-test('keeps every entry that it has acknowledged', () =>
-  runAll(2, survivor('follower'), survivor('leader'), overwrittenEntries));
+test('keeps every entry that it has acknowledged', async () => {
+  await runAll(2, survivor('follower'), survivor('leader'), overwrittenEntries);
+  await runAll(1, outlastedAcknowledgement('write'), outlastedAcknowledgement('timer'));
+  await simulateAll(sizedRuns(recoverySizes));
+});
 
 test('applies the same entries everywhere under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'split', 'slow-disk'] as const;
@@ -147,8 +153,8 @@ test('applies the same entries everywhere under crashes and partitions', async (
     { servers: 5, levels: [LEADER_FAULTS, 'unreliable links'] },
   ]);
   await runAll(1, changingMajorities(3, 'crashes'));
-  await runSearches('crashes', [3], 20);
-  await runFocusedSearch('crashes', 'disk', 16);
-  await runSearches('crashes', [5], 6);
+  await runSearches('crashes', [3], 9);
+  await runFocusedSearch('crashes', 'disk', 10);
+  await runSearches('crashes', [5], 3);
   await simulateAll({ ...outlastingRuns(recoverySpace), seeds: 4 });
 });

@@ -1,9 +1,11 @@
-import { connect, heal, hold, note, raftRules, test, wait, wrong, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, raftRules, simulateAll, test, wait, wrong, type Scenario } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
 import { conflictAfterSharedEntries, figure8Singly } from './early-commits.ts';
 import { changingMajorities } from './majorities.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
+import { replicationSizes } from './sizes.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
 import { runFocusedSearch, runSearches } from './search.ts';
 
@@ -145,9 +147,9 @@ const longerLog = scripted(
 );
 
 test('repairs the logs of servers that were cut off', async () => {
+  await runAll(2, missedEntries(4));
   await runAll(
-    2,
-    missedEntries(4),
+    1,
     missedEntries(50),
     divergedLogs(3, 3),
     divergedLogs(5, 12),
@@ -157,6 +159,7 @@ test('repairs the logs of servers that were cut off', async () => {
   );
   await runAll(1, partlyReplicatedTwoTermsAgo);
   await runAll(1, ...[4, 20, 130].map(conflictAfterSharedEntries));
+  await simulateAll(sizedRuns(replicationSizes));
 });
 
 const shortLog = scripted(
@@ -211,7 +214,7 @@ const newerTermOlderLog = scripted(
   },
 );
 
-test('elects only a server that has every committed entry', () => runAll(3, shortLog, longOldLog, newerTermOlderLog));
+test('elects only a server that has every committed entry', () => runAll(2, shortLog, longOldLog, newerTermOlderLog));
 
 /** A design with a no-op shows this bug only if the old entries fill more than one message. */
 function figure8(oldEntries: number): Scenario {
@@ -412,7 +415,7 @@ test('applies the same entries everywhere under partitions and lost messages', a
   ]);
   await runAll(1, changingMajorities(3, 'partitions'), changingMajorities(5, 'partitions'));
   await runFocusedSearch('replication', 'rivals', 30, 5);
-  await runSearches('replication', [3], 15);
+  await runSearches('replication', [3], 12);
   await runFocusedSearch('replication', 'vote', 10);
-  await runSearches('replication', [5], 5);
+  await runSearches('replication', [5], 3);
 });

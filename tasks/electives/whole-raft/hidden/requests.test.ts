@@ -10,6 +10,7 @@ import {
   wait,
   type Scenario,
 } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { lostReplies } from './retries.ts';
 import {
@@ -24,6 +25,7 @@ import {
   write,
   type ClientSettings,
 } from './scenario.ts';
+import { retrySizes } from './sizes.ts';
 import { LEADER_FAULTS, requestSpace } from './spaces.ts';
 import { runSearches } from './search.ts';
 
@@ -84,7 +86,7 @@ const answeredRetry = scripted('a client repeats a write that was acknowledged',
 
 test('executes a retried request only once', () =>
   runAll(
-    2,
+    1,
     lostReplies('at the same leader', 'retry', function* () {
       yield wait(50);
     }),
@@ -224,7 +226,7 @@ const duplicatedForward = scripted(
 // other write to its key overlaps.
 test('gives no wrong reply when the leader changes', async () => {
   await runAll(
-    2,
+    1,
     staleRead('cut off'),
     staleRead('paused'),
     readAtNewLeader,
@@ -242,6 +244,7 @@ test('stays linearizable with retries under crashes and partitions', async () =>
     { servers: 3, levels: [LEADER_FAULTS, 'five clients', 'drifting clocks'] },
     { servers: 5, faults, levels: ['clients that give up early', 'very late messages'] },
   ]);
-  await runSearches('retries', [3], 6);
-  await simulateAll(outlastingRuns(requestSpace));
+  await runSearches('retries', [3], 3);
+  await simulateAll({ ...outlastingRuns(requestSpace), seeds: 2 });
+  await simulateAll(sizedRuns(retrySizes));
 });

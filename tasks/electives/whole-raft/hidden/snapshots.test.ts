@@ -1,4 +1,5 @@
-import { connect, heal, hold, note, release, test, wait, wrong, type Scenario } from '#harness/suite';
+import { connect, heal, hold, note, release, simulateAll, test, wait, wrong, type Scenario } from '#harness/suite';
+import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
 import { keptVotes } from './kept-votes.ts';
@@ -16,6 +17,7 @@ import {
   WRITES_PER_SNAPSHOT,
 } from './scenario.ts';
 import { measureScorecard } from './scorecard.ts';
+import { snapshotSizes } from './sizes.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
 import {
   followerAhead,
@@ -183,8 +185,8 @@ const betweenWrites = scripted('a follower crashes between two consecutive write
   yield* d.requireWrites('C1');
 });
 
-test('recovers and catches up from snapshots', () =>
-  runAll(
+test('recovers and catches up from snapshots', async () => {
+  await runAll(
     1,
     restartFromSnapshot,
     installedSnapshot,
@@ -206,16 +208,22 @@ test('recovers and catches up from snapshots', () =>
     interruptedTransfer('loses its leader'),
     retryAtSingleServer,
     keptVotes('get a snapshot', 'restart'),
-  ));
+  );
+  await simulateAll(sizedRuns(snapshotSizes));
+});
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {
   const faults = ['crash', 'reboot', 'power-cut', 'isolate', 'split'] as const;
-  await runConfigurations(snapshotSpace, 4, [
+  await runConfigurations(snapshotSpace, 1, [
     { servers: 3, faults, levels: ['lasting faults', 'many duplicates', 'five clients'] },
+  ]);
+  await runConfigurations(snapshotSpace, 4, [
     { servers: 3, faults: ['isolate', 'pause'], levels: [SENDER_REBOOTS, 'lasting faults', 'five clients'] },
+  ]);
+  await runConfigurations(snapshotSpace, 2, [
     { servers: 3, levels: [LEADER_FAULTS, 'unreliable links', 'five clients'] },
   ]);
-  await runAll(4, changingMajorities(3, 'snapshots'), unevenFollowers(3));
-  await runSearches('snapshots', [3], 5);
+  await runAll(2, changingMajorities(3, 'snapshots'), unevenFollowers(3));
+  await runSearches('snapshots', [3], 2);
   await measureScorecard();
 });

@@ -11,6 +11,11 @@ export const mistake: Mistake = {
     'currentTerm and votedFor are updated on stable storage before a server responds (Raft Fig. 2, persistent state).',
     'List both fields in durableFields. Call ctx.persist() after every vote, also for yourself, and before the message that depends on it.',
   ],
+  fixes: {
+    durableFields:
+      'List the fields that hold the current term and the vote in durableFields. ctx.persist() writes only the fields in that list.',
+    step: 'Call ctx.persist() after every change to the term or the vote, also when you vote for yourself. Do so before you send the message that depends on it.',
+  },
   source: 'Raft §5.2, Fig. 2',
   step: 3,
   signals: [

@@ -18,8 +18,12 @@ export async function grade(page: Page, source: string): Promise<void> {
   await waitForResult(page, 'done');
 }
 
-/** The editor's visible lines, without the notes that a result puts between them. */
+/** The editor's visible lines, without the notes that a result puts beside and between them. */
 export async function editorText(page: Page): Promise<string> {
   await page.locator('.cm-content').waitFor();
-  return (await page.locator('.cm-line').allTextContents()).join('\n');
+  return page.evaluate<string>(`[...document.querySelectorAll('.cm-line')].map((line) => {
+    const code = line.cloneNode(true);
+    for (const note of code.querySelectorAll('.cm-path-note')) note.remove();
+    return code.textContent;
+  }).join('\\n')`);
 }

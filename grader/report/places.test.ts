@@ -1,0 +1,118 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+import type { Failure, Place } from '../harness/suite/outcome.ts';
+import type { TaskResult } from '../results/model.ts';
+import { emptyWorkbook } from '../study/workbook.ts';
+import { steppedResult } from '../testing/stepped-result.ts';
+import { githubAnnotations } from './formats/github.ts';
+import { reportCard } from './formats/report-card.ts';
+import { renderReport } from './html/page.ts';
+import { plain } from './terminal/paint.ts';
+import { screenLines } from './terminal/screen-lines.ts';
+import { taskLines } from './terminal/task-lines.ts';
+import { nextView } from './views/next-view.ts';
+import { standingOfResult } from './views/standing.ts';
+import { taskView } from './views/view.ts';
+
+const root = fileURLToPath(new URL('../..', import.meta.url));
+const options = { root, width: 100, paint: plain };
+
+const lines = [21, 22, 23].map((line) => ({ line, lastLine: line, depth: 0, text: `statement${line};`, notes: [] }));
+const path = { excerpt: [{ functions: ['first'], firstLine: 20, lines }], calls: [], uncalled: [], usedFields: [] };
+const chain = { functions: [], changed: [], changedDuringWait: [] };
+const call: Place = { kind: 'call', proof: 'trial', function: 'first' };
+const slip: Place = { ...call, kind: 'line', proof: 'slip', line: 22 };
+
+function resultWith(failure: Partial<Failure>, rest: Partial<TaskResult> = {}, marks = '-'): TaskResult {
+  const result = steppedResult(marks);
+  const tests = result.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, ...failure } } : one));
+  const signs = [{ kind: 'code', says: 'it is written so', line: 23 }] as const;
+  return { ...result, tests, diagnoses: [{ mistake: 'X', title: 'it forgets', signs }], ...rest };
+}
+
+const screenOf = (result: TaskResult): string => screenLines(taskView(result, root), options).join('\n');
+const markedIn = (text: string): number[] => Array.from(text.matchAll(/> +(\d+) \|/g), ([, line]) => Number(line));
+
+function annotatedLines(result: TaskResult): number[] {
+  const annotations = githubAnnotations(reportCard({ tasks: [result] }, root));
+  expect(annotations).toContain('most likely');
+  return Array.from(annotations.matchAll(/,line=(\d+)/g), ([, line]) => Number(line));
+}
+
+async function reportsOf(result: TaskResult): Promise<string[]> {
+  const render = (format: 'html' | 'markdown') => renderReport(format, { tasks: [result] }, emptyWorkbook, root);
+  const page = (await render('html')).replaceAll(/<(style|script)>[^]*?<\/\1>|<[^>]*>/g, '').replaceAll('&gt;', '>');
+  return [screenOf(result), taskLines(result, options).join('\n'), await render('markdown'), page];
+}
+
+describe.for<[string, Place | undefined, marked: number[], opened: number[]]>([
+  ['a line', slip, [22], [22]],
+  ['a call', call, [], [20]],
+  ['a function', { ...call, kind: 'function' }, [], [20]],
+  ['nothing', undefined, [], []],
+])('if %s is proven', ([, place, marked, opened]) => {
+  const result = resultWith({ path, ...(place && { place }) });
+
+  test('every report lists the code, and marks only a proven line', async () => {
+    for (const text of await reportsOf(result)) {
+      expect(text).toContain('statement22;');
+      expect([...new Set(markedIn(text))]).toEqual(marked);
+      expect(text.includes('It goes wrong in first')).toBe(place !== undefined && place.kind !== 'function');
+    }
+  });
+
+  test('the annotations and “Next” point at the proven line, or else at the start of the proven function', () => {
+    expect(annotatedLines(result)).toEqual(opened);
+    expect(nextView(result, root)?.sentence).toBe(`Next: open ${['a.ts', ...opened].join(':')}.`);
+  });
+});
+
+test('a call that reads another function’s data shares the blame, unless it also fails alone', () => {
+  const earlier = { functions: ['second'], isEarlierCall: true as const, lines: lines.slice(0, 1) };
+  const failure = { path: { ...path, excerpt: [...path.excerpt, earlier], chain }, place: call };
+  const shared = screenOf(resultWith({ ...failure, cause: { function: 'first' } }));
+  expect(shared.match(/It goes wrong.*/g)).toEqual(['It goes wrong in first, or in second, whose data it reads.']);
+  expect(screenOf(resultWith({ ...failure, cause: { function: 'first', isAlone: true } }))).not.toContain(
+    'or in second',
+  );
+});
+
+describe('a stored result of an earlier release', () => {
+  const frame = {
+    marks: [22, 21].map((line) => ({ line, function: 'first', notes: ['n = 4'] })),
+    source: lines.map(({ line, text }) => ({ line, text })),
+  };
+  const cause = { function: 'first', line: 20, lines: [22, 21] };
+
+  test('names none of its suspect lines', async () => {
+    const result = resultWith({ frame }, { cause });
+    for (const text of await reportsOf(result)) {
+      expect(text).toContain('It is wrong.');
+      expect(text).not.toMatch(/statement2|a\.ts:2[12]|line 2[12]/);
+    }
+    expect(annotatedLines(result)).toEqual([20]);
+  });
+
+  test('still quotes the line that threw', () => {
+    const location = { file: 'a.ts', line: 21, column: 3 };
+    const screen = screenOf(resultWith({ frame, error: { name: 'TypeError' }, location }, { cause }));
+    expect(screen.match(/statement\d+/g)).toEqual(['statement21']);
+  });
+});
+
+describe('a trap that fails as the simple version does', () => {
+  const planned = resultWith({ path, place: slip }, { isPlannedFailure: true }, '+ + + -');
+
+  test('is called planned, and lists its call without the answer', () => {
+    expect(screenOf(planned)).toMatch(/is planned[^]*Why\?[^]*In first[^]*statement22;/);
+    expect(screenOf(planned)).not.toMatch(/goes wrong|it forgets|> 22/);
+    expect(standingOfResult(planned).state).toBe('planned');
+  });
+
+  test('is not called planned or next if the learner may have attempted it', async () => {
+    const attempted: TaskResult = { ...planned, mayBeAttempted: true };
+    expect(screenOf(attempted)).toMatch(/fails as the lesson’s simple version does[^]*Why\?/);
+    for (const text of await reportsOf(attempted)) expect(text).not.toMatch(/planned|is next/i);
+    expect(standingOfResult(attempted).state).toBe('failing');
+  });
+});

@@ -1,0 +1,71 @@
+/**
+ * The sizes at which a server must work. Each lesson step has a table of its own, which asks for nothing that a later
+ * step adds.
+ *
+ * No test knows the format of the learner's state, so every entry must be simulated. That is affordable for 1,100
+ * entries only in the smallest cluster that can show their effect. Likewise, 130 requests that each cause their own
+ * messages go to at most three servers, which leaves out no pair of values.
+ */
+import { CLUSTER_SIZES, MAGNITUDES, narrowSizes, type SizeTable } from '#harness/unstable';
+import { distantRetry, laggingMinority } from './backlogs.ts';
+import { BURST_MAX } from './bulk-load.ts';
+import { crashAfterEachKindOfWrite, LOG_SHAPES } from './last-writes.ts';
+import { checkers } from './scenario.ts';
+
+const CLIENTS = ['many', 'one'] as const;
+
+/** Results mostly differ after a faulty snapshot, which an earlier step should not be blamed for. */
+const earlyCheckers = checkers.filter((name) => name !== 'SAME-RESULT');
+
+const replicationAxes = {
+  servers: CLUSTER_SIZES,
+  lag: MAGNITUDES,
+  clients: CLIENTS,
+  /** What arrives while the lagging servers catch up. */
+  traffic: ['none', 'burst'],
+} as const;
+
+export const replicationSizes: SizeTable<typeof replicationAxes> = {
+  axes: replicationAxes,
+  checkers: earlyCheckers,
+  isPossible: ({ servers, lag, clients, traffic }) => {
+    const isCheap = clients === 'many' && traffic === 'none';
+    return lag > BURST_MAX ? isCheap && servers === 3 : isCheap || servers <= 3 || lag < BURST_MAX;
+  },
+  scenarioAt: laggingMinority,
+};
+
+/** A log's length is left out, because `retrySizes` restarts from long logs. */
+const crashAxes = { servers: CLUSTER_SIZES, log: LOG_SHAPES, values: ['small', 'large'] } as const;
+
+const crashSizes: SizeTable<typeof crashAxes> = {
+  axes: crashAxes,
+  checkers: earlyCheckers,
+  // In the other shapes, a majority goes on without the server.
+  isPossible: ({ servers, log }) => log === 'matching' || servers >= 3,
+  scenarioAt: crashAfterEachKindOfWrite,
+};
+
+export const recoverySizes = narrowSizes(crashSizes, { values: ['small'] });
+
+const retryAxes = {
+  /** Sessions work alike in every cluster that has followers. */
+  servers: [1, 3],
+  /** The writes between a request and its retry. With many clients, each opens a session. */
+  writes: MAGNITUDES,
+  clients: CLIENTS,
+} as const;
+
+export const retrySizes: SizeTable<typeof retryAxes> = {
+  axes: retryAxes,
+  // The other tables have the remaining checkers, which are slow with many clients.
+  checkers: ['REPORTED-SMS'],
+  isPossible: ({ servers, writes, clients }) => writes <= BURST_MAX || (clients === 'many' && servers === 1),
+  scenarioAt: distantRetry,
+};
+
+/** A server saves a snapshot alike in a cluster of any size. */
+export const snapshotSizes = narrowSizes(
+  { ...crashSizes, checkers },
+  { servers: [1, 3], log: ['matching', 'short', 'conflicting'], values: ['large'] },
+);

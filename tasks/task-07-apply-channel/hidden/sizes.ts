@@ -1,0 +1,16 @@
+import { MAGNITUDES, narrowSizes, raftSizes } from '#harness/unstable';
+
+const table = raftSizes(['APPLY-ORDER', 'RESULT', 'ANSWER'], { replies: true });
+
+/**
+ * The channel sees only committed entries, as a leader or a follower. Nothing is committed without a command. The
+ * entries before a retry are a backlog too, so `lag` needs no other value.
+ */
+export const sizes = narrowSizes(table, {
+  servers: [1, 3],
+  shape: ['matching'],
+  lag: [10],
+  crash: ['never', 'before the election'],
+  commands: [1, 10, 130],
+  retryAfter: MAGNITUDES,
+});

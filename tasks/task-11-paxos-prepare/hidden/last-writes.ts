@@ -1,0 +1,52 @@
+// Scenarios in which each write of a proposer or an acceptor is the last before a crash.
+
+import {
+  asks,
+  crash,
+  learns,
+  onlyHears,
+  retry,
+  simulateAll,
+  traces,
+  wait,
+  type Scenario,
+  type Simulated,
+} from '#harness/suite';
+import { crashesAfterWrites, requireLearning } from '#harness/unstable';
+
+type Checkers = Simulated['checkers'];
+
+const acceptors = ['S1', 'S2', 'S3'];
+
+/** S2 is the only acceptor that all proposers reach. */
+const competition: Scenario = {
+  name: 'C2 proposes "a" to S1 and S2; then C1 proposes "b" to S2 and S3, and is told to retry',
+  servers: 3,
+  clients: 3,
+  script: [
+    onlyHears(acceptors, { C1: ['S2', 'S3'], C2: ['S1', 'S2'], C3: ['S2', 'S3'] }),
+    asks('C2', 'a'),
+    learns('C2', 'a'),
+    asks('C1', 'b'),
+    wait(30),
+    retry('C1'),
+    learns('C1', 'a'),
+  ],
+};
+
+async function crashAfterEachWrite(checkers: Checkers, plan: Parameters<typeof crashesAfterWrites>[2]): Promise<void> {
+  const runs = await traces({ scenario: competition, checkers, seeds: 1 });
+  await simulateAll({ scenarios: crashesAfterWrites(competition, runs, plan), checkers, seeds: 1 });
+}
+
+export const crashProposerAfterEachWrite = (checkers: Checkers): Promise<void> =>
+  crashAfterEachWrite(checkers, { node: 'C1', recovery: () => [asks('C1', 'c'), learns('C1', 'a')] });
+
+export const crashAcceptorAfterEachWrite = (checkers: Checkers): Promise<void> =>
+  crashAfterEachWrite(checkers, {
+    node: 'S2',
+    *recovery(run) {
+      yield* [crash('C1'), crash('C2'), asks('C3', 'c')];
+      yield* requireLearning(run, ['C3']);
+    },
+  });

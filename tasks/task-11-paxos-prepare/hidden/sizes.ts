@@ -1,0 +1,1 @@
+export { paxosSizes as sizes } from '#harness/unstable';
