@@ -1,19 +1,27 @@
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { SIMULATION_FLAGS } from './grader/support/v8-flags.ts';
 import { LongestFirstSequencer } from './grader/testing/longest-first.ts';
+import { isFullRun } from './grader/testing/sample.ts';
 import { SlowestFilesReporter } from './grader/testing/slowest-files.ts';
 import { HIDDEN_SUITES, hiddenSuitesPlugin } from './grader/vitest/plugin.ts';
 
 const SLOW_TESTS = 'grader/**/*.slow.test.ts';
+const PROOF = 'grader/quality/proof/proof.slow.test.ts';
 
-/** A tier of the grader's own tests. */
-function tier(name: string, include: string, exclude: readonly string[] = []): TestProjectInlineConfiguration {
+/** A tier of the grader's own tests. It starts when the tiers with a lower `groupOrder` have finished. */
+function tier(
+  name: string,
+  include: string,
+  exclude: readonly string[] = [],
+  groupOrder = 0,
+): TestProjectInlineConfiguration {
   return {
     extends: true,
     test: {
       name,
       include: [include],
       exclude: [...exclude],
+      sequence: { groupOrder },
       // Test files share a worker, so the harness, TypeScript and Playwright are loaded once per core.
       isolate: false,
       globalSetup: ['grader/testing/run-folder.ts'],
@@ -26,7 +34,8 @@ function tier(name: string, include: string, exclude: readonly string[] = []): T
 }
 
 const fast = tier('fast', 'grader/**/*.test.ts', [SLOW_TESTS]);
-const slow = tier('slow', SLOW_TESTS);
+// With every mutant, the proof keeps all cores busy. Beside it, the tests of pages would time out.
+const slow = isFullRun ? [tier('slow', SLOW_TESTS, [PROOF]), tier('proof', PROOF, [], 1)] : [tier('slow', SLOW_TESTS)];
 /** The hidden suites, on the learner's files. `npm test` leaves them out. */
 const tasks: TestProjectInlineConfiguration = {
   extends: true,
@@ -36,7 +45,7 @@ const tasks: TestProjectInlineConfiguration = {
 
 export default defineConfig(({ mode }) => ({
   test: {
-    projects: mode === 'slow' ? [slow] : [fast, tasks],
+    projects: mode === 'slow' ? slow : [fast, tasks],
     ...(mode === 'slow' && { reporters: ['default', new SlowestFilesReporter()] }),
     sequence: { sequencer: LongestFirstSequencer },
     maxWorkers: '100%',
