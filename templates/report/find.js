@@ -33,7 +33,7 @@ function indexPart(part) {
   return { chapter: chapter ?? 'Summary', title, titleText, blocks: blocksOf(part) };
 }
 
-function create(name, className, ...children) {
+function createElement(name, className, ...children) {
   const element = Object.assign(document.createElement(name), { className });
   element.append(...children);
   return element;
@@ -41,7 +41,7 @@ function create(name, className, ...children) {
 
 function withMarks(text, words) {
   const pattern = new RegExp(`(${words.map((word) => word.replace(/[^\p{L}\d]/gu, '\\$&')).join('|')})`, 'i');
-  return text.split(pattern).map((piece, i) => (i % 2 === 1 ? create('mark', '', piece) : piece));
+  return text.split(pattern).map((piece, i) => (i % 2 === 1 ? createElement('mark', '', piece) : piece));
 }
 
 function excerptOf({ text, lowerCase }, words) {
@@ -53,17 +53,17 @@ function excerptOf({ text, lowerCase }, words) {
 }
 
 /** The learner opens hints one at a time, so a result neither quotes nor opens one. */
-function hintAround(element) {
+function outermostHint(element) {
   const hint = element.closest('.hint');
-  return hint && (hintAround(hint.parentElement) ?? hint);
+  return hint && (outermostHint(hint.parentElement) ?? hint);
 }
 
 function resultItem({ chapter, title, titleText, blocks }, words) {
   const score = ({ element, lowerCase }) =>
-    words.filter((word) => lowerCase.includes(word)).length - (hintAround(element) ? 0.5 : 0);
+    words.filter((word) => lowerCase.includes(word)).length - (outermostHint(element) ? 0.5 : 0);
   const block = blocks.reduce((best, other) => (score(other) > score(best) ? other : best));
-  const hint = hintAround(block.element);
-  const button = create('button', '', ...withMarks(titleText, words));
+  const hint = outermostHint(block.element);
+  const button = createElement('button', '', ...withMarks(titleText, words));
   button.addEventListener('click', () => {
     clearSearch();
     goTo(hint?.firstElementChild ?? block.element, hint?.parentElement ?? block.element);
@@ -73,7 +73,12 @@ function resultItem({ chapter, title, titleText, blocks }, words) {
     : block.element.contains(title)
       ? []
       : withMarks(excerptOf(block, words), words);
-  return create('li', '', create('p', 'aside', chapter), create('div', '', button, create('p', '', ...excerpt)));
+  return createElement(
+    'li',
+    '',
+    createElement('p', 'aside', chapter),
+    createElement('div', '', button, createElement('p', '', ...excerpt)),
+  );
 }
 
 function search() {

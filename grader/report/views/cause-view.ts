@@ -14,14 +14,14 @@ export interface CauseView {
  * Builds the view model of a faulty call: `did` and `should` are its actual and correct behaviour, and `order` lists
  * its actions. Also runs in the browser, so it must not use Node.js APIs.
  */
-export function causeView(cause: Cause): CauseView {
+export function causeView(cause: Cause, didLabel = 'Your code'): CauseView {
   const { function: name, line, node, event, did, should, order } = cause;
   const at = node === undefined ? '' : `, at ${node}`;
   const place = `${withLine(name, line)}${at}`;
   const inOrder = order?.map((one) => withLine(one.did, one.line)).join('; ');
   const facts = [
     ['When', event],
-    ['Your code', did],
+    [didLabel, did],
     ['Reference', should],
     ['Missing', describeMissingAction(cause)],
     ['In order', inOrder],

@@ -5,6 +5,7 @@ import { hasKeyValueNode } from '../../workbook/key-value-node.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { SuggestedCommand } from './next-view.ts';
 import type { OwnMistakesView } from './own-mistakes.ts';
+import { storeCommand } from './solved-view.ts';
 
 /** What the reports tell a learner who has finished the workbook. */
 export interface EndingView {
@@ -32,14 +33,7 @@ export function endingView(statuses: readonly TaskStatus[], { entries }: OwnMist
     fixedMistakes: fixed.slice(-MISTAKES_SHOWN),
     otherFixedCount: Math.max(0, fixed.length - MISTAKES_SHOWN),
     commands: [
-      ...(store
-        ? [
-            {
-              command: `npx grade cluster ${shortId(store.id)} --interactive`,
-              does: 'run your store, and kill its servers',
-            },
-          ]
-        : []),
+      ...(store ? [{ command: storeCommand(store.id), does: 'run your store, and kill its servers' }] : []),
       ...(route === undefined ? [] : [{ command: route, does: 'the ten-day route to an interview', page: route }]),
       { command: 'npx grade interview', does: 'answer interview questions' },
     ],

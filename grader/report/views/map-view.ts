@@ -11,6 +11,7 @@ import { isUngraded } from '../../results/is-conclusive.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
+import { groupBy } from '../../support/group-by.ts';
 import { taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
 import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';
 import { headlineOf } from './headline.ts';
@@ -104,19 +105,15 @@ export function mapView(statuses: readonly TaskStatus[], results: readonly TaskR
     ...taskRow(status, statuses, currentResult(status, results)),
     isNext: status === next,
   });
-  const subtrackOf = ({ task }: TaskStatus): string => (isElective(task.id) ? 'Electives' : task.manifest.subtrack);
-  const trackOf = ({ task }: TaskStatus): string => task.manifest.track ?? task.manifest.subtrack;
-  const tracks = [...new Set(counted.map(trackOf))].map((track) => ({
-    title: escapeText(track),
-    rows: counted.filter((status) => trackOf(status) === track).map(rowOf),
-  }));
+  const bySubtrack = groupBy(statuses, ({ task }) => [isElective(task.id) ? 'Electives' : task.manifest.subtrack]);
+  const byTrack = groupBy(counted, ({ task }) => [task.manifest.track ?? task.manifest.subtrack]);
+  const tracks = Array.from(byTrack, ([track, members]) => ({ title: escapeText(track), rows: members.map(rowOf) }));
   return {
     tasksDone: formatTasksDone(counted, 'task'),
     points: formatScore(totalScore(counted)),
     tracks,
     markCounts: countMarks(tracks.flatMap(({ rows }) => rows)),
-    groups: [...new Set(statuses.map(subtrackOf))].map((subtrack) => {
-      const members = statuses.filter((status) => subtrackOf(status) === subtrack);
+    groups: Array.from(bySubtrack, ([subtrack, members]) => {
       const isCounted = members.some((status) => counted.includes(status));
       return {
         title: escapeText(subtrack),

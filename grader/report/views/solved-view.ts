@@ -44,11 +44,13 @@ export function solvedView(
       .map(({ question }) => question),
     interview: `npx grade interview ${shortId(task)}`,
     ...(hasFuzzTargets(root, task) && { fuzz: `npx grade fuzz ${shortId(task)}` }),
-    ...(tasks.some((one) => one.id === task && hasKeyValueNode(one)) && {
-      store: `npx grade cluster ${shortId(task)} --interactive`,
-    }),
+    ...(tasks.some((one) => one.id === task && hasKeyValueNode(one)) && { store: storeCommand(task) }),
     ...(withheldPoints !== undefined && { hasWithheldTests: true }),
   };
+}
+
+export function storeCommand(task: string): string {
+  return `npx grade cluster ${shortId(task)} --interactive`;
 }
 
 /**

@@ -161,11 +161,8 @@ export function PlayView({
 
 /** A puzzle's code is not the learner's. */
 function shownCauseOf(cause: Cause, isPuzzle: boolean): ShownCause {
-  const { place, facts } = causeView(cause);
-  return {
-    place,
-    facts: facts.map(({ label, text }) => [isPuzzle && label === 'Your code' ? 'The bug' : label, text]),
-  };
+  const { place, facts } = causeView(cause, isPuzzle ? 'The bug' : undefined);
+  return { place, facts: facts.map(({ label, text }) => [label, text]) };
 }
 
 /** `difference` is null if the reference would do the same, and undefined if that is unknown. */
