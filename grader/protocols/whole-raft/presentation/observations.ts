@@ -8,14 +8,19 @@ import { changesOf, isTruncation, type Step } from './step-changes.ts';
 export interface WholeRaftObservations {
   /** A message made a server delete an entry that the message's sender applies, earlier or later in the run. */
   readonly deletionsOfSendersEntry: readonly ObservationSite[];
+  /** A server restarted before the run failed. */
+  readonly restarts: readonly ObservationSite[];
 }
 
 type Events = readonly TypedEvent<WholeRaftTypes>[];
 
-export function observeWholeRaft({ traces }: ObservationInput): WholeRaftObservations {
+export function observeWholeRaft({ traces, endings = traces }: ObservationInput): WholeRaftObservations {
   return {
     deletionsOfSendersEntry: traces.flatMap(([test, events]) =>
       findDeletions(events as Events).map((node) => ({ test, node })),
+    ),
+    restarts: endings.flatMap(([test, events]) =>
+      events.flatMap((event) => (event.kind === 'restart' ? { test, node: event.node } : [])),
     ),
   };
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { loadMistakes } from '../../../diagnosis/load-mistakes.ts';
 import { diagramOf } from '../../../report/diagram/diagram-of.ts';
 import { gradeCode, root } from '../../../testing/grade-code.ts';
 
@@ -43,4 +44,28 @@ test('a server that ignores requests is told what a leader does with one', async
   expect(failure.stalledState?.[0]).toMatchInlineSnapshot(
     `"S1 leads term 1, with lastApplied 0. It has not answered write x = 1 (C1, request 20). A leader must replicate a request, apply it and then reply. It last heard from S2 at 10246 ms. It last sent AppendEntries to S3 at 10230 ms."`,
   );
+});
+
+test.each([
+  {
+    fault: 'clears its sessions in a restart',
+    find: /restoreSnapshot\(state\);(?=\s+return)/,
+    added: 'state.machine.sessions.clear();',
+    named: ['WR-SNAPSHOT-SESSIONS'],
+  },
+  {
+    fault: 'keeps only 100 sessions',
+    find: /machine\.sessions\.set\(.*/,
+    added: 'if (machine.sessions.size > 100) machine.sessions.delete([...machine.sessions.keys()][0]);',
+    named: [],
+  },
+])('a distant retry is blamed on a restart only if there was one: the code $fault', async ({ find, added, named }) => {
+  const { result, failure } = await gradeCode(
+    'whole-raft',
+    reference.replace(find, `$&\n${added}`),
+    { wanted: (name) => name === 'stays linearizable with retries under crashes and partitions' },
+    { mistakes: await loadMistakes(root, ['whole-raft']) },
+  );
+  expect(failure?.rule?.id).toBe('SESSIONS');
+  expect(result.diagnoses?.map(({ mistake }) => mistake)).toEqual(named);
 });

@@ -25,6 +25,15 @@ export const mistake: Mistake = {
           (failedScenario('retry-after-snapshot') && passed('executes a retried request only once'))),
     },
     {
+      kind: 'trace',
+      weight: 3,
+      says: 'a retry got its original reply before a restart, but another retry did not afterwards',
+      // The only runs that cite this rule retry one request, restart every server, and then retry another.
+      seen: ({ broke, restarts }) =>
+        broke('SESSIONS') &&
+        restarts.some(({ test }) => test === 'stays linearizable with retries under crashes and partitions'),
+    },
+    {
       kind: 'test',
       weight: 0,
       says: 'a request got another result in a run with retries and restarts',
