@@ -50,6 +50,13 @@ test.each([
   expect(problemsOf({ kind: 'mutant', step: 2, isInCheckpoint: true, planted }, result)).toMatch(expected);
 });
 
+test('a mutant may fail an earlier step’s test if the report blames its own step', () => {
+  const variant = { kind: 'unnamed-mutant', about: 'a bug', step: 3, isInCheckpoint: true } as const;
+  const result = steppedResult('- + -');
+  expect(problemsOf(variant, { ...result, blamedStep: 3 })).toBe('');
+  expect(problemsOf(variant, { ...result, blamedStep: 2 })).toMatch(/belongs to step 3, but its report shows “1.1”/);
+});
+
 test('the report need not name a mutant that fails before its mistake’s step', () => {
   const planted = { mistake: 'BUG', second: false };
   const variant = { kind: 'mutant', step: 2, isInCheckpoint: true, isEarly: true, planted } as const;

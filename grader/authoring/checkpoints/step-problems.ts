@@ -1,3 +1,4 @@
+import { withBlamedStep } from '../../diagnosis/blamed-step.ts';
 import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { plain } from '../../report/terminal/paint.ts';
 import { screenLines } from '../../report/terminal/screen-lines.ts';
@@ -56,14 +57,16 @@ export function doNothingProblems(name: string, { tests }: TaskResult): readonly
 }
 
 /**
- * In its checkpoint, a mutant fails no earlier step. There and in the reference, the report names its mistake, unless
- * that belongs to a later step.
+ * In its checkpoint, a mutant fails no earlier step, unless the report blames its own step for that. There and in the
+ * reference, the report names its mistake, unless that belongs to a later step.
  */
 export function ownStepProblems(name: string, { variant, result, reported }: GradedVariant): readonly string[] {
   const { step, isInCheckpoint, isEarly, design, planted } = variant;
   const shown = counterexampleOf(reported ?? result);
   if (step === undefined) return [];
-  if (isInCheckpoint && shown?.step !== step)
+  // An unnamed mutant is not diagnosed, so it has no report.
+  const { blamedStep } = reported ?? withBlamedStep(result, []);
+  if (isInCheckpoint && (blamedStep ?? shown?.step) !== step)
     return [
       `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}.`,
     ];
