@@ -965,7 +965,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'does not persist when it has no peers',
-    step: 6,
+    step: 5,
     edits: [
       {
         find: '  ctx.log.append(state, { term: state.currentTerm, command: message.command });',
@@ -987,7 +987,7 @@ export function makeAppendEntries(`,
   },
   {
     about: 'lowers nextIndex by at most 64 entries',
-    step: 6,
+    step: 5,
     edits: [
       {
         find: 'request.prevLogIndex > matchIndex',

@@ -262,7 +262,7 @@ export const mutants = [
   },
   {
     about: 'ignores a VIEW-CHANGE that is more than 100 views ahead',
-    step: 7,
+    step: 4,
     edits: [
       {
         find: 'const highest = highestViewChanges(state);',

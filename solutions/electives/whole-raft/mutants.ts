@@ -847,7 +847,8 @@ export const mutants = [
   },
   {
     about: 'saves the trimmed log and the new snapshot in two separate writes',
-    step: 5,
+    step: 3,
+    checkpointEdits: [],
     edits: [{ find: 'state.snapshot = snapshot;', replace: 'void ctx.persist();\n  state.snapshot = snapshot;' }],
   },
   {
@@ -1122,7 +1123,7 @@ export const mutants = [
   },
   {
     about: 'loses the sessions of its snapshot in a restart, and has long election timeouts',
-    step: 5,
+    step: 4,
     checkpointEdits: [],
     edits: [
       {
