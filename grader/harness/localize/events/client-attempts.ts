@@ -38,8 +38,9 @@ export function findStalledClient(timeline: Timeline, { node, unanswered }: Stal
   const leader = isClient(node) ? undefined : leaderAtEnd(timeline);
   for (const client of [...data.keys()].filter(isClient)) {
     const attempts = attemptsSinceResult(timeline.events, client);
-    const last = attempts.at(-1);
-    if (!last || !(client === node || (leader && couldBeServed(timeline, client, last, leader)))) continue;
+    const [first, last] = [attempts[0], attempts.at(-1)];
+    if (!first || !last) continue;
+    if (client !== node && !(leader && couldBeServed(timeline, client, first, last, leader))) continue;
     const isDown = data.get(last.to)?.memory === undefined;
     const obstacle = isDown ? lastCrashOf(timeline, [last.to]) : cutBetween(timeline, client, last.to);
     const evidence = [
@@ -62,11 +63,16 @@ function leaderAtEnd(timeline: Timeline): Leader | undefined {
 }
 
 /** Whether the client has had time to reach the leader, still wanted a result then, and isn't kept waiting by it. */
-function couldBeServed(timeline: Timeline, client: NodeId, last: Attempt, { node, election }: Leader): boolean {
+function couldBeServed(
+  timeline: Timeline,
+  client: NodeId,
+  first: Attempt,
+  last: Attempt,
+  { node, election }: Leader,
+): boolean {
   const { events } = timeline;
   const calmSinceMs = Math.max(election?.at ?? 0, events.findLast(isFaultEvent)?.at ?? 0);
   const endMs = events.at(-1)?.at ?? 0;
-  const first = attemptsSinceResult(events, client)[0] ?? last;
   const hasFinished = events
     .slice(timeline.positionOf(last.event))
     .some((event) => event.kind === 'leave' && event.node === client && event.departure.kind === 'answer');

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../cluster/scenario.ts';
+import { getOrCreate } from '../../kernel/get-or-create.ts';
 import type { Random } from '../../kernel/random.ts';
 import type { Simulated } from '../simulate.ts';
 
@@ -81,9 +82,7 @@ function pairsOf(positions: Positions): readonly number[] {
 const positionsByTable = new WeakMap<object, readonly Positions[]>();
 
 function possiblePositions<A extends Axes>(table: SizeTable<A>): readonly Positions[] {
-  const positions = positionsByTable.get(table) ?? listPossiblePositions(table);
-  positionsByTable.set(table, positions);
-  return positions;
+  return getOrCreate(positionsByTable, table, () => listPossiblePositions(table));
 }
 
 /** Lists the possible sizes, smallest first. */
