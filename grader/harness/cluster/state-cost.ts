@@ -1,7 +1,7 @@
 import { isRecord } from '../kernel/plain.ts';
 import type { TraceEvent } from '../trace/events.ts';
 
-/** Smaller states cost about as much as the rest of a step. */
+/** A state whose largest collection has at most this many items adds no extra cost to a step. */
 const ORDINARY_SIZE_MAX = 256;
 /** Comparing and copying this many items takes about as long as an ordinary step. */
 const ITEMS_PER_STEP = 50;

@@ -119,7 +119,7 @@ export interface Cause {
   readonly function: string;
   /** The function, or its group that shares private data, fails even when all other functions are the reference's. */
   readonly isAlone?: true;
-  /** The function belongs to such a group. */
+  /** Set if the function belongs to a group that shares private data. */
   readonly isGrouped?: true;
   /** The call depends on private data that another function writes, so either may be at fault. */
   readonly isDoubtful?: true;

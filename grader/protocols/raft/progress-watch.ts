@@ -21,9 +21,9 @@ const STUCK_MS = 10_000;
 const BUSY_STUCK = { ms: 500, messages: 1000 } as const;
 /** A run that makes progress after this many steps passes, because the rest would be slow to simulate. */
 const STEPS_MAX = 12_000;
-/** So does a run whose messages have carried this many entries, because the trace keeps a copy of each. */
+/** A run passes once its messages have carried this many entries, because the trace keeps a copy of each. */
 const ENTRIES_MAX = 1_000_000;
-/** So does a run that has copied this many objects of the servers' states, as it does for a long queue. */
+/** A run passes once it has copied this many objects of the servers' states, as happens with a long queue. */
 const COPIES_MAX = 200_000;
 /** A run passes if this many steps without progress still don't show that it is stuck. */
 const IDLE_STEPS_MAX = 30_000;

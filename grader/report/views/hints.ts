@@ -9,7 +9,7 @@ export interface HintSequence {
   readonly lastTitle: 'the fix' | 'what to change' | 'the walkthrough' | 'what to do next';
   /** Extra paragraphs shown when the last hint is requested again. */
   readonly afterLastHint: readonly string[];
-  /** Set if the first of those sums up the fix. */
+  /** Set if the first paragraph of `afterLastHint` sums up the fix. */
   readonly hasShortFix?: true;
   /** Paragraphs shown before the hints (and `below`, after them) when all levels are printed together. */
   readonly above: readonly string[];

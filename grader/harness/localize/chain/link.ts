@@ -26,7 +26,7 @@ export interface ReachedLink extends Link {
   readonly parent?: ReachedLink;
   /** How many links lie between it and the start, apart from those that only pass a value on. */
   readonly distance: number;
-  /** Set if it only explains something else that the call did. */
+  /** Set if the link explains another outcome of the call, and not the wrong value. */
   readonly isOutcome?: true;
 }
 

@@ -18,7 +18,7 @@ import { breaksContract, runWithOutputChecks } from './malformed-output.ts';
 import type { SessionState } from './session-state.ts';
 import type { TestReporter } from './test-reporter.ts';
 
-/** One repetition of such a run takes some seconds, and an explanation needs several. */
+/** A run with a higher extra cost takes seconds to repeat, and an explanation needs several repetitions. */
 const EXTRA_COST_MAX = 150_000;
 
 /** Finds the function that made a test fail, and logs the failures that are later rerun with instrumented code. */

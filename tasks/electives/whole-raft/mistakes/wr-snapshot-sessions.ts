@@ -28,7 +28,7 @@ export const mistake: Mistake = {
       kind: 'trace',
       weight: 3,
       says: 'a retry got its original reply before a restart, but another retry did not afterwards',
-      // The only runs that cite this rule retry one request, restart every server, and then retry another.
+      // Only `distantRetry` reports SESSIONS. It retries one request, restarts every server, and then retries another.
       seen: ({ broke, restarts }) =>
         broke('SESSIONS') &&
         restarts.some(({ test }) => test === 'stays linearizable with retries under crashes and partitions'),
