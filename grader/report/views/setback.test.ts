@@ -19,7 +19,7 @@ function setbackOf(reachedStep: number, calls: readonly string[], uncalled: read
 
 test('names the new function that ran, and the older one that calls it', () => {
   expect(setbackOf(3, ['first'])).toBe(
-    'Step 1 passed before, and you had reached step 3. This failure runs that step’s second. Either your change is wrong, or it has exposed an older bug in first or its helpers.',
+    'Step 1 passed before, and you had reached step 3. This failure runs the function second from step 3. Either your change is wrong, or it has exposed an older bug in first or its helpers.',
   );
 });
 

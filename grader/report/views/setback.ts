@@ -32,7 +32,8 @@ export function describeSetback(result: TaskResult): string {
   // With several calls, the older bug may be in any of them.
   const [only, ...others] = new Set(path?.calls.flatMap((call) => call.functions));
   const isKnown = failure.example && only !== undefined && others.length === 0 && !functions.includes(only);
+  const noun = called.length === 1 ? 'function' : 'functions';
   return escapeText(
-    `${opening} This failure runs that step’s ${formatList(called)}. Either your change is wrong, or it has exposed an older bug${isKnown ? ` in ${only} or its helpers` : ''}.`,
+    `${opening} This failure runs the ${noun} ${formatList(called)} from step ${reachedStep}. Either your change is wrong, or it has exposed an older bug${isKnown ? ` in ${only} or its helpers` : ''}.`,
   );
 }
