@@ -8,6 +8,7 @@ import { nodeFactoryOf, presentationOfTrace } from '../protocol/registry.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
 import type { RunSetup } from '../protocol/stage.ts';
+import { endSentence } from './end-sentence.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
 import { explainStall, type Stall } from '../localize/explain-stall.ts';
 import { storyOf } from '../localize/events/key-events.ts';
@@ -77,8 +78,8 @@ async function fail(session: Session, shown: Run, facts: FailureDetails): Promis
     throw new TestFailure('fail', {
       ...details,
       summary: isUnmetExpectation(shown)
-        ? `${rule.name}: ${violation.summary}.`
-        : `Broken at event ${details.events}: ${violation.summary}.`,
+        ? `${rule.name}: ${endSentence(violation.summary)}`
+        : `Broken at event ${details.events}: ${endSentence(violation.summary)}`,
       rule,
       violation: violation.summary,
       nodes: violation.nodes,

@@ -1,5 +1,6 @@
 import type { Run } from '../cluster/simulation.ts';
 import { explainStall } from '../localize/explain-stall.ts';
+import { endSentence } from './end-sentence.ts';
 import type { RunEnding } from './outcome.ts';
 
 /** Describes the violation or error that ended a run, or returns undefined if there was neither. */
@@ -10,7 +11,7 @@ export function endingOf({ trace, broken, error }: Pick<Run, 'trace' | 'broken' 
   const { got, expected, nodes, offendingEntry } = violation;
   const stall = explainStall({ trace, broken });
   return {
-    summary: `${violation.summary}.`,
+    summary: endSentence(violation.summary),
     rule,
     ...(got !== undefined && { got }),
     ...(expected !== undefined && { expected }),
