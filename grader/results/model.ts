@@ -243,7 +243,10 @@ export interface TaskResult {
   readonly failingLaterStep?: number;
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
   readonly isPlannedFailure?: true;
-  /** Set with `isPlannedFailure` if the learner may have attempted the trap's step. The report then doesn't call the failure planned. */
+  /**
+   * Set with `isPlannedFailure` if the learner may have attempted the trap's step. The report then doesn't call the
+   * failure planned.
+   */
   readonly mayBeAttempted?: true;
   /** For a learner's own reports, if an edit has broken a step that passed: the step that was current before. */
   readonly reachedStep?: number;
