@@ -1,6 +1,7 @@
 import { explainHistory, failedIn, operationsIn } from '../checkers/linearizability/index.ts';
 import type { Run } from '../cluster/simulation.ts';
 import { encode, type Json } from '../kernel/codec.ts';
+import { endSentence } from '../kernel/end-sentence.ts';
 import { attempt } from '../localize/attempt.ts';
 import type { Story } from '../localize/findings.ts';
 import type { RunFailure } from '../protocol/later-code.ts';
@@ -8,7 +9,6 @@ import { nodeFactoryOf, presentationOfTrace } from '../protocol/registry.ts';
 import { summarizeStall, summarizeRun } from '../transcript/narrate.ts';
 import { isNumberedEvent, isNumberedNodeEvent } from '../transcript/transcript.ts';
 import type { RunSetup } from '../protocol/stage.ts';
-import { endSentence } from './end-sentence.ts';
 import { describeExceededLimit } from './exceeded-limit.ts';
 import { explainStall, type Stall } from '../localize/explain-stall.ts';
 import { storyOf } from '../localize/events/key-events.ts';

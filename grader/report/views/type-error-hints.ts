@@ -1,3 +1,4 @@
+import { endSentence } from '../../harness/kernel/end-sentence.ts';
 import type { TaskResult, TypeDiagnostic } from '../../results/model.ts';
 import type { HintSequence } from './hints.ts';
 
@@ -39,15 +40,11 @@ export function hintsForTypeError(result: TaskResult): HintSequence | undefined 
   const { question, rule, change } = TYPE_ERROR_HINTS[kind];
   return {
     id: JSON.stringify([kind, functions, message.replaceAll(/\bline \d+/g, '')]),
-    hints: [`Look at line ${line}. ${question}`, rule, `On line ${line}, ${toSentence(message)} ${change}`],
+    hints: [`Look at line ${line}. ${question}`, rule, `On line ${line}, ${endSentence(message)} ${change}`],
     secondTitle: 'the rule',
     lastTitle: 'what to change',
     afterLastHint: [],
     above: ['A type error fits this failure.'],
     below: [],
   };
-}
-
-function toSentence(text: string): string {
-  return /[.?!]$/.test(text) ? text : `${text}.`;
 }

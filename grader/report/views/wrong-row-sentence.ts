@@ -1,3 +1,4 @@
+import { endSentence } from '../../harness/kernel/end-sentence.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
 import { describeDifference } from './difference.ts';
 
@@ -57,5 +58,5 @@ function toSentence(text: string, { path }: Failure): string {
   const [word = ''] = /^[a-z]+(?=[ ,])/.exec(text) ?? [];
   const isFunction = path?.calls.some(({ functions }) => functions.includes(word));
   const capitalized = word === '' || isFunction ? text : text.charAt(0).toUpperCase() + text.slice(1);
-  return /[.?!]$/.test(text) ? capitalized : `${capitalized}.`;
+  return endSentence(capitalized);
 }
