@@ -17,6 +17,7 @@ export function briefVariants(variants: readonly Variant[]): readonly Variant[] 
       const { kind, design, isInCheckpoint, isForFullCheck } = variant;
       if (kind === 'mix' || isForFullCheck) return [];
       if (kind === 'checkpoint') return upToNextStep(variant);
+      if (variant.isKillOnly) return variant;
       if ((kind !== 'unnamed-mutant' && kind !== 'mutant') || isDiagnosed(variant)) return variant;
       return isInCheckpoint && design !== 'reference' ? [] : asKillOnly(variant);
     }),

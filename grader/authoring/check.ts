@@ -224,12 +224,12 @@ function replacedPartProblems(name: string, { standIns = [] }: TaskResult): read
   );
 }
 
-function survivalProblems(name: string, { variant: { step }, result }: GradedVariant): readonly string[] {
-  return result.tests.some((test) => isFailed(test) && (step === undefined || test.step === step))
-    ? []
-    : [
-        `${name} survives: no test${step === undefined ? '' : ` of step ${step}`} fails. Add a row or scenario that detects it.`,
-      ];
+function survivalProblems(name: string, { variant: { step, killedBy }, result }: GradedVariant): readonly string[] {
+  if (result.tests.some((test) => isFailed(test) && (step === undefined || test.step === step))) return [];
+  const outcome = killedBy
+    ? `it passes ${killedBy.map((test) => `“${test}”`).join(' and ')}`
+    : `no test${step === undefined ? '' : ` of step ${step}`} fails`;
+  return [`${name} survives: ${outcome}. Add a row or scenario that detects it.`];
 }
 
 function diagnosisProblems(name: string, { variant, alone, withCode }: GradedVariant): readonly string[] {

@@ -53,6 +53,11 @@ export interface Mutant extends MutantBase {
 export interface UnnamedMutant extends MutantBase {
   /** A short description of the bug. */
   readonly about: string;
+  /**
+   * The names of the tests of which one must kill it. Only these run, up to the first failure, and not in a
+   * checkpoint. That makes many variants of one bug affordable.
+   */
+  readonly killedBy?: readonly string[];
 }
 
 /** Replaces a snippet that must occur in the code exactly once. Layout and comments may differ. */

@@ -30,6 +30,8 @@ export interface Variant {
   readonly about?: string;
   /** Marks a mutant that is graded only up to its first failing test, and not diagnosed. */
   readonly isKillOnly?: true;
+  /** See `UnnamedMutant.killedBy`. */
+  readonly killedBy?: readonly string[];
   /** See `Mutant.firstSuite`. */
   readonly firstSuite?: string | undefined;
   /** A checkpoint's step, or the step by which a mutant must fail. A mutant runs no later tests. */

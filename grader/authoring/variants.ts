@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import type { Task } from '../results/model.ts';
+import type { ManifestTest, Task } from '../results/model.ts';
 import { designsIn, REFERENCE } from '../workbook/designs-in.ts';
 import { pathIn } from '../support/path-in.ts';
 import { mutantName, type Mutant, type UnnamedMutant } from './mutant.ts';
@@ -47,7 +47,13 @@ export async function buildVariants(
   }
   const checkpoints = mistakes ? await loadCheckpoints(root, task).catch(messageOf) : null;
   if (typeof checkpoints === 'string') return { variants: [], problems: [checkpoints] };
-  const context = { root, designs, checkpoints: checkpoints?.sources ?? [], mistakes: mistakes ?? [] };
+  const context = {
+    root,
+    tests: task.manifest.tests,
+    designs,
+    checkpoints: checkpoints?.sources ?? [],
+    mistakes: mistakes ?? [],
+  };
   const mutants = await Promise.all(
     files.flatMap(({ file, mutants }) =>
       mutants
@@ -82,6 +88,7 @@ export async function buildVariants(
 
 async function writeVariant(task: Task, { code, ...variant }: DraftVariant, submission: string): Promise<Variant> {
   await writeFile(submission, code);
+  if (variant.killedBy) return { ...variant, task: { ...task, submission, selectedTests: variant.killedBy } };
   const { kind, step, isInCheckpoint } = variant;
   const lastStep = kind === 'checkpoint' ? Infinity : (step ?? Infinity);
   // The tests that a course adds were not written for the checkpoints.
@@ -94,6 +101,7 @@ async function writeVariant(task: Task, { code, ...variant }: DraftVariant, subm
 
 interface MutantContext {
   readonly root: string;
+  readonly tests: readonly ManifestTest[];
   readonly designs: ReadonlyMap<string, string>;
   /** Empty if the task has none. */
   readonly checkpoints: readonly string[];
@@ -102,7 +110,7 @@ interface MutantContext {
 
 /** Returns a mutant in its design and, if it fits, in its step's checkpoint. A string is a problem. */
 async function mutantVariants(
-  { root, designs, checkpoints, mistakes }: MutantContext,
+  { root, tests, designs, checkpoints, mistakes }: MutantContext,
   file: string,
   mutant: Mutant | UnnamedMutant,
 ): Promise<readonly (DraftVariant | string)[]> {
@@ -111,6 +119,12 @@ async function mutantVariants(
   if (source === undefined) return [`${file}: ${mutantName(mutant)}: there is no design ${design}.`];
   const mutated = await mutateDesign(root, source, mutant);
   if ('problem' in mutated) return [`${file}, in its edit of ${pathIn(root, source)}: ${mutated.problem}.`];
+  if ('about' in mutant && mutant.killedBy) {
+    const { about, killedBy } = mutant;
+    const unknown = killedBy.find((name) => !tests.some((test) => test.name === name));
+    if (unknown !== undefined) return [`${file}: ${about}: there is no test “${unknown}”. Use its name in task.json.`];
+    return [{ kind: 'unnamed-mutant', about, design, code: mutated.code, killedBy, isKillOnly: true }];
+  }
   const label: Pick<Variant, 'kind' | 'about' | 'planted'> =
     'about' in mutant
       ? { kind: 'unnamed-mutant', about: mutant.about }

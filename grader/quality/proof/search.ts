@@ -15,6 +15,8 @@ const FIRST_SEED = 80_000_000;
 export async function measureSearch({ root, task }: MeasurementContext): Promise<Tally<'bugs' | 'found'>> {
   const variants: Variant[] = [];
   for (const mutant of task.id === 'whole-raft' ? await readAllMutants(root, task.id) : []) {
+    // These are hundreds of variants of a few bugs.
+    if ('killedBy' in mutant) continue;
     const { design = REFERENCE } = mutant;
     const mutated = await applyMutant(readFileSync(designsIn(root, task.id)?.get(design) ?? '', 'utf8'), mutant);
     if ('problem' in mutated) throw new Error(mutated.problem);

@@ -99,6 +99,36 @@ test('--brief starts with a mutant’s firstSuite, and goes on if that passes', 
   });
 });
 
+test('a mutant with killedBy must fail one of those tests, although another would kill it', async () => {
+  writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
+  writeTemporarily(
+    `${task}/hidden/extra.test.ts`,
+    `import { raftRules, table, test } from '#harness/suite';
+    const row = { name: 'ours', calls: [{ call: 'majority', with: ['S1'] }], returns: 1, because: 'Why.' };
+    test('added', () => table({ rule: raftRules.commitment, rows: [row] }));`,
+  );
+  const mutants = [
+    ['0', 'added'],
+    ['1', 'added'],
+    ['2', 'addded'],
+  ].map(([replace, name]) => ({
+    about: `returns ${replace}`,
+    killedBy: [name],
+    edits: [{ find: 'Math.floor(servers.length / 2) + 1', replace }],
+  }));
+  writeTemporarily(OUR_MUTANTS, `export const mutants = ${JSON.stringify(mutants)};`);
+  const { out } = await grade('dev', 'check', 'one', '--jobs', '1', '--json');
+  expect(JSON.parse(out)).toMatchObject({
+    problems: [expect.stringContaining('returns 2: there is no test “addded”')],
+    tasks: [
+      {
+        problems: [expect.stringMatching(/returns 1.* survives: it passes “added”/)],
+        slips: [{ killedBy: ['extra'] }, { killedBy: [] }],
+      },
+    ],
+  });
+});
+
 test.each([
   ['warns of a mistake that no report would name', '', true],
   [
