@@ -1416,4 +1416,78 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'gives a follower its commit index as the read index before its no-op has committed',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [
+      {
+        find: 'Math.max(state.commitIndex, state.noOpIndex)',
+        replace: 'Math.max(state.commitIndex, isOwn ? state.noOpIndex : 0)',
+      },
+    ],
+  },
+  {
+    about: 'takes a follower’s read index when the round ends, but may not have committed its no-op by then',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [{ find: 'position: index }', replace: 'position: state.commitIndex }' }],
+  },
+  {
+    about: 'gives a follower a read index without confirming its leadership',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [
+      {
+        find: 'beginRound(state, ctx.request as RequestId, false, ctx); return undefined;',
+        replace: 'return { term: state.term, ok: true, position: Math.max(state.commitIndex, state.noOpIndex) };',
+      },
+    ],
+  },
+  {
+    about: 'takes the follower that asks for a read index for a majority',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [
+      {
+        find: '({ round }) => round <= confirmedRound',
+        replace:
+          '({ round, isOwn }) => round <= confirmedRound || (!isOwn && [...state.progress.values()].some((one) => one.round >= round))',
+      },
+    ],
+  },
+  {
+    about: 'serves a read as a follower before it has applied the read index',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [
+      {
+        find: 'index > state.lastApplied) continue',
+        replace: "(state.role === 'leader' && index > state.lastApplied)) continue",
+      },
+    ],
+  },
+  {
+    about: 'serves a read as a follower without asking the leader',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [
+      {
+        find: "else ctx.send(leaderId, { type: 'readIndex', term: state.term, client });",
+        replace: 'else setReadIndex(state, client, 0, ctx);',
+      },
+    ],
+  },
+  {
+    about: 'uses one read index for all waiting reads of a follower, also for those that came after it asked',
+    design: 'follower-reads',
+    killedBy: ['gives no wrong reply when the leader changes'],
+    edits: [
+      {
+        find: 'return setReadIndex(state, rpc.client, reply.position, ctx);',
+        replace:
+          'return [...state.reads.keys()].forEach((client) => setReadIndex(state, client, reply.position, ctx));',
+      },
+    ],
+  },
 ];

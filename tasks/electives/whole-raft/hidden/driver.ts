@@ -15,6 +15,9 @@ type ObservedRun = Parameters<Reactions>[0];
 export type Reaction = ReturnType<Reactions> extends Iterable<infer Item> ? Item : never;
 export type TraceEvent = ObservedRun['events'][number];
 
+/** An operation, and optionally the server that its client asks first. */
+type AddressedOperation = KvOperation & { readonly firstServer?: NodeId };
+
 /** A piece of a script. Run it with `yield*`. */
 export type Steps<Result = void> = Generator<Reaction, Result, undefined>;
 
@@ -267,7 +270,7 @@ export class Driver {
   }
 
   /** Requires a result, and repeats the operation as a new one after any other outcome. */
-  *requireResult(client: NodeId, operation: KvOperation): Steps {
+  *requireResult(client: NodeId, operation: AddressedOperation): Steps {
     const withinMs = this.#progressMs;
     const endMs = this.run.now() + withinMs;
     while (this.run.now() < endMs) {
@@ -333,7 +336,7 @@ export class Driver {
 
   // Requests.
 
-  *begin(client: NodeId, operation: KvOperation & { readonly firstServer?: NodeId }): Steps {
+  *begin(client: NodeId, operation: AddressedOperation): Steps {
     this.#begunCount++;
     yield { do: 'ask', node: client, message: operation };
   }
@@ -406,14 +409,14 @@ export class Driver {
    * Tries to make a follower the leader, whatever its timeouts, and returns at the moment when it wins. Leaves only the
    * links between it and each voter.
    */
-  *elect(server: NodeId, voters: readonly NodeId[]): Steps<boolean> {
+  *elect(server: NodeId, voters: readonly NodeId[], withinMs = ELECTION_MS): Steps<boolean> {
     const { term } = this.status(server);
     yield connect(...voters.map((voter) => [server, voter]));
     yield* this.inject('pause', voters);
     // The voters time out when they resume, so the server needs a lead of two terms.
     if (!this.usesPreVote) yield* this.waitFor(() => this.status(server).term >= term + 2, ELECTION_MS);
     yield* this.inject('resume', voters);
-    return (yield* this.waitFor(() => this.status(server).isLeader, ELECTION_MS)) === true;
+    return (yield* this.waitFor(() => this.status(server).isLeader, withinMs)) === true;
   }
 
   /** Gives a server that must not win the first chance to ask for votes. */

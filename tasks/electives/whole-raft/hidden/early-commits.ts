@@ -14,8 +14,11 @@ const SILENCE_MS = 1000;
 const BACKLOG_MS = 80;
 const MESSAGES_MAX = 20;
 
-/** Returns once the leader has applied an entry, or after `MESSAGES_MAX` messages. The remaining ones are lost. */
-function* replicateSingly(d: Driver, leader: NodeId, follower: NodeId): Steps {
+/**
+ * Returns once the leader has applied an entry, or after `MESSAGES_MAX` messages. The remaining ones are lost. A leader
+ * that works in ticks needs `pauseMs` to act on an answer before the next message arrives.
+ */
+function* replicateSingly(d: Driver, leader: NodeId, follower: NodeId, pauseMs = 0): Steps {
   const gate = new Gate();
   const { lastApplied } = d.status(leader);
   const isWaiting = (): boolean => d.status(leader).isLeader && d.status(leader).lastApplied === lastApplied;
@@ -27,6 +30,7 @@ function* replicateSingly(d: Driver, leader: NodeId, follower: NodeId): Steps {
     const startMs = d.run.now();
     yield { do: 'deliver', envelope };
     yield* d.waitFor(() => d.hasHeard(leader, follower, startMs + 1), ANSWER_MS);
+    if (pauseMs > 0) yield* d.waitFor(() => !isWaiting(), pauseMs);
     queue.push(...(yield* gate.take(leader, [follower], queue.length === 0 ? SILENCE_MS : 0)));
   }
   yield* gate.admit(() => true);
@@ -45,35 +49,68 @@ function* takeOver(d: Driver, leader: NodeId, group: readonly NodeId[]): Steps {
   yield* d.waitFor(() => d.status(successor).lastApplied >= lastApplied, ELECTION_MS);
 }
 
+/** Five servers, of which only `leader` and `witness` run. */
+type Roles = Readonly<Record<'old' | 'leader' | 'witness' | 'voter' | 'absent', NodeId>>;
+
+/** A new leader and its witness get `count` uncommitted entries of the old leader, and then one that conflicts with its next. */
+function* shareEntries(d: Driver, count: number): Steps<Roles | undefined> {
+  const old = yield* d.requireCommit(d.servers, 0);
+  const [leader, witness, voter, absent] = d.except(old) as [NodeId, NodeId, NodeId, NodeId];
+  yield connect([old, leader]);
+  yield* d.inject('pause', [witness, voter, absent]);
+  yield* d.submit(old, count);
+  yield wait(BACKLOG_MS);
+  yield connect();
+  yield* d.submit(old, 3);
+  yield wait(ANSWER_MS);
+  yield* d.inject('pause', [old]);
+  if (!d.assume('the follower with the entries was elected', yield* d.elect(leader, [witness, voter])))
+    return undefined;
+  yield connect([leader, witness]);
+  yield* d.inject('pause', [voter]);
+  yield* d.submit(leader);
+  yield wait(BACKLOG_MS);
+  return { old, leader, witness, voter, absent };
+}
+
+/** The old leader completes the majority. */
+function* repairSingly(d: Driver, { old, leader, witness, voter, absent }: Roles, pauseMs = 0): Steps {
+  yield connect([leader, witness], [leader, old]);
+  yield* d.inject('resume', [old]);
+  yield* replicateSingly(d, leader, old, pauseMs);
+  yield* takeOver(d, leader, [old, voter, absent]);
+}
+
 /** If the shared entries fill a message, the follower accepts one that ends before its conflicting entries. */
 export function conflictAfterSharedEntries(count: number): Scenario {
   const name = `a new leader needs a follower that has ${count} of its uncommitted entries, followed by conflicting ones`;
   return scripted(name, { ...fastCluster, servers: 5 }, function* (d) {
-    const old = yield* d.requireCommit(d.servers, 0);
-    const [leader, witness, voter, absent] = d.except(old) as [NodeId, NodeId, NodeId, NodeId];
-    yield connect([old, leader]);
-    yield* d.inject('pause', [witness, voter, absent]);
-    yield* d.submit(old, count);
-    yield wait(BACKLOG_MS);
-    yield connect();
-    yield* d.submit(old, 3);
-    yield wait(ANSWER_MS);
-    yield* d.inject('pause', [old]);
-    if (!d.assume('the follower with the entries was elected', yield* d.elect(leader, [witness, voter]))) return;
+    const roles = yield* shareEntries(d, count);
+    if (roles) yield* repairSingly(d, roles);
+  });
+}
+
+/** Without pipelining, only a leader whose first message lies beyond the conflict backs up over the shared entries. */
+export function conflictTwoTermsAgo(count: number): Scenario {
+  const name = `a leader needs a follower that has ${count} of its uncommitted entries, and conflicting ones from two terms ago`;
+  return scripted(name, { ...fastCluster, servers: 5 }, function* (d) {
+    const roles = yield* shareEntries(d, count);
+    if (!roles) return;
+    const { leader: witness, witness: leader, voter, absent } = roles;
+    yield* d.inject('pause', [witness]);
+    if (!d.assume('a third leader was elected', yield* d.elect(leader, [voter, absent]))) return;
     yield connect([leader, witness]);
-    yield* d.inject('pause', [voter]);
+    yield* d.inject('pause', [voter, absent]);
+    yield* d.inject('resume', [witness]);
     yield* d.submit(leader);
     yield wait(BACKLOG_MS);
-    yield connect([leader, witness], [leader, old]);
-    yield* d.inject('resume', [old]);
-    yield* replicateSingly(d, leader, old);
-    yield* takeOver(d, leader, [old, voter, absent]);
+    yield* repairSingly(d, { ...roles, leader, witness }, ANSWER_MS);
   });
 }
 
 /** If the old entries fill a message, the follower acknowledges some of them before it has the leader's no-op. */
-export function figure8Singly(count: number): Scenario {
-  const name = `Figure 8: a leader returns with ${count} uncommitted entries, and its messages arrive one at a time`;
+export function figure8Singly(count: number, pauseMs = 0): Scenario {
+  const name = `Figure 8: a leader returns with ${count} uncommitted entries, and its messages arrive one at a time${pauseMs > 0 ? ', with pauses' : ''}`;
   return scripted(name, { ...fastCluster, tags: ['figure-8'] }, function* (d) {
     const first = yield* d.requireCommit(d.servers, 0);
     yield connect(d.except(first));
@@ -85,7 +122,7 @@ export function figure8Singly(count: number): Scenario {
     yield* d.submit(second);
     const leadsAgain = (): boolean => d.status(first).isLeader && d.status(first).term > term;
     if (!d.assume('the first leader was elected again', yield* d.waitFor(leadsAgain, ELECTION_MS))) return;
-    yield* replicateSingly(d, first, third);
+    yield* replicateSingly(d, first, third, pauseMs);
     yield* takeOver(d, first, [second, third]);
   });
 }

@@ -2,6 +2,7 @@ import { connect, heal, hold, note, raftRules, release, test, wait, wrong, type 
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS } from './driver.ts';
 import { keptVotes } from './kept-votes.ts';
+import { crossingRequests, voteAfterSecondPreVote } from './late-votes.ts';
 import { runAll, runConfigurations, scripted } from './scenario.ts';
 import { electionSpace } from './spaces.ts';
 import { twoCandidates, waitForWin } from './votes.ts';
@@ -14,6 +15,11 @@ const lateStart = scripted('S1 joins after the others have elected a leader', {}
   yield* d.requireLeader(d.except('S1'));
   yield* d.inject('resume', ['S1']);
   yield* d.requireStableLeader();
+});
+
+/** With pre-vote, a follower's needless timeout deposes the leader only if it coincides with another's. */
+const longTerm = scripted('3 servers without faults, for 20 seconds', constantDelays, function* (d) {
+  yield* d.requireStableLeader(d.servers, 20_000);
 });
 
 test('elects a leader and keeps it while nothing fails', () =>
@@ -29,6 +35,7 @@ test('elects a leader and keeps it while nothing fails', () =>
       ),
     ),
     lateStart,
+    longTerm,
   ));
 
 const leaderCutOff = scripted('the leader is cut off and returns, three times', {}, function* (d) {
@@ -201,6 +208,8 @@ test('needs one vote each from a majority, in the current term', async () => {
     keptVotes('may begin a pre-vote', 'reach the winner'),
     keptVotes('leave the winner without answers'),
   );
+  await runAll(1, voteAfterSecondPreVote);
+  await runAll(3, crossingRequests);
 });
 
 const eachCutOff = scripted('each server is cut off in turn', {}, function* (d) {

@@ -12,15 +12,19 @@ export const fastCluster = {
 
 /** Long enough in a `fastCluster` for an answer, also from a server that works in ticks. */
 export const ANSWER_MS = 25;
+/** Longer than the time between two heartbeats. */
+export const CONTACT_MS = 300;
+/** Longer than the election timeout of a design that meets the lesson's deadlines. */
+export const TIMEOUT_MS = 4000;
 
 /** Withholds messages as they arrive, so that a script can deliver single ones, late or repeatedly. */
 export class Gate {
   #withheld: Envelope[] = [];
 
   /** From now on, withholds the messages and replies for which `isOpen` is false. */
-  *admit(isOpen: (from: NodeId, to: NodeId) => boolean): Steps {
+  *admit(isOpen: (from: NodeId, to: NodeId, envelope: Envelope) => boolean): Steps {
     const admits = (envelope: Envelope): boolean => {
-      if (isOpen(envelope.from, envelope.to)) return true;
+      if (isOpen(envelope.from, envelope.to, envelope)) return true;
       this.#withheld.push(envelope);
       return false;
     };
@@ -51,8 +55,8 @@ export class Gate {
   }
 
   /** Delivers the messages, and leaves time for the answers. */
-  *deliver(envelopes: readonly Envelope[]): Steps {
+  *deliver(envelopes: readonly Envelope[], thenMs = ANSWER_MS): Steps {
     for (const envelope of envelopes) yield { do: 'deliver', envelope };
-    yield wait(ANSWER_MS);
+    yield wait(thenMs);
   }
 }

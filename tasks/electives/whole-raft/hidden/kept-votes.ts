@@ -6,12 +6,10 @@
 import { wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
-import { ANSWER_MS, fastCluster, Gate, type Envelope } from './gate.ts';
+import { ANSWER_MS, fastCluster, Gate, TIMEOUT_MS, type Envelope } from './gate.ts';
 import { largeValue, scripted, WRITES_PER_SNAPSHOT } from './scenario.ts';
 
 const VOTERS: readonly NodeId[] = ['S4', 'S5'];
-/** Longer than the election timeout of a design that meets the lesson's deadlines. */
-const TIMEOUT_MS = 4000;
 /** A leader with CheckQuorum usually steps down within this time. */
 const RESIGNATION_MS = 1000;
 

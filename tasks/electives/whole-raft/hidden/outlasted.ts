@@ -1,15 +1,13 @@
 import { connect, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Reaction } from './driver.ts';
-import { ANSWER_MS, fastCluster } from './gate.ts';
+import { ANSWER_MS, CONTACT_MS, fastCluster } from './gate.ts';
 import { scripted } from './scenario.ts';
 
 type Selector = NonNullable<Extract<Reaction, { do: 'withhold' }>['selects']>;
 
 /** More than the entries that replace them, so that the last one's index ends up in the leader's new term. */
 const LOST_ENTRIES = 8;
-/** Longer than the time between two heartbeats. */
-const CONTACT_MS = 300;
 
 /**
  * A follower's acknowledgement waits for a write or a timer until its leader has lost the entries and leads again.

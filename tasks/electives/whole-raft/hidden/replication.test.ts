@@ -2,8 +2,11 @@ import { connect, heal, hold, note, raftRules, simulateAll, test, wait, wrong, t
 import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
-import { conflictAfterSharedEntries, figure8Singly } from './early-commits.ts';
+import { conflictAfterSharedEntries, conflictTwoTermsAgo, figure8Singly } from './early-commits.ts';
+import { ANSWER_MS, CONTACT_MS, fastCluster } from './gate.ts';
+import { requestOfEarlierTerm } from './late-votes.ts';
 import { changingMajorities } from './majorities.ts';
+import { partialMatch } from './partial-match.ts';
 import { cas, read, runAll, runConfigurations, scripted, withoutRetries, write } from './scenario.ts';
 import { replicationSizes } from './sizes.ts';
 import { LEADER_FAULTS, replicationSpace } from './spaces.ts';
@@ -146,6 +149,22 @@ const longerLog = scripted(
   },
 );
 
+/** Conflicting entries that stay at the end of a log give it an earlier last term, so its server votes too readily. */
+const longConflict = scripted(
+  'a follower with many conflicting entries helps to commit a few new ones, and then votes',
+  fastCluster,
+  function* (d) {
+    const old = yield* d.requireCommit(d.servers, 0);
+    yield connect(d.except(old));
+    yield* d.submit(old, 8);
+    const second = yield* d.requireCommit(d.except(old), 1);
+    yield connect([old, second]);
+    yield* d.requireCommit([old, second], 2);
+    yield connect(d.except(second));
+    yield* d.requireCommit(d.except(second), 3);
+  },
+);
+
 test('repairs the logs of servers that were cut off', async () => {
   await runAll(2, missedEntries(4));
   await runAll(
@@ -160,6 +179,7 @@ test('repairs the logs of servers that were cut off', async () => {
   await runAll(1, partlyReplicatedTwoTermsAgo);
   await runAll(1, ...[4, 20, 130].map(conflictAfterSharedEntries));
   await simulateAll(sizedRuns(replicationSizes));
+  await runAll(1, partialMatch, conflictTwoTermsAgo(130), longConflict);
 });
 
 const shortLog = scripted(
@@ -243,7 +263,7 @@ function figure8(oldEntries: number): Scenario {
 
 test('does not commit an entry of an earlier term by counting its copies', async () => {
   await runAll(2, ...[2, 12, 70].map(figure8));
-  await runAll(1, figure8Singly(130));
+  await runAll(1, figure8Singly(130), figure8Singly(130, ANSWER_MS));
 });
 
 const lateRequests = scripted(
@@ -389,6 +409,36 @@ const overwrittenAcknowledgements = (replies: 'late' | 'prompt'): Scenario =>
     },
   );
 
+/**
+ * The replies flow until the follower has many entries, so this also works with one entry per message. The leader's
+ * nextIndex for it then lies beyond the log with which it leads again.
+ */
+const outdatedProgress = scripted(
+  'a leader loses entries that a follower has acknowledged, leads again, and must repair that follower’s log',
+  { ...fastCluster, servers: 5, tags: ['replies-of-earlier-term'] },
+  function* (d) {
+    const leader = yield* d.requireCommit(d.servers, 1);
+    const [partner, ...majority] = d.except(leader) as [NodeId, ...NodeId[]];
+    yield connect([leader, partner], majority);
+    yield* d.submit(leader, 8);
+    yield wait(CONTACT_MS / 2);
+    yield* hold([partner], [leader]);
+    const second = yield* d.requireCommit(majority, 2);
+    yield* d.inject('pause', [partner]);
+    yield connect(d.except(partner));
+    const hasCaughtUp = (): boolean => d.status(leader).lastApplied >= d.status(second).lastApplied;
+    yield* d.waitFor(hasCaughtUp, ELECTION_MS);
+    const [witness, voter] = d.except(leader, partner, second) as [NodeId, NodeId];
+    if (!d.assume('the first leader was elected again', yield* d.elect(leader, [witness, voter]))) return;
+    yield connect([leader, partner, witness]);
+    yield* d.submit(leader);
+    yield* d.deliverHeld('oldest-first');
+    yield wait(2 * ANSWER_MS);
+    yield* d.inject('resume', [partner]);
+    yield* d.requireCaughtUp([leader, partner, witness]);
+  },
+);
+
 /** No follower is behind, so only a leader that answers every reply with a request exceeds the limits on messages. */
 const idleWithDuplicates = scripted(
   'half of the messages arrive twice while the cluster is idle',
@@ -404,6 +454,7 @@ test('is not misled by late and duplicated messages', async () => {
   await runAll(1, repliesOfEarlierTerm, duplicatedReplies, lateRejections, overwrittenAcknowledgements('late'));
   await runAll(1, overwrittenAcknowledgements('prompt'));
   await runAll(1, idleWithDuplicates);
+  await runAll(2, outdatedProgress, requestOfEarlierTerm);
 });
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {

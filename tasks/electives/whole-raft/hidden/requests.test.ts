@@ -27,7 +27,8 @@ import {
 } from './scenario.ts';
 import { retrySizes } from './sizes.ts';
 import { LEADER_FAULTS, requestSpace } from './spaces.ts';
-import { runSearches } from './search.ts';
+import { runFollowerReadSearch, runSearches } from './search.ts';
+import { readsAfterElection, readsAroundWrite, readsAtLaggingFollower, readsInMinority } from './stale-reads.ts';
 
 const retryWhilePending = scripted(
   'a client retries while its first attempt is still uncommitted',
@@ -235,6 +236,9 @@ test('gives no wrong reply when the leader changes', async () => {
     pendingAtFormerLeader('committed'),
   );
   await runAll(1, readInMinority);
+  await runAll(2, readsAfterElection, readsAtLaggingFollower, readsAroundWrite);
+  await runAll(1, readsInMinority('cut off'), readsInMinority('paused'));
+  await runFollowerReadSearch(4);
 });
 
 test('stays linearizable with retries under crashes and partitions', async () => {

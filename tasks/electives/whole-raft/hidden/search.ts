@@ -33,6 +33,26 @@ export function runFocusedSearch(latest: Feature, focus: Focus, seeds: number, s
   return runScenarios(latest, [searchUpTo(latest, servers, focus)], seeds);
 }
 
+/** Whenever it asks a leader for a read, it also asks another server. */
+export function runFollowerReadSearch(seeds: number): Promise<void> {
+  const { name, search, ...scenario } = searchUpTo('replication', 3);
+  const readingTwice: Scenario['search'] = (run) => {
+    const target = search(run);
+    return {
+      ...target,
+      *read(leader) {
+        for (const server of [leader, run.random.pick(run.servers.filter((other) => other !== leader))])
+          yield* target.read?.(server) ?? [];
+      },
+    };
+  };
+  return runScenarios(
+    'replication',
+    [{ ...scenario, name: `${name}, and clients also read from followers`, search: readingTwice }],
+    seeds,
+  );
+}
+
 function runScenarios(latest: Feature, scenarios: readonly Scenario[], seeds: number): Promise<void> {
   const hasDisks = FEATURES.indexOf(latest) >= FEATURES.indexOf('crashes');
   return simulateAll({
@@ -45,7 +65,7 @@ function runScenarios(latest: Feature, scenarios: readonly Scenario[], seeds: nu
   });
 }
 
-function searchUpTo(latest: Feature, servers: number, focus?: Focus): Scenario {
+function searchUpTo(latest: Feature, servers: number, focus?: Focus): Scenario & Required<Pick<Scenario, 'search'>> {
   const has = (feature: Feature): boolean => FEATURES.indexOf(feature) <= FEATURES.indexOf(latest);
   return {
     name: focus

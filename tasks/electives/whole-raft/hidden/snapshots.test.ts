@@ -2,7 +2,9 @@ import { connect, heal, hold, note, release, simulateAll, test, wait, wrong, typ
 import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import type { Driver, Steps } from './driver.ts';
+import { ANSWER_MS } from './gate.ts';
 import { keptVotes } from './kept-votes.ts';
+import { snapshotBehindLog, snapshotInLaterTerm, snapshotOfEarlierTerm } from './late-snapshots.ts';
 import { changingMajorities, unevenFollowers } from './majorities.ts';
 import { lostReplies } from './retries.ts';
 import {
@@ -20,6 +22,7 @@ import { measureScorecard } from './scorecard.ts';
 import { snapshotSizes } from './sizes.ts';
 import { LEADER_FAULTS, SENDER_REBOOTS, snapshotSpace } from './spaces.ts';
 import {
+  duplicatedTransfer,
   followerAhead,
   interruptedTransfer,
   overtakenSnapshot,
@@ -210,6 +213,8 @@ test('recovers and catches up from snapshots', async () => {
     keptVotes('get a snapshot', 'restart'),
   );
   await simulateAll(sizedRuns(snapshotSizes));
+  await runAll(1, snapshotBehindLog(1), snapshotBehindLog(2), snapshotOfEarlierTerm, snapshotInLaterTerm);
+  await runAll(1, duplicatedTransfer, interruptedTransfer('loses its leader', ANSWER_MS));
 });
 
 test('stays linearizable with snapshots under crashes and partitions', async () => {

@@ -3,6 +3,7 @@ import { connect, heal, hold, note, wait, type Scenario } from '#harness/suite';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { CheckedLoad } from './checked-load.ts';
 import type { Driver, Steps } from './driver.ts';
+import { ANSWER_MS } from './gate.ts';
 import { lostReplies } from './retries.ts';
 import { cas, finalPhase, scripted, write, WRITES_PER_SNAPSHOT } from './scenario.ts';
 
@@ -104,10 +105,14 @@ export const overtakenSnapshot = scripted(
   },
 );
 
-/** Keeps a follower down until the leader has taken a snapshot, and restarts it. */
-function* missSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, follower: NodeId): Steps {
+/**
+ * Keeps a follower down until the leader has taken a snapshot, and restarts it. Without `pauseMs`, entries that are
+ * still on their way may arrive before the snapshot.
+ */
+function* missSnapshot(d: Driver, load: CheckedLoad, leader: NodeId, follower: NodeId, pauseMs = 0): Steps {
   yield* d.inject('crash', [follower]);
   yield* fillUntilSnapshot(d, load, leader, 4);
+  if (pauseMs > 0) yield wait(pauseMs);
   yield* d.inject('restart', [follower]);
 }
 
@@ -135,15 +140,28 @@ export function repeatedTransfer(
   });
 }
 
+/** A design that sends its snapshot in chunks gets the first one again before the second. */
+export const duplicatedTransfer = scripted('the first message of a snapshot arrives twice', {}, function* (d) {
+  const load = new CheckedLoad(d, 'large');
+  const leader = yield* load.requireCommit(d.servers);
+  const [follower] = d.except(leader) as [NodeId];
+  yield* missSnapshot(d, load, leader, follower, ANSWER_MS);
+  yield* d.keepDuplicates([leader], [follower]);
+  d.assume('a snapshot arrived', yield* d.waitForLargeMessage(follower, TRANSFER_MS));
+  yield* d.deliverHeld('oldest-first');
+  yield* load.submit(leader);
+  yield* d.requireCaughtUp();
+});
+
 /** The snapshots hold a falsy value and a session, which the follower must have afterwards. */
-export function interruptedTransfer(fault: 'is cut off' | 'loses its leader'): Scenario {
-  const name = `a follower ${fault} as a snapshot arrives, and then needs a later snapshot`;
+export function interruptedTransfer(fault: 'is cut off' | 'loses its leader', pauseMs = 0): Scenario {
+  const name = `a follower ${fault} as ${pauseMs > 0 ? 'the start of ' : ''}a snapshot arrives, and then needs a later snapshot`;
   return scripted(name, finalPhase, function* (d) {
     const load = new CheckedLoad(d, 'large');
     let leader = yield* load.requireCommit(d.servers);
     const [follower] = d.except(leader) as [NodeId];
     const others = d.except(follower);
-    yield* missSnapshot(d, load, leader, follower);
+    yield* missSnapshot(d, load, leader, follower, pauseMs);
     yield* d.keepDuplicates([follower], others);
     d.assume('a snapshot arrived', yield* d.waitForLargeMessage(follower, TRANSFER_MS));
     yield connect(others);
