@@ -7,6 +7,7 @@ const LONG_TESTS: readonly string[] = [
   'grader/web/build/site/task-page.slow.test.ts',
   'grader/web/build/site/same-results.slow.test.ts',
   'grader/web/build/site/storage.slow.test.ts',
+  'grader/protocols/whole-raft/paper-rules.slow.test.ts',
   'grader/runner/printing.slow.test.ts',
   'grader/quality/lessons/walk.slow.test.ts',
   'grader/legacy/unused-by-shipped-tasks.slow.test.ts',
