@@ -92,7 +92,10 @@ function nextFor(row: TaskRow, result: TaskResult | undefined, root: string): Ne
   const grade = view?.isReference
     ? { command: `npx grade ${view.rerunArguments}`, does: 'grade it again' }
     : { command: `npx grade watch ${row.id}`, does: 'grade it whenever you save' };
-  if (view?.problem) return { sentence: `Next: make ${row.file} load.`, location: row.file, commands: [grade] };
+  if (view?.problem) {
+    const sentence = result?.problem?.kind === 'missing' ? `Next: write ${row.file}.` : `Next: make ${row.file} load.`;
+    return { sentence, location: row.file, commands: [grade] };
+  }
   if (view?.planned)
     return {
       sentence: 'Next: read the step, and extend your code.',

@@ -240,7 +240,8 @@ function problemOf({ file, problem }: TaskResult): ProblemView | null {
       .split('\n')
       .filter((line) => line !== '')
       .map(escapeText),
-    conclusion: `No test was run: ${escapeText(file)} can't be loaded.`,
+    conclusion:
+      problem.kind === 'missing' ? 'No test was run.' : `No test was run: ${escapeText(file)} can't be loaded.`,
   };
 }
 
