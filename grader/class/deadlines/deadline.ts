@@ -4,19 +4,12 @@ import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTim
 import type { Attempt } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
+import type { LatePolicy } from './late-policy.ts';
 import { looksLikeDate } from './unread-dates.ts';
 
-export interface Deadline {
-  /** ISO time with offset. Work submitted at exactly this second is on time. */
-  readonly due: string;
-  /** The default time zone for submission times and extensions. */
-  readonly zone: string;
+export interface Deadline extends LatePolicy {
   /** The zone was given with `--zone`, so a new due time doesn't replace it. */
   readonly isZoneExplicit: boolean;
-  /** Percent of the points lost per started day; null if late work is not graded. */
-  readonly latePenalty: number | null;
-  /** Work submitted up to this long after its due time is punctual. Later work is late from the due time. */
-  readonly graceMinutes?: number;
   /** Extensions granted by regrading one submission with a later `--due`, as opposed to those listed in a file. */
   readonly extensions: readonly { readonly submission: string; readonly due: string }[];
   /** Penalties set by regrading one submission with another `--late-penalty`. */
@@ -72,7 +65,7 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
     ...(entrant.holds ?? []),
     ...(isLate ? unreadCells.map(holds.possibleExtension) : []),
     ...(isLate ? context.unclearExtensions.filter(mayMatter).map(holds.unclearExtension) : []),
-    // These attempts are not read, so it is unknown whether they matter.
+    // These attempts are not graded, so it is unknown whether they matter.
     ...timed.flatMap((attempt) => (attempts.includes(attempt) ? [] : (attempt.hold ?? []))),
   ];
   const tooLate = attempts.length === 0 ? timed[0]?.timing : undefined;
@@ -89,6 +82,7 @@ export function applyDeadline(entrant: Entrant, deadline: Deadline | undefined, 
     due: own.due,
     ...(doubts.length > 0 && { holds: doubts }),
     ...(tooLate && { tooLate }),
+    ...(isLate && { lateWork: { deadline: own, leftOut: timed.filter((one) => !attempts.includes(one)) } }),
   };
 }
 
@@ -182,14 +176,14 @@ function later(a: string, b: string): string {
   return Date.parse(b) > Date.parse(a) ? b : a;
 }
 
-function countedAttempts(attempts: readonly Attempt[], latePenalty: number | null): readonly Attempt[] {
+export function countedAttempts(attempts: readonly Attempt[], latePenalty: number | null): readonly Attempt[] {
   if (latePenalty === null) return attempts.filter(({ timing }) => !timing?.secondsLate);
   // An attempt that can earn nothing must not replace an earlier one.
   const earning = attempts.filter(({ timing }) => timing?.penaltyPercent !== 100);
   return earning.length > 0 ? earning : attempts;
 }
 
-function withTiming(attempt: Attempt, deadline: Deadline | undefined): Attempt {
+export function withTiming(attempt: Attempt, deadline: LatePolicy | undefined): Attempt {
   const at = attempt.time === null ? null : tryParseTime(attempt.time, deadline?.zone);
   if (!at) return attempt;
   if (!deadline) {

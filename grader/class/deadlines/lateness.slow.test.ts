@@ -123,10 +123,12 @@ test.each(['canvas', 'blackboard'] as const)(
   async (system) => {
     const seen = new Set<Outcome>();
     for (const runs of fc.sample(fc.tuple(anyRun, anyRun, anyRun), { seed: 1, numRuns: 10, unbiased: true })) {
-      const out = scratchFolder();
+      let out = scratchFolder();
       let earlier: readonly Student[] = [];
       for (const { students: drawn, keepsFiles, ...options } of runs) {
         const rules = { system, ...options };
+        // The model has no memory of attempts that have left the download.
+        if (!keepsFiles) out = scratchFolder();
         const kept = keepsFiles ? earlier : [];
         const students = drawn.map((one, i) => ({ ...one, uploads: (kept[i] ?? one).uploads }));
         const outcomes = await gradeInto(out, students, rules);

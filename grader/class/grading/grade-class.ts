@@ -7,17 +7,10 @@ import type { RunResult, Task, TaskResult, TestResult } from '../../results/mode
 import type { RunListener } from '../../runner/parent/round.ts';
 import { fingerprintResult } from '../storage/fingerprint.ts';
 import { currentGrader, type GraderVersion } from '../storage/grader-version.ts';
-import { inferTimedCode, withFirstCode } from '../deadlines/timed-code.ts';
-import {
-  hasSameAuthors,
-  readAllStored,
-  removeStored,
-  writeStored,
-  type StoredSubmission,
-  type StoredTask,
-} from '../storage/stored.ts';
-import { createSearchScope, readSubmission } from '../uploads/read-submission.ts';
+import { readAllStored, removeStored, writeStored, type StoredSubmission, type StoredTask } from '../storage/stored.ts';
+import { createSearchScope } from '../uploads/read-submission.ts';
 import type { SearchScope } from '../uploads/find-copies.ts';
+import { readWithHistory } from './read-with-history.ts';
 import { settleSubmission, settleUntested, type Outcomes } from './settle-submission.ts';
 import type { Entrant } from '../uploads/download.ts';
 import { Stopwatch } from './stopwatch.ts';
@@ -193,7 +186,9 @@ export async function gradeClass(
   const graderErrors = new Map([...failedJobs].flatMap(([{ owners }, why]) => [...owners].map((one) => [one, why])));
   // A result from an earlier run may be for a file that has since been replaced.
   for (const { id, settleWithoutTests } of graderErrors.keys())
-    await (request.hasManualMark?.(id) ? writeStored(root, out, settleWithoutTests()) : removeStored(out, id));
+    await (request.hasManualMark?.(id)
+      ? writeStored(root, out, settleWithoutTests())
+      : removeStored(out, settleWithoutTests()));
   return [...graderErrors].map(([{ id }, why]) => ({ id, why }));
 }
 
@@ -221,12 +216,12 @@ async function openSubmission(
   { jobs, results }: GradingState,
 ): Promise<PendingSubmission> {
   const { id } = entrant;
-  const submission = await readSubmission(entrant, scope, chosen);
-  const attempted = submission.tasks.map(({ task }) => task.id).filter((task) => chosen.includes(task));
   const earlier = await (readEarlier?.(id) ?? readAllStored(out, [id]));
   for (const { print, result } of earlier.flatMap(({ tasks }) => tasks)) results.set(print, result);
   const compared = earlier.flatMap((stored) => stored.compared ?? []);
   const history = (await readHistory?.(id)) ?? earlier;
+  const submission = await readWithHistory(entrant, { scope, assigned: chosen, options, history });
+  const attempted = submission.tasks.map(({ task }) => task.id).filter((task) => chosen.includes(task));
 
   const settleWith = (
     fingerprints: ReadonlyMap<string, string>,
@@ -248,17 +243,12 @@ async function openSubmission(
       const points = compared.find((other) => other.print === print)?.points ?? resultOf(task)?.result.points;
       return points === undefined ? undefined : { print, points };
     };
-    const counted: Task[] = [];
-    const countedResultOf: Outcomes['resultOf'] = (task) => {
-      counted.push(task);
-      return resultOf(task);
-    };
-    const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf: countedResultOf });
-    return settled && { ...(gradedBy && { gradedBy }), ...withHistory(settled, history, counted, options) };
+    const settled = settleSubmission(entrant, submission, chosen, { pointsOf, resultOf });
+    return settled && { ...(gradedBy && { gradedBy }), ...settled };
   };
   const settleWithoutTests = (): StoredSubmission => ({
     gradedBy: currentGrader,
-    ...withHistory(settleUntested(entrant, submission, chosen, holds.untested()), history, [], options),
+    ...settleUntested(entrant, submission, chosen, holds.untested()),
   });
   for (const stored of earlier) {
     const kept = keptFingerprints && settleWith(await keptFingerprints(stored), stored.gradedBy);
@@ -276,24 +266,6 @@ async function openSubmission(
     settleWithoutTests,
   };
   return pending;
-}
-
-/** Keeps the code that each submission time first came with. `counted` are the graded tasks, with their code. */
-function withHistory(
-  current: StoredSubmission,
-  history: readonly StoredSubmission[],
-  counted: readonly Task[],
-  options: SuiteOptions,
-): StoredSubmission {
-  const earlierCode = history
-    .filter((earlier) => hasSameAuthors(earlier, current))
-    .flatMap((earlier) => {
-      const prints = [...earlier.tasks, ...(earlier.compared ?? [])].map(({ print }) => print);
-      const isSameText = ({ result, suites }: StoredTask): boolean =>
-        counted.some((task) => task.id === result.task && prints.includes(fingerprintResult(task, suites, options)));
-      return earlier.timedCode ?? inferTimedCode(earlier, current, isSameText);
-    });
-  return withFirstCode(current, earlierCode);
 }
 
 /** Adds the likely mistakes and the diagrams of failing runs. */

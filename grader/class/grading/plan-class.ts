@@ -9,7 +9,7 @@ import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { holds, type RosterCell } from '../marking/holds.ts';
 import { indexPeople } from '../roster/people-index.ts';
-import { describePerson, identifiers, readPeople, type Person } from '../roster/people.ts';
+import { describePerson, identifiers, isInstructorTimeColumn, readPeople, type Person } from '../roster/people.ts';
 import { readExtensions, type PersonalDates } from '../deadlines/read-extensions.ts';
 import { describeDateReadings, onlyReadingOf, readingsOf, withDateReadings } from '../deadlines/roster-dates.ts';
 import { exportingSystem, findColumns } from '../roster/roster-table.ts';
@@ -150,7 +150,13 @@ function withAuthors(entrant: Entrant, authors: readonly Person[], zone: string 
     // The roster has only the time of the last attempt.
     if (hasLateAttempt && !attempt.isLate) return attempt;
     const time = chooseTime(attempt.time, inRoster, zone);
-    return { ...attempt, time, ...(cell?.readings && time === cell.text && { unclearTime: cell }) };
+    const isTimeEntered = cell !== undefined && time !== attempt.time && isInstructorTimeColumn(cell);
+    return {
+      ...attempt,
+      time,
+      ...(isTimeEntered && { isTimeEntered }),
+      ...(cell?.readings && time === cell.text && { unclearTime: cell }),
+    };
   });
   const isTimeFromRoster = attempts.some((attempt, i) => attempt.time !== entrant.attempts[i]?.time);
   return {

@@ -1,14 +1,15 @@
-import type { LoadProblem, Task } from '../../results/model.ts';
-import { missingFileProblem } from '../../runner/source/read-source.ts';
-import { taskFolder } from '../../workbook/task-folders.ts';
+import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { chooseVersion, type Choice, type GradedVersion } from './choose-version.ts';
-import { listTimedCode } from '../deadlines/timed-code.ts';
+import { checkEarlierTimes, describeEarlierTimes } from '../deadlines/earlier-times.ts';
+import { withCountedHashes } from '../deadlines/timed-code.ts';
 import type { Entrant } from '../uploads/download.ts';
 import { fingerprintEntrant } from '../storage/fingerprint.ts';
 import { outweighsUnsearched } from './harmless-doubts.ts';
 import type { Hold } from '../marking/holds.ts';
-import type { Submission, SubmittedTask } from '../uploads/read-submission.ts';
+import type { SubmittedTask } from '../uploads/read-submission.ts';
+import type { TimedSubmission } from './read-with-history.ts';
+import { withSources } from './with-sources.ts';
 import type { ComparedVersion, StoredSubmission, StoredTask } from '../storage/stored.ts';
 
 /** Looks up the outcome of a task with submitted code. Returns undefined, and schedules it, if it isn't graded yet. */
@@ -23,7 +24,7 @@ export interface Outcomes {
  */
 export function settleSubmission(
   entrant: Entrant,
-  submission: Submission,
+  submission: TimedSubmission,
   assigned: readonly string[],
   outcomes: Outcomes,
 ): StoredSubmission | null {
@@ -31,8 +32,9 @@ export function settleSubmission(
   const compared: ComparedVersion[] = [];
   const tasks: StoredTask[] = [];
   const isUndecided = ({ id }: Task): boolean => !choices.has(id) && submission.tasks.some((one) => one.task.id === id);
-  const [onlyAttempt, another] = entrant.attempts;
-  const showPath = (path: string): string => (!another && path.slice((onlyAttempt?.name.length ?? 0) + 1)) || path;
+  const sourceOf = (task: string): string | undefined => choices.get(task)?.version.copy.source;
+  const [onlyUpload = '', another] = new Set(submission.attempts.map(({ name }) => name));
+  const showPath = (path: string): string => (!another && path.slice(onlyUpload.length + 1)) || path;
 
   for (const submitted of submission.tasks) {
     const { task, versions } = submitted;
@@ -41,7 +43,7 @@ export function settleSubmission(
     const graded = versions.flatMap((version): readonly GradedVersion[] => {
       // A single version counts whatever its points, so the choice doesn't wait for them.
       if (!isCompared) return [{ ...version, points: 0 }];
-      const outcome = outcomes.pointsOf(withSources(task, version.copy.source, choices));
+      const outcome = outcomes.pointsOf(withSources(task, version.copy.source, sourceOf));
       if (outcome) compared.push({ task: task.id, path: version.copy.path, ...outcome });
       return outcome ? [{ ...version, points: outcome.points }] : [];
     });
@@ -49,7 +51,7 @@ export function settleSubmission(
     const choice = chooseVersion(submitted, graded, { takesBest: entrant.takesBest === true, showPath });
     choices.set(task.id, { ...choice, notes: [...describeOnlyVersion(submitted, showPath), ...choice.notes] });
     const { copy, timing } = choice.version;
-    const outcome = assigned.includes(task.id) && outcomes.resultOf(withSources(task, copy.source, choices));
+    const outcome = assigned.includes(task.id) && outcomes.resultOf(withSources(task, copy.source, sourceOf));
     if (!outcome) continue;
     const { codeHash, shapeHash, isStarter } = copy.facts ?? {};
     // The result may come from another submission, which had other files beside the graded one.
@@ -74,7 +76,7 @@ export function settleSubmission(
 /** Records a submission without test results, so that a mark set by hand gets feedback and can be merged. */
 export function settleUntested(
   entrant: Entrant,
-  submission: Submission,
+  submission: TimedSubmission,
   assigned: readonly string[],
   hold: Hold,
 ): StoredSubmission {
@@ -92,28 +94,22 @@ function describeOnlyVersion(
   return isAsExpected ? [] : [`${shortId(task.id)}: ${showPath(path)} was graded.`];
 }
 
-/** Attaches the submitted source (`handedIn`) to the task and to the earlier tasks that it builds on (`own`). */
-function withSources(task: Task, source: string, choices: ReadonlyMap<string, Choice>): Task {
-  const handIn = (one: Task, text: string | LoadProblem): Task => ({ ...one, handedIn: { source: text, ignored: [] } });
-  const own = task.own?.map((one) =>
-    handIn(
-      one,
-      choices.get(one.id)?.version.copy.source ??
-        missingFileProblem(`${taskFolder(one.id)}/${one.manifest.file}`, 'was not submitted'),
-    ),
-  );
-  return { ...handIn(task, source), ...(own && { own }) };
-}
-
 function metadataOf(
   entrant: Entrant,
-  submission: Submission,
+  submission: TimedSubmission,
   choices: readonly Choice[],
   tasks: readonly StoredTask[],
   assigned: readonly string[],
 ): Omit<StoredSubmission, 'tasks'> {
-  const { senders: _, attempts, notes: entrantNotes = [], holds: entrantHolds = [], ...identity } = entrant;
-  const notes = [...entrantNotes, ...choices.flatMap((choice) => choice.notes)];
+  const { senders: _senders, attempts: _attempts, lateWork: _lateWork, ...rest } = entrant;
+  const { notes: entrantNotes = [], holds: entrantHolds = [], tooLate, ...identity } = rest;
+  const { attempts, recalled, lateTasks } = submission;
+  const versions = choices.map(({ version }) => version);
+  const notes = [
+    ...entrantNotes,
+    ...(recalled ? describeEarlierTimes(recalled, versions) : []),
+    ...choices.flatMap((choice) => choice.notes),
+  ];
   const solved = tasks.flatMap(({ result }) => (result.points === result.maxPoints ? result.task : []));
   const isFullMark =
     solved.length === assigned.length && !tasks.some(({ isStarter, timing }) => isStarter || timing?.penaltyPercent);
@@ -129,29 +125,27 @@ function metadataOf(
     ...lifted.map(({ why }) => `${why} The files that were read have full points, so they count.`),
     ...submission.warnings.flatMap(({ task, text }) => (solved.includes(task) ? [] : text)),
     ...choices.flatMap((choice) => choice.warnings),
+    ...(recalled ? checkEarlierTimes(recalled, versions) : []),
   ];
   const uploads = attempts.filter((attempt) =>
     choices.some(({ version: { copy } }) => copy.attempt === attempt && assigned.includes(copy.task.id)),
   );
   const feedbackFile = [...attempts, ...uploads].findLast((one) => one.feedbackFile)?.feedbackFile;
-  const timedCode = listTimedCode(
-    attempts,
-    [...assigned, ...submission.tasks.map(({ task }) => task.id)],
-    submission.copies,
-    choices.map(({ version }) => version),
-  );
+  const timedCode = withCountedHashes(submission.timedCode, versions);
   return {
     ...identity,
+    ...(tooLate && attempts.length === 0 && { tooLate }),
     ...(feedbackFile !== undefined && { feedbackFile }),
     ...(notes.length > 0 && { notes }),
     ...(holds.length > 0 && { holds }),
     ...(warnings.length > 0 && { warnings }),
-    uploads: uploads.map(({ name }) => name),
+    uploads: [...new Set(uploads.map(({ name }) => name))],
     ...(attempts.some(({ isLate, timing }) => isLate && timing?.secondsLate == null) && { isMarkedLate: true }),
     // Lets a later run detect that the names, attempts or deadline have changed.
     entrantPrint: fingerprintEntrant(entrant, assigned),
     problem: submission.problem,
     ignored: submission.ignored,
+    ...(lateTasks.length > 0 && { lateTasks }),
     ...(timedCode.length > 0 && { timedCode }),
   };
 }

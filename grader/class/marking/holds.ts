@@ -124,6 +124,14 @@ export const holds = {
     remedy:
       'Clear that cell. If it is an extension, enter it in a column "Extension", like 2026-12-22 18:00 or 2 days.',
   }),
+  lostEarlierFile: (task: string, when: string): Hold => ({
+    why: `The file for ${task} that was handed in ${when} is no longer in the download, and no later one counts.`,
+    remedy: `Put that file back, accept late work with --only and --late-penalty, or ${SET_MARK}`,
+  }),
+  unknownEarlierTime: (): Hold => ({
+    why: 'The work is late, but this folder has an earlier time for it, which its part didn’t know.',
+    remedy: 'Run each part again with --settings and this folder, and then merge.',
+  }),
   unreadableMaximum: (): Hold => ({
     why: 'The assignment’s maximum is missing from the roster, so marks can’t be scaled to it.',
     remedy: 'Export the roster again, or restore "Points Possible" or "Maximum grade" in it.',

@@ -165,7 +165,7 @@ function rowReader(header: readonly string[]): (row: readonly string[], index: n
   };
 }
 
-function isInstructorTimeColumn({ heading }: RosterCell): boolean {
+export function isInstructorTimeColumn({ heading }: RosterCell): boolean {
   return nameKey(heading) === 'submissiontime';
 }
 

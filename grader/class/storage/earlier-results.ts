@@ -2,7 +2,7 @@ import type { Task } from '../../results/model.ts';
 import { maxPointsOf } from '../../results/total-points.ts';
 import { fingerprintSuites } from './fingerprint.ts';
 import { readSettings } from './settings.ts';
-import { readAllStored, readStored, type StoredSubmission } from './stored.ts';
+import { listStoredIds, readAllStored, readStored, type StoredSubmission } from './stored.ts';
 
 /* Finds the stored results that a run can reuse. */
 
@@ -33,7 +33,7 @@ export function withStoredFingerprints(fingerprintsFor: FingerprintsFor, tasks: 
 
 /**
  * Returns a function that reads a submission's results in these folders. One without a result may have been renamed,
- * so it gets those of the submissions that are no longer among `ids`. Call this before class.json is replaced.
+ * so it gets those of the submissions that are no longer among `ids`.
  */
 export async function createEarlierReader(
   folders: readonly string[],
@@ -41,8 +41,8 @@ export async function createEarlierReader(
 ): Promise<(id: string) => Promise<readonly StoredSubmission[]>> {
   const removed = new Map<string, readonly StoredSubmission[]>();
   for (const folder of folders) {
-    const removedIds = (await readSettings(folder))?.submissions.filter((id) => !ids.includes(id));
-    removed.set(folder, await readAllStored(folder, removedIds ?? []));
+    const removedIds = (await listStoredIds(folder)).filter((id) => !ids.includes(id));
+    removed.set(folder, await readAllStored(folder, removedIds));
   }
   return async (id) =>
     (await Promise.all([...removed].map(async ([folder, others]) => (await readStored(folder, id)) ?? others))).flat();

@@ -53,7 +53,7 @@ export function fingerprintResult(
  * Fingerprints the names, attempts, due time and assigned tasks of a student or team (entrant), independently of where
  * the downloaded files are stored.
  */
-export function fingerprintEntrant({ attempts, ...entrant }: Entrant, tasks: readonly string[]): string {
+export function fingerprintEntrant({ attempts, lateWork: _, ...entrant }: Entrant, tasks: readonly string[]): string {
   return hashOf([tasks, entrant, attempts.map(({ name, timing, hold }) => [name, timing, hold])]);
 }
 

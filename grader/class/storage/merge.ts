@@ -1,10 +1,13 @@
 import { plural } from '../../support/plural.ts';
+import { findUnknownEarlierTimes } from '../deadlines/earlier-times.ts';
+import { timedCodeOf } from '../deadlines/released-timed-code.ts';
+import { withEarlierCode } from '../deadlines/timed-code.ts';
 import { withoutInferredTotal } from '../marking/mark-totals.ts';
 import type { FingerprintsFor } from './earlier-results.ts';
 import { compareAssignments, signsOfOtherAssignment } from './other-assignment.ts';
 import type { ClassSettings } from './settings.ts';
 import { selectShard } from '../grading/shard.ts';
-import { isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
+import { hasSameAuthors, isTestedBy, readCurrent, type StoredSubmission } from './stored.ts';
 
 /** The results folder of one shard, a subset of the class that was graded separately. */
 export interface ShardFolder {
@@ -58,6 +61,14 @@ export async function mergeShards(
       );
   }
   return problems.length > 0 ? { problems } : { settings: { ...first.settings, shard: null }, submissions };
+}
+
+/** Adds the times of the results that a merge replaces. A shard that was graded without `--settings` lacks them. */
+export function withReplacedResults(stored: StoredSubmission, replaced: readonly StoredSubmission[]): StoredSubmission {
+  const earlier = replaced.filter((one) => hasSameAuthors(one, stored)).flatMap((one) => timedCodeOf(one));
+  const timedCode = withEarlierCode(stored.timedCode ?? [], earlier);
+  const holds = [...(stored.holds ?? []), ...findUnknownEarlierTimes(stored, earlier)];
+  return { ...stored, ...(holds.length > 0 && { holds }), ...(timedCode.length > 0 && { timedCode }) };
 }
 
 /** Reports the first differing setting that makes the marks of two shards incomparable. */

@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TaskResult } from '../../results/model.ts';
 import { jsonWithRelativePaths } from '../../report/json.ts';
@@ -15,7 +15,7 @@ const VERSION = 1;
  * The graded submission of one student or team (`Entrant`), as stored in `results/<id>.json`. The file is replaced
  * atomically and doesn't depend on when or where the submission was graded.
  */
-export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> {
+export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts' | 'lateWork'> {
   /** Fingerprint of the names, attempts, due time and assigned tasks at the time of grading. */
   readonly entrantPrint?: string;
   /** Absent in the results of earlier releases. */
@@ -34,7 +34,9 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> 
   readonly warnings?: readonly string[];
   /** Every graded version of the tasks that have several. */
   readonly compared?: readonly ComparedVersion[];
-  /** Absent if no submission time is known, and in the results of earlier releases. */
+  /** Ids of the assigned tasks whose only code was left out for being late. */
+  readonly lateTasks?: readonly string[];
+  /** Includes the times of earlier runs. Absent if no time is known, and in the results of 1.2.0 and earlier. */
   readonly timedCode?: readonly TimedCode[];
   readonly tasks: readonly StoredTask[];
 }
@@ -42,11 +44,25 @@ export interface StoredSubmission extends Omit<Entrant, 'senders' | 'attempts'> 
 /** The code of one task at one submission time. The hashes are of the text, whatever its line endings. */
 export interface TimedCode {
   readonly task: string;
+  /** An ISO time, or `PUNCTUAL`. */
   readonly submitted: string;
   /** The files that this time had when it was first graded. For a result of an earlier release, its `codeHash`. */
   readonly firstHashes: readonly string[];
   /** The file that counts now, if it has this time. */
   readonly countedHash?: string;
+  /** Those of the first files that are no starters, and certainly have this time. Absent in the results of 1.3.0. */
+  readonly files?: readonly KnownFile[];
+  /** The instructor has replaced this time in the roster. */
+  readonly isCorrected?: true;
+}
+
+/** Recognizes a file that is handed in again. */
+export interface KnownFile {
+  readonly textHash?: string;
+  /** Ignores comments and layout, but depends on the parser's version. */
+  readonly versionHash?: string;
+  /** Only for a file that an earlier release graded, and that no download has had since. */
+  readonly codeHash?: string;
 }
 
 export interface ComparedVersion extends Pick<StoredTask, 'print'> {
@@ -82,6 +98,12 @@ export async function readStored(out: string, id: string): Promise<StoredSubmiss
   } catch {
     return null;
   }
+}
+
+/** Lists the ids that have a result file, including those that have left the class. */
+export async function listStoredIds(out: string): Promise<readonly string[]> {
+  const names = await readdir(join(out, 'results')).catch(() => []);
+  return names.flatMap((name) => (name.endsWith('.json') ? name.slice(0, -'.json'.length) : [])).sort();
 }
 
 /** Leaves out the submissions that have no result. */
@@ -128,7 +150,7 @@ export function findChangedTasks(before: StoredSubmission, after: StoredSubmissi
 }
 
 /** Whether two results are of the same student or team, even if the submission has been renamed. */
-export function hasSameAuthors(a: StoredSubmission, b: StoredSubmission): boolean {
+export function hasSameAuthors(a: Pick<Entrant, 'id' | 'name'>, b: Pick<Entrant, 'id' | 'name'>): boolean {
   return a.id === b.id || (a.name !== undefined && a.name === b.name);
 }
 
@@ -142,8 +164,13 @@ export async function writeStored(root: string, out: string, stored: StoredSubmi
   await putFile(fileOf(out, stored.id), jsonWithRelativePaths(root, { version: VERSION, ...stored }));
 }
 
-export async function removeStored(out: string, id: string): Promise<void> {
-  await putFile(fileOf(out, id), null);
+/** Removes a submission's result. If `timedCode` is given, it stays, in a file that `readCurrent` skips. */
+export async function removeStored(
+  out: string,
+  { id, name, timedCode }: Pick<StoredSubmission, 'id' | 'name' | 'timedCode'>,
+): Promise<void> {
+  const remainder = { version: VERSION, id, name, problem: 'Not graded yet.', ignored: [], timedCode, tasks: [] };
+  await putFile(fileOf(out, id), timedCode ? `${JSON.stringify(remainder)}\n` : null);
 }
 
 function fileOf(out: string, id: string): string {

@@ -1,3 +1,4 @@
+import type { LatePolicy } from '../deadlines/late-policy.ts';
 import type { Hold, RosterCell } from '../marking/holds.ts';
 
 /** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
@@ -14,6 +15,10 @@ export interface Attempt {
   readonly time: string | null;
   /** The roster cell that `time` comes from, if it is a short date without a single meaning. */
   readonly unclearTime?: RosterCell;
+  /** `time` comes from a roster column that the instructor fills in. */
+  readonly isTimeEntered?: true;
+  /** It stands for an attempt that the download no longer has: some files of a later one, with their earlier time. */
+  readonly isRecalled?: true;
   /** It is one of several assignments' folders, so a later one is not a resubmission. */
   readonly isAssignmentFolder?: boolean;
   /** The name under which the course system accepts feedback for it in a bulk upload. */
@@ -49,6 +54,8 @@ export interface Uploads {
   readonly attempts: readonly Attempt[];
   /** The first attempt's timing, if every attempt was left out for being late. */
   readonly tooLate?: SubmissionTiming;
+  /** Set if an attempt is late. `deadline` includes the authors' extensions and penalty. */
+  readonly lateWork?: { readonly deadline: LatePolicy; readonly leftOut: readonly Attempt[] };
   /** The files that the instructor has chosen to grade. */
   readonly choices?: readonly FileChoice[];
 }

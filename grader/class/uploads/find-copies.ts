@@ -101,6 +101,11 @@ export async function findCopies(attempt: Attempt, scope: SearchScope): Promise<
   return { copies, doubts, others: listOthers(attempt, paths, copies, scope) };
 }
 
+/** Whether the file is more than the starter. */
+export function isWritten({ facts }: Copy): boolean {
+  return facts?.isStarter !== true;
+}
+
 /** Whether a file may be the task's, by its name and text alone. Only such files are parsed. */
 function isCandidate(file: ListedFile, task: Task, scope: SearchScope): boolean {
   const { source, name, path } = file;

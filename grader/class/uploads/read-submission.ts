@@ -1,7 +1,7 @@
 import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import type { Uploads } from './attempt.ts';
-import { findCopies, type Copy, type Doubt, type Findings, type SearchScope } from './find-copies.ts';
+import { findCopies, isWritten, type Copy, type Doubt, type Findings, type SearchScope } from './find-copies.ts';
 import { holds, type Hold } from '../marking/holds.ts';
 import { loadKnownSolutions } from './known-solutions.ts';
 import { sortAndTruncate } from '../list-names.ts';
@@ -59,12 +59,22 @@ function isBuiltOn(id: string, tasks: readonly Task[], assigned: readonly string
 
 /** Finds the versions of each task in all uploads (attempts) of one student or team. */
 export async function readSubmission(
-  { attempts, tooLate, choices = [] }: Uploads,
+  uploads: Uploads,
   scope: SearchScope,
   assigned: readonly string[],
 ): Promise<Submission> {
   const findings: Findings[] = [];
-  for (const attempt of attempts) findings.push(await findCopies(attempt, scope));
+  for (const attempt of uploads.attempts) findings.push(await findCopies(attempt, scope));
+  return assembleSubmission(uploads, findings, scope, assigned);
+}
+
+/** `findings` has an item for each attempt that counts, oldest first. */
+export function assembleSubmission(
+  { tooLate, choices = [] }: Pick<Uploads, 'tooLate' | 'choices'>,
+  findings: readonly Findings[],
+  scope: SearchScope,
+  assigned: readonly string[],
+): Submission {
   const copies = findings.flatMap((found) => found.copies);
   const ignored = sortAndTruncate(findings.flatMap(({ others }) => others));
   const wanted = [...scope.wanted.keys()];
@@ -126,10 +136,6 @@ function selectVersions(
     ungradedCount: Math.max(0, latest.length - VERSIONS_MAX),
     isChosenByInstructor: false,
   };
-}
-
-function isWritten({ facts }: Copy): boolean {
-  return facts?.isStarter !== true;
 }
 
 /** Whether a version was handed in after the doubtful part, or in the folder of another assignment. */

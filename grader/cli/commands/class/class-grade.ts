@@ -55,7 +55,8 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     tryLoadMistakes(session),
     // A late file moves submissions to other shards, which find their results in the merged folder.
     createEarlierReader(settings.shard && !isAppeal ? [out, source] : [out], settings.submissions),
-    source === out ? undefined : createEarlierReader([source, out], settings.submissions),
+    // An appeal doesn't depend on earlier appeals.
+    source === out ? undefined : createEarlierReader(isAppeal ? [source] : [source, out], settings.submissions),
   ]);
   const fingerprintsFor = createFingerprintsFor(root, tasks);
   const hasManualMark = (id: string): boolean => manualMarksOf(settings, id).some(Boolean);

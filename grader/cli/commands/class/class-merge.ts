@@ -3,7 +3,6 @@ import { createEarlierReader, createFingerprintsFor } from '../../../class/stora
 import { sortAndTruncate } from '../../../class/list-names.ts';
 import { attemptedIn } from '../../../class/marking/mark-totals.ts';
 import { describeLostExtensions } from '../../../class/deadlines/lost-extensions.ts';
-import { withFirstCode } from '../../../class/deadlines/timed-code.ts';
 import {
   findDifferences,
   NO_MERGE_BASE,
@@ -12,11 +11,11 @@ import {
   stateOf,
   writeMergeBase,
 } from '../../../class/storage/merge-base.ts';
-import { mergeShards, type ShardFolder } from '../../../class/storage/merge.ts';
+import { mergeShards, withReplacedResults, type ShardFolder } from '../../../class/storage/merge.ts';
 import { removeDrafts } from '../../../class/storage/put-file.ts';
 import { formatSeedOptions, readSettings, writeSettings } from '../../../class/storage/settings.ts';
 import { mergeTimes } from '../../../class/grading/stopwatch.ts';
-import { hasSameAuthors, writeStored } from '../../../class/storage/stored.ts';
+import { writeStored } from '../../../class/storage/stored.ts';
 import { exitCodes, type ExitCode } from '../../../results/exit-code.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { readGradedTasks, requireSameAssignment } from './class-assignment.ts';
@@ -82,18 +81,8 @@ export async function mergeClassResults(
   await removeDrafts(out);
   await writeSettings(out, merged.settings);
   await writeMergeBase(out, NO_MERGE_BASE);
-  for (const submission of merged.submissions) {
-    // A shard that was graded without --settings doesn't know the earlier code.
-    const replaced = (await readEarlier(submission.id)).filter((one) => hasSameAuthors(one, submission));
-    await writeStored(
-      root,
-      out,
-      withFirstCode(
-        submission,
-        replaced.flatMap(({ timedCode = [] }) => timedCode),
-      ),
-    );
-  }
+  for (const submission of merged.submissions)
+    await writeStored(root, out, withReplacedResults(submission, await readEarlier(submission.id)));
   // A read-only shard can still be merged.
   await Promise.allSettled(
     shards
