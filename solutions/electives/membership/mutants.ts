@@ -411,4 +411,78 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'ends a round only in an event that raises matchIndex',
+    step: 5,
+    edits: [
+      {
+        find: 'if (matchIndex > catchUp.progress.matchIndex) catchUp.progress',
+        replace: 'const grew = matchIndex > catchUp.progress.matchIndex;\nif (grew) catchUp.progress',
+      },
+      {
+        find: 'if (ctx.now() - round.startMs <',
+        replace: "if (!grew) return 'running';\nif (ctx.now() - round.startMs <",
+      },
+    ],
+  },
+  {
+    about: 'begins the next round only once the log has grown',
+    step: 5,
+    edits: [
+      {
+        find: 'catchUp.round = beginRound(',
+        replace: 'if (ctx.log.lastIndex(state) > round.target) catchUp.round = beginRound(',
+      },
+    ],
+  },
+  {
+    about: 'never ends the first round of a server that already has the whole log',
+    step: 5,
+    edits: [
+      {
+        find: 'progress: { matchIndex: 0,',
+        replace: 'progress: { matchIndex: state.matchIndex[server] ?? 0,',
+      },
+      {
+        find: 'if (matchIndex > catchUp.progress.matchIndex) catchUp.progress',
+        replace: 'const grew = matchIndex > catchUp.progress.matchIndex;\nif (grew) catchUp.progress',
+      },
+      {
+        find: 'if (ctx.now() - round.startMs <',
+        replace: "if (!grew && round.number === 1) return 'running';\nif (ctx.now() - round.startMs <",
+      },
+    ],
+  },
+  {
+    about: 'adds a second member without a catch-up',
+    step: 5,
+    edits: [
+      {
+        find: 'if (matchIndex < round.target) return',
+        replace: 'if (state.configuration.servers.length > 1 && matchIndex < round.target) return',
+      },
+    ],
+  },
+  {
+    about: 'does not reply to a removal that its own write commits',
+    step: 3,
+    edits: [
+      {
+        find: 'if (state.configuration.index > state.commitIndex) return;',
+        replace:
+          'if (state.configuration.index > state.commitIndex || !state.configuration.servers.some((id) => (state.matchIndex[id] ?? 0) >= state.configuration.index)) return;',
+      },
+    ],
+  },
+  {
+    about: 'replies but keeps leading if later entries are committed with its removal',
+    step: 4,
+    edits: [
+      {
+        find: 'if (!state.configuration.servers.includes(ctx.id)) state.role',
+        replace:
+          'if ((!change || state.commitIndex === state.configuration.index) && !state.configuration.servers.includes(ctx.id)) state.role',
+      },
+    ],
+  },
 ];

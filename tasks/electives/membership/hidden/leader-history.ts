@@ -115,7 +115,7 @@ export class LeaderHistory {
 
   /** The joining server stores the whole log. */
   catchUp(): this {
-    const calls = [this.#store(this.#lastIndex, 10), ...repeat(ROUNDS, () => [this.#advance(1)])];
+    const calls = [this.#store(this.#lastIndex, 10), ...this.#idleEvents()];
     return this.#join('caught-up', `${this.#joiningServer} stores the whole log; ${ROUNDS} more events follow`, calls);
   }
 
@@ -142,6 +142,37 @@ export class LeaderHistory {
       `${this.#joiningServer} stores an entry every 240 ms, and reaches entry ${target} of ${this.#lastIndex} after ${count * 240} ms`,
       calls,
     );
+  }
+
+  /**
+   * The joining server needs 240 ms for each of the last `count` entries, and no command arrives. So the next round is
+   * complete as soon as it begins, although matchIndex can't grow any more.
+   */
+  slowIdleRound(count: number): this {
+    const server = this.#joiningServer;
+    const calls = Array.from({ length: count - 1 }, (_, i) => this.#store(this.#lastIndex - count + i + 1, 240));
+    this.#stage('behind', `${server} stores an entry every 240 ms, through entry ${this.#lastIndex - 1}`, calls);
+    return this.#join('caught-up', `${server} stores the last entry; ${ROUNDS} more events follow, but no command`, [
+      this.#store(this.#lastIndex, 240),
+      ...this.#idleEvents(),
+    ]);
+  }
+
+  /** The server's reply arrives after the leader has given up on it. The request is then repeated. */
+  addCaughtUp(server: NodeId): this {
+    const index = this.#lastIndex;
+    this.#stage('waiting', `a late reply shows that ${server} has the whole log`, [
+      this.#advance(10, this.#acknowledge([server], index)),
+    ]);
+    this.#acceptedRequest = this.#nextCallNumber;
+    this.#isRequestPending = true;
+    this.#joining = [server];
+    return this.#join('caught-up', `a request to add ${server}; ${ROUNDS} more events follow, but no command`, [
+      { call: 'onChangeRequest', with: addServer(server), atMs: this.#nowMs },
+      this.#advance(),
+      this.#store(index, 1),
+      ...this.#idleEvents(),
+    ]);
   }
 
   /** Follows `slowRound` with more slow rounds, until the leader must give up. */
@@ -197,6 +228,16 @@ export class LeaderHistory {
     return this.#joining[0] ?? '';
   }
 
+  /** The fixture uses a call's number as its request id. */
+  get #nextCallNumber(): number {
+    return this.#stages.flatMap((stage) => stage.calls).length + 1;
+  }
+
+  /** Enough events for a solution that ends only one round in each. */
+  #idleEvents(): Call[] {
+    return repeat(ROUNDS, () => [this.#advance(1)]);
+  }
+
   #request(request: ChangeRequest, isInvalid: boolean): this {
     const { type, server } = request;
     const calls = [{ call: 'onChangeRequest', with: request, atMs: this.#nowMs }, this.#advance()];
@@ -205,7 +246,7 @@ export class LeaderHistory {
     if (!this.#isReady) errors.push('not-ready');
     if (this.#isRequestPending || this.#configurationIndex > this.#commitIndex) errors.push('busy');
     if (isInvalid) errors.push('invalid');
-    const id = this.#stages.flatMap((stage) => stage.calls).length + 1;
+    const id = this.#nextCallNumber;
     if (errors.length > 0) return this.#stage(errors.join(' '), text, calls, { replies: errors, request: id });
     this.#acceptedRequest = id;
     this.#isRequestPending = true;

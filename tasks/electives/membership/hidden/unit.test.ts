@@ -256,6 +256,14 @@ test('removes a server and replies once the change is committed', async () => {
           'a removal is committed together with later entries',
           'The removal is committed once commitIndex has reached or passed its index.',
         ),
+      leaderOf(ids(1, 2))
+        .remove('S2')
+        .commit()
+        .remove('S1')
+        .row(
+          'the cluster shrinks to its leader',
+          'The leader’s own write commits this removal, without any follower. The leader replies then and not before, and stays as the last member.',
+        ),
     ],
   });
   await simulate({ scenario: removalIsWritten, checkers: membershipInvariants, seeds: 1 });
@@ -325,6 +333,37 @@ test('adds a server only after it has caught up', () =>
         .row(
           'every round is slow',
           'A server that can’t keep up would delay commits, so the leader gives up within 20 rounds.',
+        ),
+      leaderOf()
+        .commands(2)
+        .add('S4')
+        .slowIdleRound(3)
+        .commit()
+        .row(
+          'a slow round on an idle cluster',
+          'The server already has the next round’s target, so that round is short. The leader must add the server, although neither the log nor matchIndex grows again.',
+        ),
+      leaderOf()
+        .commands(3)
+        .add('S4')
+        .almostCatchUp()
+        .stall()
+        .addCaughtUp('S4')
+        .commit()
+        .row(
+          'the new server already has the whole log',
+          'A round ends as soon as the server has its target, even if it had that entry before the round began.',
+        ),
+      leaderOf(ids(1))
+        .commands(3)
+        .commit()
+        .add('S2')
+        .almostCatchUp()
+        .catchUp()
+        .commit()
+        .row(
+          'a single member adds a second one',
+          'Two members can commit only together, so the new server must catch up before it becomes a member.',
         ),
     ],
   }));
@@ -427,6 +466,8 @@ test('ends a change when deposed, and leads until its own removal is committed',
   });
   const because =
     'The other servers may need this leader until its removal is committed. Then the leader must step down, so that a member can take over.';
+  const bothReason =
+    'The commit of the leader’s own removal has two effects: the leader replies ok, and it steps down.';
   await table({
     rule: membershipRules.removedServer,
     rows: [
@@ -438,6 +479,12 @@ test('ends a change when deposed, and leads until its own removal is committed',
         .elect()
         .commit()
         .row('the leader is elected again before its removal is committed', because),
+      leaderOf(ids(1, 2)).remove('S1').commit().row('the leader removes itself, and one member remains', bothReason),
+      leaderOf()
+        .remove('S1')
+        .commands(2)
+        .commit()
+        .row('the leader’s removal is committed together with later entries', bothReason),
     ],
   });
 });
