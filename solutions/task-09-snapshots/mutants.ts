@@ -1118,4 +1118,71 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'saves a received snapshot first, and after a crash keeps the conflicting entries that follow it',
+    step: 7,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace:
+          'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;\nstate.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\nvoid ctx.persist();\nif (conflicts) state.log = [];',
+      },
+      {
+        find: 'if (state.snapshot === null) return;',
+        replace:
+          'if (state.snapshot === null) return;\nconst covered = state.snapshot.lastIncludedIndex - state.lastDiscardedIndex;\nconst term = state.snapshot.lastIncludedTerm;\nif (covered > 0) { state.log = state.log.slice(covered);\nstate.lastDiscardedIndex += covered; }',
+      },
+    ],
+  },
+  {
+    about: 'after a crash, keeps the entries that follow a snapshot if their term is higher',
+    step: 7,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace:
+          'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;\nstate.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\nvoid ctx.persist();\nif (conflicts) state.log = [];',
+      },
+      {
+        find: 'if (state.snapshot === null) return;',
+        replace:
+          'if (state.snapshot === null) return;\nconst covered = state.snapshot.lastIncludedIndex - state.lastDiscardedIndex;\nconst term = state.snapshot.lastIncludedTerm;\nif (covered > 0) { state.log = (state.log[covered - 1]?.term ?? 0) >= term ? state.log.slice(covered) : [];\nstate.lastDiscardedIndex += covered; }',
+      },
+    ],
+  },
+  {
+    about: 'saves a received snapshot first, and after a crash drops the matching entries that follow it',
+    step: 7,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace:
+          'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;\nstate.snapshot = { lastIncludedIndex, lastIncludedTerm, data };\nvoid ctx.persist();\nif (conflicts) state.log = [];',
+      },
+      {
+        find: 'if (state.snapshot === null) return;',
+        replace:
+          'if (state.snapshot === null) return;\nconst covered = state.snapshot.lastIncludedIndex - state.lastDiscardedIndex;\nconst term = state.snapshot.lastIncludedTerm;\nif (covered > 0) { state.log = [];\nstate.lastDiscardedIndex += covered; }',
+      },
+    ],
+  },
+  {
+    about: 'discards a conflicting log only after it has saved it with the snapshot',
+    step: 7,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm) state.log = [];',
+        replace: 'const conflicts = ctx.log.termAt(state, lastIncludedIndex) !== lastIncludedTerm;',
+      },
+      {
+        find: 'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);',
+        replace:
+          'saveSnapshot(state, { lastIncludedIndex, lastIncludedTerm, data }, ctx);\nif (conflicts) state.log = [];',
+      },
+    ],
+  },
 ];

@@ -21,6 +21,7 @@ import {
 import { sizedRuns } from '#harness/unstable';
 import type { Index } from '#tasks/task-09-snapshots';
 import { space } from './fuzz.ts';
+import { crashesWithLongerLog } from './interrupted-install.ts';
 import { interruptedInstalls, sizes } from './sizes.ts';
 
 const { until, elect, keepsTermOfAnswer } = stepsWithin(5000);
@@ -448,6 +449,8 @@ test('never persists a compacted log without its snapshot', async () => {
   for (const afterEffects of [0, 1, 2, 3, 4, 5])
     await simulate({ scenario: crashWhileInstalling(afterEffects), checkers: allCheckers, seeds: 1 });
   await simulateAll(sizedRuns(interruptedInstalls));
+  // LM would fail at the restart itself, before a solution has had time to repair its log.
+  await simulateAll({ scenarios: crashesWithLongerLog, checkers: allCheckers.filter((id) => id !== 'LM'), seeds: 1 });
 });
 
 /** State machines keep applying during slow writes. Then every server must recover from its disk. */
