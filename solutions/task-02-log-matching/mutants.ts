@@ -1054,4 +1054,51 @@ function handleMessage(state: RaftState, message: AppendEntries, ctx: RaftContex
       },
     ],
   },
+  {
+    about: 'saves the new entries over the old ones, and deletes the rest in a second write',
+    step: 5,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+        replace:
+          'if (ctx.log.lastIndex(state) > prevLogIndex + entries.length) { state.log = [...state.log.slice(0, index - 1), ...entries.slice(firstNew), ...state.log.slice(prevLogIndex + entries.length)];\nvoid ctx.persist(); } if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+      },
+    ],
+  },
+  {
+    about: 'saves a log without the matching entries while it repairs a conflict',
+    step: 5,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+        replace:
+          'if (index <= ctx.log.lastIndex(state)) { ctx.log.truncateFrom(state, prevLogIndex + 1);\nvoid ctx.persist();\nctx.log.append(state, ...entries.slice(0, firstNew)); }',
+      },
+    ],
+  },
+  {
+    about: 'saves the cleared vote before the new term',
+    step: 5,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'state.currentTerm = message.term;',
+        replace:
+          'if (state.votedFor !== null) { state.votedFor = null;\nvoid ctx.persist(); } state.currentTerm = message.term;',
+      },
+    ],
+  },
+  {
+    about: 'does not raise commitIndex for a message that replaces entries',
+    step: 4,
+    edits: [
+      {
+        find: 'if (index <= ctx.log.lastIndex(state)) ctx.log.truncateFrom(state, index);',
+        replace:
+          'if (index <= ctx.log.lastIndex(state)) { ctx.log.truncateFrom(state, index);\nctx.log.append(state, ...entries.slice(firstNew));\nvoid ctx.persist();\nreturn { term: state.currentTerm, success: true }; }',
+      },
+    ],
+  },
 ];

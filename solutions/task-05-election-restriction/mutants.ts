@@ -1301,4 +1301,25 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'saves the cleared vote before the new term',
+    step: 2,
+    edits: [
+      {
+        find: 'if (message.term > state.currentTerm) adoptTerm(state, message.term);',
+        replace:
+          'if (message.term > state.currentTerm) { if (state.votedFor !== null) { state.votedFor = null;\nvoid ctx.persist(); } adoptTerm(state, message.term); }',
+      },
+    ],
+  },
+  {
+    about: 'wins as a single server without recording its vote',
+    step: 3,
+    edits: [
+      {
+        find: 'state.votedFor = ctx.id;',
+        replace: 'if (ctx.peers.length > 0) state.votedFor = ctx.id;',
+      },
+    ],
+  },
 ];

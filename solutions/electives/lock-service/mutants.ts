@@ -297,4 +297,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'saves a value before its token',
+    step: 4,
+    edits: [
+      {
+        find: 'state.values[request.lock] = request.value;',
+        replace: 'state.values[request.lock] = request.value;\nvoid ctx.persist();',
+      },
+    ],
+  },
 ];

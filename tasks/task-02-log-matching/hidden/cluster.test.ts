@@ -24,6 +24,7 @@ import {
 import { sizedRuns } from '#harness/unstable';
 import type { AppendEntries } from '#tasks/task-02-log-matching';
 import { receiverCalls, space } from './fuzz.ts';
+import { crashAfterEachWrite } from './last-writes.ts';
 import { sizes } from './sizes.ts';
 
 const { until, elect } = stepsWithin(1500);
@@ -491,6 +492,7 @@ test('keeps its term and acknowledged entries after a crash', async () => {
   for (const afterEffects of [0, 1, 2, 3])
     await simulate({ scenario: crashWhileConfirming(afterEffects), checkers, seeds: 3 });
   await simulate({ scenario: deposedByHeartbeat, checkers, seeds: 2 });
+  await crashAfterEachWrite();
 });
 
 test('keeps logs consistent through crashes and partitions', async () => {

@@ -713,6 +713,14 @@ test('never raises commitIndex past the last entry that a message verifies', () 
         because:
           'The follower must reject this message. A rejected message verifies nothing, so commitIndex must stay 1.',
       }),
+      commitRow({
+        name: 'one message brings a new term, replaces two entries and commits them',
+        initialState: { currentTerm: 1, log: logOf(1, 1, 1, 1), commitIndex: 1 },
+        message: appendFromLog(logOf(1, 2, 2), { term: 2, prevLogIndex: 1, count: 2, leaderCommit: 3 }),
+        commitIndex: 3,
+        because:
+          'The message verifies the entries that it carries, also if they replace others. So both are committed.',
+      }),
     ],
   }));
 

@@ -4,11 +4,15 @@ import {
   logOf,
   raftRules,
   restart,
+  simulateAll,
   stepsWithin,
+  traces,
   wait,
+  wrong,
   type Scenario,
   type ScriptStep,
 } from '#harness/suite';
+import { crashesAfterWrites } from '#harness/unstable';
 import type { NodeId, Term } from '#tasks/task-05-election-restriction';
 import { voteRequest } from './votes.ts';
 
@@ -62,3 +66,34 @@ export const candidateCrashes = keepsVote(
   'S2',
   3,
 );
+
+const secondCandidate: Scenario = {
+  name: 'S2 has voted for S3 in term 2, and gets S1’s RequestVote for term 3',
+  servers: 3,
+  manualTimers: ['election'],
+  start: { S2: { currentTerm: 2, votedFor: 'S3', log } },
+  script: [connect(['S2']), wait(300), request('S1', 3), wait(100)],
+};
+
+/** A solution may use several writes, but none may change the vote while it holds the old term. */
+export async function crashVoterAfterEachWrite(): Promise<void> {
+  const checkers = ['DUR'];
+  const runs = await traces({ scenario: secondCandidate, checkers, seeds: 1 });
+  const scenarios = crashesAfterWrites(secondCandidate, runs, {
+    node: 'S2',
+    *recovery(run) {
+      const { currentTerm, votedFor } = run.disk('S2');
+      if (currentTerm === 2 && votedFor !== 'S3')
+        yield {
+          do: 'fail',
+          rule: raftRules.oneVote,
+          summary: 'S2 has restarted in term 2 without its vote for S3, so it could vote twice in that term',
+          got: `currentTerm 2, votedFor ${String(votedFor)}`,
+          expected: 'no write that changes the vote before it holds the new term',
+          nodes: ['S2'],
+          wrong: wrong.disk('votedFor'),
+        };
+    },
+  });
+  await simulateAll({ scenarios, checkers, seeds: 1 });
+}

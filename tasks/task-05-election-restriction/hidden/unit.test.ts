@@ -37,7 +37,7 @@ import {
   voteRequest,
   type Log,
 } from './votes.ts';
-import { candidateCrashes, voterCrashes } from './durability.ts';
+import { candidateCrashes, crashVoterAfterEachWrite, voterCrashes } from './durability.ts';
 import { checkRequests } from './election-script.ts';
 import { logComparisons, usesPreVote, winsInUnitTest } from './fuzz.ts';
 
@@ -864,6 +864,7 @@ test('adopts a higher term, and persists its term and vote before it replies', a
   await table({ rule: raftRules.beforeResponding, rows: persistenceRows });
   await simulateAll({ scenarios: voterCrashes, checkers: ['DUR'], seeds: 1 });
   await table({ rule: raftRules.oneVote, rows: [5, 6].map(requestDuringWriteRow) });
+  await crashVoterAfterEachWrite();
 });
 
 // Starting an election.
@@ -984,6 +985,19 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
     ],
   });
   if (!hasPreVote) await simulate({ scenario: candidateCrashes, checkers: ['DUR'], seeds: 1 });
+  await table({
+    rule: raftRules.oneVote,
+    rows: [
+      {
+        name: 'one timeout both starts and wins the election of a single server',
+        servers: ['S1'],
+        state: { currentTerm: 4, log: commonLog },
+        calls: [{ call: 'startElection' }],
+        leaves: { votedFor: 'S1' },
+        because: 'A single server wins with its own vote, and records that vote like any other candidate.',
+      },
+    ],
+  });
 });
 
 // Vote counting.

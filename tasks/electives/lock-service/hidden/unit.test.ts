@@ -1,5 +1,6 @@
 import { lockRules, sample, table, test } from '#harness/suite';
 import { anyAccesses, anyLog } from './fuzz.ts';
+import { crashAfterEachWrite } from './last-writes.ts';
 import { LogHistory } from './log-history.ts';
 import { overlapRow, read, storageRow, write } from './storage-rows.ts';
 
@@ -293,6 +294,7 @@ test('rejects late writes, even after a crash', async () => {
       overlapRow('two writes overlap, the late one last', write(2, 'y'), write(1, 'x'), [read(2)]),
     ],
   });
+  await crashAfterEachWrite();
 });
 
 test('rejects a former holder once a later one has used the value', async () => {
