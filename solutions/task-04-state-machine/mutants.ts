@@ -750,4 +750,40 @@ function canonicalString(`,
       },
     ],
   },
+  {
+    about: 'reads uncommitted entries ahead, and applies them after they were replaced',
+    step: 4,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'export function applyCommitted(state: RaftState, ctx: RaftContext): void {\n while (state.lastApplied < state.commitIndex) {',
+        replace:
+          "export async function applyCommitted(state: RaftState, ctx: RaftContext): Promise<void> { if (state.own['isBusy']) return;\nstate.own['isBusy'] = true;\nconst queue = [...ctx.log.entriesFrom(state, state.lastApplied + 1)];\nwhile (state.lastApplied < state.commitIndex) {",
+      },
+      {
+        find: 'const entry = ctx.log.entriesFrom(state, index)[0];',
+        replace: 'const entry = queue.shift() ?? ctx.log.entriesFrom(state, index)[0];',
+      },
+      {
+        find: 'applyCommand(state.machine, { index, command: entry.command });',
+        replace: 'await ctx.execute(state.machine, { index, command: entry.command });',
+      },
+      {
+        find: 'ctx.apply(index, entry, result);\n }',
+        replace: "ctx.apply(index, entry, result); } state.own['isBusy'] = false;",
+      },
+    ],
+  },
+  {
+    about: 'applies uncommitted entries as a single server',
+    step: 4,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace:
+          "while (state.lastApplied < (ctx.peers.length === 0 && state.role === 'leader' ? ctx.log.lastIndex(state) : state.commitIndex)) {",
+      },
+    ],
+  },
 ];

@@ -865,4 +865,34 @@ export function onSteppedDown`,
       },
     ],
   },
+  {
+    about: 'reads uncommitted entries ahead, and applies them after they were replaced',
+    step: 1,
+    edits: [
+      {
+        find: 'while (state.lastApplied < state.commitIndex) {',
+        replace:
+          'const first = state.lastApplied + 1;\nconst queue = [...ctx.log.entriesFrom(state, first)];\nwhile (state.lastApplied < state.commitIndex) {',
+      },
+      {
+        find: 'const entry = ctx.log.entriesFrom(state, index)[0];',
+        replace: 'const entry = queue[index - first] ?? ctx.log.entriesFrom(state, index)[0];',
+      },
+    ],
+  },
+  {
+    about: 'gives a retry’s stored result to the client whose entry that retry replaced',
+    step: 3,
+    edits: [
+      {
+        find: 'ctx.reply(term === entry.term ? result',
+        replace: "ctx.reply(term === entry.term || state.own['isRetry'] ? result",
+      },
+      {
+        find: 'const session = sessionOf(state, command);\n if (session === undefined || seq === undefined || seq > session.seq)',
+        replace:
+          "const session = sessionOf(state, command);\nstate.own['isRetry'] = !(session === undefined || seq === undefined || seq > session.seq);\nif (session === undefined || seq === undefined || seq > session.seq)",
+      },
+    ],
+  },
 ];

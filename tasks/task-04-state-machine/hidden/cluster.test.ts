@@ -91,9 +91,58 @@ const replacedAtLeader: Scenario = {
   ],
 };
 
+/** Catches code that reads ahead of commitIndex, and applies what it has read once commitIndex gets there. */
+const replacedWhileApplying: Scenario = {
+  ...allHoldEntry1(threeServers),
+  name: 'S1’s uncommitted entry 3 is replaced while its state machine is busy with earlier entries',
+  network: { delayMsMin: 1, delayMsMax: 1 },
+  situations: [
+    inOrder(
+      'S1 committed entry 2 with its own entry 3 in the log, which was then replaced',
+      { node: 'S1', before: { commitIndex: 0 }, after: { commitIndex: 2, log: { 2: { term: 2 } } } },
+      { node: 'S1', after: { log: { 2: { term: 3 } } } },
+    ),
+  ],
+  script: [
+    ...elect('S1', 2),
+    wait(20),
+    { do: 'slow-machine', node: 'S1', byMs: 200 },
+    connect(['S1', 'S2']),
+    { do: 'hold', from: 'S2', to: 'S1' },
+    ask('S1', set('x', 1)),
+    wait(60),
+    note('S1 is cut off and appends entry 3; only then does S2’s confirmation of entry 2 arrive'),
+    { do: 'cut', links: [['S1', 'S2'] as const, ['S1', 'S3'] as const, ['S3', 'S1'] as const] },
+    ask('S1', set('x', 'lost')),
+    { do: 'release', order: 'oldest-first' },
+    wait(5),
+    connect(['S1'], ['S2', 'S3']),
+    ...elect('S2', 3),
+    ask('S2', set('x', 'kept')),
+    connect(threeServers),
+    haveApplied(['S1'], 3),
+  ],
+};
+
+/** A single server is its own majority, but only for the entries on its disk. */
+const singleServer: Scenario = {
+  ...allHoldEntry1(['S1']),
+  name: 'a single server with a slow disk gets a command',
+  script: [
+    { do: 'slow-disk', node: 'S1', byMs: 20 },
+    ...elect('S1', 2),
+    ask('S1', set('x', 1)),
+    // ctx.apply shows only after the writes before it.
+    wait(60),
+    haveApplied(['S1'], 2),
+  ],
+};
+
 test('never applies an entry that a later leader replaces', async () => {
   await simulate({ scenario: replacedAtLeader, checkers, seeds: 5 });
   await simulate({ scenario: replacedAtFollower, checkers, seeds: 5 });
+  // REPLICAS would report different stores, before SMS can report the wrong entry that causes them.
+  await simulateAll({ scenarios: [replacedWhileApplying, singleServer], checkers: ['APPLY-ORDER', 'SMS'], seeds: 1 });
 });
 
 const toEntries = (term: number, commands: readonly Command[]): LogEntry[] =>

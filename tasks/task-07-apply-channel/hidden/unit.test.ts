@@ -225,6 +225,20 @@ const commitDuringApplyRow = (timers: number): Row => ({
   calls: [{ ...commitTo(2), mayWait: true, timers }, commitTo(4)],
 });
 
+const replacedLog = [...logOf([set('x', 1), set('x', 2)]), ...logOf([set('x', 'kept'), get('x')], 3)];
+
+/** Catches code that reads ahead of commitIndex, and applies what it has read once commitIndex gets there. */
+const replacedDuringApplyRow = (timers: number): Row => ({
+  name: `a new leader replaces and commits entry 3 ${timers === 0 ? 'right' : 'one timer event'} after entry 2 is committed`,
+  state: { currentTerm: 2, role: 'follower', log: logOf([set('x', 1), set('x', 2), set('x', 'lost')]) },
+  calls: [
+    { ...commitTo(2), mayWait: true, timers },
+    { call: 'onCommitAdvanced', sets: { currentTerm: 3, log: replacedLog, commitIndex: 4 } },
+  ],
+  check: applies(replacedLog, [okNull, okNull, okNull, found('kept')]),
+  because: 'An uncommitted entry may be replaced while a command runs. Read an entry only once it is committed.',
+});
+
 const manyPuts = Array.from({ length: 110 }, (_, i) => set('x', i));
 
 const longBacklogRow: Row = {
@@ -278,6 +292,7 @@ test('applies each committed entry once and in order', async () => {
     rule: raftRules.applying,
     rows: [1, 3].flatMap((index) => [0, 1].map((timers) => snapshotDuringApplyRow(snapshot, index, timers))),
   });
+  await table({ rule: raftRules.applying, rows: [0, 1].map(replacedDuringApplyRow) });
 });
 
 const retryExamples = {
@@ -617,6 +632,18 @@ test('keeps sessions in state.sessions across role changes and snapshots', async
     rows: [0, 1].flatMap((timers) => snapshotCases.map(([retry, snapshot]) => retryRow(retry, snapshot, timers))),
   });
   await sample(randomSnapshot, 2);
+  await table({
+    rule: raftRules.answers,
+    rows: [
+      {
+        name: 'another client’s retry has replaced the entry for which a client waits',
+        state: { currentTerm: 4, role: 'follower', log: retriedInTerm4, waiting: [waiter(3, 2, 103)] },
+        calls: [commitTo(4)],
+        check: expectReplies([], [[103, anyFailure]]),
+        because: 'Entry 3 is a retry, but not this client’s entry. So the client must not get the stored result.',
+      },
+    ],
+  });
 });
 
 test('sends each waiting client the result of its own entry', () =>
