@@ -1283,4 +1283,28 @@ export function onReplicated(): void {`,
       },
     ],
   },
+  {
+    about: 'does not start applying an entry that its own write commits, unless a client proposed it',
+    step: 3,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'parts: WholeParts): void {\n advanceCommit(state, ctx, parts);\n}',
+        replace:
+          "parts: WholeParts): void { if (state.role === 'leader') state.commitIndex = parts.commitment.nextCommitIndex(commitView(state, ctx)); }",
+      },
+    ],
+  },
+  {
+    about: 'commits after a reply only while a client waits',
+    step: 3,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);',
+        replace:
+          'if ((state.nextIndex[from] ?? 0) < previousNextIndex) sendNext(state, from, ctx, parts);\nif (state.waiting.length === 0) return;',
+      },
+    ],
+  },
 ];

@@ -27,6 +27,7 @@ import {
 import { sizedRuns } from '#harness/unstable';
 import { otherEntryRows } from './applied-rows.ts';
 import { noEarlyReply, space } from './fuzz.ts';
+import { idleRows } from './idle-rows.ts';
 import { stepDownRows } from './step-down-rows.ts';
 import { sizes } from './sizes.ts';
 
@@ -271,6 +272,7 @@ test('commits an entry when a majority has stored it, and not before', async () 
   await table({ rule: raftRules.commitment, rows: [hasStep4 ? writesAsFollower : writesAsFollowerBeforeStep4] });
   await simulateAll({ scenarios: [majorityOnOwnWrite, oneServerApplies], checkers: safetyCheckers, seeds: 1 });
   await table({ rule: raftRules.terms, rows: stepDownRows(hasStep4 ? 'onSteppedDown' : 'onDurable') });
+  await table({ rule: raftRules.commitment, rows: idleRows });
 });
 
 /**

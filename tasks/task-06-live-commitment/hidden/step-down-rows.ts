@@ -7,7 +7,7 @@ import type { Check } from './judges.ts';
 const NEW_TERM = 3;
 
 /** S1 leads term 2, and no follower has confirmed entry 2. */
-const leader: Pick<Row, 'servers' | 'state'> = {
+export const leader: Pick<Row, 'servers' | 'state'> = {
   servers: ['S1', 'S2', 'S3'],
   state: {
     role: 'leader',
@@ -20,9 +20,9 @@ const leader: Pick<Row, 'servers' | 'state'> = {
   },
 };
 
-const heartbeat: Call = { call: 'replicate', mayWait: true, atMs: 0 };
+export const heartbeat: Call = { call: 'replicate', mayWait: true, atMs: 0 };
 
-const replyOfS2 = (term: number, success: boolean): Call => ({
+export const replyOfS2 = (term: number, success: boolean): Call => ({
   call: 'onReplicated',
   with: {
     from: 'S2',
