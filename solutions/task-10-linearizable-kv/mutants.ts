@@ -868,4 +868,141 @@ export const mutants = [
       { find: "state.role !== 'leader' && leaderId !== null", replace: 'false && leaderId !== null' },
     ],
   },
+  {
+    about: 'gives a follower a read index before it has committed in its term',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'const value = await confirmedIndex(state, ctx, parts);',
+        replace:
+          "const index = state.commitIndex;\nconst value = state.role === 'leader' && (await confirmLeadership(state, ctx, parts)) ? index : undefined;",
+      },
+    ],
+  },
+  {
+    about: 'gives a follower its lastApplied as the read index',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: "NOT_LEADER } : { type: 'read_ok', value }",
+        replace: "NOT_LEADER } : { type: 'read_ok', value: Math.min(value, state.lastApplied) }",
+      },
+    ],
+  },
+  {
+    about: 'answers at a follower once the read index is committed there, but not applied',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: '(await applies(state, index, ctx))',
+        replace: "((state.role !== 'leader' && state.commitIndex >= index) || await applies(state, index, ctx))",
+      },
+    ],
+  },
+  {
+    about: 'lowers the read index to the end of the follower’s log',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: '(reply.value as Index)',
+        replace: 'Math.min(reply.value as Index, ctx.log.lastIndex(state))',
+      },
+    ],
+  },
+  {
+    about: 'answers at a follower that has just had a heartbeat, without asking the leader',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (state.leaderId === null) return undefined;',
+        replace:
+          'if (state.leaderId === null) return undefined;\nif (ctx.now() - state.heardAtMs < 20 && state.commitIndex === ctx.log.lastIndex(state)) return state.commitIndex;',
+      },
+    ],
+  },
+  {
+    about: 'lets a follower’s read use a read index that was requested before it arrived',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'const question: Request = { ...request, wantsIndex: true };',
+        replace:
+          "if (state.own['isAsking']) { while (state.own['isAsking']) await ctx.after(1);\nreturn state.own['index'] as Index | undefined; } state.own['isAsking'] = true;\nconst question: Request = { ...request, wantsIndex: true };",
+      },
+      {
+        find: "return reply?.type === 'read_ok' ? (reply.value as Index) : undefined;",
+        replace:
+          "state.own['isAsking'] = false;\nreturn (state.own['index'] = reply?.type === 'read_ok' ? (reply.value as Index) : undefined);",
+      },
+    ],
+  },
+  {
+    about: 'confirms a follower’s read with a round that began before it',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'const value = await confirmedIndex(state, ctx, parts);',
+        replace:
+          "if (state.own['isConfirming']) { while (state.own['isConfirming']) await ctx.after(1);\nconst shared = state.own['index'] as number | undefined;\nreturn shared === undefined ? { type: 'error', code: NOT_LEADER } : { type: 'read_ok', value: Math.max(shared, state.commitIndex) }; } state.own['isConfirming'] = true;\nconst value = await confirmedIndex(state, ctx, parts);\nstate.own['isConfirming'] = false;\nstate.own['index'] = value;",
+      },
+    ],
+  },
+  {
+    about: 'gives followers a read index under a lease that ignores clock drift',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'const value = await confirmedIndex(state, ctx, parts);',
+        replace:
+          "const isLeased = parts.noop?.canServeRead(state, ctx) === true && ctx.now() < Number(state.own['leaseEndMs'] ?? 0);\nconst startMs = ctx.now();\nconst value = isLeased ? state.commitIndex : await confirmedIndex(state, ctx, parts);\nif (!isLeased && value !== undefined) state.own['leaseEndMs'] = startMs + 150;",
+      },
+      {
+        find: 'async function askLeader(',
+        replace:
+          'export function admitsVote(state: RaftState, _request: unknown, ctx: StoreContext): boolean { return ctx.now() - state.heardAtMs >= 150; }\nasync function askLeader(',
+      },
+    ],
+  },
+  {
+    about: 'reads at a single server before its first commit',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: 'if (parts.noop?.canServeRead(state, ctx) !== true) return undefined;',
+        replace:
+          "if (ctx.peers.length === 0 && state.role === 'leader') return state.commitIndex;\nif (parts.noop?.canServeRead(state, ctx) !== true) return undefined;",
+      },
+    ],
+  },
+  {
+    about: 'reads at a single server before its election',
+    design: 'follower-reads',
+    step: 6,
+    firstSuite: 'cluster',
+    edits: [
+      {
+        find: "if (request.type === 'read') {",
+        replace:
+          "if (request.type === 'read' && ctx.peers.length === 0 && state.role !== 'leader') return toReply(request, ctx.query(state, { op: 'get', key: request.key }));\nif (request.type === 'read') {",
+      },
+    ],
+  },
 ];

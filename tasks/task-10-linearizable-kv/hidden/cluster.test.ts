@@ -45,6 +45,7 @@ import {
   successFor,
   undelivered,
 } from './events.ts';
+import { changesOfLeader, laggingServers, leaseAtFollower } from './every-server.ts';
 import { space } from './fuzz.ts';
 import {
   deposedThenLeaderless,
@@ -200,6 +201,7 @@ test('never serves a stale read from a partitioned server', async () => {
     ...[read('x'), write('x', 0), cas('x', 1, 2)].map((operation) => requestInMinority('S1', operation)),
     requestInMinority('S2', read('x')),
   );
+  await simulateDirectly(...laggingServers);
 });
 
 /** A fixed delay makes the script's timing exact. */
@@ -338,6 +340,7 @@ test('confirms its leadership with a majority before it serves a read', async ()
     outdatedConfirmation(0, { isRetried: true }),
   );
   await simulateDirectly(readWithBareMajority);
+  await simulateDirectly(...changesOfLeader);
 });
 
 // Clock drift.
@@ -440,6 +443,7 @@ const eagerCandidate: Scenario = {
 test("serves no stale read when the servers' clocks run at different speeds", async () => {
   for (const scenario of [slowClock, slowReplies, eagerCandidate]) await simulate({ scenario, checkers, seeds: 1 });
   await simulateDirectly(...leaseScenarios);
+  await simulateDirectly(leaseAtFollower);
 });
 
 // Definite and indefinite failures.

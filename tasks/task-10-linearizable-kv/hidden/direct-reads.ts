@@ -44,19 +44,19 @@ const serverIds: readonly NodeId[] = ['S1', 'S2', 'S3'];
 const clientIds: readonly NodeId[] = ['C1', 'C2', 'C3'];
 
 /** How long a scenario waits for a server, which may never reply without a majority. */
-const REPLY_MS = 600;
+export const REPLY_MS = 600;
 /** The network's delay is fixed, and disks take no time. */
-const ROUND_TRIP_MS = 2;
+export const ROUND_TRIP_MS = 2;
 const ELECTION_RETRY_MS = 6;
 
-const readX = read('x');
-const newWrite = write('x', 1);
+export const readX = read('x');
+export const newWrite = write('x', 1);
 
 export const simulateDirectly = (...scenarios: readonly Scenario[]): Promise<void> =>
   simulateAll({ scenarios, checkers: [...checkers, 'SERVER-LIN'], seeds: 1 });
 
 /** S1 leads term 2. The client nodes are paused, so that they get no replies to requests that they didn't send. */
-const ledByS1 = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 'name'> => ({
+export const ledByS1 = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 'name'> => ({
   ...allHoldEntry1(servers),
   clients: clientIds.length,
   network: { delayMsMin: 1, delayMsMax: 1 },
@@ -64,17 +64,17 @@ const ledByS1 = (servers: readonly NodeId[] = serverIds): Omit<Scenario, 'name'>
   script: [...clientIds.map((node): ScriptStep => ({ do: 'pause', node })), wait(LEASE_EXPIRY_MS), ...elect('S1', 2)],
 });
 
-function request(run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): ScriptStep {
+export function request(run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): ScriptStep {
   const seq = run.servers.flatMap((id) => run.events.filter(receives(id, client))).length + 1;
   const message: KvRequest = { ...operation, clientId: client, seq };
   return { do: 'inject', from: client, to: server, message };
 }
 
-const call = (run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): Steps =>
+export const call = (run: ObservedRun, client: NodeId, server: NodeId, operation: KvOperation): Steps =>
   waitFor(run, replyTo(client), REPLY_MS, request(run, client, server, operation));
 
 /** Writes at a server that has just won its election, and leaves time for the reply and another client's request. */
-function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Steps {
+export function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Steps {
   // A leader may refuse requests until it has committed its no-op.
   yield* waitFor(run, commits(server), REPLY_MS);
   yield* call(run, 'C2', server, operation);
@@ -82,13 +82,13 @@ function* writeAt(run: ObservedRun, server: NodeId, operation: KvOperation): Ste
 }
 
 /** Sets x to 0 on every server, and lets any lease expire that this has earned. */
-function* initialize(run: ObservedRun): Steps {
+export function* initialize(run: ObservedRun): Steps {
   yield* writeAt(run, 'S1', write('x', 0));
   yield wait(LEASE_EXPIRY_MS);
 }
 
 /** S3 starts elections until it wins, which is as soon as the solution's voters allow it. Then it sets x to 1. */
-function* replaceLeader(run: ObservedRun, beforeElection?: () => ScriptStep): Steps {
+export function* replaceLeader(run: ObservedRun, beforeElection?: () => ScriptStep): Steps {
   const endMs = run.now() + REPLY_MS;
   while (run.state('S3')?.['role'] !== 'leader' && run.now() < endMs) {
     if (beforeElection) yield beforeElection();
@@ -98,7 +98,7 @@ function* replaceLeader(run: ObservedRun, beforeElection?: () => ScriptStep): St
 }
 
 /** The second read catches a server that trusts the round that the first has only started. */
-function* readTwice(run: ObservedRun, server: NodeId): Steps {
+export function* readTwice(run: ObservedRun, server: NodeId): Steps {
   yield request(run, 'C3', server, readX);
   yield* call(run, 'C1', server, readX);
 }
@@ -109,7 +109,7 @@ const separateS1FromS3 = connect(['S1', 'S2'], ['S2', 'S3']);
 /** S3's log stays current, but no lease can rest on its replies. It may therefore start an election at any time. */
 const muteS3: ScriptStep = { do: 'cut', links: [['S3', 'S1']] };
 
-const arrivesAfterWrite = (server: NodeId, operation: KvOperation = readX): Situation =>
+export const arrivesAfterWrite = (server: NodeId, operation: KvOperation = readX): Situation =>
   inOrder(
     `the write ended before the ${operation.type} reached ${server}`,
     successFor('C2', newWrite),

@@ -30,10 +30,11 @@ export const mistake: Mistake = {
       says:
         'a server delayed a read, but served it before a majority had replied to any message sent after the read ' +
         'arrived',
-      seen: ({ clients }) =>
+      // A follower that serves a read counts no replies itself, and has several other ways to go wrong.
+      seen: ({ clients, failedScenario }) =>
         clients.reads.some(
           ({ isLogged, isAtOnce, isConfirmed, wasLeader, wasReplaced }) =>
-            !isLogged && !isAtOnce && (!wasLeader || (wasReplaced && !isConfirmed)),
+            !isLogged && !isAtOnce && (wasLeader ? wasReplaced && !isConfirmed : !failedScenario('read-at-follower')),
         ),
     },
     {
