@@ -1,6 +1,6 @@
 import type { Mistake } from '../../diagnosis/mistake.ts';
 import { getOrCreate } from '../../harness/kernel/get-or-create.ts';
-import type { Results, Task, TaskResult } from '../../results/model.ts';
+import type { Task, TaskResult } from '../../results/model.ts';
 import { stopReasonOf, type StopReason } from '../../results/stop-reason.ts';
 import { maxPointsOf } from '../../results/total-points.ts';
 import type { Warning } from '../roster/assign.ts';
@@ -8,7 +8,7 @@ import { classRows, type ClassRow } from './class-rows.ts';
 import { compareTexts } from '../compare-texts.ts';
 import { hasTaskSelection } from '../output/describe-settings.ts';
 import { findMarkColumn, readCell, type GradebookProblem, type MarkColumn } from '../roster/gradebook-column.ts';
-import { createTotalComparer } from './mark-totals.ts';
+import { countedTaskPoints, createTotalComparer } from './mark-totals.ts';
 import { collectWarnings } from './notices.ts';
 import { findSameCode, type SameCode } from './same-code.ts';
 import type { ClassSettings, Member } from '../storage/settings.ts';
@@ -24,6 +24,8 @@ export interface ClassResults {
   readonly pendingIds: readonly string[];
   /** The tasks that at least one submission attempts, in workbook order. */
   readonly tasks: readonly Task[];
+  /** The tasks that make up the total. Empty if neither `--tasks` nor any submission shows them. */
+  readonly countedTasks: readonly Task[];
   readonly workbookTasks: readonly Task[];
   readonly sameCode: readonly SameCode[];
   /** Null if the roster is not a gradebook. */
@@ -50,6 +52,12 @@ export async function classResults(
   root: string,
 ): Promise<ClassResults> {
   const tasks = workbookTasks.filter(({ id }) => submissions.some((one) => resultOf(one, id)));
+  const counted = countedTaskPoints(
+    settings,
+    tasks.map(({ id }) => id),
+    workbookTasks,
+  );
+  const isAssignmentKnown = hasTaskSelection(settings, workbookTasks) || tasks.length > 0;
   const graded = new Set(submissions.map(({ id }) => id));
   const pendingIds = selectShard(settings.shard, settings.submissions).filter((id) => !graded.has(id));
   const gradebook = findScaledColumn(settings, tasks, workbookTasks);
@@ -65,6 +73,7 @@ export async function classResults(
     submissions,
     pendingIds,
     tasks,
+    countedTasks: workbookTasks.filter(({ id }) => isAssignmentKnown && id in counted),
     workbookTasks,
     sameCode: await findSameCode(root, tasks, submissions),
     gradebook,
@@ -98,11 +107,6 @@ function findScaledColumn(
 /** A submission's result for a task; undefined if the file is absent or still the unimplemented starter. */
 export function resultOf({ tasks }: StoredSubmission, task: string): TaskResult | undefined {
   return tasks.find(({ result, isStarter }) => result.task === task && !isStarter)?.result;
-}
-
-/** Converts a submission to the form that report formats accept. */
-export function toRunResults({ tasks }: StoredSubmission): Results {
-  return { tasks: tasks.map(({ result }) => result) };
 }
 
 /** Groups submissions by their top diagnosis in each task, most common mistake first. */

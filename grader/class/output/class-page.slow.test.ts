@@ -107,7 +107,7 @@ test('the scores table has a row for everyone and escapes formulas', async () =>
     '"\'=1+1, #1?",0,0,0,""',
     '"ada",20,20,0,""',
     // A starter counts as not submitted.
-    '"ben",0,0,"","task-01: 1 test had to be stopped (endless loop)."',
+    '"ben",0,0,"","task-02: no file was handed in. task-01: 1 test had to be stopped (endless loop)."',
     '"<img src=x onerror=alert(1)>\\u{202e}","","","","Held: <img src=x onerror=alert(1)>\\u{202e} has a name that isn’t a valid file name on every system: rename it. Correct or remove it."',
     '"cem","","","","Not graded: It has no folder `tasks`. It is empty. Something was handed in, but no code that can be graded. Look at it before you enter a zero."',
     '"dan","","","","Not graded yet. Run the command for the whole class to grade the remaining submissions."',
@@ -121,7 +121,9 @@ test('the scores table has a row for everyone and escapes formulas', async () =>
     tasks,
     root,
   );
-  expect(scoresTable(onlyStarters)).toContain('"eve",0,"","","Only starters were found, which earn 0."');
+  expect(scoresTable(onlyStarters)).toContain(
+    '"eve",0,"","","task-02: no file was handed in. Only starters were found, which earn 0."',
+  );
 });
 
 test.runIf(hasBrowser())(

@@ -5,8 +5,9 @@ import { formats, type Format } from '../../report/formats/formats.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
 import { renderFeedback, type Addressee, type PageFormat } from '../../report/html/page.ts';
+import type { Task } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
-import { toRunResults, type ClassResults } from '../marking/class-results.ts';
+import type { ClassResults } from '../marking/class-results.ts';
 import { describeRow, type ClassRow } from '../marking/class-rows.ts';
 import { formatLateness } from '../deadlines/deadline.ts';
 import type { MarkedDecision } from '../marking/decision.ts';
@@ -15,6 +16,7 @@ import { formatManualMark } from '../marking/manual-marks.ts';
 import { roundPoints } from '../marking/marks.ts';
 import { putFile } from '../storage/put-file.ts';
 import type { StoredSubmission } from '../storage/stored.ts';
+import { missingTaskNotes, toRunResults } from './missing-task-feedback.ts';
 import { textFeedback } from './text-feedback.ts';
 
 export const FEEDBACK_ZIP = 'upload/feedback.zip';
@@ -32,7 +34,7 @@ export async function writeFeedback(
   results: ClassResults,
   requestedFormats: readonly Format[],
 ): Promise<void> {
-  const { submissions } = results;
+  const { submissions, countedTasks } = results;
   const rows = rowsBySubmission(results);
   const uploads = feedbackUploads(results);
   const chunks: Uint8Array[] = [];
@@ -43,8 +45,8 @@ export async function writeFeedback(
   for (const submission of submissions) {
     const { id, tasks } = submission;
     const folder = join(out, 'students', id);
-    const result = toRunResults(submission);
-    const addressee = addresseeOf(submission, rows.get(id) ?? []);
+    const result = toRunResults(submission, countedTasks);
+    const addressee = addresseeOf(submission, rows.get(id) ?? [], countedTasks);
     const render = (format: PageFormat): Promise<string> => renderFeedback(format, result, root, addressee);
     const page = await render('html');
     await putFile(join(folder, REPORT), page);
@@ -89,7 +91,11 @@ function addToZip(zip: Zip, name: string, contents: Uint8Array): void {
 }
 
 /** Returns the student's name and the personal remarks to show in their report. */
-function addresseeOf(submission: StoredSubmission, rows: readonly ClassRow[]): Addressee {
+function addresseeOf(
+  submission: StoredSubmission,
+  rows: readonly ClassRow[],
+  countedTasks: readonly Task[],
+): Addressee {
   const { id, name = id, notes = [] } = submission;
   const byTests = rows.filter(({ decision }) => !('manual' in decision));
   const lines = [
@@ -97,6 +103,7 @@ function addresseeOf(submission: StoredSubmission, rows: readonly ClassRow[]): A
     ...(byTests.length > 0 && byTests.length < rows.length ? ['For the other authors:'] : []),
     ...(byTests.length > 0 ? [...describeDecisions(submission, byTests), ...latenessNotes(submission), ...notes] : []),
     ...(byTests.length === 0 && submission.tasks.length > 0 ? ['That mark replaces the tests’ points below.'] : []),
+    ...missingTaskNotes(submission, countedTasks),
   ];
   return { name: escapeText(name), notes: lines.map(escapeText) };
 }

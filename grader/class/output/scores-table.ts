@@ -10,6 +10,7 @@ import type { ClassRow } from '../marking/class-rows.ts';
 import { formatLateness } from '../deadlines/deadline.ts';
 import { uploadedEntry } from '../marking/decision.ts';
 import { latenessNotes } from './feedback.ts';
+import { missingTaskNotes } from './missing-task-feedback.ts';
 import { describeGrader } from '../storage/grader-version.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { describeHold } from '../marking/holds.ts';
@@ -30,7 +31,7 @@ type Column = readonly [heading: string, cell: (row: ClassRow) => string | numbe
  * deadline and scale were established. `graded by` has the versions of the workbook and Node.js.
  */
 export function scoresTable(results: ClassResults): string {
-  const { settings, tasks, sameCode } = results;
+  const { settings, tasks, countedTasks, sameCode } = results;
   const warnings = groupBy(results.warnings, ({ submission = '' }) => [submission]);
   const sets = groupBy(sameCode, ({ submissions }) => submissions.map(({ id }) => id));
   const ifGraded =
@@ -39,7 +40,10 @@ export function scoresTable(results: ClassResults): string {
       submission?.problem === null ? cell(submission) : undefined;
   const columns: readonly Column[] = [
     ['submission', ({ label }) => label],
-    [`points of ${maxPointsOf(tasks)}`, ({ decision }) => (decision.kind === 'marked' ? decision.points : undefined)],
+    [
+      `points of ${maxPointsOf(countedTasks)}`,
+      ({ decision }) => (decision.kind === 'marked' ? decision.points : undefined),
+    ],
     ...tasks.map((task): Column => [
       `${shortId(task.id)} of ${maxPointsOf([task])}`,
       ifGraded((one) => resultOf(one, task.id)?.points),
@@ -49,7 +53,7 @@ export function scoresTable(results: ClassResults): string {
       (row) =>
         [
           ...(settings.roster && row.submission && !row.member ? ['It counts for nobody on the roster.'] : []),
-          ...remarks(row, tasks),
+          ...remarks(row, countedTasks),
           ...(warnings.get(row.submission?.id ?? '') ?? []).map(({ text }) => text),
         ].join(' '),
     ],
@@ -102,6 +106,7 @@ function remarks({ decision, submission, isPending }: ClassRow, tasks: readonly 
   if (decision.manual) return [`Set by hand: ${decision.manual.reason}`];
   if (!submission) return [];
   return [
+    ...missingTaskNotes(submission, tasks),
     ...submission.tasks.flatMap(({ result }) => {
       const text = result.problem?.message ?? result.remark;
       return text === undefined ? [] : [`${shortId(result.task)}: ${text}`];
