@@ -985,7 +985,7 @@ test('becomes a candidate, persists its own vote, and asks every peer', async ()
     ],
   });
   if (!hasPreVote) await simulate({ scenario: candidateCrashes, checkers: ['DUR'], seeds: 1 });
-  await table({
+  await table<RaftState>({
     rule: raftRules.oneVote,
     rows: [
       {

@@ -38,7 +38,8 @@ const expectFence: NonNullable<Scenario['reactions']> = function* (run) {
 };
 
 export async function crashAfterEachWrite(): Promise<void> {
-  const runs = await traces({ scenario, checkers: [], seeds: 1 });
+  const checkers = ['FENCING'];
+  const runs = await traces({ scenario, checkers, seeds: 1 });
   const scenarios = crashesAfterWrites(scenario, runs, { node: 'S2', recovery: expectFence });
-  await simulateAll({ scenarios, checkers: [], seeds: 1 });
+  await simulateAll({ scenarios, checkers, seeds: 1 });
 }
