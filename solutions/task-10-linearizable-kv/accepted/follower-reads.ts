@@ -57,7 +57,7 @@ export async function onRequest(
 async function askLeader(state: RaftState, request: KvRequest, ctx: StoreContext): Promise<Index | undefined> {
   if (state.leaderId === null) return undefined;
   const question: Request = { ...request, wantsIndex: true };
-  const reply = await replyOrTimeout(ctx.rpc(state.leaderId, question, PATIENCE_MS) as Promise<KvReply>);
+  const reply = await replyOrTimeout(ctx.rpc(state.leaderId, question, PATIENCE_MS));
   return reply?.type === 'read_ok' ? (reply.value as Index) : undefined;
 }
 

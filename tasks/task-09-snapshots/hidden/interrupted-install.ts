@@ -73,8 +73,8 @@ function* restartAfterWrite(run: ObservedRun, write: number): Steps {
   yield wait(30);
 }
 
-/** `judge` gets S3's state after the restart. Then S3 must catch up, although no further command arrives. */
-function interruptedInstall(setup: Scenario, write: number, judge: (state: RaftState) => Steps): Scenario {
+/** `expectLog` gets S3's state after the restart. Then S3 must catch up, although no further command arrives. */
+function interruptedInstall(setup: Scenario, write: number, expectLog: (state: RaftState) => Steps): Scenario {
   return {
     ...setup,
     name: `${setup.name}; S3 crashes after its write no. ${write} from then on`,
@@ -84,7 +84,7 @@ function interruptedInstall(setup: Scenario, write: number, judge: (state: RaftS
     situations: [{ text: 'S3 got a snapshot', isReached: (events) => events.some(getsSnapshot) }],
     *reactions(run) {
       yield* restartAfterWrite(run, write);
-      yield* judge(run.state('S3') as unknown as RaftState);
+      yield* expectLog(run.state('S3') as unknown as RaftState);
       yield heal;
       yield until(
         [{ node: 'S3', field: 'lastApplied', is: LAST_INDEX }],
