@@ -50,21 +50,25 @@ export async function classResults(
   submissions: readonly StoredSubmission[],
   workbookTasks: readonly Task[],
   root: string,
+  attemptedByOthers: readonly string[] = [],
 ): Promise<ClassResults> {
   const tasks = workbookTasks.filter(({ id }) => submissions.some((one) => resultOf(one, id)));
+  const attempted = workbookTasks.filter(
+    (task) => tasks.includes(task) || (attemptedByOthers.includes(task.id) && settings.tasks.includes(task.id)),
+  );
   const counted = countedTaskPoints(
     settings,
-    tasks.map(({ id }) => id),
+    attempted.map(({ id }) => id),
     workbookTasks,
   );
-  const isAssignmentKnown = hasTaskSelection(settings, workbookTasks) || tasks.length > 0;
+  const isAssignmentKnown = hasTaskSelection(settings, workbookTasks) || attempted.length > 0;
   const graded = new Set(submissions.map(({ id }) => id));
   const pendingIds = selectShard(settings.shard, settings.submissions).filter((id) => !graded.has(id));
-  const gradebook = findScaledColumn(settings, tasks, workbookTasks);
+  const gradebook = findScaledColumn(settings, attempted, workbookTasks);
   const cellOf =
     gradebook && 'total' in gradebook ? (member: Member) => readCell(gradebook, gradebook.total, member) : undefined;
-  const usesAttempted = !hasTaskSelection(settings, workbookTasks) && tasks.length > 0;
-  const unscaledTotal = usesAttempted ? maxPointsOf(tasks) : assignedPoints(settings, workbookTasks);
+  const usesAttempted = !hasTaskSelection(settings, workbookTasks) && attempted.length > 0;
+  const unscaledTotal = usesAttempted ? maxPointsOf(attempted) : assignedPoints(settings, workbookTasks);
   const total = gradebook && 'total' in gradebook ? gradebook.total : unscaledTotal;
   const totalChangeOf = createTotalComparer(settings, submissions, workbookTasks);
   const rows = classRows(settings, submissions, pendingIds, { cellOf, total, totalChangeOf });

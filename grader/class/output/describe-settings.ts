@@ -2,7 +2,7 @@ import type { Task } from '../../results/model.ts';
 import { plural } from '../../support/plural.ts';
 import { withoutElectives, isElective, shortId } from '../../workbook/task-id.ts';
 import { describeDeadline } from '../deadlines/deadline.ts';
-import { formatManualMark } from '../marking/manual-marks.ts';
+import { formatManualMark, manualMarksOf } from '../marking/manual-marks.ts';
 import { findColumns, IDENTITY_COLUMNS, type ColumnKind } from '../roster/roster-table.ts';
 import { formatSeedOptions, type ClassSettings, type Roster } from '../storage/settings.ts';
 
@@ -22,6 +22,22 @@ export function describeSettings({
     ...choices.map(({ task, path }) => `Chosen for ${shortId(task)}: ${path}.`),
     ...manualMarks.map((one) => `Set by hand for ${one.name}: ${formatManualMark(one)}. Reason: ${one.reason}`),
   ];
+}
+
+/** Leaves out what the instructor has set for other submissions than these. */
+export function withoutOthersOverrides(settings: ClassSettings, ids: readonly string[]): ClassSettings {
+  const { deadline, choices } = settings;
+  const isOwn = ({ submission }: { readonly submission: string }): boolean => ids.includes(submission);
+  return {
+    ...settings,
+    deadline: deadline && {
+      ...deadline,
+      extensions: deadline.extensions.filter(isOwn),
+      penalties: deadline.penalties?.filter(isOwn) ?? [],
+    },
+    choices: choices?.filter(isOwn),
+    manualMarks: [...new Set(ids.flatMap((id) => manualMarksOf(settings, id)))].filter((mark) => mark !== undefined),
+  };
 }
 
 function describeRoster({ table: { header }, teams }: Roster, size: number): string {
@@ -46,7 +62,7 @@ export function hasTaskSelection({ tasks }: Pick<ClassSettings, 'tasks'>, workbo
 
 /** Returns the command-line options that reproduce a submission's mark, for regrading after an appeal. */
 export function appealOptions(settings: ClassSettings, workbookTasks: readonly Task[]): string {
-  const { tasks, deadline, roster, takesBest, choices } = settings;
+  const { tasks, deadline, takesBest } = settings;
   return [
     formatSeedOptions(settings),
     ...(hasTaskSelection(settings, workbookTasks) ? [`--tasks ${tasks.map(shortId).join(',')}`] : []),
@@ -54,6 +70,6 @@ export function appealOptions(settings: ClassSettings, workbookTasks: readonly T
     ...(deadline?.latePenalty == null ? [] : [`--late-penalty ${deadline.latePenalty}%`]),
     ...(deadline?.graceMinutes ? [`--grace ${deadline.graceMinutes}m`] : []),
     ...(takesBest ? ['--take-best'] : []),
-    ...(roster || choices || settings.manualMarks || deadline?.extensions.length ? ['--settings <this folder>'] : []),
+    '--settings <this folder>',
   ].join(' ');
 }

@@ -20,7 +20,7 @@ import { missingTaskNotes, toRunResults } from './missing-task-feedback.ts';
 import { textFeedback } from './text-feedback.ts';
 
 export const FEEDBACK_ZIP = 'upload/feedback.zip';
-const REPORT = 'report.html';
+export const REPORT = 'report.html';
 /** A fixed local time gives the same bytes on every run and in every zone. */
 const ZIP_TIME = '2000-01-01T12:00:00';
 

@@ -22,6 +22,8 @@ export interface WriteRequest {
   readonly mistakes: readonly Mistake[];
   /** By task id. If given, results with other fingerprints are ignored. */
   readonly suiteFingerprints?: ReadonlyMap<string, string> | undefined;
+  /** For an appeal: ids of the tasks that the class has attempted. Without `--tasks`, they make up the total. */
+  readonly attemptedByOthers?: readonly string[];
   /** Formats to write for each submission in addition to its HTML report. */
   readonly formats: readonly Format[];
 }
@@ -34,12 +36,13 @@ export async function writeResults({
   tasks,
   mistakes,
   suiteFingerprints,
+  attemptedByOthers,
   formats,
 }: WriteRequest): Promise<{ readonly results: ClassResults; readonly gradebook: Gradebook | null }> {
   const submissions = (await readCurrent(out, settings)).filter(
     (one) => !suiteFingerprints || isTestedBy(suiteFingerprints, one),
   );
-  const results = await classResults(settings, submissions, tasks, root);
+  const results = await classResults(settings, submissions, tasks, root, attemptedByOthers);
   const gradebook = fillGradebook(results);
   await writeFeedback(root, out, results, formats);
   await putFile(join(out, 'scores.csv'), BYTE_ORDER_MARK + scoresTable(results));

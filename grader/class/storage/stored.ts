@@ -137,6 +137,7 @@ export async function readCurrent(
 
 /** Returns the ids of the tasks whose code differs between two results of a submission. */
 export function findChangedTasks(before: StoredSubmission, after: StoredSubmission): readonly string[] {
+  const removed = before.tasks.filter(({ result }) => !after.tasks.some((task) => task.result.task === result.task));
   return after.tasks
     .filter(({ result, codeHash, suites, print }) => {
       const earlier = before.tasks.find((task) => task.result.task === result.task);
@@ -146,6 +147,7 @@ export function findChangedTasks(before: StoredSubmission, after: StoredSubmissi
         (earlier.codeHash ? earlier.codeHash !== codeHash : earlier.suites === suites && earlier.print !== print)
       );
     })
+    .concat(removed)
     .map(({ result }) => result.task);
 }
 

@@ -74,6 +74,7 @@ export async function runClass(files: Files, options: Options = {}) {
     scores,
     gradebook,
     settings,
+    results,
     rows: results.rows,
     /** The reasons for held marks, one for each line. */
     held: groupHolds(results.rows)

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { describeSettings } from '../../../class/output/describe-settings.ts';
+import { describeSettings, withoutOthersOverrides } from '../../../class/output/describe-settings.ts';
 import {
   createEarlierReader,
   createFingerprintsFor,
@@ -24,7 +24,7 @@ import { run } from '../../../runner/run-once.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { checkClassTests } from './class-check.ts';
 import type { ClassArguments } from './class-options.ts';
-import { parseFormats, printNotices, tryLoadMistakes, reportClassResults } from './class-output.ts';
+import { parseFormats, printNotices, tryLoadMistakes, reportAppeal, reportClassResults } from './class-output.ts';
 import { interruptible } from '../../terminal/interruptible.ts';
 import { describeFault } from '../../actions/check-tests.ts';
 import { resolveIsolation } from '../../actions/isolation.ts';
@@ -115,7 +115,9 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
   terminal.note(
     `${plural(entrants.length, 'submission')}, first seed ${settings.firstSeed} (repeat with ${formatSeedOptions(settings)}).`,
   );
-  for (const line of describeSettings(settings)) terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
+  const ids = entrants.map(({ id }) => id);
+  for (const line of describeSettings(isAppeal ? withoutOthersOverrides(settings, ids) : settings))
+    terminal.note(wrap(escapeText(line), terminal.width).join('\n'));
   if (settings.roster && args.people === undefined)
     terminal.note('Using the stored roster. Pass --people to read the file again.');
   printNotices(session, describeLostExtensions(stored?.roster, settings));
@@ -136,18 +138,12 @@ export async function gradeSubmissions(session: Session, args: ClassArguments): 
     return exitCodes.interrupted;
   }
   await mergeTimes([out], out);
-  await reportClassResults(session, {
-    out,
-    settings,
-    tasks,
-    mistakes,
-    formats,
-    isAppeal,
+  const output = { out, settings, tasks, mistakes, formats };
+  if (isAppeal && args.settings !== undefined) {
     // The folder may have outdated results of earlier appeals.
-    ...(isAppeal && !lacksSandbox && { suiteFingerprints }),
-  });
-  if (args.settings !== undefined && args.only !== undefined)
+    await reportAppeal(session, { ...output, ...(!lacksSandbox && { suiteFingerprints }) }, ids, args.settings);
     await reportChangedCode(session, args.settings, out, entrants);
+  } else await reportClassResults(session, output, args.only === undefined ? [] : ids);
   const isSettled = (id: string): boolean => lacksSandbox || manualMarksOf(settings, id).every(Boolean);
   for (const { id, why } of graderErrors)
     terminal.note(

@@ -15,6 +15,8 @@ interface MarkContext extends Pick<ClassSettings, 'roster' | 'members'> {
   readonly total: number;
   /** Whether the run repeats a grading in another folder. */
   readonly isAppeal: boolean;
+  /** The submissions that earlier appeals have graded into the same folder. */
+  readonly appealed?: readonly string[];
   readonly submissions?: readonly string[];
 }
 
@@ -29,8 +31,9 @@ export function resolveManualMarks(
 ): readonly ManualMark[] {
   if (mark === undefined) {
     if (reason !== undefined) throw new UsageError('--reason needs --mark.');
-    // An appeal's gradebook has nobody else's row.
-    return context.isAppeal && only !== undefined ? marksOf(authorsOf(context), stored) : stored;
+    if (!context.isAppeal || only === undefined) return stored;
+    // An appeal's gradebook has only the rows of those who have appealed.
+    return marksOf(authorsOf({ ...context, selected: [...context.selected, ...(context.appealed ?? [])] }), stored);
   }
   if (Array.isArray(mark) || Array.isArray(reason)) throw new UsageError('Give --mark and --reason once.');
   if (only === undefined) throw new UsageError('--mark needs one student or submission. Name it with --only.');

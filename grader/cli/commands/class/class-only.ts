@@ -31,6 +31,8 @@ export function selectSubmissions(
 ): Selection {
   const inShard = selectShard(shard, download.entrants).map(({ id }) => id);
   if (args.only === undefined) return { only: null, selectedIds: inShard };
+  if (Array.isArray(args.only))
+    throw new UsageError('--only can be given only once. Run the command for each student.');
   const plan = planClass(download, { tasks, roster });
   const only = findSubmissions(download, plan, args.only);
   const selectedIds = inShard.filter((id) => only.includes(id));

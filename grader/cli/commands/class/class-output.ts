@@ -1,8 +1,9 @@
 import { readdir, realpath, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
-import { groupByMistake } from '../../../class/marking/class-results.ts';
+import { groupByMistake, type ClassResults } from '../../../class/marking/class-results.ts';
 import type { ClassRow } from '../../../class/marking/class-rows.ts';
-import { FEEDBACK_ZIP, feedbackUploads } from '../../../class/output/feedback.ts';
+import { describeAppealGradebook, describeMarks, selectResults } from '../../../class/output/appeal-summary.ts';
+import { FEEDBACK_ZIP, feedbackUploads, REPORT } from '../../../class/output/feedback.ts';
 import { describeHold } from '../../../class/marking/holds.ts';
 import { describeMarkChanges, readScoreRows } from '../../../class/output/mark-changes.ts';
 import { groupHolds, groupWarnings } from '../../../class/marking/notices.ts';
@@ -17,6 +18,7 @@ import { shortId } from '../../../workbook/task-id.ts';
 import { resolveSymlinks } from '../../../support/resolve-symlinks.ts';
 import { UsageError } from '../../../support/usage-error.ts';
 import { requireFormat } from '../../actions/documents.ts';
+import { readGradedTasks } from './class-assignment.ts';
 import type { Session } from '../../session.ts';
 import { shownPath } from '../../terminal/shown-path.ts';
 
@@ -79,29 +81,54 @@ export function printNotices({ terminal }: Session, notices: readonly string[]):
   for (const notice of notices) terminal.print(wrap(escapeText(notice), terminal.width));
 }
 
-/** Writes the class's pages and tables and prints a summary. */
+type ReportRequest = Omit<WriteRequest, 'root'>;
+
+/** Writes an appeal's pages and tables, and prints the marks of the submissions `ids` beside those in `folder`. */
+export async function reportAppeal(
+  session: Session,
+  request: ReportRequest,
+  ids: readonly string[],
+  folder: string,
+): Promise<void> {
+  const { root, cwd, terminal } = session;
+  const source = resolve(cwd, folder);
+  const attemptedByOthers = (await readGradedTasks(source, request.settings)).flat();
+  const { results } = await writeResults({ ...request, root, attemptedByOthers });
+  const own = selectResults(results, ids);
+  const original = { folder, rows: await readScoreRows(source) };
+  printNotices(session, [
+    ...describeMarks(results, await readScoreRows(request.out), ids, original),
+    ...describeDoubts(own),
+    ...describeAppealGradebook(results, ids),
+  ]);
+  const out = shownPath({ cwd }, request.out);
+  terminal.print(own.submissions.map(({ id }) => escapeText(`Open ${join(out, 'students', id, REPORT)}.`)));
+}
+
+/** Writes the class's pages and tables, and prints a summary with the marks of the submissions `selectedIds`. */
 export async function reportClassResults(
   { root, cwd, terminal }: Session,
-  { isAppeal, ...request }: Omit<WriteRequest, 'root'> & { readonly isAppeal?: boolean },
+  request: ReportRequest,
+  selectedIds: readonly string[] = [],
 ): Promise<void> {
   const { shard } = request.settings;
-  // The folders of shards and appeals cover different students from run to run.
-  const earlierScores = shard || isAppeal ? [] : await readScoreRows(request.out);
+  // A shard's folder covers different students from run to run.
+  const earlierScores = shard ? [] : await readScoreRows(request.out);
   const { results, gradebook } = await writeResults({ ...request, root });
   const { rows, sameCode, settings } = results;
   const topMistakes = groupByMistake(results, request.mistakes).slice(0, MISTAKES_SHOWN_MAX);
   const out = shownPath({ cwd }, request.out);
   const uploads = shard ? 0 : feedbackUploads(results).size;
-  const held = groupHolds(rows).map(({ names, hold }) => `Held ${listNames(names)}: ${describeHold(hold)}`);
-  const warnings = groupWarnings(results.warnings).map(
-    ({ submissions, text }) => `${`Check ${listNames(submissions)}`.trim()}: ${text}`,
-  );
+  const scores = await readScoreRows(request.out);
   const wrapAll = (notices: readonly string[]): readonly string[] =>
     notices.flatMap((notice) => wrap(escapeText(notice), terminal.width));
   terminal.print([
     describeDecisions(rows, settings.roster !== undefined),
-    ...wrapAll(describeMarkChanges(earlierScores, await readScoreRows(request.out))),
-    ...wrapAll([...limit(held, 'reasons for holding marks'), ...limit(warnings, 'to check')]),
+    ...wrapAll([
+      ...describeMarks(results, scores, selectedIds),
+      ...describeMarkChanges(earlierScores, scores),
+      ...describeDoubts(results),
+    ]),
     ...(topMistakes.length > 0 ? ['The commonest mistakes:'] : []),
     ...topMistakes.flatMap(({ mistake, task, submissions: affected }) =>
       wrap(`  ${affected.length} × ${shortId(task)}: ${escapeText(mistake.title)}`, terminal.width),
@@ -117,6 +144,15 @@ export async function reportClassResults(
         ])
       : [`Open ${join(out, 'index.html')}; the points are in ${join(out, 'scores.csv')}.`]),
   ]);
+}
+
+/** The Held lines, and then the Check lines. */
+function describeDoubts({ rows, warnings }: ClassResults): readonly string[] {
+  const held = groupHolds(rows).map(({ names, hold }) => `Held ${listNames(names)}: ${describeHold(hold)}`);
+  const checks = groupWarnings(warnings).map(
+    ({ submissions, text }) => `${`Check ${listNames(submissions)}`.trim()}: ${text}`,
+  );
+  return [...limit(held, 'reasons for holding marks'), ...limit(checks, 'to check')];
 }
 
 /** Such as `27 marked, 2 held, 1 with nothing to grade.` */

@@ -9,6 +9,7 @@ import { hasAssignmentOnlySettings } from '../../../class/storage/other-assignme
 import { findRescaledTask, hasOtherResults } from '../../../class/grading/partial-regrade.ts';
 import { planClass, createRosterMatchScorer } from '../../../class/grading/plan-class.ts';
 import { readSettings, formatSeedOptions, type ClassSettings, type Roster } from '../../../class/storage/settings.ts';
+import { listStoredIds } from '../../../class/storage/stored.ts';
 import type { Task } from '../../../results/model.ts';
 import { shortId } from '../../../workbook/task-id.ts';
 import { UsageError } from '../../../support/usage-error.ts';
@@ -85,6 +86,7 @@ export async function makePlan(session: Session, args: ClassArguments, tasks: re
     selected: selectedIds,
     total: assignedPoints(rules, tasks),
     isAppeal: isCopy,
+    appealed: await listStoredIds(out),
   });
   const selectedEntrants = entrants.filter(({ id }) => selected.has(id));
   const marks = await withTotals(session, resolvedMarks, {
