@@ -1287,4 +1287,91 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'does not decide on a precommit that also makes it skip to a later round',
+    step: 3,
+    edits: [
+      {
+        find: 'export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
+        replace:
+          "export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  if (skipRule(state, ctx)) {\n    while ([prevoteRule, lockRule, nilRule].some((rule) => rule(state, ctx)));\n    startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);\n    return;\n  }",
+      },
+    ],
+  },
+  {
+    about: 'does not precommit on a prevote that also makes it skip to a later round',
+    step: 3,
+    edits: [
+      {
+        find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
+        replace:
+          "export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  if (skipRule(state, ctx)) {\n    prevoteRule(state, ctx);\n    startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);\n    return;\n  }",
+      },
+    ],
+  },
+  {
+    about: 'does not prevote on a stored proposal when a precommit makes it skip to that round',
+    step: 3,
+    edits: [
+      {
+        find: 'export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
+        replace:
+          "export function onPrecommit(state: ValidatorState, message: Signed<Precommit>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  if (skipRule(state, ctx)) {\n    decideRule(state, ctx);\n    startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);\n    return;\n  }",
+      },
+    ],
+  },
+  {
+    about: 'does not decide when a proposal leads to its prevote and its precommit',
+    step: 2,
+    edits: [
+      {
+        find: 'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  tryRules(state, ctx);',
+        replace:
+          "export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  for (const rule of [decideRule, skipRule, prevoteRule, lockRule, nilRule]) rule(state, ctx);\n  startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);",
+      },
+    ],
+  },
+  {
+    about: 'does not look for a quorum for nil after it prevotes on a proposal',
+    step: 2,
+    edits: [
+      {
+        find: 'export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  tryRules(state, ctx);',
+        replace:
+          "export function onProposal(state: ValidatorState, message: Signed<Proposal>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  while ([decideRule, skipRule, prevoteRule, lockRule].some((rule) => rule(state, ctx)));\n  startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);",
+      },
+    ],
+  },
+  {
+    about: 'does not decide in a round that a timeout starts',
+    step: 3,
+    edits: [
+      {
+        find: "if (step === 'precommit') startRound(state, round + 1, ctx);",
+        replace:
+          "if (step === 'precommit') {\n    startRound(state, round + 1, ctx);\n    while ([prevoteRule, lockRule, nilRule].some((rule) => rule(state, ctx)));\n    startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);\n    return;\n  }",
+      },
+    ],
+  },
+  {
+    about: 'does not decide on a prevote that proves a validRound',
+    step: 6,
+    edits: [
+      {
+        find: 'export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);',
+        replace:
+          "export function onPrevote(state: ValidatorState, message: Signed<Prevote>, ctx: TendermintContext): void {\n  store(state, message, ctx);\n  if (message.round < state.round) {\n    while ([prevoteRule, lockRule, nilRule].some((rule) => rule(state, ctx)));\n    startVoteTimeout(state, 'prevote', ctx);\n    startVoteTimeout(state, 'precommit', ctx);\n    return;\n  }",
+      },
+    ],
+  },
+  {
+    about: 'tries no rules after a restart, although its own votes may be a quorum',
+    step: 7,
+    edits: [
+      {
+        find: "if (state.step === 'propose') startRound(state, state.round, ctx);",
+        replace: "if (state.step !== 'propose') return;\n  startRound(state, state.round, ctx);",
+      },
+    ],
+  },
 ];

@@ -25,7 +25,13 @@ import {
 } from '#harness/suite';
 import { sizedRuns } from '#harness/unstable';
 import type { NodeId, Plain, Signed, Step, TendermintMessage } from '#tasks/task-20-tendermint';
-import { timeoutsAfterRestart, timeoutsInEveryRound, timeoutsWithValidRound } from './due-timeouts.ts';
+import {
+  timeoutOnOwnVotesAfterRestart,
+  timeoutsAfterRestart,
+  timeoutsInEveryRound,
+  timeoutsOnOwnVotes,
+  timeoutsWithValidRound,
+} from './due-timeouts.ts';
 import { restarts, validatorInputs } from './fuzz.ts';
 import { crashAfterEachWrite } from './last-writes.ts';
 import { roundsAfterDecision } from './late-events.ts';
@@ -793,6 +799,7 @@ test('starts timeouts that grow with the round, and decides in any round', async
   await simulate({ scenario: timeoutKeepsGrowing, checkers: checkersWithoutLocks, seeds: 1 });
   await simulateAll({ scenarios: roundsAfterDecision, checkers: checkersWithoutLocks, seeds: 1 });
   await simulateAll(sizedRuns(sizes));
+  await simulateAll({ scenarios: timeoutsOnOwnVotes, checkers: checkersWithoutLocks, seeds: 1 });
 });
 
 // Restarts.
@@ -1212,6 +1219,7 @@ test('keeps its votes and its lock after a restart', async () => {
   await runScenarios(timeoutsAfterRestart, 1);
   await runScenarios([skipAfterRestart], 2);
   await crashAfterEachWrite(checkers);
+  await runScenarios([timeoutOnOwnVotesAfterRestart], 1);
 });
 
 /** With S2 silent, progress needs all three others, so S4 must resend its lost prevote after restarting. */

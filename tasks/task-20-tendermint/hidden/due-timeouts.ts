@@ -273,3 +273,17 @@ export const timeoutsAfterRestart: readonly Scenario[] = [
     ],
   }),
 ];
+
+/** S4 is a quorum by itself, so no further message need arrive to make it try its rules. */
+const precommitsAlone = (event: string, script: Script): Scenario =>
+  timesOut('precommit', { name: `S4 has 7 of 10 units of power, ${event}`, powers: [1, 1, 1, 7], script });
+
+export const timeoutsOnOwnVotes: readonly Scenario[] = [
+  precommitsAlone('and its propose timeout expires', expire('propose')),
+  precommitsAlone('and gets an invalid proposal', proposal('invalid')),
+];
+
+export const timeoutOnOwnVotesAfterRestart = precommitsAlone('precommits nil, and restarts', [
+  ...expire('propose'),
+  ...reboot,
+]);

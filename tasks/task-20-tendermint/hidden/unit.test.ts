@@ -330,8 +330,8 @@ function proposes(round: number, value: Plain | undefined, validRound: number, t
   });
 }
 
-test('proposes its validValue again, with its validRound', () =>
-  table({
+test('proposes its validValue again, with its validRound', async () => {
+  await table({
     rule: tendermintRules.proposing,
     rows: [
       proposes(1, 'A', 0, {
@@ -389,7 +389,33 @@ test('proposes its validValue again, with its validRound', () =>
         }),
       ),
     ],
-  }));
+  });
+  await table({
+    rule: tendermintRules.proposing,
+    rows: [
+      proposes(3, 'A', 2, {
+        name: 'voting powers 7, 1, 1, 1: S4 starts round 3; it skipped to round 2 on S1’s prevote for A',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 2), prevotes('A', 2, 'S1'), precommits(null, 2, 'S1'), timedOut('precommit', 2)],
+        because: 'S1’s prevote is a quorum, so it must also make A the validValue.',
+      }),
+      tagged(
+        'polka-after-precommit',
+        proposes(3, 'A', 2, {
+          name: 'S4 starts round 3; in round 2, the proposal of A arrived after a prevote quorum and the prevote timeout',
+          calls: [
+            prevotes('A', 2, 'S1', 'S2', 'S3'),
+            timedOut('propose', 2),
+            timedOut('prevote', 2),
+            proposal('A', 2),
+            endRound(2),
+          ],
+          because: 'The proposal and the quorum must make A the validValue, whichever of them arrives last.',
+        }),
+      ),
+    ],
+  });
+});
 
 // Prevoting.
 
@@ -840,6 +866,23 @@ test('checks the proof for a validRound, and lets only a newer quorum override i
             'The validator has not seen the prevotes of round 0, but more than two thirds have prevoted A in this round.',
         }),
       ),
+    ],
+  });
+  await table({
+    rule: tendermintRules.everyOrder,
+    rows: [
+      decides('A', {
+        name: 'round 1 has a proposal with validRound 0, two prevotes and two precommits; then the prevotes of round 0 arrive',
+        calls: [
+          endRound(0),
+          proposal('A', 1, 0),
+          prevotes('A', 1, 'S1', 'S2'),
+          precommits('A', 1, 'S1', 'S2'),
+          prevotes('A', 0, 'S1', 'S2', 'S3'),
+        ],
+        because:
+          'One message can trigger several rules. With the proof, the validator must prevote, precommit and then decide.',
+      }),
     ],
   });
 });
@@ -1468,12 +1511,75 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
       ),
     ],
   });
+  await table({
+    rule: tendermintRules.everyOrder,
+    rows: [
+      decides('A', {
+        name: 'voting powers 7, 1, 1, 1: the proposal for round 2, and then a precommit from S1',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 2), precommits('A', 2, 'S1')],
+        because:
+          'One message can trigger several rules. S1’s precommit is enough to skip to round 2, and is also a quorum that decides A.',
+      }),
+      decides('A', {
+        name: 'voting powers 5, 1, 1, 1: the proposal for round 2, and then precommits from S2 and S1',
+        state: weighted(5, 1, 1, 1),
+        calls: [proposal('A', 2), precommits('A', 2, 'S2', 'S1')],
+        because:
+          'One message can trigger several rules. S1’s precommit is enough to skip to round 2, and also completes a quorum that decides A.',
+      }),
+      precommitsIn(
+        2,
+        'A',
+      )({
+        name: 'voting powers 7, 1, 1, 1: the proposal for round 2, and then a prevote from S1',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 2), prevotes('A', 2, 'S1')],
+        because:
+          'One message can trigger several rules. S1’s prevote is a quorum, so the validator must skip to round 2, prevote and precommit.',
+      }),
+      precommitsIn(
+        2,
+        'nil',
+      )({
+        name: 'voting powers 7, 1, 1, 1: the proposal for round 2, and then a prevote for nil from S1',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 2), prevotes(null, 2, 'S1')],
+        because:
+          'One message can trigger several rules. S1’s prevote is a quorum, so the validator must skip to round 2, prevote and precommit nil.',
+      }),
+      prevotesIn(
+        2,
+        'A',
+      )({
+        name: 'voting powers 7, 1, 1, 1: the proposal for round 2, and then a precommit for nil from S1',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 2), precommits(null, 2, 'S1')],
+        because: 'The validator must skip to round 2. A proposal that arrives early counts when its round begins.',
+      }),
+      precommitsIn(
+        0,
+        'nil',
+      )({
+        name: 'two prevotes for nil, and then the propose timeout fires',
+        calls: [prevotes(null, 0, 'S1', 'S2'), timedOut('propose', 0)],
+        because: 'A timeout can trigger several rules. The validator’s own prevote for nil completes a quorum.',
+      }),
+      decides('A', {
+        name: 'voting powers 1, 1, 1, 7: the proposal for round 1 arrives, and round 0 times out',
+        state: weighted(1, 1, 1, 7),
+        calls: [proposal('A', 1), timedOut('propose', 0), timedOut('precommit', 0)],
+        because:
+          'S4 alone holds more than two thirds. When round 1 begins, it has the proposal, so it must prevote, precommit and decide.',
+      }),
+    ],
+  });
 });
 
 // Independence of message order.
 
-test('applies each rule regardless of which message arrives last', () =>
-  table({
+test('applies each rule regardless of which message arrives last', async () => {
+  await table({
     rule: tendermintRules.everyOrder,
     rows: [
       precommitsIn(
@@ -1511,7 +1617,69 @@ test('applies each rule regardless of which message arrives last', () =>
         }),
       ),
     ],
-  }));
+  });
+  await table({
+    rule: tendermintRules.everyOrder,
+    rows: [
+      decides('A', {
+        name: 'two precommits, two prevotes, and then the proposal',
+        calls: [precommits('A', 0, 'S1', 'S2'), prevotes('A', 0, 'S1', 'S2'), proposal('A', 0)],
+        because: 'One message can trigger several rules. The validator must prevote, precommit and then decide.',
+      }),
+      precommitsIn(
+        0,
+        'nil',
+      )({
+        name: 'two prevotes for nil, and then an invalid proposal',
+        calls: [prevotes(null, 0, 'S1', 'S2'), proposal('invalid', 0)],
+        because: 'One message can trigger several rules. The validator’s own prevote for nil completes a quorum.',
+      }),
+      precommitsIn(
+        0,
+        'nil',
+      )({
+        name: 'three prevotes for nil, and then a proposal of A',
+        calls: [prevotes(null, 0, 'S1', 'S2', 'S3'), proposal('A', 0)],
+        because: 'One message can trigger several rules. The validator must prevote, and then precommit nil.',
+      }),
+      precommitsIn(
+        0,
+        'B',
+      )({
+        name: 'a proposal of A, three prevotes for B, and then a proposal of B',
+        calls: [proposal('A', 0), prevotes('B', 0, 'S1', 'S2', 'S3'), proposal('B', 0)],
+        because: 'More than two thirds have prevoted B, and the validator now has the proposal for B.',
+      }),
+      decides('B', {
+        name: 'a proposal of A, three precommits for B, and then a proposal of B',
+        calls: [proposal('A', 0), precommits('B', 0, 'S1', 'S2', 'S3'), proposal('B', 0)],
+        because: 'More than two thirds have precommitted B, and the validator now has the proposal for B.',
+      }),
+      precommitsIn(
+        0,
+        'A',
+      )({
+        name: 'voting powers 7, 1, 1, 1: the proposal, and a prevote from S1',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 0), prevotes('A', 0, 'S1')],
+        because: 'S1 alone holds more than two thirds, so its prevote is a quorum.',
+      }),
+      decides('A', {
+        name: 'voting powers 7, 1, 1, 1: the proposal, and a precommit from S1',
+        state: weighted(7, 1, 1, 1),
+        calls: [proposal('A', 0), precommits('A', 0, 'S1')],
+        because: 'S1 alone holds more than two thirds, so its precommit is a quorum.',
+      }),
+      decides('A', {
+        name: 'voting powers 1, 1, 1, 7: only the proposal arrives',
+        state: weighted(1, 1, 1, 7),
+        calls: [proposal('A', 0)],
+        because:
+          'S4 alone holds more than two thirds, so each of its own votes is a quorum. It must prevote, precommit and decide.',
+      }),
+    ],
+  });
+});
 
 // Rounds and timeouts.
 
