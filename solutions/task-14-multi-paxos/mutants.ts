@@ -1037,4 +1037,47 @@ function raisePromise(state: ReplicaState, n: Ballot, ctx: MultiPaxosContext): v
       },
     ],
   },
+  {
+    about: 'does not vote on the accept request that deposes it',
+    step: 4,
+    edits: [
+      {
+        find: 'onBallot(state, n, ctx);\n  state.accepted[slot] = { n, v };',
+        replace:
+          "const wasLeader = state.role === 'leader';\n  onBallot(state, n, ctx);\n  if (wasLeader && state.role === 'follower') return { type: 'nack', n, promised: n };\n  state.accepted[slot] = { n, v };",
+      },
+    ],
+  },
+  {
+    about: 'as an acceptor, saves a vote’s new ballot before its new value',
+    step: 7,
+    edits: [
+      {
+        find: 'onBallot(state, n, ctx);\n  state.accepted[slot] = { n, v };',
+        replace:
+          'onBallot(state, n, ctx);\n  const old = state.accepted[slot];\n  if (old) {\n    state.accepted[slot] = { n, v: old.v };\n    void ctx.persist();\n  }\n  state.accepted[slot] = { n, v };',
+      },
+    ],
+  },
+  {
+    about: 'as a new leader, saves its old votes under its new ballot before it replaces their values',
+    step: 7,
+    edits: [
+      {
+        find: 'state.nextSlot = lastSlot + 1;',
+        replace:
+          'state.nextSlot = lastSlot + 1;\n  for (const { slot } of proposals) {\n    const old = state.accepted[slot];\n    if (old && state.ballot !== null) state.accepted[slot] = { n: state.ballot, v: old.v };\n  }\n  if (proposals.length > 0) void ctx.persist();',
+      },
+    ],
+  },
+  {
+    about: 'as the leader, learns no slot that gets its majority before an earlier one',
+    step: 5,
+    edits: [
+      {
+        find: 'learn(state, { slot, v }, ctx);\n  if (chosenUpTo',
+        replace: 'if (slot === state.lastApplied + 1) learn(state, { slot, v }, ctx);\n  if (chosenUpTo',
+      },
+    ],
+  },
 ];

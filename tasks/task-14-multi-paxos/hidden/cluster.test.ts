@@ -658,6 +658,14 @@ const replacedVotes: Scenario = {
   script: [connect(['S2', 'S3']), ...elect('S2'), asksFor('S2', v4), executed(['S2'], 4)],
 };
 
+/** Leaves only S1 and `node`, which must execute slots 1 to 3 without any request. */
+const recoveryWithS1 = (node: NodeId, other: NodeId) => (): readonly ScriptStep[] => [
+  crash(other),
+  connect(['S1', node]),
+  { do: 'free-timers' },
+  executed(['S1', node], 3),
+];
+
 /** Afterwards, only the restarted server can tell S1 of the chosen values. */
 async function crashAfterEachWrite(): Promise<void> {
   const runs = await traces({ scenario: replacedVotes, checkers, seeds: 1 });
@@ -665,14 +673,32 @@ async function crashAfterEachWrite(): Promise<void> {
     ['S2', 'S3'],
     ['S3', 'S2'],
   ] as const) {
-    const recovery = (): readonly ScriptStep[] => [
-      crash(other),
-      connect(['S1', node]),
-      { do: 'free-timers' },
-      executed(['S1', node], 3),
-    ];
-    await runScenarios(crashesAfterWrites(replacedVotes, runs, { node, recovery }), 1);
+    await runScenarios(crashesAfterWrites(replacedVotes, runs, { node, recovery: recoveryWithS1(node, other) }), 1);
   }
+}
+
+/** S1 and `other` have chosen slots 1 and 3. The third server still has its own older votes for other values. */
+function conflictingVotes(node: NodeId, other: NodeId): Scenario {
+  const chosen = persistedState(roundOf(2, 'S1'), { 1: v1, 3: v3 });
+  const { accepted: lost } = persistedState(roundOf(1, node), {
+    1: write('lost', 'c2'),
+    2: write('lost', 'c3'),
+    3: write('lost', 'c4'),
+  });
+  return {
+    name: `slots 1 and 3 are chosen, but ${node} has older votes for other values; S2 takes over with S3`,
+    servers: 3,
+    manualTimers: ['election'],
+    start: { S1: chosen, [other]: chosen, [node]: { ...chosen, accepted: lost } },
+    script: [connect(['S2', 'S3']), ...elect('S2'), executed(['S2'], 3)],
+  };
+}
+
+/** Afterwards, the restarted server's votes compete with S1's, and must not displace the chosen values. */
+async function crashWhileReplacingVotes(node: NodeId, other: NodeId): Promise<void> {
+  const scenario = conflictingVotes(node, other);
+  const runs = await traces({ scenario, checkers, seeds: 1 });
+  await runScenarios(crashesAfterWrites(scenario, runs, { node, recovery: recoveryWithS1(node, other) }), 1);
 }
 
 // Random faults.
@@ -733,4 +759,6 @@ test('agrees on one log despite crashes, lost messages and competing leaders', a
   await runScenarios([burstWhileCutOff], 1);
   await simulateAll(outlastingRuns(multiPaxosSpace));
   await crashAfterEachWrite();
+  await crashWhileReplacingVotes('S2', 'S3');
+  await crashWhileReplacingVotes('S3', 'S2');
 });

@@ -1170,6 +1170,26 @@ async function checkLatePromiseForBatch(): Promise<void> {
   });
 }
 
+/** Builds rows in which one request both deposes the server and needs its reply as an acceptor. */
+async function deposedAcceptorRows(): Promise<readonly ReplicaRow[]> {
+  const attempt = await startBallot();
+  const requests = [
+    { request: 'a prepare', call: prepare(highBallot), returns: { type: 'promise', n: highBallot } },
+    {
+      request: 'an accept request',
+      call: accept(highBallot, 1, b),
+      returns: { type: 'accepted', n: highBallot, slot: 1 },
+    },
+  ];
+  return requests.map(({ request, call, returns }) => ({
+    ...setupOf(attempt),
+    name: `a new leader must answer ${request} with a higher ballot`,
+    calls: [...electionCalls(attempt), call],
+    returns,
+    because: 'A leader is an acceptor too. The request that makes it step down must still get its promise or vote.',
+  }));
+}
+
 test('leads with a majority of promises until it sees a higher ballot', async () => {
   const firstAttempt = await startBallot();
   const fourServerAttempt = await startBallot({}, [...threeServers, 'S4']);
@@ -1314,6 +1334,7 @@ test('leads with a majority of promises until it sees a higher ballot', async ()
     ],
   });
   await checkLatePromiseForBatch();
+  await table({ rule: multiPaxosRules.acceptance, rows: await deposedAcceptorRows() });
 });
 
 // The acceptor.
@@ -1954,6 +1975,29 @@ async function checkLearning(lastCalls: readonly Call[]): Promise<void> {
   });
 }
 
+/** Skips a leader that holds slot 2 back until slot 1 is chosen, because no peer can then accept slot 2 first. */
+async function checkVoteFillsGap(attempt: BallotAttempt): Promise<void> {
+  const rule = multiPaxosRules.underItsBallot;
+  const twoCommands = [...electionCalls(attempt), propose(a), propose(b)];
+  const sent = acceptsOf(await results<ReplicaState>({ ...setupOf(attempt), calls: twoCommands, rule }));
+  if (!sent.some(({ message }) => message.slot === 2)) return;
+  const votesFor = (slot: Slot, v: Command): readonly Call[] =>
+    ['S2', 'S3'].map((from) => accepted(from, attempt.n, slot, v));
+  await table<ReplicaState>({
+    rule,
+    rows: [
+      {
+        ...setupOf(attempt),
+        name: 'two of the four peers accept slot 2, and then slot 1',
+        calls: [...twoCommands, ...votesFor(2, b), ...votesFor(1, a)],
+        leaves: { lastApplied: 2 },
+        because:
+          'Both slots have a majority. The vote that chooses slot 1 also fills the gap, so the leader must execute both.',
+      },
+    ],
+  });
+}
+
 test('learns a value only when a majority accepts it under one ballot', async () => {
   await checkLearning([]);
   await table({ rule: multiPaxosRules.slotChoice, rows: await takeoverRows(takeoverRow) });
@@ -1978,11 +2022,12 @@ test('learns a value only when a majority accepts it under one ballot', async ()
     ],
   });
   const [decide] = await decisionsOf(await startBallot(), [], [a]);
-  if (!decide) return;
-  await table({
-    rule: multiPaxosRules.acceptance,
-    rows: [overtakenByPrepareRow('a decide message and a higher prepare arrive at once', deliverDecide(decide))],
-  });
+  if (decide)
+    await table({
+      rule: multiPaxosRules.acceptance,
+      rows: [overtakenByPrepareRow('a decide message and a higher prepare arrive at once', deliverDecide(decide))],
+    });
+  await checkVoteFillsGap(attempt);
 });
 
 test('resends and announces only safe values with a heartbeat', async () => {
