@@ -941,4 +941,66 @@ export const mutants = [
     step: 5,
     edits: [{ find: 'state.seq >= high ||', replace: 'state.seq >= high || state.seq - state.lastExecuted >= 4 ||' }],
   },
+  {
+    about: 'executes no waiting request when a prepare commits the one before it',
+    step: 4,
+    edits: [
+      {
+        find: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {',
+        replace: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext, lastSeq = Infinity): void {',
+      },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '  executeInOrder(state, ctx, lastSeq);\n}' },
+      {
+        find: 'function executeInOrder(state: PbftState, ctx: PbftContext): void {\n  for (;;) {',
+        replace:
+          'function executeInOrder(state: PbftState, ctx: PbftContext, lastSeq: number): void {\n  while (state.lastExecuted < lastSeq) {',
+      },
+      {
+        find: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx);',
+        replace: 'slot.prepares = withVote(slot.prepares, digest, replica);\n  advance(state, slot, ctx, message.seq);',
+      },
+    ],
+  },
+  {
+    about: 'executes no waiting request when a pre-prepare commits the one before it',
+    step: 4,
+    edits: [
+      {
+        find: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext): void {',
+        replace: 'function advance(state: PbftState, slot: Slot, ctx: PbftContext, lastSeq = Infinity): void {',
+      },
+      { find: '  executeInOrder(state, ctx);\n}', replace: '  executeInOrder(state, ctx, lastSeq);\n}' },
+      {
+        find: 'function executeInOrder(state: PbftState, ctx: PbftContext): void {\n  for (;;) {',
+        replace:
+          'function executeInOrder(state: PbftState, ctx: PbftContext, lastSeq: number): void {\n  while (state.lastExecuted < lastSeq) {',
+      },
+      {
+        find: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx);',
+        replace: 'ctx.send(peer, prepare);\n  advance(state, slot, ctx, seq);',
+      },
+    ],
+  },
+  {
+    about: 'sends no commit if the others’ commits are already a quorum',
+    step: 4,
+    edits: [
+      {
+        find: 'slot.commits = withVote(slot.commits, digest, ctx.id);',
+        replace:
+          'if (votersFor(slot.commits, digest).length >= state.config.quorum) return executeInOrder(state, ctx);\n    slot.commits = withVote(slot.commits, digest, ctx.id);',
+      },
+    ],
+  },
+  {
+    about: 'as the primary, does not execute when a prepare completes both quorums',
+    step: 4,
+    edits: [
+      {
+        find: 'for (const peer of ctx.peers) ctx.send(peer, commit);',
+        replace:
+          'for (const peer of ctx.peers) ctx.send(peer, commit);\n    if (ctx.id === ctx.primaryOf(view)) return;',
+      },
+    ],
+  },
 ];

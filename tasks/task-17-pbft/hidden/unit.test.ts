@@ -1031,8 +1031,8 @@ function executedRow(
 const executedAtSeq1: readonly Executed[] = [{ seq: 1, request: requestA }];
 const bAtSeq2 = ballots(requestB, { seq: 2 });
 
-test('executes a prepared request on a quorum of commits, in any order', () =>
-  table({
+test('executes a prepared request on a quorum of commits, in any order', async () => {
+  await table({
     rule: committedByQuorum,
     rows: [
       tagged(
@@ -1201,7 +1201,47 @@ test('executes a prepared request on a quorum of commits, in any order', () =>
         ),
       ].map((row) => tagged('early-votes', row)),
     ],
-  }));
+  });
+  await table({
+    rule: committedByQuorum,
+    rows: [
+      executedRow(
+        {
+          name: 'the primary receives two commits before the prepares',
+          self: 'S1',
+          calls: [deliverRequest(requestA), ...commitsBy('S2', 'S3'), ...preparesBy('S2', 'S3')],
+          because: 'Once the request is prepared, the primary’s own commit completes the quorum of three.',
+        },
+        executedAtSeq1,
+      ),
+      executedRow(
+        {
+          name: 'two commits and the prepares arrive before the pre-prepare',
+          calls: [...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3'), prePrepareA],
+          because: 'The replica’s own prepare completes one quorum, and its own commit then completes the other.',
+        },
+        executedAtSeq1,
+      ),
+    ],
+  });
+  await table({
+    rule: preparedByQuorum,
+    rows: Object.entries({
+      'the prepares': [prePrepareA, ...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3')],
+      'the pre-prepare': [...commitsBy('S1', 'S3', 'S4'), ...preparesBy('S1', 'S3'), prePrepareA],
+    }).map(([last, calls]) =>
+      isPreparedRow(
+        {
+          name: `the commits of all other replicas arrive before ${last}`,
+          calls,
+          because:
+            'A replica must send its commit even if it can execute at once. Another replica may need that commit for its quorum.',
+        },
+        true,
+      ),
+    ),
+  });
+});
 
 test('counts only signed commits that match the pre-prepare', () =>
   table({
@@ -1473,6 +1513,23 @@ test('executes requests in sequence number order', async () => {
         }),
       ),
     ],
+  });
+  await table({
+    rule: pbftRules.order,
+    rows: Object.entries({
+      'a prepare': [prePrepareA, ...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3')],
+      'its pre-prepare': [...commitsBy('S3', 'S4'), ...preparesBy('S1', 'S3'), prePrepareA],
+    }).map(([last, calls]) =>
+      executedRow(
+        {
+          name: `sequence number 2 is committed; the last message for 1 is ${last}`,
+          calls: [...commitCalls(requestB, 2), ...calls],
+          because:
+            'Whichever message completes sequence number 1, the replica must then execute both requests, in order.',
+        },
+        [...executedAtSeq1, { seq: 2, request: requestB }],
+      ),
+    ),
   });
 });
 
