@@ -700,4 +700,19 @@ export const mutants = [
     step: 2,
     edits: [{ find: 'if (evidence !== null) accuse(', replace: 'if (evidence !== null) return accuse(' }],
   },
+  {
+    about: 'keeps all evidence in a message, but sends only the first',
+    step: 2,
+    edits: [
+      {
+        find: '  for (const ballot of ballotsIn(message)) {',
+        replace: '  let peers = ctx.peers;\n  for (const ballot of ballotsIn(message)) {',
+      },
+      {
+        find: 'if (evidence !== null) accuse(state, evidence, ctx);',
+        replace:
+          'if (evidence === null) continue;\n    const isNew = !storeOf(state).found?.[evidence.first.signer];\n    accuse(state, evidence, { ...ctx, peers });\n    if (isNew) peers = [];',
+      },
+    ],
+  },
 ];

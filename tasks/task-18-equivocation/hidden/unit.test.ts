@@ -290,6 +290,22 @@ test('reports evidence and passes it on to all peers', async () => {
   });
   await table({ rule: pbftRules.detection, rows: await spreadingRows() });
   await sample(directReportTarget, 6);
+  const twoConflicts = [
+    a.prePrepare(),
+    a.prepare('S7'),
+    signedBy('S7', { ...b.prepare('S7'), embeds: [b.prePrepare()] }),
+  ];
+  await table({
+    rule: pbftRules.detection,
+    rows: ['S7', 'S1'].map((culprit) =>
+      forwardsRow(
+        `one message exposes both S7 and S1, and the peers need the evidence against ${culprit}`,
+        twoConflicts,
+        culprit,
+        ['S3', 'S4', 'S5', 'S6'],
+      ),
+    ),
+  });
 });
 
 test('returns evidence only for two digests of one signer, type and slot', () =>
