@@ -263,4 +263,16 @@ export const mutants = [
       { find: '{ ...response, log, commitNumber }', replace: '{ ...response, log: log.slice(-1024), commitNumber }' },
     ],
   },
+  {
+    about: 'does not count the logs after a DoViewChange that makes it move',
+    step: 2,
+    edits: [
+      {
+        find: 'if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs } = collected(state);',
+        replace:
+          'const isHigher = message.view > state.view;\n  if (!joinViewChange(state, message.view, ctx)) return;\n  const { logs } = collected(state);',
+      },
+      { find: 'if (logs.size < ctx.f) return;', replace: 'if (isHigher || logs.size < ctx.f) return;' },
+    ],
+  },
 ];

@@ -166,6 +166,20 @@ test('starts the new view with the most recent log', async () => {
   });
   await sample(anyPrimary({ step: 2 }), 20);
   await table({ rule: vrRules.viewChange, rows: [overtakenViewChange] });
+  const because =
+    'One DoViewChange can both announce a view and complete its f + 1 logs. The primary must start the view by the time both of S3’s messages have arrived.';
+  await table({
+    rule: vrRules.newLog,
+    rows: [
+      ofThree('S2')
+        .overtakingDoViewChange(1, 'S3', [0, 4, 1])
+        .row('first', 'a DoViewChange is the first message of the view change, in a cluster of three', because),
+      ofThree('S2')
+        .timeout()
+        .overtakingDoViewChange(4, 'S3', [2, 3, 1])
+        .row('first', 'a DoViewChange is the first message of a later view change, in a cluster of three', because),
+    ],
+  });
 });
 
 test('replaces its log only when it enters a later view', async () => {
