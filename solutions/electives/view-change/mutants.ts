@@ -270,4 +270,26 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'rejects a NEW-VIEW that gives the number of its own prepared request to another request',
+    step: 7,
+    edits: [
+      {
+        find: 'const proposed = prePrepares.map(',
+        replace:
+          'const isReplaced = ({ prePrepare: own }: PreparedCertificate): boolean =>\n    prePrepares.some(({ seq, request, digest }) => seq === own.seq && request !== null && digest !== own.digest);\n  if (state.prepared.some(isReplaced)) return false;\n  const proposed = prePrepares.map(',
+      },
+    ],
+  },
+  {
+    about: 'rejects a VIEW-CHANGE whose certificate conflicts with its own',
+    step: 2,
+    edits: [
+      {
+        find: 'const { view, seq } = certificate.prePrepare;',
+        replace:
+          'const { view, seq, digest } = certificate.prePrepare;\n    if (state.prepared.some(({ prePrepare: own }) => own.seq === seq && own.digest !== digest)) return false;',
+      },
+    ],
+  },
 ];

@@ -1,5 +1,12 @@
-import { sample, table, test, viewChangeRules } from '#harness/suite';
-import type { NodeId, PreparedCertificate } from '#tasks/electives/view-change';
+import { sample, table, test, viewChangeRules, type Row } from '#harness/suite';
+import type {
+  NewView,
+  NodeId,
+  PreparedCertificate,
+  Signed,
+  ViewChange,
+  ViewChangeState,
+} from '#tasks/electives/view-change';
 import { proofDefects, proposalDefects, viewChangeDefects } from './defects.ts';
 import { anyEvents, anyMoves, anyNewView, anyPlan, anyTimedMoves, anyViewChange } from './fuzz.ts';
 import { defectAfterValidRow, planRow, makeViewChangeRow, validityRow } from './message-rows.ts';
@@ -19,6 +26,14 @@ const laterState = { view: 5, checkpoint: four.checkpoint(8), lastExecuted: 8 };
 
 const newView = four.newView(2, quorumWith([[], [certificate(0, 1, A)], [certificate(1, 2, B)]]));
 const newViewWithGap = four.newView(2, quorumWith([[], [], [certificate(0, 2, A)]]));
+
+/** S1 has prepared C for number 2 in view 0. The message shows that view 3, which S1 missed, gave that number to B. */
+const supersededCertificateRow = (message: Signed<NewView | ViewChange>): Row<ViewChangeState> => ({
+  ...validityRow(four, message, undefined, { prepared: [certificate(0, 2, C)] }),
+  name: 'the receiver has prepared another request for number 2, in view 0',
+  because:
+    'A correct replica can send this message. A later view may replace a request that was prepared but not committed.',
+});
 
 const joinReason = {
   because:
@@ -69,6 +84,10 @@ test('accepts a VIEW-CHANGE only with valid signatures and certificates', async 
     ],
   });
   await sample(anyViewChange, 8);
+  await table({
+    rule: viewChangeRules.proof,
+    rows: [supersededCertificateRow(four.viewChange('S4', 5, [certificate(3, 2, B)]))],
+  });
 });
 
 test('proposes the latest prepared requests, and null requests for gaps', async () => {
@@ -129,6 +148,8 @@ test('accepts a NEW-VIEW only if a correct primary could have sent it', async ()
     ],
   });
   await sample(anyNewView, 6);
+  const viewChanges = four.quorumOf(5).map((id) => four.viewChange(id, 5, [certificate(3, 2, B)]));
+  await table({ rule: viewChangeRules.verification, rows: [supersededCertificateRow(four.newView(5, viewChanges))] });
 });
 
 /** Returns rows in which a replica must leave its view, or must stay in it. `start` begins each history. */
