@@ -846,4 +846,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'never starts phase 2 on the first promise of a ballot',
+    step: 4,
+    edits: [
+      {
+        find: 'return collected.length === majority ? collected : undefined;',
+        replace: 'return collected.length > 1 && collected.length === majority ? collected : undefined;',
+      },
+    ],
+  },
 ];

@@ -624,4 +624,14 @@ export const mutants = [
       },
     ],
   },
+  {
+    about: 'never announces a value on its first vote',
+    step: 4,
+    edits: [
+      {
+        find: 'if (matchingVotes.length <= ctx.peers.length / 2) return;',
+        replace: 'if (matchingVotes.length === 1 || matchingVotes.length <= ctx.peers.length / 2) return;',
+      },
+    ],
+  },
 ];

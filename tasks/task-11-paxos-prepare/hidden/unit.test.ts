@@ -875,6 +875,18 @@ test('starts phase 2 exactly once, after a majority promises the ballot', async 
     })),
   ];
   await table({ rule: paxosRules.majorityPromised, rows });
+  await table({
+    rule: paxosRules.majorityPromised,
+    rows: [
+      countRow({
+        name: 'the only acceptor promises',
+        servers: ['S1'],
+        calls: [promise('S1', second)],
+        quorum: ['S1'],
+        because: 'One out of one is a majority, so the first promise of a ballot can also be the last.',
+      }),
+    ],
+  });
 });
 
 // Retrying.

@@ -916,6 +916,13 @@ test('announces any value once, when a majority has voted for it', () => {
       chosen: { v: 'w' },
       because: 'The value must be announced exactly once, even if another vote arrives during an await.',
     }),
+    votesRow({
+      name: 'the only acceptor accepts',
+      servers: ['S1'],
+      votes: [['S1', ballot1, 'v']],
+      chosen: { v: 'v' },
+      because: 'One out of one is a majority, so the first vote for a value can also be the last.',
+    }),
   ];
   return table({ rule: majorityRule, rows });
 });
