@@ -11,6 +11,7 @@ import { HARNESS_NAME } from './harness-name.ts';
 import { findMissingBrace } from '../../support/find-missing-brace.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { codeFrame, excerpt } from './code-frame.ts';
+import { exportConstantsSource } from './export-constants.ts';
 import { reexport } from './exported-names.ts';
 import { exportReplacerSource } from './export-replacer.ts';
 import { COUNT_ITERATION, insertLoopCounters } from './insert-loop-counters.ts';
@@ -61,7 +62,8 @@ export async function compileSource(target: CompileTarget, source: string): Prom
     if (missing) return { problem: missing };
     const compiled = { code: outputOf(result, '.mjs'), map: outputOf(result, '.map') };
     const program = parseCode(compiled.code, 'module');
-    const module = program ? instrument(target, compiled, program) : compiled;
+    const found = program && findPortabilityProblem(program, compiled.map);
+    const module = program ? instrument(target, compiled, program, !found) : compiled;
     const output =
       form === 'script'
         ? JSON.stringify({
@@ -70,7 +72,6 @@ export async function compileSource(target: CompileTarget, source: string): Prom
           })
         : withSourceMap(module, task.submission);
     const stubs = findStubs(compiled.code, task.manifest.exports);
-    const found = program && findPortabilityProblem(program, compiled.map);
     const remark = found && `${displayPath}:${found.line}:${found.column}: ${found.description}.`;
     return {
       problem: null,
@@ -89,8 +90,11 @@ function instrument(
   { task, form, harness }: CompileTarget,
   compiled: CompiledScript,
   program: Program,
+  isPortable: boolean,
 ): CompiledScript {
-  const module = { ...compiled, code: compiled.code + exportReplacerSource(compiled.code, program) };
+  // Code that isn't portable may keep state in a built-in object or in a module of Node.js.
+  const constants = form === 'module' && isPortable ? exportConstantsSource(compiled.code, program) : '';
+  const module = { ...compiled, code: compiled.code + exportReplacerSource(compiled.code, program) + constants };
   if (!harness.names.includes(COUNT_ITERATION)) return module;
   const { iterationsMax = ITERATIONS_MAX } = task.manifest;
   return insertLoopCounters(

@@ -94,7 +94,7 @@ export function readConstants(program: Program): ModuleConstants | undefined {
       return statement.declarations.every(({ id, init }) => declare(id, valueOf(init)));
     if (statement.type === 'ExpressionStatement') return valueOf(statement.expression) !== undefined;
     if (statement.type === 'ExportNamedDeclaration') return !statement.declaration;
-    return statement.type === 'FunctionDeclaration';
+    return statement.type === 'FunctionDeclaration' || statement.type === 'ImportDeclaration';
   });
   return isUnderstood ? { values, definitions } : undefined;
 }

@@ -1,7 +1,7 @@
 import type { AnyNode, CallExpression, MemberExpression, Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
 import { groupBy } from '../../support/group-by.ts';
-import { contentsOf, nameOf, readConstants, type Value } from './module-constants.ts';
+import { contentsOf, nameOf, readConstants, type ModuleConstants, type Value } from './module-constants.ts';
 
 /** These reach an object without naming it. */
 const INDIRECT_NAMES = ['globalThis', 'eval', 'Function'];
@@ -23,19 +23,37 @@ const ALIASES_MAX = 2;
  * or returning it, counts as state, which costs only speed.
  */
 export function isStateless(program: Program | null): boolean {
+  return analyse(program, hasOnlyReads) ?? false;
+}
+
+/**
+ * Returns the names of a compiled module's constants, if changing their contents is its only way to keep state. Unlike
+ * `isStateless`, this leaves it to a check at run time whether it does.
+ */
+export function namesOfConstants(program: Program): readonly string[] | undefined {
+  return analyse(program, ({ values, definitions }, uses) => {
+    const isAssigned = (name: string): boolean =>
+      uses.of(name).some((use) => !definitions.has(use) && !uses.isReadOnly(use, [], 0));
+    if (uses.hasIndirectName() || [...values.keys()].some(isAssigned)) return undefined;
+    return program.body
+      .flatMap((node): readonly AnyNode[] => (node.type === 'VariableDeclaration' ? node.declarations : [node]))
+      .flatMap((node) => ('id' in node && node.id?.type === 'Identifier' ? [node.id.name] : []));
+  });
+}
+
+/** Returns undefined unless the module's top level has only functions and literal data. */
+function analyse<T>(program: Program | null, decide: (constants: ModuleConstants, uses: Uses) => T): T | undefined {
   try {
-    return program !== null && hasOnlyReads(program);
+    const constants = program && readConstants(program);
+    return constants ? decide(constants, new Uses(program)) : undefined;
   } catch (error) {
     // The parser reads a chain such as `a.b.c` in a loop, so the tree may be too deep to walk.
-    if (error instanceof RangeError) return false;
+    if (error instanceof RangeError) return undefined;
     throw error;
   }
 }
 
-function hasOnlyReads(program: Program): boolean {
-  const constants = readConstants(program);
-  if (!constants) return false;
-  const uses = new Uses(program);
+function hasOnlyReads(constants: ModuleConstants, uses: Uses): boolean {
   return (
     !uses.hasIndirectAccess() &&
     [...constants.values].every(([name, value]) =>
@@ -63,11 +81,12 @@ class Uses {
     return this.#byName.get(name) ?? [];
   }
 
+  hasIndirectName(): boolean {
+    return INDIRECT_NAMES.some((name) => this.#byName.has(name));
+  }
+
   hasIndirectAccess(): boolean {
-    return (
-      INDIRECT_NAMES.some((name) => this.#byName.has(name)) ||
-      [...this.#parents.keys()].some(({ type }) => INDIRECT_TYPES.has(type))
-    );
+    return this.hasIndirectName() || [...this.#parents.keys()].some(({ type }) => INDIRECT_TYPES.has(type));
   }
 
   /** Whether `node` is not assigned to, and its value is neither changed nor passed to code that might change it. */
