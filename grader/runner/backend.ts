@@ -1,6 +1,6 @@
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { Task } from '../results/model.ts';
-import type { ChildLine, Job } from './job.ts';
+import type { ChildLine, ClaimReply, Job } from './job.ts';
 import type { Limits } from './limits.ts';
 import type { Preparation } from './parent/prepare-job.ts';
 
@@ -41,6 +41,8 @@ export interface SuiteProcess {
   readonly warmUp: () => void;
   /** Starts the preloaded job. */
   readonly start: () => void;
+  /** Answers the child's latest `claim`. */
+  readonly reply: (reply: ClaimReply) => void;
   /** Kills the child and everything it started. */
   readonly stop: () => void;
   /** Resolves when the process has exited. */

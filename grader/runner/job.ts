@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { LineFindings, TestLine } from '../harness/suite/outcome.ts';
+import type { EndLine, LineFindings, TestLine } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
 import type { HostLimits } from '../isolate/host-limits.ts';
@@ -16,6 +16,8 @@ export interface Job {
   readonly options: SuiteOptions;
   /** Load the suites, then wait for `GO`. Submissions may be recompiled until then. */
   readonly waitsForStart?: boolean;
+  /** Set if several processes share the tests of the job's only unit (`parent/speculation.ts`). */
+  readonly role?: 'primary' | 'speculative';
   /** If set, each submission runs in its own process instead of in the suite process. */
   readonly isolation?: Isolation;
   /** Set by `grade debug`, which runs a single test. */
@@ -68,10 +70,14 @@ export interface JobUnit {
 export const GO = 'go';
 /** Command: warm up the JIT by running the tests on the reference solution until `GO` arrives. */
 export const WARM_UP = 'warm-up';
-/** A command for a process that has preloaded its job. */
-export type GateCommand = typeof GO | typeof WARM_UP;
 /** Command: report where the suite thread hangs. */
 export const REPORT_HANG = 'report-hang';
+
+/** The answer to a `claim`, sent as JSON. A process that needn't run the test gets its `result`, if it is the primary. */
+export interface ClaimReply {
+  readonly mustRun: boolean;
+  readonly result?: EndLine;
+}
 
 export interface JobSuite {
   readonly name: string;
@@ -103,6 +109,10 @@ export type ChildLine =
   | { readonly kind: 'stuck'; readonly hangReport: HangReport }
   /** Preloading is complete, and the process is waiting for `GO`. */
   | { readonly kind: 'preloaded' }
+  /** A process with a `role` has reached this test, and waits for a `ClaimReply`. */
+  | { readonly kind: 'claim'; readonly test: string; readonly needsOnlyVerdict: boolean }
+  /** The running test may affect later ones, so the primary process must run them all. */
+  | { readonly kind: 'order-required' }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }
   /** The faulty lines of a failed test. Sent before the `end` line that settles the counterexample, or the last one. */
   | { readonly kind: 'located'; readonly unit: number; readonly test: string; readonly findings: LineFindings }

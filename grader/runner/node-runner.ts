@@ -23,7 +23,14 @@ export function openRunner(request: RunnerRequest): Runner {
   return createRunner({ ...request, isIsolated: request.host !== undefined }, processBackend(request));
 }
 
-function processBackend({ root, tasks, options, toolkit, host, limits: requestedLimits }: RunnerRequest): Backend {
+export function processBackend({
+  root,
+  tasks,
+  options,
+  toolkit,
+  host,
+  limits: requestedLimits,
+}: RunnerRequest): Backend {
   if (host) removeAbandoned();
   const folder = newWorkFolder();
   const isolation = host && { host, limits: codeHostLimits({ ...defaultLimits, ...requestedLimits }, options.seeds) };

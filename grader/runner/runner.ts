@@ -1,16 +1,19 @@
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { ManifestTest, RunResult, Task, TestResult } from '../results/model.ts';
+import type { RunResult, Task } from '../results/model.ts';
 import type { Backend } from './backend.ts';
-import { createLedger, type TestLedger } from './parent/ledger.ts';
+import { createLedger } from './parent/ledger.ts';
 import { defaultLimits, suiteProcessLimits, type Limits } from './limits.ts';
 import type { Preparation } from './parent/prepare-job.ts';
 import { startRound, type RunListener, type Round, type RoundRequest } from './parent/round.ts';
+import { launchWithSpeculation } from './parent/speculation.ts';
 import { withTaskEvents } from './parent/task-events.ts';
 import { taskResult } from './parent/task-result.ts';
 import { encodeSeed } from '../harness/suite/seed-version.ts';
 
-/** A unit is one submission with a group of its tests, whose results are collected in a ledger. */
+/** A unit is one submission, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;
+/** A task's longest test takes up to half of its time, so more processes would only add their memory. */
+const PROCESSES_PER_TASK_MAX = 3;
 
 export interface RunnerSettings {
   /** The workbook's folder. */
@@ -23,11 +26,6 @@ export interface RunnerSettings {
   readonly isIsolated?: boolean;
   /** Selects the tests to run. Defaults to all. */
   readonly wanted?: (test: string) => boolean;
-  /**
-   * Selects tests to run in a second process, parallel to the task's other tests. When a single task is graded,
-   * the default is its `exhaustive` suite.
-   */
-  readonly runsSeparately?: (test: ManifestTest) => boolean;
   /** How many child processes run at once. The default depends on the numbers of cores and tasks. */
   readonly children?: number;
   readonly batchSizeMax?: RoundRequest['batchSizeMax'];
@@ -49,27 +47,20 @@ export interface Runner {
 }
 
 export function createRunner(request: RunnerSettings, backend: Backend): Runner {
-  const {
-    tasks,
-    options,
-    isIsolated = false,
-    wanted,
-    runsSeparately = defaultSeparation(tasks, backend.cores),
-  } = request;
+  const { tasks, options, isIsolated = false } = request;
   const limits = suiteProcessLimits({ ...defaultLimits, ...request.limits }, isIsolated);
   const newUnits = (): Round['units'] =>
-    tasks.flatMap((task, index) =>
-      splitTests(task, runsSeparately, wanted).map((filter) => ({
-        index,
-        task,
-        ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, filter),
-      })),
-    );
-  const launch: RoundRequest['launch'] = (onLine) => backend.launch(limits, onLine);
-  const layout = newUnits();
-  const children = runsSeparately
-    ? layout.length
-    : (request.children ?? defaultChildCount(layout.length, backend.cores));
+    tasks.map((task, index) => ({
+      index,
+      task,
+      ledger: createLedger(index, task.id, task.manifest, { ...limits, ...options }, selectionOf(task, request)),
+    }));
+  const count = speculativeProcessCount(request, backend.cores);
+  const launch: RoundRequest['launch'] = (onLine) =>
+    count > 0
+      ? launchWithSpeculation({ launch: backend.launch, limits, count }, onLine)
+      : backend.launch(limits, onLine);
+  const children = request.children ?? defaultChildCount(tasks.length, backend.cores);
   const newRound = (): Round => startRound({ units: newUnits(), children, batchSizeMax: request.batchSizeMax, launch });
   // A round is one grading pass with its child processes. This one is spawned ahead of the next run.
   let idleRound: Round | null = newRound();
@@ -141,38 +132,22 @@ export function createRunner(request: RunnerSettings, backend: Backend): Runner 
   };
 }
 
-/** Splits a task's selected tests into one or two groups, and returns a filter for each. */
-function splitTests(
-  { manifest, selectedTests }: Task,
-  runsSeparately: RunnerSettings['runsSeparately'],
-  isRequested: NonNullable<RunnerSettings['wanted']> = () => true,
-): readonly ((test: string) => boolean)[] {
-  const wanted = (test: string): boolean => isRequested(test) && (selectedTests?.includes(test) ?? true);
-  const tests = manifest.tests.filter(({ name }) => wanted(name));
-  const separate = new Set(runsSeparately ? tests.filter(runsSeparately).map(({ name }) => name) : []);
-  if (separate.size === 0 || separate.size === tests.length) return [wanted];
-  // The first group gets the spare process, which is ready sooner.
-  return [(test) => wanted(test) && !separate.has(test), (test) => separate.has(test)];
+function selectionOf({ selectedTests }: Task, { wanted = () => true }: RunnerSettings): (test: string) => boolean {
+  return (test) => wanted(test) && (selectedTests?.includes(test) ?? true);
 }
 
-/** A task's exhaustive suite takes as long as all its other tests, so it runs in parallel if there is a second core. */
-function defaultSeparation(tasks: readonly Task[], cores: number): RunnerSettings['runsSeparately'] {
-  return tasks.length === 1 && cores > 1 ? ({ suite }) => suite === 'exhaustive' : undefined;
-}
-
-/** Merges the ledgers of a task's test groups, taking each result from the group that ran the test. */
-function mergeResults(groupLedgers: readonly TestLedger[]): readonly TestResult[] {
-  const [first = [], ...others] = groupLedgers.map((ledger) => ledger.results());
-  return first.map(
-    (result, position) =>
-      [result, ...others.flatMap((results) => results[position] ?? [])].find(
-        ({ verdict, failure }) => verdict !== 'not-run' || failure,
-      ) ?? result,
-  );
+/** Only a single task leaves cores idle, and only if the caller doesn't divide them itself. */
+function speculativeProcessCount(request: RunnerSettings, cores: number): number {
+  const { tasks, children, options } = request;
+  const [task] = tasks;
+  // A speculative process passes on results, but no transcripts.
+  if (!task || tasks.length > 1 || children !== undefined || options.tell) return 0;
+  const tests = task.manifest.tests.map(({ name }) => name).filter(selectionOf(task, request));
+  return Math.max(0, Math.min(cores, tests.length, PROCESSES_PER_TASK_MAX) - 1);
 }
 
 function runResult(
-  { root, tasks, options }: RunnerSettings,
+  { root, options }: RunnerSettings,
   { ignoredFiles }: Backend,
   units: Round['units'],
   { problems, remarks, replacedAtCompileTime }: Partial<Preparation>,
@@ -185,16 +160,12 @@ function runResult(
   return {
     firstSeed: encodeSeed(options.firstSeed, options.seedVersion ?? 1),
     seeds: options.seeds,
-    tasks: tasks.map((task, index) => {
-      const ledgers = units.filter((unit) => unit.index === index).map(({ ledger }) => ledger);
-      const replaced = new Map(
-        ledgers.flatMap((ledger) => ledger.replacedParts().map((one) => [one.task, one] as const)),
-      );
-      const replacedParts = [...(replacedAtCompileTime?.get(index) ?? []), ...replaced.values()];
+    tasks: units.map(({ task, index, ledger }) => {
+      const replacedParts = [...(replacedAtCompileTime?.get(index) ?? []), ...ledger.replacedParts()];
       const remark = remarks?.get(index);
       const ignored = ignoredFiles(task);
       return {
-        ...taskResult(root, task, mergeResults(ledgers), problems?.get(index), replacedParts),
+        ...taskResult(root, task, ledger.results(), problems?.get(index), replacedParts),
         ...(remark !== undefined && { remark }),
         ...(ignored.length > 0 && { ignored }),
       };

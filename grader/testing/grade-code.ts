@@ -18,7 +18,7 @@ export const root = join(import.meta.dirname, '../..');
 const { findBundle } = (await import(pathToFileURL(join(root, 'grader/bin/bundle.js')).href)) as {
   findBundle: (root: string) => Promise<string>;
 };
-const toolkit = toolkitIn(await findBundle(root));
+export const toolkit = toolkitIn(await findBundle(root));
 export const sandbox = await sandboxForTests(toolkit.host);
 
 interface GradedCode {

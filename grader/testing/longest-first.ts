@@ -18,6 +18,7 @@ const LONG_TESTS: readonly string[] = [
   'grader/quality/proof/fuzz-targets.slow.test.ts',
   'grader/web/build/site/journey.slow.test.ts',
   'grader/runner/scorecard.slow.test.ts',
+  'grader/runner/cores.slow.test.ts',
 ];
 
 /** Without earlier timings, Vitest starts the smallest files last. A long one among them leaves the other cores idle. */

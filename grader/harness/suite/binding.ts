@@ -2,7 +2,7 @@ import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { Contract } from './contract/shapes.ts';
 import type { CaseLog } from '../localize/case-log.ts';
-import type { TestLine } from './outcome.ts';
+import type { EndLine, TestLine } from './outcome.ts';
 import type { SeedVersion } from './seed-version.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
@@ -27,6 +27,8 @@ export interface SuiteBinding {
   readonly emit: (line: TestLine) => void;
   /** Heartbeat, called whenever a call into the submission returns. May run thousands of times a second. */
   readonly onAnswer?: () => void;
+  /** Called when a host in this process has loaded the code and wrapped its functions, before it calls any. */
+  readonly onLoaded?: () => void;
   /**
    * Loads the code under test. Instances 0, 1 and 2 are separate evaluations of the same
    * file, so that a variable kept at module level in one is not seen by another.
@@ -55,7 +57,19 @@ export interface SuiteBinding {
   readonly fuzzSeeds?: () => Iterable<number>;
   /** Called for one of `fuzzSeeds` if both the submission and the reference fail its case. */
   readonly onDiscardedSeed?: (seed: number) => void;
+  /** Set if several processes share the task's tests. */
+  readonly sharing?: SharedTests;
   readonly options: SuiteOptions;
+}
+
+/** A process's view of the others that run the same submission's tests. */
+export interface SharedTests {
+  /** Whether this process runs tests out of order, so that the primary one can skip them. */
+  readonly isSpeculative: boolean;
+  /** Returns the result that the test would have in this process, if another one can supply it. */
+  readonly takeResult: (test: string) => Promise<EndLine | undefined>;
+  /** Call if the running test leaves something behind that can change a later test's result. */
+  readonly requireOrder: () => void;
 }
 
 /** Returns a distinct URL per instance, so that importing it evaluates the module again. */

@@ -273,3 +273,6 @@ export type TestLine =
       readonly cases?: readonly DeclaredCase[];
       readonly measurements?: readonly Measurement[];
     };
+
+/** A test's final result. */
+export type EndLine = Extract<TestLine, { kind: 'end' }>;

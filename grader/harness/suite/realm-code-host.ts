@@ -47,7 +47,7 @@ export function referencesFor(part: string, learnerParts: readonly string[]): re
 /** The code to load. `own` holds the learner's solutions to earlier tasks, if this task uses them. */
 export interface Submission extends Pick<
   SuiteBinding,
-  'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own'
+  'task' | 'part' | 'exports' | 'submissionFile' | 'submission' | 'references' | 'own' | 'onLoaded'
 > {
   /** Enables trials: reruns that locate a bug by delegating selected calls to the reference solution. */
   readonly isOnTrial?: boolean;
@@ -200,6 +200,7 @@ export class RealmCodeHost implements CodeHost {
     const fixtureParts = others.length > 0 ? await this.#collectParts(module, new Map()) : parts;
     const fixture = withCheckedTimers(factory.benchOf(module, fixtureParts), factory, fixtureParts);
     this.#loaded.set(instance, { module, parts, fixture });
+    this.#submission.onLoaded?.();
     return undefined;
   }
 

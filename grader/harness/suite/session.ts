@@ -81,6 +81,12 @@ export class Session {
     return this.#state.hasFlooded;
   }
 
+  /** Whether the code has printed anything in the current test, or has done something that the task doesn't support. */
+  get hasRemarks(): boolean {
+    const { printed, caveat } = this.#state.host;
+    return printed.length > 0 || caveat !== undefined;
+  }
+
   /** Undefined if the coming runs may use other code or seeds than the test began with. */
   get lookahead(): Lookahead | undefined {
     const { lookahead, isRerun, standIns } = this.#state;

@@ -247,6 +247,8 @@ class Comparison {
 
   async #run(spec: RunSpec): Promise<ParsedTrace> {
     const { run, trace, noProgressReason } = await this.#runOnce(spec);
+    // A test that takes this run from the cache gets neither its remarks nor a failure of its own.
+    if (!trace || this.#session.hasRemarks) this.#session.binding.sharing?.requireOrder();
     if (trace) return parseLabTrace(trace);
     // Find the tasks at fault: those for which the run succeeds once their module is replaced by the reference
     // solution.

@@ -19,6 +19,7 @@ export function importCompiled(url: string): Promise<LoadedModule> {
 export function loadersOf(
   { references, own = {} }: CompiledParts,
   importModule = importCompiled,
+  importLearnerModule = importModule,
 ): Required<Pick<SuiteBinding, 'references' | 'own'>> {
   return {
     references: Object.fromEntries(
@@ -27,7 +28,7 @@ export function loadersOf(
     own: Object.fromEntries(
       Object.entries(own).map(([folder, { file, url }]) => [
         folder,
-        { file, load: (instance) => importModule(urlOfInstance(url, instance)) },
+        { file, load: (instance) => importLearnerModule(urlOfInstance(url, instance)) },
       ]),
     ),
   };

@@ -17,6 +17,7 @@ test('stop ends a replacement child, and starts no other', async () => {
       preload: vi.fn(),
       warmUp: vi.fn(),
       start: vi.fn(),
+      reply: vi.fn(),
       stop: () => exits[index]?.('stopped'),
       ended,
     };

@@ -103,6 +103,7 @@ export function superviseChild({ file, folder, limits, onLine }: LaunchOptions):
       watchdog.setArmed(true);
       write(GO);
     },
+    reply: (reply) => write(JSON.stringify(reply)),
     stop,
     ended,
   };

@@ -14,13 +14,13 @@ export function withTaskEvents(
   const { onTest, onTask, onCounterexample } = listener;
   const settled = new Set<Task>();
   const onEnd = (task: Task): void => {
-    const taskUnits = units.filter((unit) => unit.task === task);
-    const pending = taskUnits.flatMap(({ ledger }) => ledger.unfinished());
-    const taskResult = (run = resultSoFar()): TaskResult => run.tasks[taskUnits[0]?.index ?? 0] as TaskResult;
+    const { index, ledger } = units.find((unit) => unit.task === task) as Unit;
+    const pending = ledger.unfinished();
+    const taskResult = (run = resultSoFar()): TaskResult => run.tasks[index] as TaskResult;
     if (pending.length === 0) return onTask?.(task, taskResult());
     if (!onCounterexample || settled.has(task)) return;
     const { steps = [] } = task.manifest;
-    const tests = testsSoFar({ steps, tests: taskUnits.flatMap(({ ledger }) => ledger.results()) });
+    const tests = testsSoFar({ steps, tests: ledger.results() });
     const failed = failedTestsOf({ tests }).map((test) => ({ failure: test.failure, ...priorityOf(test, steps) }));
     if (failed.some(({ failure }) => failure.atLoad) || !isSettled(task.id, steps, failed, pending)) return;
     settled.add(task);

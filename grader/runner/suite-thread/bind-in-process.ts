@@ -5,6 +5,7 @@ import { importCompiled } from '../compile/import-compiled.ts';
 import { asFuzzWorker } from './fuzz-worker.ts';
 import type { Job } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
+import { threadCommands } from './thread-job.ts';
 import { sandboxesFor } from './unit-sandboxes.ts';
 import { writeLine } from '../child/write-line.ts';
 
@@ -19,6 +20,7 @@ export function bindInProcess(job: Job, unitIndex: number, suiteName: string, re
 function processEnvironment(job: Job): SuiteEnvironment {
   return {
     send: writeLine,
+    commands: threadCommands,
     importModule: importCompiled,
     readModule: (url) => readFileSync(new URL(url), 'utf8'),
     writeModule: (url, code) => writeFileSync(new URL(url), code),

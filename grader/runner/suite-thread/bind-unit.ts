@@ -1,6 +1,7 @@
 import { InvariantError } from '../../harness/kernel/invariant.ts';
 import { isStrict } from '../../harness/localize/attempt.ts';
-import type { TestLine } from '../../harness/suite/outcome.ts';
+import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
+import type { EndLine, TestLine } from '../../harness/suite/outcome.ts';
 import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts';
 import { shortenTexts } from '../../harness/suite/shorten-texts.ts';
 import { caseLogFor, RunningCaseLog } from './case-logs.ts';
@@ -8,6 +9,7 @@ import { loadersOf } from '../compile/import-compiled.ts';
 import type { Job, JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { locateSuiteError } from './suite-error.ts';
+import { constantWatcher, TestSharing } from './test-sharing.ts';
 import { contracts, shapes } from '../../protocols/contracts.generated.ts';
 import '../../protocols/index.ts';
 import { nameOfTest } from '../../results/test-title.ts';
@@ -67,6 +69,12 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     kind === 'heartbeat' ? sendHeartbeat(environment) : send({ kind, unit: unitIndex }),
   );
   const cases = caseLogFor(job, unit, suiteName);
+  const sharing = job.role && new TestSharing(job.role, environment, cases, hosts?.submissionHost);
+  const importLearnerModule = async (url: string): Promise<LoadedModule> => {
+    const module = await importModule(url);
+    if (sharing) constantWatcher.add(module);
+    return module;
+  };
   const writeTestLine = (line: TestLine): void => {
     const error = 'verdict' in line && line.verdict === 'grader-error' ? line.failure : undefined;
     // An author needs the whole message of a faulty suite.
@@ -76,9 +84,9 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     send({ kind: 'test', unit: unitIndex, suite: suiteName, line: sent });
   };
   /** An `end` line can make the parent show the failure or stop this process, so it waits for the search for the faulty lines. */
-  let deferredEnd: Extract<TestLine, { kind: 'end' }> | undefined;
-  const runTest = async (body: () => Promise<void>): Promise<void> => {
-    if (failedUnits.has(unitIndex)) return;
+  let deferredEnd: EndLine | undefined;
+  const runTest = async (test: string, body: () => Promise<void>): Promise<void> => {
+    if (failedUnits.has(unitIndex) || (await sharing?.shouldSkip(test))) return;
     // A table's unhandled rejections are reported late, and must not be blamed on this test.
     await new Promise((resolve) => setImmediate(resolve));
     // The verdict is reported through `emit`, so the rejection can be ignored.
@@ -105,7 +113,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     isReference: unit.isReference,
     register: (test, body, warmUp) => {
       send({ kind: 'registered', unit: unitIndex, suite: suiteName, test });
-      if (suite.tests.includes(test)) register(test, () => runTest(body), warmUp);
+      if (suite.tests.includes(test)) register(test, () => runTest(test, body), warmUp);
     },
     nameOf: (key) =>
       nameOfTest(
@@ -117,6 +125,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
       if (!suite.tests.includes(line.test)) return;
       if (line.kind === 'alive' && !isProgressDue()) return;
       if (line.kind === 'start') for (const one of Object.values(hosts ?? {})) one.beginTest();
+      if (line.kind === 'end') sharing?.checkAftermath(line);
       if (job.options.untilFailure && line.kind === 'end' && line.verdict !== 'pass') failedUnits.add(unitIndex);
       if (line.kind !== 'end' || !cases?.recordEnd(line) || job.options.withoutLines) return writeTestLine(line);
       deferredEnd = line;
@@ -126,14 +135,15 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     submission: async (instance) => {
       send({ kind: 'loading', unit: unitIndex });
       try {
-        return await importModule(urlOfInstance(unit.submission, instance));
+        return await importLearnerModule(urlOfInstance(unit.submission, instance));
       } finally {
         send({ kind: 'loaded', unit: unitIndex });
       }
     },
-    ...loadersOf({ references: job.references, own: unit.own }, importModule),
+    ...loadersOf({ references: job.references, own: unit.own }, importModule, importLearnerModule),
     ...hosts,
     ...(cases && { cases }),
+    ...(sharing && { sharing, onLoaded: () => constantWatcher.recordNewObjects() }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
   return binding;

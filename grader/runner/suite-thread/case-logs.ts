@@ -1,6 +1,5 @@
 import { type Priority, simplestFailure } from '../../harness/localize/counterexamples.ts';
 import type { CaseLog, FailedTest } from '../../harness/localize/case-log.ts';
-import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import type { TestLine } from '../../harness/suite/outcome.ts';
 import { hasCheckpoints, firstOpenStep, type EndedTest } from '../../results/current-step.ts';
 import { priorityOf } from '../../results/lesson-steps.ts';
@@ -9,7 +8,7 @@ import { isSettled } from '../../results/settled-failure.ts';
 import type { JobUnit, Job } from '../job.ts';
 import { isOwnFailure } from '../own-failure.ts';
 
-/** This suite has its own log, so that results don't depend on whether a second core gives it its own process. */
+/** This suite has its own log, so its first failure is explained whatever the other suites have found. */
 const SEPARATE_SUITE = 'exhaustive';
 
 /** Follows a submission's tests in this process, and decides when to search for its faulty lines. */
@@ -19,11 +18,13 @@ export class RunningCaseLog implements CaseLog {
   readonly #unit: JobUnit;
   readonly #explainsLaterSteps: boolean;
   readonly #searchesEarly: boolean;
+  readonly #isSpeculative: boolean;
   readonly #ended: EndedTest[] = [];
   #pending: readonly ManifestTest[];
   #lastSearched: FailedTest | undefined;
 
-  constructor(unit: JobUnit, { explainsOneStep }: SuiteOptions, isPartial: boolean) {
+  constructor(unit: JobUnit, { options: { explainsOneStep }, role }: Job, isPartial: boolean) {
+    this.#isSpeculative = role === 'speculative';
     this.#unit = unit;
     this.isPartial = isPartial;
     this.#searchesEarly = explainsOneStep === true;
@@ -38,6 +39,7 @@ export class RunningCaseLog implements CaseLog {
   }
 
   needsOnlyVerdict(name: string): boolean {
+    if (this.#isSpeculative) return true;
     const { steps, openStep = Infinity } = this.#unit;
     const current = Math.min(openStep, firstOpenStep({ steps, tests: this.#ended }) ?? Infinity);
     return !this.#explainsLaterSteps && (this.priorityOf(name).step ?? Infinity) > current;
@@ -68,15 +70,16 @@ export class RunningCaseLog implements CaseLog {
 let current: { readonly unit: JobUnit; readonly main: RunningCaseLog; readonly separate: RunningCaseLog } | undefined;
 
 /** Returns the log that a suite shares with the submission's others, or undefined if failures are not explained. */
-export function caseLogFor({ options, debug }: Job, unit: JobUnit, suite: string): RunningCaseLog | undefined {
+export function caseLogFor(job: Job, unit: JobUnit, suite: string): RunningCaseLog | undefined {
+  const { options, debug } = job;
   if (debug || options.untilFailure || options.withoutCauses || unit.withoutCauses) return undefined;
   if (current?.unit !== unit) {
     current?.main.clear();
     current?.separate.clear();
     current = {
       unit,
-      main: new RunningCaseLog(unit, options, false),
-      separate: new RunningCaseLog(unit, options, true),
+      main: new RunningCaseLog(unit, job, false),
+      separate: new RunningCaseLog(unit, job, true),
     };
   }
   return suite === SEPARATE_SUITE ? current.separate : current.main;

@@ -91,14 +91,6 @@ ${reference.replace(/export (async )?function applyCommitted/, '$1function apply
   expect(failure?.stalledState?.at(-1)).toContain('own.isParked = true');
 });
 
-test('finds the same lines when the failing test runs in a process of its own', async () => {
-  const { result, failure } = await gradeHalfIsEnough();
-  const split = await gradeCode('task-03-commitment', halfIsEnough, {
-    runsSeparately: ({ name }) => name === result.counterexample,
-  });
-  expect(split.failure?.path).toEqual(failure?.path ?? expect.fail());
-});
-
 const stuckSearch = `function holders(view, index) {
   let count = 0;
   for (const voter of view.voters)

@@ -69,7 +69,7 @@ async function withInstrumented<T>(
   use: (host: MonitoredCodeHost) => Promise<T>,
 ): Promise<T> {
   const submission: SuiteBinding['submission'] = () => {
-    // Two logs may be searched at once, in separate processes.
+    // Each log gets its own instance of the module.
     const instrumented = `${url}${cases.isPartial ? '.partial' : ''}.instrumented.mjs`;
     environment.writeModule(instrumented, code);
     return environment.importModule(instrumented);

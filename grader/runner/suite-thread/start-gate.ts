@@ -1,6 +1,6 @@
 import type { SuiteBinding } from '../../harness/suite/binding.ts';
 import type { RegisterTest } from './bind-unit.ts';
-import { GO, type GateCommand } from '../job.ts';
+import { GO } from '../job.ts';
 import type { CommandSource } from './suite-environment.ts';
 
 /** Polling for the start command costs as much as several calls to the code, so it is done only periodically. */
@@ -12,7 +12,7 @@ export class StartGate {
   readonly #onReady: () => void;
   /** One function per test, which runs it on the reference solution. */
   readonly #warmUpTests: (() => Promise<void>)[] = [];
-  readonly #received: GateCommand[] = [];
+  readonly #received: string[] = [];
   #opened: Promise<void> | undefined;
   #isWarmingUp = false;
   #calls = 0;

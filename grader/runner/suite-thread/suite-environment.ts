@@ -1,11 +1,12 @@
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
-import type { ChildLine, GateCommand, JobUnit } from '../job.ts';
+import type { ChildLine, JobUnit } from '../job.ts';
 
 /** What the code inside a suite process needs from its platform. It is the counterpart of the runner's `Backend`. */
 export interface SuiteEnvironment {
   /** Sends a message to the runner. A hang right afterwards must not lose it. */
   readonly send: (line: ChildLine) => void;
+  readonly commands: CommandSource;
   /** Evaluates a compiled module, once for each distinct URL. */
   readonly importModule: (url: string) => Promise<LoadedModule>;
   readonly readModule: (url: string) => string;
@@ -14,12 +15,12 @@ export interface SuiteEnvironment {
   readonly sandboxes?: Sandboxes | undefined;
 }
 
-/** Delivers the runner's commands to a preloaded process. */
+/** Delivers the runner's commands: `WARM_UP`, `GO`, or a `ClaimReply` as JSON. */
 export interface CommandSource {
   /** Returns a function that removes the listener. */
-  readonly listen: (onCommand: (command: GateCommand) => void) => () => void;
+  readonly listen: (onCommand: (command: string) => void) => () => void;
   /** Returns the commands that have arrived while the event loop was blocked. */
-  readonly poll: () => readonly GateCommand[];
+  readonly poll: () => readonly string[];
 }
 
 /** A code host in a process of its own. */

@@ -1,6 +1,5 @@
-import type { SuiteOptions } from '../../harness/suite/binding.ts';
 import { priorityOf } from '../../results/lesson-steps.ts';
-import type { JobUnit } from '../job.ts';
+import type { Job, JobUnit } from '../job.ts';
 
 // The order is the same in every edition and on any number of cores, because code with hidden state depends on it.
 
@@ -13,16 +12,25 @@ export interface CollectedTest {
   readonly body: () => Promise<void>;
 }
 
-/**
- * Sorts tests by lesson step, so that the learner's failure is known before later steps run. A step begins with its
- * tables and its example. A search for any failure keeps the suites' order, because their quick tables come first.
- */
+/** A speculative process starts at the end, so that it meets the primary one when all tests have run. */
 export function inRunningOrder(
   tests: readonly CollectedTest[],
   unit: Pick<JobUnit, 'tests' | 'steps'>,
-  { untilFailure }: Pick<SuiteOptions, 'untilFailure'>,
+  { options, role }: Pick<Job, 'options' | 'role'>,
 ): readonly CollectedTest[] {
-  if (untilFailure) return tests;
+  // A search for any failure keeps the suites' order, because their quick tables come first.
+  const ordered = options.untilFailure ? tests : inStepOrder(tests, unit);
+  return role === 'speculative' ? ordered.toReversed() : ordered;
+}
+
+/**
+ * Sorts tests by lesson step, so that the learner's failure is known before later steps run. A step begins with its
+ * tables and its example.
+ */
+function inStepOrder(
+  tests: readonly CollectedTest[],
+  unit: Pick<JobUnit, 'tests' | 'steps'>,
+): readonly CollectedTest[] {
   const ranked = tests.map((test) => {
     const listed = unit.tests.find(({ name }) => name === test.name);
     const { step = Number.MAX_SAFE_INTEGER, isExample } = priorityOf(listed ?? test, unit.steps);

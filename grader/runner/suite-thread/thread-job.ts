@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { parentPort, receiveMessageOnPort } from 'node:worker_threads';
-import type { GateCommand, Job } from '../job.ts';
+import type { Job } from '../job.ts';
 import type { CommandSource } from './suite-environment.ts';
 
 let job: Job | undefined;
@@ -26,6 +26,6 @@ export const threadCommands: CommandSource = {
   },
   poll: () => {
     const next = parentPort && receiveMessageOnPort(parentPort);
-    return next ? [next.message as GateCommand, ...threadCommands.poll()] : [];
+    return next ? [next.message as string, ...threadCommands.poll()] : [];
   },
 };

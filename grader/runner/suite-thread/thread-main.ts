@@ -72,7 +72,7 @@ async function runSuites(): Promise<FinalMessage> {
       }
     }
     // A step has tests in several suites, so vitest gets them all as one file.
-    if (tests.length > 0) await startTests([unit.task], createRunner(job, inRunningOrder(tests, unit, job.options)));
+    if (tests.length > 0) await startTests([unit.task], createRunner(job, inRunningOrder(tests, unit, job)));
   }
   return { kind: 'final', suiteLoadErrors };
 }

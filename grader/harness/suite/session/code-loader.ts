@@ -45,6 +45,7 @@ export class CodeLoader {
     if (!this.#unmonitoredTrialHost) throw new Error(`No reference solution for ${task}`);
     const own = exports.filter((name) => !standIns.includes(name));
     const host = new StandInCodeHost(this.#unmonitoredTrialHost, own);
+    this.#state.binding.sharing?.requireOrder();
     this.#state.standIns = standIns;
     this.#state.host = this.#state.monitor(host);
     this.#state.trialHost = this.#state.monitor(host);

@@ -5,7 +5,7 @@ import type { Reproducer } from '../../localize/cause/trials.ts';
 import { learnerFilesOf } from '../binding.ts';
 import { installHangReporter } from '../hang-report.ts';
 import { Lookahead, type Simulated } from '../lookahead.ts';
-import type { Measurement } from '../outcome.ts';
+import type { EndLine, Measurement } from '../outcome.ts';
 import { TestFailure } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
 import { toGraderError } from './failed-outcome.ts';
@@ -49,6 +49,8 @@ export class TestRunner {
     takeGuardViolation();
     takeOutput();
     this.#reporter.start();
+    const known = await state.binding.sharing?.takeResult(name);
+    if (known) return this.#adopt(known);
     try {
       await body();
     } catch (error) {
@@ -58,6 +60,12 @@ export class TestRunner {
     const output = state.host.printed;
     const measurements = await this.#measure();
     this.#reporter.end({ verdict: 'pass', ...(output.length > 0 && { output }) }, measurements);
+  }
+
+  /** Ends the test with another process's result, as if it had run here. */
+  #adopt({ measurements, ...result }: EndLine): void {
+    this.#hasFailedTest ||= result.verdict !== 'pass';
+    this.#state.binding.emit({ ...result, ...(measurements && !this.#hasFailedTest && { measurements }) });
   }
 
   async #runWithLookahead(body: TestBody): Promise<void> {
@@ -91,8 +99,9 @@ export class TestRunner {
   async #measure(): Promise<readonly Measurement[]> {
     const { binding, record, host, referenceHost } = this.#state;
     const { untilFailure, onlyScripts, tell } = binding.options;
-    // Only the report of a solved task shows measurements.
-    if (this.#hasFailedTest || binding.isReference || untilFailure || onlyScripts || tell) return [];
+    // Only the report of a solved task shows measurements. A speculative process can't know which tests fail first.
+    const isUnsolved = this.#hasFailedTest && !binding.sharing?.isSpeculative;
+    if (isUnsolved || binding.isReference || untilFailure || onlyScripts || tell) return [];
     if (record.measurers.length === 0) return [];
     this.#reporter.verdict('pass');
     const measurements: Measurement[] = [];

@@ -1,5 +1,5 @@
 import type { ChildExit, SuiteProcess } from '../../../runner/backend.ts';
-import { GO, parseLine, WARM_UP, type ChildLine, type GateCommand, type Job } from '../../../runner/job.ts';
+import { GO, parseLine, WARM_UP, type ChildLine, type Job } from '../../../runner/job.ts';
 import type { Limits } from '../../../runner/limits.ts';
 import { createHangDetector } from './hang-detector.ts';
 import { startWorkClock } from './work-clock.ts';
@@ -9,7 +9,7 @@ export interface WorkerRequest {
   /** Compiled code, by URL. */
   readonly modules: ReadonlyMap<string, string>;
   readonly job?: Job;
-  readonly command?: GateCommand;
+  readonly command?: string;
 }
 
 export interface WorkerOptions {
@@ -55,6 +55,7 @@ export function launchWorker({ scriptUrl, modules, limits, onLine }: WorkerOptio
     preload: (job) => post({ job: { ...job, waitsForStart: true } }),
     warmUp: () => post({ command: WARM_UP }),
     start: () => post({ command: GO }),
+    reply: (reply) => post({ command: JSON.stringify(reply) }),
     stop: () => end({ kind: 'stopped', output: '' }),
     ended,
   };

@@ -5,9 +5,9 @@ import { bindSuite } from '../../../api/bind-suite.ts';
 import * as suiteApi from '../../../api/suite-runtime.ts';
 import { setStackTranslator } from '../../../harness/cluster/stack-trace.ts';
 import { bindUnit, type RegisterTest } from '../../../runner/suite-thread/bind-unit.ts';
-import type { ChildLine, GateCommand, Job } from '../../../runner/job.ts';
+import type { ChildLine, Job } from '../../../runner/job.ts';
 import { StartGate } from '../../../runner/suite-thread/start-gate.ts';
-import type { SuiteEnvironment } from '../../../runner/suite-thread/suite-environment.ts';
+import type { CommandSource, SuiteEnvironment } from '../../../runner/suite-thread/suite-environment.ts';
 import { type CollectedTest, inRunningOrder } from '../../../runner/suite-thread/test-order.ts';
 import { removeWebApis } from '../../shims/remove-web-apis.ts';
 import { HARNESS_URL, SUITE_API, suiteUrl } from './asset-names.ts';
@@ -21,21 +21,19 @@ const post = self.postMessage.bind(self);
 /** JSON, as in a pipe: a line may hold values that can't be cloned. */
 const send = (line: ChildLine): void => post(JSON.stringify(line));
 const loader = new ModuleLoader();
-const commandListeners = new Set<(command: GateCommand) => void>();
+const commandListeners = new Set<(command: string) => void>();
 /** Commands that arrived while the suites were loading. */
-const earlyCommands: GateCommand[] = [];
-const gate = new StartGate(
-  {
-    listen: (onCommand) => {
-      commandListeners.add(onCommand);
-      for (const command of earlyCommands.splice(0)) queueMicrotask(() => onCommand(command));
-      return () => void commandListeners.delete(onCommand);
-    },
-    // Each step of a node yields to the event loop.
-    poll: () => [],
+const earlyCommands: string[] = [];
+const commands: CommandSource = {
+  listen: (onCommand) => {
+    commandListeners.add(onCommand);
+    for (const command of earlyCommands.splice(0)) queueMicrotask(() => onCommand(command));
+    return () => void commandListeners.delete(onCommand);
   },
-  () => send({ kind: 'preloaded' }),
-);
+  // Each step of a node yields to the event loop.
+  poll: () => [],
+};
+const gate = new StartGate(commands, () => send({ kind: 'preloaded' }));
 
 async function runJob(job: Job): Promise<void> {
   const tests: CollectedTest[] = [];
@@ -43,6 +41,7 @@ async function runJob(job: Job): Promise<void> {
   const harnessUrl = loader.provide(harness);
   const environment: SuiteEnvironment = {
     send,
+    commands,
     importModule: (url) => loader.import(url, HARNESS_URL, () => harnessUrl),
     readModule: (url) => loader.read(url),
     writeModule: (url, code) => loader.write(url, code),
@@ -62,7 +61,7 @@ async function runJob(job: Job): Promise<void> {
       await importSuite(index, name).catch((error: unknown) => {
         suiteLoadErrors.push({ unit: index, suite: name, message: messageOf(error) });
       });
-    for (const { body } of inRunningOrder(tests.splice(0), unit, job.options)) await body();
+    for (const { body } of inRunningOrder(tests.splice(0), unit, job)) await body();
   }
   send({ kind: 'final', suiteLoadErrors });
 }

@@ -1,0 +1,72 @@
+import { expect, test, vi } from 'vitest';
+import type { EndLine, TestVerdict } from '../../harness/suite/outcome.ts';
+import type { ChildExit, SuiteProcess } from '../backend.ts';
+import type { ChildLine } from '../job.ts';
+import { defaultLimits } from '../limits.ts';
+import { launchWithSpeculation } from './speculation.ts';
+
+interface FakeProcess extends SuiteProcess {
+  readonly send: (line: ChildLine) => void;
+}
+
+function fakeProcess(send: FakeProcess['send']): FakeProcess {
+  let stop = (): void => undefined;
+  const ended = new Promise<ChildExit>((resolve) => (stop = () => resolve({ kind: 'stopped', output: '' })));
+  return { send, stop, ended, run: vi.fn(), preload: vi.fn(), warmUp: vi.fn(), start: vi.fn(), reply: vi.fn() };
+}
+
+/** Returns the two processes after the speculative one has claimed the test `last`. */
+function start(): { readonly primary: FakeProcess; readonly other: FakeProcess; readonly group: SuiteProcess } {
+  const children: FakeProcess[] = [];
+  const group = launchWithSpeculation(
+    {
+      launch: (_, send) => children[children.push(fakeProcess(send)) - 1] as FakeProcess,
+      limits: defaultLimits,
+      count: 1,
+    },
+    () => expect.fail('Only the primary process’s messages are reported.'),
+  );
+  const [primary, other] = children as [FakeProcess, FakeProcess];
+  other.send(claim('last'));
+  return { primary, other, group };
+}
+
+const claim = (name: string, needsOnlyVerdict = false): ChildLine => ({ kind: 'claim', test: name, needsOnlyVerdict });
+const resultOf = (verdict: TestVerdict): EndLine => ({ kind: 'end', test: 'last', verdict, runs: 1, events: 1 });
+const end = (verdict: TestVerdict): ChildLine => ({ kind: 'test', unit: 0, suite: 'unit', line: resultOf(verdict) });
+
+test.each([
+  ['pass', false, { mustRun: false, result: resultOf('pass') }],
+  ['fail', true, { mustRun: false, result: resultOf('fail') }],
+  ['fail', false, { mustRun: true }],
+] as const)('the primary process waits for a %s (needs only the verdict: %s)', async (verdict, isEnough, reply) => {
+  const { primary, other } = start();
+  primary.send(claim('last', isEnough));
+  other.send(end(verdict));
+  await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledExactlyOnceWith(reply));
+});
+
+test.each<[string, (other: FakeProcess) => void]>([
+  ['dies', (other) => other.stop()],
+  ['goes on without a result', (other) => other.send(claim('middle'))],
+  ['finds that the order matters', (other) => [{ kind: 'order-required' } as const, end('pass')].forEach(other.send)],
+])('it runs the test itself if the other process %s', async (_, act) => {
+  const { primary, other } = start();
+  primary.send(claim('last'));
+  act(other);
+  await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledExactlyOnceWith({ mustRun: true }));
+});
+
+test('a test that the primary process has begun is not run again', () => {
+  const { primary, other } = start();
+  primary.send(claim('first'));
+  other.send(claim('first'));
+  expect(other.reply).toHaveBeenLastCalledWith({ mustRun: false });
+});
+
+test('no process outlives the primary one', async () => {
+  const { primary, other, group } = start();
+  primary.stop();
+  await group.ended;
+  await expect(other.ended).resolves.toMatchObject({ kind: 'stopped' });
+});
