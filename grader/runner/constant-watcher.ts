@@ -1,6 +1,9 @@
 import type { LoadedModule } from '../harness/protocol/node-factory.ts';
 
-/** The export that lists a compiled module's top-level values. A module that can keep state elsewhere lacks it. */
+/**
+ * The export that lists a compiled module's top-level values, or returns undefined if the module can hide state from
+ * that list. A module that can even keep state outside itself lacks the export.
+ */
 export const CONSTANTS_HOOK = '$constants';
 
 /** Tells whether learners' modules still hold exactly what they held when they were loaded. */
@@ -35,7 +38,7 @@ export class ConstantWatcher {
 }
 
 function constantsOf(module: LoadedModule): readonly unknown[] | undefined {
-  return (module[CONSTANTS_HOOK] as (() => readonly unknown[]) | undefined)?.();
+  return (module[CONSTANTS_HOOK] as (() => readonly unknown[] | undefined) | undefined)?.();
 }
 
 function isObject(value: unknown): value is object {

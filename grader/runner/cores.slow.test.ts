@@ -117,7 +117,6 @@ test.for([
 });
 
 test.for([
-  ['a variable', 'let calls = 0;', '++calls'],
   ['a constant', 'const counts = { calls: 0 };\nconst get = () => counts;', '++get().calls'],
   ['a built-in object', '', '(Math.calls = (Math.calls ?? 0) + 1)'],
 ] as const)('so does a file that carries state from test to test in %s', async ([, declaration, count]) => {

@@ -66,6 +66,12 @@ export interface JobUnit {
   readonly withoutCauses?: true;
 }
 
+/**
+ * The suite that shares nothing with a task's others: it has its own log of failures, and its own instances of the
+ * learner's modules. So another process can run it as a whole, and explain its failures unless the suites share a sandbox.
+ */
+export const SEPARATE_SUITE = 'exhaustive';
+
 /** Command: start the tests of a waiting job. */
 export const GO = 'go';
 /** Command: warm up the JIT by running the tests on the reference solution until `GO` arrives. */
@@ -110,9 +116,9 @@ export type ChildLine =
   /** Preloading is complete, and the process is waiting for `GO`. */
   | { readonly kind: 'preloaded' }
   /** A process with a `role` has reached this test, and waits for a `ClaimReply`. */
-  | { readonly kind: 'claim'; readonly test: string; readonly needsOnlyVerdict: boolean }
-  /** The running test may affect later ones, so the primary process must run them all. */
-  | { readonly kind: 'order-required' }
+  | { readonly kind: 'claim'; readonly suite: string; readonly test: string; readonly acceptsFailure: boolean }
+  /** The running test may affect later ones, so the primary process must run them. */
+  | { readonly kind: 'order-required'; readonly includesSeparateSuite: boolean }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }
   /** The faulty lines of a failed test. Sent before the `end` line that settles the counterexample, or the last one. */
   | { readonly kind: 'located'; readonly unit: number; readonly test: string; readonly findings: LineFindings }

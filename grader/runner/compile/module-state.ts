@@ -27,18 +27,23 @@ export function isStateless(program: Program | null): boolean {
 }
 
 /**
- * Returns the names of a compiled module's constants, if changing their contents is its only way to keep state. Unlike
+ * Returns the names of a compiled module's constants, if it can keep state only in their contents or in globals. Unlike
  * `isStateless`, this leaves it to a check at run time whether it does.
  */
 export function namesOfConstants(program: Program): readonly string[] | undefined {
   return analyse(program, ({ values, definitions }, uses) => {
     const isAssigned = (name: string): boolean =>
       uses.of(name).some((use) => !definitions.has(use) && !uses.isReadOnly(use, [], 0));
-    if (uses.hasIndirectName() || [...values.keys()].some(isAssigned)) return undefined;
+    if ([...values.keys()].some(isAssigned)) return undefined;
     return program.body
       .flatMap((node): readonly AnyNode[] => (node.type === 'VariableDeclaration' ? node.declarations : [node]))
       .flatMap((node) => ('id' in node && node.id?.type === 'Identifier' ? [node.id.name] : []));
   });
+}
+
+/** Whether the code names something that leads to the global object. A mention in a string counts too. */
+export function mayReachGlobals(code: string): boolean {
+  return new RegExp(`\\b(?:${INDIRECT_NAMES.join('|')})\\b`).test(code);
 }
 
 /** Returns undefined unless the module's top level has only functions and literal data. */
@@ -81,12 +86,11 @@ class Uses {
     return this.#byName.get(name) ?? [];
   }
 
-  hasIndirectName(): boolean {
-    return INDIRECT_NAMES.some((name) => this.#byName.has(name));
-  }
-
   hasIndirectAccess(): boolean {
-    return this.hasIndirectName() || [...this.#parents.keys()].some(({ type }) => INDIRECT_TYPES.has(type));
+    return (
+      INDIRECT_NAMES.some((name) => this.#byName.has(name)) ||
+      [...this.#parents.keys()].some(({ type }) => INDIRECT_TYPES.has(type))
+    );
   }
 
   /** Whether `node` is not assigned to, and its value is neither changed nor passed to code that might change it. */

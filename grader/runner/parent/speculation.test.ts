@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { EndLine, TestVerdict } from '../../harness/suite/outcome.ts';
 import type { ChildExit, SuiteProcess } from '../backend.ts';
-import type { ChildLine } from '../job.ts';
+import { SEPARATE_SUITE, type ChildLine } from '../job.ts';
 import { defaultLimits } from '../limits.ts';
 import { launchWithSpeculation } from './speculation.ts';
 
@@ -16,7 +16,11 @@ function fakeProcess(send: FakeProcess['send']): FakeProcess {
 }
 
 /** Returns the two processes after the speculative one has claimed the test `last`. */
-function start(): { readonly primary: FakeProcess; readonly other: FakeProcess; readonly group: SuiteProcess } {
+function start(suite = 'unit'): {
+  readonly primary: FakeProcess;
+  readonly other: FakeProcess;
+  readonly group: SuiteProcess;
+} {
   const children: FakeProcess[] = [];
   const group = launchWithSpeculation(
     {
@@ -27,11 +31,17 @@ function start(): { readonly primary: FakeProcess; readonly other: FakeProcess; 
     () => expect.fail('Only the primary process’s messages are reported.'),
   );
   const [primary, other] = children as [FakeProcess, FakeProcess];
-  other.send(claim('last'));
+  other.send(claim('last', false, suite));
   return { primary, other, group };
 }
 
-const claim = (name: string, needsOnlyVerdict = false): ChildLine => ({ kind: 'claim', test: name, needsOnlyVerdict });
+const claim = (name: string, acceptsFailure = false, suite = 'unit'): ChildLine => ({
+  kind: 'claim',
+  suite,
+  test: name,
+  acceptsFailure,
+});
+const orderRequired: ChildLine = { kind: 'order-required', includesSeparateSuite: false };
 const resultOf = (verdict: TestVerdict): EndLine => ({ kind: 'end', test: 'last', verdict, runs: 1, events: 1 });
 const end = (verdict: TestVerdict): ChildLine => ({ kind: 'test', unit: 0, suite: 'unit', line: resultOf(verdict) });
 
@@ -39,22 +49,39 @@ test.each([
   ['pass', false, { mustRun: false, result: resultOf('pass') }],
   ['fail', true, { mustRun: false, result: resultOf('fail') }],
   ['fail', false, { mustRun: true }],
-] as const)('the primary process waits for a %s (needs only the verdict: %s)', async (verdict, isEnough, reply) => {
+] as const)('the primary process waits for a %s (accepts a failure: %s)', async (verdict, isEnough, reply) => {
   const { primary, other } = start();
   primary.send(claim('last', isEnough));
   other.send(end(verdict));
+  other.send(claim('middle'));
   await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledExactlyOnceWith(reply));
 });
 
 test.each<[string, (other: FakeProcess) => void]>([
   ['dies', (other) => other.stop()],
   ['goes on without a result', (other) => other.send(claim('middle'))],
-  ['finds that the order matters', (other) => [{ kind: 'order-required' } as const, end('pass')].forEach(other.send)],
+  ['finds that the order matters', (other) => [orderRequired, end('pass'), claim('middle')].forEach(other.send)],
 ])('it runs the test itself if the other process %s', async (_, act) => {
   const { primary, other } = start();
   primary.send(claim('last'));
   act(other);
   await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledExactlyOnceWith({ mustRun: true }));
+});
+
+test('it takes the separate suite’s failures, even if the order of the other tests matters', async () => {
+  const { primary, other } = start(SEPARATE_SUITE);
+  primary.send(orderRequired);
+  primary.send(claim('last', true, SEPARATE_SUITE));
+  [end('fail'), claim('middle')].forEach(other.send);
+  await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledWith({ mustRun: false, result: resultOf('fail') }));
+});
+
+test('it takes nothing of the separate suite if the other process dies in the middle', async () => {
+  const { primary, other } = start(SEPARATE_SUITE);
+  primary.send(claim('last', true, SEPARATE_SUITE));
+  [end('fail'), claim('next', false, SEPARATE_SUITE)].forEach(other.send);
+  other.stop();
+  await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledWith({ mustRun: true }));
 });
 
 test('a test that the primary process has begun is not run again', () => {

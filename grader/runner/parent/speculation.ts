@@ -1,8 +1,7 @@
-import type { EndLine } from '../../harness/suite/outcome.ts';
 import type { Backend, SuiteProcess } from '../backend.ts';
-import type { ChildLine, Job } from '../job.ts';
+import { SEPARATE_SUITE, type ChildLine, type Job } from '../job.ts';
 import type { Limits } from '../limits.ts';
-import { Claims } from './claims.ts';
+import { Claims, shareOf, type Claim, type SpeculativeResult } from './claims.ts';
 
 /*
  * The primary process goes through all tests in order, and only its messages are reported. Speculative processes start
@@ -25,24 +24,27 @@ export function launchWithSpeculation(request: SpeculationRequest, onLine: (line
   const { launch, limits, count } = request;
   const claims = new Claims();
   let awaitedTest: string | undefined;
-  const endSpeculation = (): void => {
-    claims.close();
-    for (const child of speculative) child.stop();
+  const endSpeculation = (includesSeparateSuite: boolean): void => {
+    claims.close(includesSeparateSuite);
+    // A process that is still starting may yet take the separate suite.
+    for (const child of speculative) if (!claims.isOpen(child.share() ?? SEPARATE_SUITE)) child.stop();
   };
-  const answerPrimary = async (test: string, needsOnlyVerdict: boolean): Promise<void> => {
-    awaitedTest = test;
-    primary.reply(await claims.claimAsPrimary(test, needsOnlyVerdict));
+  const answerPrimary = async (claim: Claim): Promise<void> => {
+    awaitedTest = claim.test;
+    const found = await claims.claimAsPrimary(claim);
     awaitedTest = undefined;
+    for (const line of found?.findings ?? []) onLine(line);
+    primary.reply(found ? { mustRun: false, result: found.result } : { mustRun: true });
   };
   // Launched first, so that it gets the spare process, which is ready sooner.
   const primary = launch(limits, (line) => {
-    if (line.kind === 'claim') void answerPrimary(line.test, line.needsOnlyVerdict);
-    else if (line.kind === 'order-required') endSpeculation();
+    if (line.kind === 'claim') void answerPrimary(line);
+    else if (line.kind === 'order-required') endSpeculation(line.includesSeparateSuite);
     else onLine(line);
   });
   const speculative = Array.from({ length: count }, () =>
     launchSpeculative(request, claims, (line) => {
-      if (line.kind === 'order-required') endSpeculation();
+      if (line.kind === 'order-required') endSpeculation(line.includesSeparateSuite);
       if (line.kind === 'test' && line.line.kind === 'alive' && line.line.test === awaitedTest) onLine(line);
     }),
   );
@@ -58,30 +60,41 @@ export function launchWithSpeculation(request: SpeculationRequest, onLine: (line
     start: () => all.forEach((child) => child.start()),
     stop: () => all.forEach((child) => child.stop()),
     ended: primary.ended.then(async (exit) => {
-      endSpeculation();
+      endSpeculation(true);
       await Promise.all(speculative.map(({ ended }) => ended));
       return exit;
     }),
   };
 }
 
-/** A test that the process doesn't finish, for whatever reason, goes back to the primary one. */
+interface SpeculativeProcess extends SuiteProcess {
+  /** The share that the process has asked for last. */
+  readonly share: () => string | undefined;
+}
+
+/** A share's results count once the process moves on. If it ends before, the share goes back to the primary one. */
 function launchSpeculative(
   { launch, limits }: SpeculationRequest,
   claims: Claims,
   onLine: (line: ChildLine) => void,
-): SuiteProcess {
-  let settle: ((result?: EndLine) => void) | undefined;
+): SpeculativeProcess {
+  let share: string | undefined;
+  let settle: ReturnType<Claims['claimSpeculatively']>;
+  const results = new Map<string, SpeculativeResult>();
+  const findings: ChildLine[] = [];
   const heartbeatTimeoutMs = Math.min(limits.heartbeatTimeoutMs, SPECULATIVE_TIMEOUT_MS);
   const child = launch({ ...limits, heartbeatTimeoutMs }, (line) => {
-    if (line.kind === 'claim') {
-      settle?.();
-      settle = claims.claimSpeculatively(line.test);
-      child.reply({ mustRun: settle !== undefined });
+    if (line.kind === 'claim' && shareOf(line) !== share) {
+      settle?.(results);
+      [share, settle] = [shareOf(line), claims.claimSpeculatively(line)];
     }
-    if (line.kind === 'test' && line.line.kind === 'end') settle?.(line.line);
+    if (line.kind === 'claim') child.reply({ mustRun: settle !== undefined });
+    if (line.kind === 'located') findings.push(line);
+    if (line.kind === 'test' && line.line.kind === 'end')
+      results.set(line.line.test, { result: line.line, findings: findings.splice(0) });
+    if (line.kind === 'final' && !line.died) settle?.(results);
     onLine(line);
   });
   void child.ended.then(() => settle?.());
-  return child;
+  return { ...child, share: () => share };
 }

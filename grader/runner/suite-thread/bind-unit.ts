@@ -6,10 +6,10 @@ import { urlOfInstance, type SuiteBinding } from '../../harness/suite/binding.ts
 import { shortenTexts } from '../../harness/suite/shorten-texts.ts';
 import { caseLogFor, RunningCaseLog } from './case-logs.ts';
 import { loadersOf } from '../compile/import-compiled.ts';
-import type { Job, JobUnit } from '../job.ts';
+import { SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 import { locateSuiteError } from './suite-error.ts';
-import { constantWatcher, TestSharing } from './test-sharing.ts';
+import { TestSharing } from './test-sharing.ts';
 import { contracts, shapes } from '../../protocols/contracts.generated.ts';
 import '../../protocols/index.ts';
 import { nameOfTest } from '../../results/test-title.ts';
@@ -69,10 +69,13 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     kind === 'heartbeat' ? sendHeartbeat(environment) : send({ kind, unit: unitIndex }),
   );
   const cases = caseLogFor(job, unit, suiteName);
-  const sharing = job.role && new TestSharing(job.role, environment, cases, hosts?.submissionHost);
+  const sharing =
+    job.role &&
+    new TestSharing({ role: job.role, suite: suiteName, environment, cases, sandbox: hosts?.submissionHost });
   const importLearnerModule = async (url: string): Promise<LoadedModule> => {
-    const module = await importModule(url);
-    if (sharing) constantWatcher.add(module);
+    const isSeparate = suiteName === SEPARATE_SUITE && !job.debug;
+    const module = await importModule(isSeparate ? `${url}${url.includes('?') ? '&' : '?'}separate` : url);
+    sharing?.watch(module);
     return module;
   };
   const writeTestLine = (line: TestLine): void => {
@@ -143,7 +146,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
     ...loadersOf({ references: job.references, own: unit.own }, importModule, importLearnerModule),
     ...hosts,
     ...(cases && { cases }),
-    ...(sharing && { sharing, onLoaded: () => constantWatcher.recordNewObjects() }),
+    ...(sharing && { sharing, onLoaded: () => sharing.onLoaded() }),
     options: { ...job.options, ...(unit.withoutCauses && { withoutCauses: true }) },
   };
   return binding;

@@ -5,11 +5,8 @@ import { hasCheckpoints, firstOpenStep, type EndedTest } from '../../results/cur
 import { priorityOf } from '../../results/lesson-steps.ts';
 import type { ManifestTest } from '../../results/model.ts';
 import { isSettled } from '../../results/settled-failure.ts';
-import type { JobUnit, Job } from '../job.ts';
+import { SEPARATE_SUITE, type JobUnit, type Job } from '../job.ts';
 import { isOwnFailure } from '../own-failure.ts';
-
-/** This suite has its own log, so its first failure is explained whatever the other suites have found. */
-const SEPARATE_SUITE = 'exhaustive';
 
 /** Follows a submission's tests in this process, and decides when to search for its faulty lines. */
 export class RunningCaseLog implements CaseLog {
@@ -18,13 +15,13 @@ export class RunningCaseLog implements CaseLog {
   readonly #unit: JobUnit;
   readonly #explainsLaterSteps: boolean;
   readonly #searchesEarly: boolean;
-  readonly #isSpeculative: boolean;
+  readonly #explainsNothing: boolean;
   readonly #ended: EndedTest[] = [];
   #pending: readonly ManifestTest[];
   #lastSearched: FailedTest | undefined;
 
-  constructor(unit: JobUnit, { options: { explainsOneStep }, role }: Job, isPartial: boolean) {
-    this.#isSpeculative = role === 'speculative';
+  constructor(unit: JobUnit, { options: { explainsOneStep }, role, isolation }: Job, isPartial: boolean) {
+    this.#explainsNothing = role === 'speculative' && (!isPartial || isolation !== undefined);
     this.#unit = unit;
     this.isPartial = isPartial;
     this.#searchesEarly = explainsOneStep === true;
@@ -39,7 +36,7 @@ export class RunningCaseLog implements CaseLog {
   }
 
   needsOnlyVerdict(name: string): boolean {
-    if (this.#isSpeculative) return true;
+    if (this.#explainsNothing) return true;
     const { steps, openStep = Infinity } = this.#unit;
     const current = Math.min(openStep, firstOpenStep({ steps, tests: this.#ended }) ?? Infinity);
     return !this.#explainsLaterSteps && (this.priorityOf(name).step ?? Infinity) > current;

@@ -69,7 +69,7 @@ async function withInstrumented<T>(
   use: (host: MonitoredCodeHost) => Promise<T>,
 ): Promise<T> {
   const submission: SuiteBinding['submission'] = () => {
-    // Each log gets its own instance of the module.
+    // Two logs may be searched at once, in separate processes.
     const instrumented = `${url}${cases.isPartial ? '.partial' : ''}.instrumented.mjs`;
     environment.writeModule(instrumented, code);
     return environment.importModule(instrumented);

@@ -1,5 +1,5 @@
 import { priorityOf } from '../../results/lesson-steps.ts';
-import type { Job, JobUnit } from '../job.ts';
+import { SEPARATE_SUITE, type Job, type JobUnit } from '../job.ts';
 
 // The order is the same in every edition and on any number of cores, because code with hidden state depends on it.
 
@@ -12,7 +12,10 @@ export interface CollectedTest {
   readonly body: () => Promise<void>;
 }
 
-/** A speculative process starts at the end, so that it meets the primary one when all tests have run. */
+/**
+ * A speculative process begins with the separate suite. It takes the other tests from the end, so that it meets the
+ * primary process when all have run.
+ */
 export function inRunningOrder(
   tests: readonly CollectedTest[],
   unit: Pick<JobUnit, 'tests' | 'steps'>,
@@ -20,7 +23,10 @@ export function inRunningOrder(
 ): readonly CollectedTest[] {
   // A search for any failure keeps the suites' order, because their quick tables come first.
   const ordered = options.untilFailure ? tests : inStepOrder(tests, unit);
-  return role === 'speculative' ? ordered.toReversed() : ordered;
+  if (role !== 'speculative') return ordered;
+  const isSeparate = (test: CollectedTest): boolean =>
+    unit.tests.some(({ name, suite }) => name === test.name && suite === SEPARATE_SUITE);
+  return [...ordered.filter(isSeparate), ...ordered.filter((test) => !isSeparate(test)).reverse()];
 }
 
 /**

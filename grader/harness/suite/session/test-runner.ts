@@ -65,6 +65,7 @@ export class TestRunner {
   /** Ends the test with another process's result, as if it had run here. */
   #adopt({ measurements, ...result }: EndLine): void {
     this.#hasFailedTest ||= result.verdict !== 'pass';
+    this.#state.hasFlooded ||= result.failure?.finding === 'MESSAGE-STORM';
     this.#state.binding.emit({ ...result, ...(measurements && !this.#hasFailedTest && { measurements }) });
   }
 
