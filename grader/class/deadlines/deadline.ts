@@ -4,7 +4,7 @@ import { describeTime, parseTime, toInstant, toIso, toUniqueInstant, tryParseTim
 import type { Attempt } from '../uploads/attempt.ts';
 import { isFromCanvas, type Entrant } from '../uploads/download.ts';
 import { holds, type Hold, type RosterCell } from '../marking/holds.ts';
-import type { LatePolicy } from './late-policy.ts';
+import type { LatePolicy } from '../uploads/late-policy.ts';
 import { looksLikeDate } from './unread-dates.ts';
 
 export interface Deadline extends LatePolicy {

@@ -6,7 +6,7 @@ import { isWritten, type Copy } from '../uploads/find-copies.ts';
 import type { Version } from '../uploads/order-versions.ts';
 import { tryParseTime } from './dates.ts';
 import { countedAttempts, withTiming } from './deadline.ts';
-import type { LatePolicy } from './late-policy.ts';
+import type { LatePolicy } from '../uploads/late-policy.ts';
 import {
   codeHashOf,
   includesCopy,

@@ -1,4 +1,4 @@
-import type { LatePolicy } from '../deadlines/late-policy.ts';
+import type { LatePolicy } from './late-policy.ts';
 import type { Hold, RosterCell } from '../marking/holds.ts';
 
 /** One upload by a student: a file, folder or zip in the bulk download from a course system such as Moodle. */
