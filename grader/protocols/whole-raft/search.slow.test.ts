@@ -89,7 +89,8 @@ test('a retired scenario runs in a replay, but not in a grading', async () => {
 
 test('the search’s seeds keep their runs, also in the sandbox', async () => {
   const options = { firstSeed: 1, seeds: 5, seedVersion: 3 } as const;
-  const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted: () => true });
+  const hasReleasedSearches = (name: string) => name !== 'gives no wrong reply when the leader changes';
+  const { result } = await gradeCode('whole-raft', sourceOf(), { options, wanted: hasReleasedSearches });
   // Not a snapshot, so that `npm run update` can't accept a change of released runs.
   expect(result.tests.flatMap(({ verdict, events }) => (events > 0 ? `${verdict} ${events}` : []))).toEqual([
     'pass 2681',
