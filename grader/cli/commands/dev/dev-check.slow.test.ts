@@ -79,7 +79,8 @@ test('--minimal grades the designs and only one mutant per mistake', async () =>
   expect(code).toBe(0);
 });
 
-test('--brief starts with a mutant’s firstSuite, and goes on if that passes', async () => {
+/** Adds the test `added`, which requires that the majority of one server is 1. */
+function addSingleServerTest() {
   writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
   writeTemporarily(
     `${task}/hidden/extra.test.ts`,
@@ -87,6 +88,10 @@ test('--brief starts with a mutant’s firstSuite, and goes on if that passes', 
     const row = { name: 'ours', calls: [{ call: 'majority', with: ['S1'] }], returns: 1, because: 'Why.' };
     test('added', () => table({ rule: raftRules.commitment, rows: [row] }));`,
   );
+}
+
+test('--brief starts with a mutant’s firstSuite, and goes on if that passes', async () => {
+  addSingleServerTest();
   const mutants = ['0', '1'].map((replace) => ({
     about: `returns ${replace}`,
     firstSuite: 'extra',
@@ -100,13 +105,7 @@ test('--brief starts with a mutant’s firstSuite, and goes on if that passes', 
 });
 
 test('a mutant with killedBy must fail one of those tests, although another would kill it', async () => {
-  writeTemporarily(`${task}/hidden/extra.json`, '[{ "name": "added", "points": 1, "source": "Raft" }]');
-  writeTemporarily(
-    `${task}/hidden/extra.test.ts`,
-    `import { raftRules, table, test } from '#harness/suite';
-    const row = { name: 'ours', calls: [{ call: 'majority', with: ['S1'] }], returns: 1, because: 'Why.' };
-    test('added', () => table({ rule: raftRules.commitment, rows: [row] }));`,
-  );
+  addSingleServerTest();
   const mutants = [
     ['0', 'added'],
     ['1', 'added'],
