@@ -54,7 +54,7 @@ export interface UnnamedMutant extends MutantBase {
   /** A short description of the bug. */
   readonly about: string;
   /**
-   * The names of the tests of which one must kill it. Only these run, up to the first failure, and not in a
+   * Names of tests. At least one of them must kill the mutant. Only these run, up to the first failure, and not in a
    * checkpoint. That makes many variants of one bug affordable.
    */
   readonly killedBy?: readonly string[];

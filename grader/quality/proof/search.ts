@@ -15,7 +15,7 @@ const FIRST_SEED = 80_000_000;
 export async function measureSearch({ root, task }: MeasurementContext): Promise<Tally<'bugs' | 'found'>> {
   const variants: Variant[] = [];
   for (const mutant of task.id === 'whole-raft' ? await readAllMutants(root, task.id) : []) {
-    // These are hundreds of variants of a few bugs.
+    // Mutants with `killedBy` are meant for scripted tests, and there are hundreds of them.
     if ('killedBy' in mutant) continue;
     const { design = REFERENCE } = mutant;
     const mutated = await applyMutant(readFileSync(designsIn(root, task.id)?.get(design) ?? '', 'utf8'), mutant);

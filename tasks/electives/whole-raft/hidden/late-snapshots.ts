@@ -40,8 +40,8 @@ function* untilSnapshot(d: Driver, round: () => Steps<boolean>): Steps<boolean> 
   return d.assume('the leader took a snapshot right after a commit', false);
 }
 
-/** Lets another majority commit an entry. Only the checkers judge what became of the earlier ones. */
-function* takeOver(d: Driver, group: readonly NodeId[]): Steps {
+/** Connects and resumes the group, which must commit a write. The checkers notice if that replaces a committed entry. */
+function* requireCommitIn(d: Driver, group: readonly NodeId[]): Steps {
   yield connect(group);
   yield* d.inject('resume', group);
   yield* d.requireCommit(group, 0);
@@ -52,7 +52,7 @@ function* takeOver(d: Driver, group: readonly NodeId[]): Steps {
  * later apply them all at once, and take its snapshot at the last one. The leader commits the last few separately.
  * Returns the last message that the follower got.
  */
-function* commitWithoutTelling(d: Driver, gate: Gate, leader: NodeId, follower: NodeId): Steps<readonly Envelope[]> {
+function* commitAheadOfFollower(d: Driver, gate: Gate, leader: NodeId, follower: NodeId): Steps<readonly Envelope[]> {
   const others = d.except(leader, follower);
   const index = d.status(leader).lastApplied + WRITES_PER_SNAPSHOT + GAP;
   yield* gate.admit((from) => !others.includes(from));
@@ -91,8 +91,8 @@ export function snapshotBehindLog(lag: 1 | 2): Scenario {
     yield connect(group);
     const leader = yield* commitMarker(d, group);
     const [follower, witness, voter] = d.except(absent, leader) as [NodeId, NodeId, NodeId];
-    const oldMessages = yield* commitWithoutTelling(d, gate, leader, follower);
-    // The leader's messages may have been such that its snapshot also ends at the last entry.
+    const oldMessages = yield* commitAheadOfFollower(d, gate, leader, follower);
+    // If the leader's snapshot also ends at the last entry, further entries move the follower's beyond it.
     if (d.diskSize(leader) < SMALL_DISK_SIZE) {
       const index = d.status(leader).lastApplied + GAP;
       yield* d.submit(leader, GAP, largeValue);
@@ -125,11 +125,11 @@ export function snapshotBehindLog(lag: 1 | 2): Scenario {
     yield* d.reboot([follower]);
     yield* gate.deliver(snapshots);
     yield* gate.admit(() => true);
-    yield* takeOver(d, [follower, voter, absent]);
+    yield* requireCommitIn(d, [follower, voter, absent]);
   });
 }
 
-/** A leader that takes the last delivery for its successor's message steps down unnoticed, while a client waits. */
+/** A leader that accepts a snapshot of an earlier term becomes a follower, and may then give its waiting client a wrong reply. */
 export const snapshotOfEarlierTerm = scripted(
   'a follower restarts with a snapshot, which arrives again when it has a later one, and once more when it leads',
   { ...fastCluster, ...clientsWith(2, { attemptsMax: 1, timeoutMs: 3000 }), tags: ['late-snapshot'] },
@@ -160,7 +160,7 @@ export const snapshotOfEarlierTerm = scripted(
     if (!d.assume('the follower was elected', yield* d.elect(follower, voters))) return;
     yield* d.requireCommit(d.except(old), 0);
     yield* d.allowOnly([old, follower]);
-    // The next leader's no-op takes the index of the first entry.
+    // The next leader's no-op will replace this entry, so a write with a result replaces the client's.
     yield* d.submit(follower);
     yield* d.begin('C2', { ...write(2), firstServer: follower });
     yield wait(ANSWER_MS);
@@ -189,7 +189,7 @@ export const snapshotInLaterTerm = scripted(
     const first = yield* commitMarker(d, group);
     const [second, third, voter] = d.except(empty, first) as [NodeId, NodeId, NodeId];
     const gate = new Gate();
-    yield* commitWithoutTelling(d, gate, first, third);
+    yield* commitAheadOfFollower(d, gate, first, third);
     yield connect([first, second, voter]);
     yield* d.inject('pause', [third]);
     yield* gate.admit(() => true);
@@ -212,6 +212,6 @@ export const snapshotInLaterTerm = scripted(
     d.assume('the outdated server installed a snapshot', hasInstalled);
     yield connect();
     yield* d.inject('pause', [third]);
-    if (yield* d.elect(empty, [first, voter], 4 * CONTACT_MS)) yield* takeOver(d, [empty, first, voter]);
+    if (yield* d.elect(empty, [first, voter], 4 * CONTACT_MS)) yield* requireCommitIn(d, [empty, first, voter]);
   },
 );

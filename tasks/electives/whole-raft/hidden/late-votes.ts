@@ -63,7 +63,7 @@ export const requestOfEarlierTerm = scripted(
     const [outdated, ...group] = d.servers as [NodeId, ...NodeId[]];
     yield* gate.admit((from, to) => from !== outdated && to !== outdated);
     const old = yield* d.requireCommit(group, 0);
-    // Without answers, such a server never raises its term.
+    // With pre-vote, the outdated server never raises its term.
     if (d.usesPreVote) return;
     const [winner, rival, other] = d.except(outdated, old) as [NodeId, NodeId, NodeId];
     const voters = [old, other];

@@ -39,8 +39,8 @@ function* measureLogCapacity(d: Driver, leader: NodeId, server: NodeId): Steps<n
 }
 
 /**
- * The more entries the two share, the larger the messages that this tests. But a leader that has discarded them sends
- * its snapshot instead, so they fill its log exactly.
+ * The shared entries must fill a whole message, so more of them test a larger batch size. But a leader that has discarded
+ * them sends its snapshot instead. So the script uses as many as the leader keeps in its log.
  */
 export const partialMatch = scripted(
   'a former leader has many committed entries and then conflicting ones, and a leader two terms later repairs its log',

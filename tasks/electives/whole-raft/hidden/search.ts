@@ -33,7 +33,7 @@ export function runFocusedSearch(latest: Feature, focus: Focus, seeds: number, s
   return runScenarios(latest, [searchUpTo(latest, servers, focus)], seeds);
 }
 
-/** Whenever it asks a leader for a read, it also asks another server. */
+/** Runs a search that accompanies each read at a leader with a read at another server. */
 export function runFollowerReadSearch(seeds: number): Promise<void> {
   const { name, search, ...scenario } = searchUpTo('replication', 3);
   const readingTwice: Scenario['search'] = (run) => {
