@@ -555,6 +555,10 @@ export const mutants = [
     edits: [{ find: 'events: path', replace: 'events: visit.path' }],
   },
   {
+    about: 'looks for a majority only from the second vote of a ballot on',
+    edits: [{ find: 'indices.includes(step)', replace: 'indices.indexOf(step) > 0' }],
+  },
+  {
     about: 'counts a repeated promise twice',
     edits: [
       { find: 'return isMajority(acceptors, senders);', replace: 'return 2 * senders.length > acceptors.length;' },

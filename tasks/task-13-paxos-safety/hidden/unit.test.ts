@@ -493,6 +493,12 @@ const voteCountRows = [
     because: 'All acceptors accepted "a" and a majority accepted "b", so both values are chosen.',
   }),
   rowBreaking('AGREE')({
+    name: 'the only acceptor votes for "a", omits that vote from its next promise, and votes for "b"',
+    acceptors: ['S1'],
+    events: [...openBallot(1, 'a', 'S1'), vote('S1', 1, 'a'), ...openBallot(2, 'b', 'S1'), vote('S1', 2, 'b')],
+    because: 'With one acceptor, the first vote of a ballot is already a majority.',
+  }),
+  rowBreaking('AGREE')({
     name: '"v" is chosen under ballot 1; "w" gets one vote under ballot 2 and two under ballot 3',
     events: [
       ...openBallot(1, 'v', 'S1', 'S2'),
