@@ -45,31 +45,37 @@ interface Grading {
   readonly result: RunResult;
   /** The number of tests that a primary process didn't run itself. */
   readonly adopted: number;
+  /** The number of runs that a primary process took from another one. */
+  readonly adoptedRuns: number;
 }
 
 async function grade(request: RunnerRequest, { cores, isPrimaryLate }: Machine): Promise<Grading> {
   const backend = processBackend(request);
   const exits: Promise<unknown>[] = [];
   let adopted = 0;
+  let adoptedRuns = 0;
   const launch: Backend['launch'] = (limits, onLine) => {
     const child = backend.launch(limits, onLine);
     exits.push(child.ended);
     const position = exits.length;
+    let isPrimary = false;
     return {
       ...child,
       run: (job) => {
-        const others = isPrimaryLate && job.role === 'primary' ? exits.slice(position) : [];
+        isPrimary = job.role === 'primary';
+        const others = isPrimaryLate && isPrimary ? exits.slice(position) : [];
         void Promise.all(others).then(() => child.run(job));
       },
       reply: (reply) => {
         if (reply.result) adopted++;
+        if (reply.passed && isPrimary) adoptedRuns++;
         child.reply(reply);
       },
     };
   };
   const runner = createRunner({ ...request, isIsolated: request.host !== undefined }, { ...backend, cores, launch });
   try {
-    return { result: await runner.grade(), adopted };
+    return { result: await runner.grade(), adopted, adoptedRuns };
   } finally {
     await runner.close();
   }
@@ -126,6 +132,18 @@ test.for([
   );
   const late = await expectSameResults(submitted(COMMITMENT, { [COMMITMENT]: edit }));
   expect(findingsOf(late)).not.toEqual([]);
+});
+
+test('so does a file that fails late in a test, whose earlier runs have passed elsewhere', async () => {
+  const edit = replacing([
+    'termAt(quorumIndex) !== currentTerm',
+    'termAt(quorumIndex) !== currentTerm || quorumIndex === 12',
+  ]);
+  const late = await expectSameResults(submitted(COMMITMENT, { [COMMITMENT]: edit }), {
+    options: { seeds: 2, firstSeed: 1 },
+  });
+  expect(findingsOf(late)).not.toEqual([]);
+  expect(late.adoptedRuns).toBeGreaterThan(0);
 });
 
 test('so does a file with a message storm', async () => {

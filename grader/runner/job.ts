@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { SuiteOptions } from '../harness/suite/binding.ts';
-import type { EndLine, LineFindings, TestLine } from '../harness/suite/outcome.ts';
+import type { RunId } from '../harness/suite/lookahead.ts';
+import type { EndLine, LineFindings, TestLine, PassedRun } from '../harness/suite/outcome.ts';
 import type { HangReport } from '../harness/suite/hang-report.ts';
 import type { HostCommand } from '../isolate/sandbox.ts';
 import type { HostLimits } from '../isolate/host-limits.ts';
@@ -79,10 +80,31 @@ export const WARM_UP = 'warm-up';
 /** Command: report where the suite thread hangs. */
 export const REPORT_HANG = 'report-hang';
 
-/** The answer to a `claim`, sent as JSON. A process that needn't run the test gets its `result`, if it is the primary. */
+/** A process with a `role` has reached this test, and waits for a `ClaimReply`. */
+export interface TestClaim {
+  readonly kind: 'claim';
+  readonly suite: string;
+  readonly test: string;
+  readonly acceptsFailure: boolean;
+}
+
+/** Likewise for one simulated run. */
+export interface RunClaim {
+  readonly kind: 'claim-run';
+  readonly suite: string;
+  readonly test: string;
+  readonly run: RunId;
+  /** Whether the process would do the run for another one, and then send `run-ended`. */
+  readonly isEarly: boolean;
+}
+
+/** The answer to a claim, sent as JSON. */
 export interface ClaimReply {
   readonly mustRun: boolean;
+  /** The test's result, if the primary process needn't run it. */
   readonly result?: EndLine;
+  /** The run, if it has passed in another process. */
+  readonly passed?: PassedRun;
 }
 
 export interface JobSuite {
@@ -115,8 +137,10 @@ export type ChildLine =
   | { readonly kind: 'stuck'; readonly hangReport: HangReport }
   /** Preloading is complete, and the process is waiting for `GO`. */
   | { readonly kind: 'preloaded' }
-  /** A process with a `role` has reached this test, and waits for a `ClaimReply`. */
-  | { readonly kind: 'claim'; readonly suite: string; readonly test: string; readonly acceptsFailure: boolean }
+  | TestClaim
+  | RunClaim
+  /** The early run that was claimed last has ended. Without `passed`, it is left to the process that reaches it. */
+  | { readonly kind: 'run-ended'; readonly passed?: PassedRun }
   /** The running test may affect later ones, so the primary process must run them. */
   | { readonly kind: 'order-required'; readonly includesSeparateSuite: boolean }
   | { readonly kind: 'test'; readonly unit: number; readonly suite: string; readonly line: TestLine }

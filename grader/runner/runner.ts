@@ -12,7 +12,7 @@ import { encodeSeed } from '../harness/suite/seed-version.ts';
 
 /** A unit is one submission, whose results are collected in a ledger. */
 const UNITS_PER_CHILD_MIN = 4;
-/** A task's longest test takes up to half of its time, so more processes would only add their memory. */
+/** Each process loads and optimises the harness anew, so more of them would mostly add memory. */
 const PROCESSES_PER_TASK_MAX = 3;
 
 export interface RunnerSettings {

@@ -2,7 +2,8 @@ import type { LoadedModule } from '../protocol/node-factory.ts';
 import type { CodeHost, Instance } from '../cluster/code-host.ts';
 import type { Contract } from './contract/shapes.ts';
 import type { CaseLog } from '../localize/case-log.ts';
-import type { EndLine, TestLine } from './outcome.ts';
+import type { RunId } from './lookahead.ts';
+import type { EndLine, PassedRun, TestLine } from './outcome.ts';
 import type { SeedVersion } from './seed-version.ts';
 
 /** Connects a task's hidden test suite to a submission. The runner supplies it; suites never see it. */
@@ -66,6 +67,14 @@ export interface SuiteBinding {
 export interface SharedTests {
   /** Whether this process runs tests out of order, so that the primary one can skip them. */
   readonly isSpeculative: boolean;
+  /** Whether the suite's simulated runs are shared too, and not only whole tests. */
+  readonly sharesRuns: boolean;
+  /** For a speculative process: returns true if no other process has begun the test. */
+  readonly claimTest: (test: string) => Promise<boolean>;
+  /** For a speculative process: calls `execute` unless the run has been begun, and returns true if it shared a pass. */
+  readonly shareRun: (test: string, run: RunId, execute: () => Promise<PassedRun | undefined>) => Promise<boolean>;
+  /** Returns the run if it has passed in another process, and would do so here. */
+  readonly takeRun: (test: string, run: RunId) => Promise<PassedRun | undefined>;
   /** Returns the result that the test would have in this process, if another one can supply it. */
   readonly takeResult: (test: string) => Promise<EndLine | undefined>;
   /** Call if the running test leaves something behind that can change a later test's result. */

@@ -17,11 +17,21 @@ export interface SeedResult {
   readonly again?: Run;
 }
 
+export function hasPassed({ run, again }: SeedResult): boolean {
+  return !hasFailed(run) && (!again || run.trace.isLike(again.trace));
+}
+
 export type NodeOpener = Pick<CodeHost, 'openNode'>;
 
-export interface PlannedSeed {
+/** Identifies a run within its test. */
+export interface RunId {
+  /** The number of rows and runs before it. */
+  readonly index: number;
   readonly scenarioName: string;
   readonly seed: number;
+}
+
+export interface PlannedSeed extends RunId {
   /** Calls `createOpener` once for each run. */
   readonly start: (createOpener: () => NodeOpener) => Promise<SeedResult>;
 }
@@ -118,8 +128,7 @@ class EarlySeed {
   async finish(): Promise<SeedResult | undefined> {
     this.#resume('due');
     const result = await this.#result;
-    const { run, again } = result;
-    if (hasFailed(run) || (again && !run.trace.isLike(again.trace))) return undefined;
+    if (!hasPassed(result)) return undefined;
     for (const fork of this.#forks) this.#host.join(fork);
     return result;
   }

@@ -69,6 +69,11 @@ export class MonitoredCodeHost implements CodeHost {
     this.#pending = [];
   }
 
+  /** Whether the code has printed anything, or has done something that the task doesn't support. */
+  get hasRemarks(): boolean {
+    return this.printed.length > 0 || this.caveat !== undefined;
+  }
+
   /** Whether the output budget is used up, so that prints are dropped. */
   get isMuted(): boolean {
     return this.#outputBudget <= 0;

@@ -276,3 +276,12 @@ export type TestLine =
 
 /** A test's final result. */
 export type EndLine = Extract<TestLine, { kind: 'end' }>;
+
+/** Everything that a passing run adds to its test's record. */
+export interface PassedRun {
+  readonly events: number;
+  readonly reach: Reach;
+  /** Only a repeated run contributes to the test's hash. */
+  readonly hash?: string;
+  readonly dependsOnSeedVersion: boolean;
+}

@@ -4,9 +4,9 @@ import type { Run } from '../cluster/simulation.ts';
 import type { LoggedRow, LoggedRun } from '../localize/case-log.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import type { SuiteBinding, SuiteOptions } from './binding.ts';
-import type { Lookahead, Simulated } from './lookahead.ts';
+import type { Lookahead, RunId, Simulated } from './lookahead.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
-import type { DeclaredCase, Failure, Reach, RunTranscript, SuiteFault } from './outcome.ts';
+import type { DeclaredCase, Failure, Reach, RunTranscript, SuiteFault, PassedRun } from './outcome.ts';
 import { PaceChooser } from './pace.ts';
 import type { Row } from './row.ts';
 import { CaseRunner } from './session/case-runner.ts';
@@ -83,14 +83,24 @@ export class Session {
 
   /** Whether the code has printed anything in the current test, or has done something that the task doesn't support. */
   get hasRemarks(): boolean {
-    const { printed, caveat } = this.#state.host;
-    return printed.length > 0 || caveat !== undefined;
+    return this.#state.host.hasRemarks;
   }
 
   /** Undefined if the coming runs may use other code or seeds than the test began with. */
   get lookahead(): Lookahead | undefined {
     const { lookahead, isRerun, standIns } = this.#state;
     return isRerun || this.isInGeneratedCase || standIns.length > 0 ? undefined : lookahead;
+  }
+
+  /** Returns a run that has passed in another process, or undefined if this process must do it. */
+  async takeSharedRun(run: RunId): Promise<PassedRun | undefined> {
+    const { binding, testName, sharesRuns } = this.#state;
+    return sharesRuns ? binding.sharing?.takeRun(testName, run) : undefined;
+  }
+
+  /** Whether scenarios are listed for the lookahead, which begins only after the test's leading tables have passed. */
+  get skipsLeadingTables(): boolean {
+    return this.#state.lookahead !== undefined && this.listedScenarios?.length === 0;
   }
 
   /** If defined, a test function must add its scenarios here instead of running them. */

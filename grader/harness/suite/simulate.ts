@@ -10,22 +10,22 @@ import { storyOfDivergence, tellEvent } from '../localize/events/key-events.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import { withoutOutput } from '../transcript/clip-output.ts';
 import { narrate, summarizeRun } from '../transcript/narrate.ts';
-import { reachOf } from '../transcript/reach.ts';
 import type { Reproducer } from '../localize/cause/trials.ts';
 import { repeatRun } from '../localize/cause/repeat-run.ts';
 import { CountedSeeds } from './counted-seeds.ts';
 import { culpritsIn } from './culprits.ts';
 import { failWithRun, encodeTraceTail, isUnmetExpectation, laterCodeOf } from './failed-run.ts';
-import type { SuiteOptions } from './binding.ts';
-import type { CodeHost, Instance } from '../cluster/code-host.ts';
-import { checkersNamed, nodeFactoryOf } from '../protocol/registry.ts';
+import type { CodeHost } from '../cluster/code-host.ts';
 import type { RunSetup } from '../protocol/stage.ts';
 import { HIDDEN_STATE_EXPLANATION } from './hidden-state-explanation.ts';
-import type { NodeOpener, PlannedSeed, SeedResult, Simulated } from './lookahead.ts';
+import type { SeedResult, Simulated } from './lookahead.ts';
 import { takeMeasurements, type Measure } from './measure.ts';
 import type { MonitoredCodeHost } from './monitored-code-host.ts';
+import type { PassedRun } from './outcome.ts';
+import { isRepeated, optionsOf, planSeeds, repetitionOf, type ScenarioOptions } from './plan-seeds.ts';
 import type { Session } from './session.ts';
 import { TestFailure } from './test-failure.ts';
+import { summarizePass } from './shared-runs.ts';
 import { shrinkFaults, shrinkRun } from './shrink-run.ts';
 import { SEARCH_SEED_VERSION } from './seed-version.ts';
 
@@ -36,25 +36,15 @@ export interface Measured extends Simulated {
   readonly measures?: readonly Measure[];
 }
 
-/**
- * One run in this many is repeated with the servers in separate module instances, to detect data that is stored outside
- * the node's state.
- */
-const REPEAT_EVERY = 10;
 /** The number of unshrunk runs available to the search for the faulty function. */
 const OTHER_RUN_COUNT = 4;
 /** Reruns recognize a storm or livelock at this share of the exceeded limit. Correct code stays below it. */
 const RERUN_SHARES: Record<keyof RunLimits, number> = { queue: 0.1, messages: 0.125, simultaneous: 0.05, events: 1 };
-/**
- * After a storm, the limit on pending messages is the message limit divided by this, so that each further storm ends
- * early. The result is twice as many messages as a correct design sends in a whole run.
- */
-const FLOODED_QUEUE_DIVISOR = 10;
 
 /** Creates `simulate`, which runs a scenario with many seeds and fails at the first violation. */
 export function defineSimulate(session: Session) {
   return async ({ measures, ...simulated }: Measured): Promise<void> => {
-    if (!measures) return runSeeds(session, simulated, () => undefined);
+    if (!measures) return runSeeds(session, simulated);
     const simulate = (host: CodeHost, seed: number): Promise<Run> =>
       runScenario({ ...optionsOf(simulated, session), seed, open: (init) => host.openNode(0, init) });
     session.record.measurers.push((submission, reference) =>
@@ -69,20 +59,22 @@ export function defineSimulateAll(session: Session) {
     scenarios,
     ...simulated
   }: Omit<Simulated, 'scenario'> & { readonly scenarios: readonly Scenario[] }): Promise<void> => {
-    for (const scenario of scenarios) await runSeeds(session, { ...simulated, scenario }, () => undefined);
+    for (const scenario of scenarios) await runSeeds(session, { ...simulated, scenario });
   };
 }
 
 /** Creates `traces`, which works like `simulate` and also returns the runs' traces. */
 export function defineTraces(session: Session) {
   return async function traces(simulated: Simulated): Promise<readonly (readonly TraceEvent[])[]> {
+    // Later scenarios may be built from these traces, so they can't be listed.
+    if (session.listedScenarios) throw new Error('No traces exist while a test’s scenarios are listed.');
     const all: (readonly TraceEvent[])[] = [];
     await runSeeds(session, simulated, ({ trace }) => all.push(trace.events));
     return all;
   };
 }
 
-async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run) => void): Promise<void> {
+async function runSeeds(session: Session, simulated: Simulated, onRun?: (run: Run) => void): Promise<void> {
   const { scenario, seeds } = simulated;
   const { options, submissionFile } = session.binding;
   if (options.onlyScripts && !scenario.script?.length && !scenario.reactions) return;
@@ -100,14 +92,23 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
   const simulation = new ScenarioRunner(simulated, session, host);
   const counted = new CountedSeeds(session, scenario.name, count);
   await lookahead?.begin(simulated, (scenarios) => planSeeds(scenarios, session, runIndex));
+  const recordPass = (seed: number, { events, reach, hash, dependsOnSeedVersion }: PassedRun): void => {
+    if (dependsOnSeedVersion) session.record.versionedSeeds.add(seed);
+    if (hash !== undefined) session.record.addHash(hash);
+    session.record.addRun(events, reach);
+    session.reporter.progress(++done, count);
+  };
   for (const seed of counted) {
-    const { run, again } =
-      (await lookahead?.take(seed)) ??
-      (await simulation.run(seed, isRepeated(options, runIndex + seed - options.firstSeed)));
+    const index = runIndex + seed - options.firstSeed;
+    const shared = onRun ? undefined : await session.takeSharedRun({ index, scenarioName: scenario.name, seed });
+    if (shared) {
+      recordPass(seed, shared);
+      continue;
+    }
+    const { run, again } = (await lookahead?.take(seed)) ?? (await simulation.run(seed, isRepeated(options, index)));
     if (run.dependsOnSeedVersion) session.record.versionedSeeds.add(run.seed);
     session.reporter.transcript(run, { during: scenario.name, seed: run.seed }, 'whole');
     if (hasFailed(run) && (await simulation.discardIfReferenceFails(run, counted))) continue;
-    done++;
     if (hasFailed(run)) {
       const culprits = options.untilFailure ? [] : await simulation.findCulprits(run, count, counted.excused);
       const isDiscarded = !run.error && session.triage.willBeRetried(culprits);
@@ -128,12 +129,9 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
       session.localizer.setReproducer(simulation.repeatSeed(seed));
       throw hiddenStateFailure(run, again, scenario);
     }
-    // A repeated run contributes to the test's reproducibility hash.
-    if (again) session.record.addHash(run.trace.hash());
-    session.record.addRun(run.handled, reachOf(run.trace.events));
-    session.reporter.progress(done, count);
+    recordPass(run.seed, summarizePass({ run, ...(again && { again }) }));
     unreached = unreached.filter(({ isReached }) => !isReached(run.trace.events));
-    onRun(run);
+    onRun?.(run);
   }
   for (const { text } of unreached)
     session.record.suiteProblems.push(
@@ -141,73 +139,10 @@ async function runSeeds(session: Session, simulated: Simulated, onRun: (run: Run
     );
 }
 
-function isRepeated({ onlyScripts }: SuiteOptions, runIndex: number): boolean {
-  return !onlyScripts && runIndex % REPEAT_EVERY === 0;
-}
-
-/** Lists the seeds that `runSeeds` runs for these scenarios if they all pass. */
-function* planSeeds(
-  scenarios: readonly Simulated[],
-  session: Session,
-  firstIndex: number,
-): Generator<PlannedSeed, void> {
-  const { binding, hasFlooded } = session;
-  const { firstSeed, seeds } = binding.options;
-  let runIndex = firstIndex;
-  for (const simulated of scenarios)
-    for (let seed = firstSeed; seed < firstSeed + (seeds ?? simulated.seeds); seed++) {
-      const hasRepetition = isRepeated(binding.options, runIndex++);
-      const start: PlannedSeed['start'] = async (createOpener) => {
-        const options = { seed, ...optionsOf(simulated, { binding, hasFlooded }) };
-        const opener = createOpener();
-        const run = await runScenario({ ...options, open: (init) => opener.openNode(0, init) });
-        if (!hasRepetition || hasFailed(run)) return { run };
-        return { run, again: await runScenario({ ...options, ...repetitionOf(run, createOpener(), options) }) };
-      };
-      yield { scenarioName: simulated.scenario.name, seed, start };
-    }
-}
-
-/**
- * Rotates module instances across servers and incarnations, so that code that relies on module-level state behaves
- * differently. A repetition that outlasts the run differs from it already, so it is stopped before it can flood.
- */
-function repetitionOf(
-  run: Run,
-  host: NodeOpener,
-  { ceilings }: ScenarioOptions,
-): Pick<SimulationOptions, 'open' | 'exchangeStates' | 'ceilings'> {
-  return {
-    ceilings: { ...ceilings, events: run.handled },
-    open: (init) => host.openNode(((Number(init.node.slice(1)) + init.life) % 3) as Instance, init),
-    exchangeStates: true,
-  };
-}
-
 /** Returns the configuration needed to replay a run. */
 function stageOf({ scenario, checkers }: Simulated, seed: number): RunSetup {
   const { servers, clients = 0, adversaries = {}, clockRates = {}, start = {} } = scenario;
   return { seed, servers, clients, adversaries, clockRates, start, checkers };
-}
-
-type ScenarioOptions = Pick<SimulationOptions, 'scenario' | 'protocol' | 'firesCancelledTimers' | 'checkers'> & {
-  readonly ceilings: RunLimits;
-};
-
-function optionsOf(
-  { scenario, checkers }: Simulated,
-  { binding, hasFlooded }: Pick<Session, 'binding' | 'hasFlooded'>,
-): ScenarioOptions {
-  const { part, messagesMax, options } = binding;
-  const messages = messagesMax && messagesMax * (scenario.messageLimitFactor ?? 1);
-  const queue = Math.min(defaultRunLimits.queue, hasFlooded && messages ? messages / FLOODED_QUEUE_DIVISOR : Infinity);
-  return {
-    scenario,
-    protocol: nodeFactoryOf(part).view,
-    checkers: checkersNamed(checkers),
-    firesCancelledTimers: options.seedVersion === 1,
-    ceilings: { ...defaultRunLimits, messages, queue },
-  };
 }
 
 /** Runs one scenario against the submission, for any seed. */

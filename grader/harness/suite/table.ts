@@ -43,8 +43,7 @@ const fiveServers: readonly string[] = ['S1', 'S2', 'S3', 'S4', 'S5'];
  */
 export function defineTable(session: Session) {
   return async function table<State extends object = object>({ rule, rows: input, once }: Table<State>): Promise<void> {
-    // Scenarios are listed when the first one is due, so this table has already passed.
-    if (session.listedScenarios?.length === 0) return;
+    if (session.skipsLeadingTables) return;
     // The state's type matters only to the suite.
     const rows = input as unknown as readonly Row[];
     // Load two separate copies (instances) of the submission, one per pass.

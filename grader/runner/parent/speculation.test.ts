@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import type { EndLine, TestVerdict } from '../../harness/suite/outcome.ts';
 import type { ChildExit, SuiteProcess } from '../backend.ts';
-import { SEPARATE_SUITE, type ChildLine } from '../job.ts';
+import { SEPARATE_SUITE, type ChildLine, type ClaimReply } from '../job.ts';
 import { defaultLimits } from '../limits.ts';
 import { launchWithSpeculation } from './speculation.ts';
 
@@ -16,7 +16,10 @@ function fakeProcess(send: FakeProcess['send']): FakeProcess {
 }
 
 /** Returns the two processes after the speculative one has claimed the test `last`. */
-function start(suite = 'unit'): {
+function start(
+  suite = 'unit',
+  onLine = (): void => expect.fail('Only the primary process’s messages are reported.'),
+): {
   readonly primary: FakeProcess;
   readonly other: FakeProcess;
   readonly group: SuiteProcess;
@@ -28,7 +31,7 @@ function start(suite = 'unit'): {
       limits: defaultLimits,
       count: 1,
     },
-    () => expect.fail('Only the primary process’s messages are reported.'),
+    onLine,
   );
   const [primary, other] = children as [FakeProcess, FakeProcess];
   other.send(claim('last', false, suite));
@@ -89,6 +92,43 @@ test('a test that the primary process has begun is not run again', () => {
   primary.send(claim('first'));
   other.send(claim('first'));
   expect(other.reply).toHaveBeenLastCalledWith({ mustRun: false });
+});
+
+const run = { index: 7, scenarioName: 'a partition', seed: 3 };
+const passed = { events: 5, reach: {}, dependsOnSeedVersion: false };
+const claimRun = (isEarly: boolean): ChildLine => ({ kind: 'claim-run', suite: 'unit', test: 'long', run, isEarly });
+
+test.each<[string, (other: FakeProcess) => void, ClaimReply]>([
+  ['passes', (other) => other.send({ kind: 'run-ended', passed }), { mustRun: false, passed }],
+  ['fails', (other) => other.send({ kind: 'run-ended' }), { mustRun: true }],
+  ['kills its process', (other) => other.stop(), { mustRun: true }],
+  [
+    'leaves state behind',
+    (other) => [orderRequired, { kind: 'run-ended', passed } as const].forEach(other.send),
+    { mustRun: true },
+  ],
+])('the primary process waits for an early run that %s', async (_, act, reply) => {
+  const { primary, other } = start();
+  other.send(claimRun(true));
+  primary.send(claimRun(false));
+  act(other);
+  await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledExactlyOnceWith(reply));
+});
+
+test('a run that the primary process has begun is not done early', () => {
+  const { primary, other } = start();
+  primary.send(claimRun(false));
+  other.send(claimRun(true));
+  expect(other.reply).toHaveBeenLastCalledWith({ mustRun: false });
+});
+
+test('after a failure, a process frees its core, but its finished test still counts', async () => {
+  const { primary, other } = start('unit', () => undefined);
+  primary.send(end('fail'));
+  [end('pass'), claim('middle')].forEach(other.send);
+  await expect(other.ended).resolves.toMatchObject({ kind: 'stopped' });
+  primary.send(claim('last'));
+  await vi.waitFor(() => expect(primary.reply).toHaveBeenCalledWith({ mustRun: false, result: resultOf('pass') }));
 });
 
 test('no process outlives the primary one', async () => {

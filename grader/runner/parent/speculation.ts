@@ -1,11 +1,12 @@
 import type { Backend, SuiteProcess } from '../backend.ts';
-import { SEPARATE_SUITE, type ChildLine, type Job } from '../job.ts';
+import { SEPARATE_SUITE, type ChildLine, type Job, type RunClaim, type TestClaim } from '../job.ts';
 import type { Limits } from '../limits.ts';
-import { Claims, shareOf, type Claim, type SpeculativeResult } from './claims.ts';
+import { Claims, shareOf, type SpeculativeResult } from './claims.ts';
 
 /*
  * The primary process goes through all tests in order, and only its messages are reported. Speculative processes start
  * at the other end, and the primary one takes their result instead of running a test if it would get the same itself.
+ * The same goes for a test's simulated runs, so that no core is idle while another one finishes a long test.
  * That holds until any process finds that a test affects later ones (`order-required`), which ends the speculation.
  */
 
@@ -29,7 +30,7 @@ export function launchWithSpeculation(request: SpeculationRequest, onLine: (line
     // A process that is still starting may yet take the separate suite.
     for (const child of speculative) if (!claims.isOpen(child.share() ?? SEPARATE_SUITE)) child.stop();
   };
-  const answerPrimary = async (claim: Claim): Promise<void> => {
+  const answerPrimary = async (claim: TestClaim): Promise<void> => {
     awaitedTest = claim.test;
     const found = await claims.claimAsPrimary(claim);
     awaitedTest = undefined;
@@ -38,7 +39,13 @@ export function launchWithSpeculation(request: SpeculationRequest, onLine: (line
   };
   // Launched first, so that it gets the spare process, which is ready sooner.
   const primary = launch(limits, (line) => {
+    if (line.kind === 'test' && 'verdict' in line.line) {
+      claims.recordVerdict(line.suite, line.line.test);
+      // The failure's diagnosis needs a core, and the learner is waiting for it.
+      if (line.line.verdict !== 'pass') speculative.at(-1)?.retire();
+    }
     if (line.kind === 'claim') void answerPrimary(line);
+    else if (line.kind === 'claim-run') void answerDueRun(primary, claims, line);
     else if (line.kind === 'order-required') endSpeculation(line.includesSeparateSuite);
     else onLine(line);
   });
@@ -67,9 +74,16 @@ export function launchWithSpeculation(request: SpeculationRequest, onLine: (line
   };
 }
 
+async function answerDueRun(child: SuiteProcess, claims: Claims, claim: RunClaim): Promise<void> {
+  const passed = await claims.claimDueRun(claim);
+  child.reply(passed ? { mustRun: false, passed } : { mustRun: true });
+}
+
 interface SpeculativeProcess extends SuiteProcess {
   /** The share that the process has asked for last. */
   readonly share: () => string | undefined;
+  /** Stops the process when it has finished its current work and the separate suite. */
+  readonly retire: () => void;
 }
 
 /** A share's results count once the process moves on. If it ends before, the share goes back to the primary one. */
@@ -80,21 +94,32 @@ function launchSpeculative(
 ): SpeculativeProcess {
   let share: string | undefined;
   let settle: ReturnType<Claims['claimSpeculatively']>;
+  let settleRun: ReturnType<Claims['claimEarlyRun']>;
+  let isRetired = false;
   const results = new Map<string, SpeculativeResult>();
   const findings: ChildLine[] = [];
   const heartbeatTimeoutMs = Math.min(limits.heartbeatTimeoutMs, SPECULATIVE_TIMEOUT_MS);
+  const answer = (claim: TestClaim | RunClaim): void => {
+    if (claim.kind === 'claim-run' && !claim.isEarly) return void answerDueRun(child, claims, claim);
+    const isNewShare = shareOf(claim) !== share;
+    if (isNewShare) settle?.(results);
+    if (isRetired && claim.suite !== SEPARATE_SUITE) return child.stop();
+    if (claim.kind === 'claim-run') settleRun = claims.claimEarlyRun(claim);
+    else if (isNewShare) [share, settle] = [shareOf(claim), claims.claimSpeculatively(claim)];
+    child.reply({ mustRun: (claim.kind === 'claim' ? settle : settleRun) !== undefined });
+  };
   const child = launch({ ...limits, heartbeatTimeoutMs }, (line) => {
-    if (line.kind === 'claim' && shareOf(line) !== share) {
-      settle?.(results);
-      [share, settle] = [shareOf(line), claims.claimSpeculatively(line)];
-    }
-    if (line.kind === 'claim') child.reply({ mustRun: settle !== undefined });
+    if (line.kind === 'claim' || line.kind === 'claim-run') answer(line);
+    if (line.kind === 'run-ended') settleRun?.(line.passed);
     if (line.kind === 'located') findings.push(line);
     if (line.kind === 'test' && line.line.kind === 'end')
       results.set(line.line.test, { result: line.line, findings: findings.splice(0) });
     if (line.kind === 'final' && !line.died) settle?.(results);
     onLine(line);
   });
-  void child.ended.then(() => settle?.());
-  return { ...child, share: () => share };
+  void child.ended.then(() => {
+    settle?.();
+    settleRun?.();
+  });
+  return { ...child, share: () => share, retire: () => void (isRetired = true) };
 }

@@ -89,7 +89,7 @@ export function bindUnit(context: UnitContext, suiteName: string, register: Regi
   /** An `end` line can make the parent show the failure or stop this process, so it waits for the search for the faulty lines. */
   let deferredEnd: EndLine | undefined;
   const runTest = async (test: string, body: () => Promise<void>): Promise<void> => {
-    if (failedUnits.has(unitIndex) || (await sharing?.shouldSkip(test))) return;
+    if (failedUnits.has(unitIndex)) return;
     // A table's unhandled rejections are reported late, and must not be blamed on this test.
     await new Promise((resolve) => setImmediate(resolve));
     // The verdict is reported through `emit`, so the rejection can be ignored.

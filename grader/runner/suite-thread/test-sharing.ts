@@ -3,9 +3,10 @@ import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import type { CaseLog } from '../../harness/localize/case-log.ts';
 import type { LoadedModule } from '../../harness/protocol/node-factory.ts';
 import type { SharedTests } from '../../harness/suite/binding.ts';
-import type { EndLine } from '../../harness/suite/outcome.ts';
+import type { RunId } from '../../harness/suite/lookahead.ts';
+import type { EndLine, PassedRun } from '../../harness/suite/outcome.ts';
 import { CONSTANTS_HOOK, ConstantWatcher } from '../constant-watcher.ts';
-import { SEPARATE_SUITE, type ClaimReply, type Job } from '../job.ts';
+import { SEPARATE_SUITE, type ClaimReply, type Job, type RunClaim, type TestClaim } from '../job.ts';
 import type { SuiteEnvironment } from './suite-environment.ts';
 
 /** Tells the watchdog that a process that waits for another one isn't hanging. */
@@ -26,16 +27,32 @@ export interface SharingSuite {
 /** Connects a suite to the other processes that share its tests. `parent/speculation.ts` describes the whole. */
 export class TestSharing implements SharedTests {
   readonly isSpeculative: boolean;
+  readonly sharesRuns: boolean;
   readonly #context: SharingSuite;
 
   constructor(context: SharingSuite) {
     this.isSpeculative = context.role === 'speculative';
+    // In a sandbox, a test's runs share their round trips instead.
+    this.sharesRuns = !context.sandbox && context.suite !== SEPARATE_SUITE;
     this.#context = context;
   }
 
-  /** A speculative process skips the tests that another one has begun. The primary one reports every test. */
-  async shouldSkip(test: string): Promise<boolean> {
-    return this.isSpeculative && !(await this.#claim(test)).mustRun;
+  async claimTest(test: string): Promise<boolean> {
+    return (await this.#claim(test)).mustRun;
+  }
+
+  async shareRun(test: string, run: RunId, execute: () => Promise<PassedRun | undefined>): Promise<boolean> {
+    const { suite, environment } = this.#context;
+    if (!(await this.#ask({ kind: 'claim-run', suite, test, run, isEarly: true })).mustRun) return false;
+    const passed = await execute();
+    if (constantWatcher.mayHaveChanged()) this.requireOrder();
+    environment.send({ kind: 'run-ended', ...(passed && { passed }) });
+    return passed !== undefined;
+  }
+
+  async takeRun(test: string, run: RunId): Promise<PassedRun | undefined> {
+    if (constantWatcher.mayHaveChanged()) return undefined;
+    return (await this.#ask({ kind: 'claim-run', suite: this.#context.suite, test, run, isEarly: false })).passed;
   }
 
   async takeResult(test: string): Promise<EndLine | undefined> {
@@ -74,10 +91,14 @@ export class TestSharing implements SharedTests {
   }
 
   #claim(test: string): Promise<ClaimReply> {
-    const { suite, cases, environment, sandbox } = this.#context;
-    const { send, commands } = environment;
+    const { suite, cases, sandbox } = this.#context;
     const isExplainedElsewhere = suite === SEPARATE_SUITE && !sandbox;
     const acceptsFailure = isExplainedElsewhere || (cases?.needsOnlyVerdict?.(test) ?? false);
+    return this.#ask({ kind: 'claim', suite, test, acceptsFailure });
+  }
+
+  #ask(claim: TestClaim | RunClaim): Promise<ClaimReply> {
+    const { send, commands } = this.#context.environment;
     return new Promise((resolve) => {
       const heartbeat = setInterval(() => send({ kind: 'heartbeat' }), WAITING_HEARTBEAT_MS);
       const stopListening = commands.listen((reply) => {
@@ -85,7 +106,7 @@ export class TestSharing implements SharedTests {
         stopListening();
         resolve(JSON.parse(reply) as ClaimReply);
       });
-      send({ kind: 'claim', suite, test, acceptsFailure });
+      send(claim);
     });
   }
 }

@@ -21,7 +21,8 @@ export async function runAndLocateMalformedOutput(state: SessionState, body: () 
     await body();
   } catch (thrown) {
     if (!binding.contract || !shouldCheckOutputs(thrown, state)) throw thrown;
-    const runChecked = (): Promise<void> => runWithOutputChecks(state.host, binding.contract, body);
+    const runChecked = (): Promise<void> =>
+      state.withOverrides({ checksOutputs: true }, () => runWithOutputChecks(state.host, binding.contract, body));
     const silentRerun = {
       binding: { ...binding, options: { ...binding.options, untilFailure: true } },
       record: before.record.copy(),

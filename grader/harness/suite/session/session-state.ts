@@ -19,7 +19,16 @@ export interface SessionHosts {
 type StateOverrides = Partial<
   Pick<
     SessionState,
-    'binding' | 'host' | 'record' | 'isRerun' | 'caseSeed' | 'lookahead' | 'listedScenarios' | 'reproduce' | 'otherRuns'
+    | 'binding'
+    | 'host'
+    | 'record'
+    | 'isRerun'
+    | 'checksOutputs'
+    | 'caseSeed'
+    | 'lookahead'
+    | 'listedScenarios'
+    | 'reproduce'
+    | 'otherRuns'
   >
 >;
 
@@ -48,6 +57,8 @@ export class SessionState {
   isTooCostly = false;
   /** True during a warm-up or a trial, when nothing is emitted. */
   isRerun = false;
+  /** True while a test is repeated to find a malformed output. */
+  checksOutputs = false;
   /** The seed of the generated case that is running. */
   caseSeed: number | undefined;
   /** Set while a test's body runs on a host that prefers concurrent steps. */
@@ -60,6 +71,19 @@ export class SessionState {
     this.host = this.monitor(submissionHost);
     this.referenceHost = reference && !binding.isReference ? this.monitor(reference) : undefined;
     this.trialHost = onTrial && isComparableWithReference(binding.part) ? this.monitor(onTrial) : undefined;
+  }
+
+  /** Whether runs can be done out of turn. Situation checks need the test's own scenario objects, and whole transcripts its output budget. */
+  get allowsEarlyRuns(): boolean {
+    const { checkSituationsWith, tell } = this.binding.options;
+    return !checkSituationsWith && tell !== 'whole';
+  }
+
+  /** Whether the coming runs are shared with other processes, which know only the test's ordinary code and seeds. */
+  get sharesRuns(): boolean {
+    const isOrdinary =
+      !this.isRerun && !this.checksOutputs && this.caseSeed === undefined && this.standIns.length === 0;
+    return isOrdinary && this.allowsEarlyRuns && this.binding.sharing?.sharesRuns === true;
   }
 
   monitor(host: CodeHost): MonitoredCodeHost {

@@ -2,10 +2,12 @@ import type { CodeHost } from '../../cluster/code-host.ts';
 import { takeOutput } from '../../cluster/console/output.ts';
 import { takeGuardViolation } from '../../cluster/guard.ts';
 import type { Reproducer } from '../../localize/cause/trials.ts';
-import { learnerFilesOf } from '../binding.ts';
+import { learnerFilesOf, type SharedTests } from '../binding.ts';
 import { installHangReporter } from '../hang-report.ts';
 import { Lookahead, type Simulated } from '../lookahead.ts';
 import type { EndLine, Measurement } from '../outcome.ts';
+import { planSeeds } from '../plan-seeds.ts';
+import { runBackwards } from '../shared-runs.ts';
 import { TestFailure } from '../test-failure.ts';
 import type { CaseRunner } from './case-runner.ts';
 import { toGraderError } from './failed-outcome.ts';
@@ -36,9 +38,22 @@ export class TestRunner {
     const name = binding.nameOf?.(titleOrName) ?? titleOrName;
     binding.register(
       name,
-      () => this.#run(name, () => this.#caseRunner.run(() => this.#runWithLookahead(body))),
+      async () => {
+        if (binding.sharing?.isSpeculative && !(await this.#speculate(name, body, binding.sharing))) return;
+        await this.#run(name, () => this.#caseRunner.run(() => this.#runWithLookahead(body)));
+      },
       () => this.#warmUp(body),
     );
+  }
+
+  /** Shares the test's runs, and then returns whether this process should also take the test as a whole. */
+  async #speculate(name: string, body: TestBody, sharing: SharedTests): Promise<boolean> {
+    const state = this.#state;
+    if (state.sharesRuns) {
+      state.beginTest(name);
+      await runBackwards(name, [...planSeeds(await this.#listScenarios(body), state, 0)], state.host, sharing);
+    }
+    return sharing.claimTest(name);
   }
 
   async #run(name: string, body: TestBody): Promise<void> {
@@ -70,10 +85,8 @@ export class TestRunner {
   }
 
   async #runWithLookahead(body: TestBody): Promise<void> {
-    const { host, binding } = this.#state;
-    // Early runs have their own scenario objects and output budgets. Situation checks need the test's scenario
-    // objects, and whole transcripts need its budget.
-    if (host.width === 1 || binding.options.checkSituationsWith || binding.options.tell === 'whole') return body();
+    const { host, allowsEarlyRuns } = this.#state;
+    if (host.width === 1 || !allowsEarlyRuns) return body();
     const lookahead = new Lookahead(host, () => this.#listScenarios(body), this.#hasFailedTest);
     try {
       await this.#state.withOverrides({ lookahead }, body);
