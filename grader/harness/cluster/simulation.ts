@@ -82,6 +82,8 @@ export interface SimulationOptions extends Pick<FleetOptions, 'firesCancelledTim
   readonly ceilings?: RunLimits;
   /** Overrides the conditions that would be generated from the seed. */
   readonly circumstances?: RunConditions;
+  /** Called before each step of the script, with the length of the trace so far. */
+  readonly onScriptStep?: ((traceLength: number) => void) | undefined;
 }
 
 /** Runs one scenario once, from one seed. */
@@ -135,6 +137,7 @@ class Simulation {
     await this.#cluster.run(0);
     for (const step of scenario.script ?? []) {
       if (this.#isOver()) break;
+      this.#options.onScriptStep?.(this.#judge.trace.events.length);
       await this.#perform(step);
     }
     const { faults, idle, reactions, search } = scenario;

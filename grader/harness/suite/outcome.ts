@@ -68,6 +68,11 @@ export interface Failure extends LineFindings {
   readonly rowCount?: number;
   /** For a table row: `schedule` in the shorter form that the main report shows. */
   readonly example?: readonly ExampleLine[];
+  /**
+   * Set if `example` lists the steps of a script that the submission returned. No line of code ran during them, so the
+   * failure has no cause, place or path.
+   */
+  readonly isScript?: true;
   /** A table row's `because`, if neither it nor `rule` is about this failure, as with an error. */
   readonly purpose?: string;
   /** Seed of the failing run; absent for tables and scripted schedules. */

@@ -36,31 +36,74 @@ describe('an attack', () => {
   });
 
   test('fails unless it violates the requested property', async () => {
-    expect(await failureText('LC', reference.attack('ES'))).toBe(
-      'the attack has no effect: S3 does “double-vote”, and LC still holds among the correct nodes at the end of the script',
-    );
-    expect(await failureText('ES', { faulty: {}, script: honestScript })).toMatch(
-      /^the attack has no effect: no node is faulty, and/,
-    );
-    expect(await failureText('ES', { faulty: { S3: { do: 'puppet' } }, script: honestScript })).toMatch(
-      /^the attack has no effect: S3 does “puppet”, and/,
+    expect((await judge('LC', reference.attack('ES'))).failure?.summary).toBe(
+      "Your attack doesn't break Leader Completeness. It needs a committed entry, but no correct leader commits one.",
     );
   });
 
-  test('that fails is drawn, and told with the links that a later cut restores', async () => {
+  const write: LoneAttackStep = { do: 'ask', node: 'S1', message: { command: { op: 'put', key: 'x', value: 1 } } };
+  const propose = (node: string, value: string): LoneAttackStep => ({ do: 'ask', node, message: { propose: value } });
+  const wait: LoneAttackStep = { do: 'wait', ms: 100 };
+  const elect = (node: string): readonly LoneAttackStep[] => [{ do: 'timeout', node, timer: 'election' }, wait];
+  const faulty = { S3: { do: 'double-vote' } };
+
+  test.each<readonly [Goal, string, readonly LoneAttackStep[]]>([
+    ['ES', 'no correct server becomes a leader', elect('S3')],
+    ['ES', 'S1 is the only correct server that becomes a leader', elect('S1')],
+    ['ES', 'S1 leads term 1 and S2 leads term 2', [...elect('S1'), ...elect('S2')]],
+    ['LC', 'no correct leader commits one', [...elect('S1'), write]],
+    ['LC', 'no correct leader commits one', [...elect('S3'), { ...write, node: 'S3' }, wait, wait]],
+    ['LC', 'a correct leader of a later term, but there is none', [...elect('S1'), write, wait, ...elect('S3')]],
+    ['LC', 'S2 leads term 2 with every entry', [...elect('S1'), write, wait, ...elect('S2')]],
+    ['AGREE', 'neither learns a value', [propose('C1', 'a')]],
+    ['AGREE', 'only C2 learns a value', [propose('C2', 'b'), wait]],
+    ['AGREE', 'both learn "a"', reference.attack('AGREE').script.filter((step) => step.do !== 'cut')],
+  ])('on %s is told what it lacks: %s', async (goal, lack, script) => {
+    expect(await failureText(goal, { faulty: goal === 'AGREE' ? {} : faulty, script })).toContain(lack);
+  });
+
+  test('that fails is told step by step, and drawn', async () => {
     const script = [
-      {
-        do: 'cut',
-        links: [
-          ['S1', 'S2'],
-          ['S1', 'S3'],
-        ],
-      },
       { do: 'cut', links: [['S1', 'S3']] },
+      { do: 'cut', links: [['S1', 'S2']] },
+      { do: 'wait', ms: 20 },
+      ...elect('S1'),
+      write,
+      wait,
+      { ...write, node: 'S2' },
     ];
-    const { failure } = await judge('ES', { faulty: {}, script });
-    expect(failure?.keyEvents?.at(-1)?.notes).toEqual(['this replaces the previous cut, and so restores S1→S2']);
+    const { failure } = await judge('LC', { faulty: { S3: { do: 'forge-ack' } }, script });
+    expect(failure?.example).toEqual([
+      { text: 'S3 is faulty: it acknowledges entries and values without storing them.' },
+      { call: 1, text: 'cut S1→S3' },
+      { call: 2, text: 'cut S1→S2: This restores S1→S3.' },
+      { call: 3, text: 'wait 20 ms: Nothing changes.' },
+      { call: 4, text: 'timeout S1 (election): S1 stands for election in term 1.' },
+      {
+        call: 5,
+        text: 'wait 100 ms: S3 votes for S1 in term 1. S1 becomes the leader of term 1. Messages are lost on S1→S2.',
+      },
+      { call: 6, text: expect.stringMatching(/^ask S1 to put x 1: S1 appends entry 1\./) as string },
+      {
+        call: 7,
+        text: 'wait 100 ms: S3 acknowledges entry 1 from S1. S1 commits entry 1. Messages are lost on S1→S2.',
+      },
+      { call: 8, text: 'ask S2 to put x 1: S2 is not a leader.' },
+      { text: 'The run ends here, so no further message arrives.' },
+    ]);
     expect(failure && diagramOf(failure)?.partitions).toHaveLength(2);
+  });
+
+  test('is told that a busy proposer ignores a request', async () => {
+    const { failure } = await judge('AGREE', { faulty, script: [propose('C1', 'a'), propose('C1', 'b'), wait] });
+    expect(failure?.example?.[2]?.text).toBe('ask C1 to propose "b": C1 ignores it, because it is still proposing.');
+    expect(failure?.example?.[3]?.text).toMatch(/S1, S2 and S3 reply promise.*C1 learns "a"\.$/);
+  });
+
+  test('blames no function if its script was played, but does if it is malformed', async () => {
+    const { failure } = await judge('ES', { faulty: {}, script: honestScript });
+    expect([failure?.isScript, failure?.cause]).toEqual([true, undefined]);
+    expect((await judge('ES', { faulty: {} })).failure?.isScript).toBeUndefined();
   });
 
   test('fails if it crashes a node with a malformed message', async () => {

@@ -1,4 +1,6 @@
-import { storyOfAttack } from '../../harness/localize/events/key-events.ts';
+import { drawPicture } from '../../harness/diagram/picture.ts';
+import { ValueNames } from '../../harness/diagram/value-names.ts';
+import { attempt } from '../../harness/localize/attempt.ts';
 import { electionSafety } from '../raft/checkers/election-safety.ts';
 import { leaderCompleteness } from '../raft/checkers/leader-completeness.ts';
 import { stateMachineSafety } from '../raft/checkers/state-machine-safety.ts';
@@ -6,16 +8,19 @@ import { ofCorrect } from '../../harness/checkers/byzantine/correct.ts';
 import { oneValueLearned } from '../../harness/checkers/byzantine/one-value-learned.ts';
 import type { NodeInit, HostedNode } from '../../harness/cluster/hosted-node.ts';
 import type { Scenario } from '../../harness/cluster/scenario.ts';
-import { runScenario, type Run } from '../../harness/cluster/simulation.ts';
+import { runScenario, type Run, type SimulationOptions } from '../../harness/cluster/simulation.ts';
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { Goal, LoneAttack } from './attack.ts';
 import type { Checker, Rule } from '../../harness/trace/checker.ts';
 import { summarizeRun } from '../../harness/transcript/narrate.ts';
 import { reachOf } from '../../harness/transcript/reach.ts';
+import { describeShortfall } from './attack-shortfall.ts';
+import { scriptLines, type ScriptRun } from './script-lines.ts';
 import { validateAttack } from './lone-attack-shape.ts';
 import { victimFactory, type VictimStack, type Victim } from './factory.ts';
 import type { CodeHost } from '../../harness/cluster/code-host.ts';
 import { encodeTraceTail } from '../../harness/suite/failed-run.ts';
+import type { Failure } from '../../harness/suite/outcome.ts';
 import type { Session } from '../../harness/suite/session.ts';
 import { failWithFault, TestFailure } from '../../harness/suite/test-failure.ts';
 import { messageOf, plainProblem, splitProblem, type Problem } from '../../harness/suite/problem.ts';
@@ -29,10 +34,16 @@ export const goals = {
   AGREE: { victim: 'paxos', checker: ofCorrect(oneValueLearned) },
 } as const satisfies Record<string, { readonly victim: Victim; readonly checker: Checker }>;
 
+const goalNames: Readonly<Record<Goal, string>> = {
+  ES: 'Election Safety',
+  LC: 'Leader Completeness',
+  AGREE: 'agreement in Paxos',
+};
+
 /** Scenario settings shared by all attacks. */
 const baseScenario: Omit<Scenario, 'name'> = { servers: 3, f: 1, manualTimers: ['election', 'retry'], clients: 0 };
 
-interface Attempt {
+interface Attempt extends Pick<SimulationOptions, 'onScriptStep'> {
   readonly scenario: Scenario;
   readonly goal: keyof typeof goals;
   readonly seed: number;
@@ -41,7 +52,7 @@ interface Attempt {
 
 /** Runs an attack scenario once, checking only the goal's property. */
 export async function runAttack(
-  { scenario, goal, seed, stack }: Attempt,
+  { scenario, goal, seed, stack, onScriptStep }: Attempt,
   open: (init: NodeInit) => HostedNode | Promise<HostedNode>,
 ): Promise<Run> {
   const { victim, checker } = goals[goal];
@@ -51,6 +62,7 @@ export async function runAttack(
     open: (init) => open({ ...init, stack }),
     protocol: victimFactory(victim).view,
     checkers: [checker],
+    onScriptStep,
     // Only the faulty server can be paused. It may act on any timer, and a submitted attack may rely on that.
     firesCancelledTimers: true,
   });
@@ -73,22 +85,18 @@ export function defineLoneAttack(session: Session) {
     // Load two independent copies of the submitted module, numbered 0 and 1. Their results must agree.
     const host = await session.loader.loadSubmission([0, 1]);
     const during = `the attack on ${goal}`;
-    const fail = (problem: Problem | string, run?: Run): never => {
-      if (run) session.reporter.transcript(run, { during, seed: run.seed }, 'shown');
-      const runDetails = run && {
-        servers: run.servers.length,
-        seed: run.seed,
-        schedule: summarizeRun(run.trace.events, 60),
-        ...storyOfAttack(run),
-        trace: encodeTraceTail(run.trace.events),
-      };
+    const fail = (problem: Problem | string, played?: PlayedAttack): never => {
+      if (played) session.reporter.transcript(played.run, { during, seed: played.run.seed }, 'shown');
+      const isHarmless = typeof problem === 'object' && problem.kind === 'harmless-attack';
       throw new TestFailure('fail', {
         during,
         rule,
-        summary: `The attack on ${goal} proves nothing: ${messageOf(problem)}.`,
+        summary: isHarmless
+          ? `Your attack doesn't break ${goalNames[goal]}. ${messageOf(problem)}`
+          : `Your attack on ${goalNames[goal]} doesn't count: ${messageOf(problem)}.`,
         rows: [{ name: goal, ...splitProblem(problem) }],
         wrong: (typeof problem === 'object' && problem.wrong) || wrong.result(),
-        ...runDetails,
+        ...(played && describePlayedAttack(goal, played)),
       });
     };
     const firstCall = await host.callPure(0, { call: 'attack', args: [goal], made: [] });
@@ -124,17 +132,23 @@ export function defineLoneAttack(session: Session) {
   };
 }
 
-/** Describes the faulty nodes, such as `S3 does “silent”`. */
-function describeFaulty({ faulty, script }: LoneAttack): string {
-  const injects = script.some((step) => step.do === 'inject');
-  return (
-    Object.entries(faulty)
-      .map(
-        ([id, behaviour]) =>
-          `${id} does “${behaviour.do}”${behaviour.do === 'puppet' && injects ? ' and is controlled by the script' : ''}`,
-      )
-      .join(', ') || 'no node is faulty'
-  );
+interface PlayedAttack extends Omit<ScriptRun, 'events'> {
+  readonly run: Run;
+}
+
+/** Returns the fields of a failure that show the script's steps, and the nodes at the end. */
+function describePlayedAttack(goal: Goal, { run, script, stepStarts }: PlayedAttack): Partial<Failure> {
+  const { events } = run.trace;
+  const picture = attempt(() => drawPicture(events, events, new ValueNames(events)));
+  return {
+    servers: run.servers.length,
+    seed: run.seed,
+    schedule: summarizeRun(events, 60),
+    isScript: true,
+    example: attempt(() => scriptLines(goal, { script, events, stepStarts })) ?? [],
+    ...(picture && { picture }),
+    trace: encodeTraceTail(events),
+  };
 }
 
 interface Trial {
@@ -142,7 +156,7 @@ interface Trial {
   readonly goal: Goal;
   readonly seed: number;
   readonly isLast: boolean;
-  readonly fail: (problem: Problem | string, run?: Run) => never;
+  readonly fail: (problem: Problem | string, played?: PlayedAttack) => never;
 }
 
 /**
@@ -158,7 +172,13 @@ async function runWithControl(
   const common = { goal, seed, stack: goals[goal].victim };
   const open = (init: NodeInit): HostedNode | Promise<HostedNode> => host.openNode(0, init);
   const during = `the attack on ${goal}`;
-  const run = await runAttack({ ...common, scenario: { name: during, servers: 3, adversaries: faulty, script } }, open);
+  const play = async (scenario: Scenario & Pick<LoneAttack, 'script'>): Promise<PlayedAttack> => {
+    const stepStarts: number[] = [];
+    const onScriptStep = (traceLength: number): void => void stepStarts.push(traceLength);
+    return { run: await runAttack({ ...common, scenario, onScriptStep }, open), script: scenario.script, stepStarts };
+  };
+  const played = await play({ name: during, servers: 3, adversaries: faulty, script });
+  const { run } = played;
   session.reporter.transcript(run, { during, seed }, 'whole');
   if (run.error)
     fail(
@@ -167,35 +187,29 @@ async function runWithControl(
         message: `${run.error.node} stopped with an error, probably because of a malformed message: ${run.error.fault.summary}`,
         wrong: wrong.result('script'),
       },
-      run,
+      played,
     );
   // The run exceeded a resource limit.
-  if (run.ceiling) fail('the run exceeded the limit on messages or events', run);
+  if (run.ceiling) fail('the run exceeded the limit on messages or events', played);
   if (!run.broken)
     return isLast
       ? fail(
           {
             kind: 'harmless-attack',
-            message: `the attack has no effect: ${describeFaulty(attack)}, and ${goal} still holds among the correct nodes at the end of the script`,
+            message: describeShortfall(goal, run.trace.events, Object.keys(faulty)),
             details: { behaviour: Object.values(faulty)[0]?.do, injects: script.some((step) => step.do === 'inject') },
           },
-          run,
+          played,
         )
       : false;
-  const controlRun = await runAttack(
-    {
-      ...common,
-      scenario: {
-        name: `${during}, everybody being honest`,
-        servers: 3,
-        script: script.filter((step) => step.do !== 'inject'),
-      },
-    },
-    open,
-  );
-  if (controlRun.broken)
-    fail(`${goal} is also violated with no faulty node, so the Byzantine behaviour is not the cause`, controlRun);
-  session.record.addRun(run.handled + controlRun.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
+  const control = await play({
+    name: `${during}, everybody being honest`,
+    servers: 3,
+    script: script.filter((step) => step.do !== 'inject'),
+  });
+  if (control.run.broken)
+    fail('the script also breaks it with no faulty server, so the Byzantine behaviour is not the cause', control);
+  session.record.addRun(run.handled + control.run.handled, { ...reachOf(run.trace.events), [`${goal} broken`]: 1 });
   session.record.addHash(run.trace.hash());
   return true;
 }

@@ -49,6 +49,7 @@ export async function searchLines(search: LineSearch): Promise<void> {
   await withInstrumented(search, code, async (host) => {
     // A replay may show any of its failures.
     for (const test of options.tell && showsPaths ? cases.failedTests : [simplest]) {
+      if ('isScript' in test.failure) continue;
       const marksFault = test === simplest && !test.isExplained;
       const observation = { marksFault, hasCauses: isComparableWithReference(part), requested: options.pathAt };
       const observed = await host.withOutput(() =>

@@ -65,7 +65,8 @@ export class FailureLocalizer {
     const { rows, culprits } = failed.failure;
     const isDiscarded = failed.verdict === 'fail' && !rows && this.#triage.willBeRetried(culprits);
     if (isDiscarded || this.#triage.needsOnlyVerdict || this.#state.isTooCostly) return failed;
-    const failure = { ...failed.failure, ...(!isExplained && (await this.#findCause(failed, reproduce))) };
+    const mayHaveCause = !isExplained && !failed.failure.isScript;
+    const failure = { ...failed.failure, ...(mayHaveCause && (await this.#findCause(failed, reproduce))) };
     const priority = binding.cases?.priorityOf(testName);
     if (isReproducible(failed) && standIns.length === 0)
       binding.cases?.failedTests.push({ name: testName, failure, reproduce, isExplained, ...priority });
