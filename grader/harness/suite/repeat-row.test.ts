@@ -3,6 +3,8 @@ import '../../protocols/index.ts';
 import { freshRaftState } from '../../protocols/raft/state.ts';
 import type { CodeHost } from '../cluster/code-host.ts';
 import { firstDifference } from '../localize/cause/compare-steps.ts';
+import type { StepRecord } from '../localize/cause/step-record.ts';
+import { TestFailure } from './test-failure.ts';
 import { repeatRow } from './repeat-row.ts';
 import type { CallOutcome, Row } from './row.ts';
 
@@ -26,5 +28,33 @@ test('describes a change relative to the state that the row sets for the call', 
   expect(firstDifference(await stepsEndingAt(2), await stepsEndingAt(9))).toMatchObject({
     did: 'commitIndex stays 2',
     should: 'commitIndex becomes 9',
+  });
+});
+
+test('does not credit the reference with what the row sets for a call that throws', async () => {
+  const state = freshRaftState();
+  const overlapping: Row = {
+    name: 'a second call interrupts the first',
+    because: '',
+    state,
+    calls: [
+      { call: 'apply', timers: 0 },
+      { call: 'apply', sets: { commitIndex: 3 } },
+    ],
+  };
+  const stepsOf = async (throws: boolean): Promise<readonly StepRecord[]> => {
+    const rerun = repeatRow(overlapping, (_host, calls) => {
+      calls.push({ state, effects: [] } as unknown as CallOutcome);
+      if (throws) throw new TestFailure('learner-error', { summary: 'throws' });
+      calls.push({ state: { ...state, commitIndex: 3 }, effects: [] } as unknown as CallOutcome);
+      return Promise.resolve();
+    });
+    return (await rerun({} as CodeHost)).steps;
+  };
+  expect(firstDifference(await stepsOf(true), await stepsOf(false))).toMatchObject({
+    callNumber: 2,
+    did: 'throws',
+    should: 'returns nothing',
+    fields: [],
   });
 });

@@ -47,8 +47,8 @@ function recordsOf(row: Row, calls: readonly CallOutcome[]): readonly StepRecord
   const states = [row.state ?? {}, ...calls.map(({ state }) => state)] as unknown as readonly StateCopy[];
   const shown = withExplicitArguments(row, calls);
   // A call with a `timers` limit is interrupted by the next one. How far it gets depends on the solution, so the two
-  // are compared as one step.
-  const isInterrupted = (i: number): boolean => row.calls[i]?.timers !== undefined && i + 1 < calls.length;
+  // are compared as one step. That also holds if the next one throws, and so is missing from `calls`.
+  const isInterrupted = (i: number): boolean => row.calls[i]?.timers !== undefined && i + 1 < row.calls.length;
   return calls.flatMap(({ effects, result }, i): StepRecord[] => {
     if (isInterrupted(i)) return [];
     const first = isInterrupted(i - 1) ? i - 1 : i;

@@ -94,7 +94,8 @@ export function firstDifference(
   const alignedOthers = ignoreAllowedDifferences ? delayMatchingSends(aligned, others) : others;
   for (const [i, step] of aligned.entries()) {
     const other = ignoreOmissions ? withoutOmissions(step, alignedOthers[i]) : alignedOthers[i];
-    if (!other || other.event !== step.event) return undefined;
+    // Two calls of a row may have the same description, but the row sets other data for each.
+    if (!other || other.event !== step.event || other.callNumber !== step.callNumber) return undefined;
     if (ignoreAllowedDifferences && step.function === 'digest') continue;
     const difference = diffSteps(step, other, ignoreAllowedDifferences);
     // An extra write delays this run, so the later steps no longer line up.
