@@ -192,6 +192,11 @@ test('prints the help and the version', async () => {
   expect((await grade('--version')).out).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
+test('gives a long example a line of its own, so that it can be copied', async () => {
+  const { out } = await grade('replay', '--help');
+  expect(out).toContain('\n  grade replay task-03 --seed 7341 --test "a later leader"\n');
+});
+
 test('Ctrl-C prints and saves the partial results', async () => {
   const child = start(['1', '4', '--format', 'prairielearn', '--out', '.grade/slow.json']);
   const outcome = finish(child);

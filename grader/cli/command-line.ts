@@ -79,11 +79,12 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
   const finish = (one: ExitCode): void => {
     code = one;
   };
+  const helpWidth = Math.min(100, session.terminal.width);
   const parser: Argv = yargs()
     .scriptName('grade')
     .locale('en')
     .exitProcess(false)
-    .wrap(Math.min(100, session.terminal.width))
+    .wrap(helpWidth)
     .option('color', { type: 'boolean', describe: 'Force coloured output; --no-color disables it' })
     .strict()
     .version(version)
@@ -93,7 +94,7 @@ export async function runCommandLine(session: Session, argv: readonly string[]):
       if (error && error.name !== 'YError') throw error;
       throw new UsageError(explainParseError(message ?? 'Could not parse the command line.', optionsOf(parser), argv));
     });
-  if (argv.some((one) => ['--help', '-h', 'help'].includes(one))) await adaptHelpExamples(session, parser);
+  if (argv.some((one) => ['--help', '-h', 'help'].includes(one))) await adaptHelpExamples(session, parser, helpWidth);
   addGrade(parser, session, finish);
   for (const name of available) commands[name](parser, session, finish);
   if (argv[0] === COMPLETE_FLAG) {

@@ -15,16 +15,21 @@ export async function suchAs(session: Session, example: string): Promise<string>
 }
 
 /** Makes the parser adapt the examples that commands register from now on. yargs can't change them afterwards. */
-export async function adaptHelpExamples(session: Session, parser: Argv): Promise<void> {
+export async function adaptHelpExamples(session: Session, parser: Argv, width: number): Promise<void> {
   // Help must work in a damaged workbook too.
-  const adapt = await loadAdapter(session).catch(() => null);
-  if (!adapt) return;
+  const adapt = await loadAdapter(session).catch((): CommandAdapter => (command) => command);
   const register = parser.example.bind(parser);
   parser.example = (given: string | readonly Example[], text?: string): Argv => {
     const examples: readonly Example[] = typeof given === 'string' ? [[given, text]] : given;
     for (const [command, description = ''] of examples) {
       const adapted = adapt(command);
-      if (adapted !== null) register(adapted, description);
+      if (adapted === null) continue;
+      // Beside a description, yargs wraps a command at half the width. So a longer one gets a line of its own.
+      if (adapted.replace('$0', 'grade').length <= width / 2) register(adapted, description);
+      else {
+        register(adapted, '');
+        register('', description);
+      }
     }
     return parser;
   };

@@ -99,12 +99,26 @@ test('shows a table row with its inputs before any run, and never the behaviour 
     /returned 2, but should return 1\.\n\n +Example: of four\n +nextCommitIndex\(commitIndex 1\)\n +why +Two of four/,
   );
   expect(text).not.toMatch(/S3 leads|returns 2/);
-  expect(text).toContain('A cluster run also fails: npx grade replay');
+  expect(text).toContain('A cluster run also fails:\n  npx grade replay');
+});
+
+test('prints each command whole, however narrow the terminal is', () => {
+  const task = taskOf(
+    failing('large', { ...run, servers: 7 }),
+    failing('an entry of an earlier term is not committed by counting', run),
+    failing('row', row),
+  );
+  const commandsAt = (width: number): readonly string[] =>
+    [screenLines, taskViewLines]
+      .flatMap((format) => format(taskView(task, options.root), { ...options, width }))
+      .flatMap((line) => line.match(/npx(?: \S+)*/g) ?? []);
+  expect(commandsAt(500).join()).toContain('--test "');
+  for (let width = 30; width <= 100; width++) expect([width, commandsAt(width)]).toEqual([width, commandsAt(500)]);
 });
 
 test('offers the smallest run beside a table row', () => {
   const task = taskOf(failing('large', { ...run, servers: 7 }), failing('small', run), failing('row', row));
-  expect(linesOf(task).join('\n')).toMatch(/also fails: npx grade replay task-03 --seed 7 --test "small"$/);
+  expect(linesOf(task).join('\n')).toMatch(/also fails:\n {2}npx grade replay task-03 --seed 7 --test "small"$/);
 });
 
 test('shows the shortest run, unless diagnosis chose another', () => {

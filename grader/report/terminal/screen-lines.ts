@@ -140,8 +140,8 @@ function commandLines(task: TaskView, shown: TestView, options: ReportOptions): 
     `npx grade ${rerunArguments} --details`,
     ...(isOwnRun ? replays : []),
   ];
-  const others = isOwnRun ? [] : replays.map((command) => `A cluster run also fails: ${command}`);
-  return ['', ...sideBySide(commands, options.width), ...others.flatMap((row) => sideBySide([row], options.width))];
+  const others = isOwnRun ? [] : replays.flatMap((command) => ['  A cluster run also fails:', `  ${command}`]);
+  return ['', ...sideBySide(commands, options.width), ...others];
 }
 
 function sideBySide(commands: readonly string[], width: number): readonly string[] {
@@ -152,7 +152,7 @@ function sideBySide(commands: readonly string[], width: number): readonly string
     if (rows.length > 0 && widthOf(indent + joined) <= width) rows[rows.length - 1] = joined;
     else rows.push(command);
   }
-  return rows.flatMap((row) => wrapAfter(indent, row, width, '    '));
+  return rows.map((row) => indent + row);
 }
 
 function replayCommands({ rerunArguments, results, featuredRun }: TaskView, shown: TestView): readonly string[] {

@@ -1,8 +1,14 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 
 /**
+ * A command within a sentence, with the punctuation around it. Outside its quotes, it ends at a backtick, a parenthesis,
+ * a gap between columns, or a punctuation mark before a space.
+ */
+const COMMAND = /([`(]?\b(?:npx\sgrade|npm\srun)\b(?:"[^"]*"|(?![.,;:] | [ (])[^`])*\S* *)/;
+
+/**
  * Wraps text at spaces to `width` columns (at least 20). An overlong word is split, after a comma if the second half of
- * the line has one.
+ * the line has one. A command is never split, so that it works when it is copied: if it doesn't fit, it starts a line.
  */
 export function wrap(text: string, width: number): readonly string[] {
   return text.split('\n').flatMap((line) => wrapLine(line, Math.max(width, 20)));
@@ -12,12 +18,13 @@ function wrapLine(line: string, width: number): readonly string[] {
   if (widthOf(line) <= width) return [line];
   const lines: string[] = [];
   let current = '';
-  for (const word of line.split(/(?<= )/)) {
+  for (const word of wordsOf(line)) {
     if (current !== '' && widthOf(current) + widthOf(word.trimEnd()) > width) {
       lines.push(current.trimEnd());
       current = '';
     }
     current += word;
+    if (COMMAND.test(word)) continue;
     let remaining = widthOf(current.trimEnd());
     while (remaining > width) {
       const fitting = prefixWithin(current, width);
@@ -29,6 +36,11 @@ function wrapLine(line: string, width: number): readonly string[] {
     }
   }
   return current.trimEnd() === '' ? lines : [...lines, current.trimEnd()];
+}
+
+/** Each word keeps its trailing space. A command counts as one word. */
+function wordsOf(line: string): readonly string[] {
+  return line.split(COMMAND).flatMap((part, i) => (i % 2 === 1 ? [part] : part.split(/(?<= )/).filter(Boolean)));
 }
 
 /** Wraps text that follows `prefix`. Later lines start with `continuation`, which must be at least as wide. */
