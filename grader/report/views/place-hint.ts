@@ -31,6 +31,7 @@ export function describePlace(test: FailedTestResult, result: TaskResult, { step
   if (place?.proof === 'only-call') return `Only ${place.function} and its helpers ran, so it goes wrong there.`;
   if (place?.proof === 'hidden-state')
     return `Your ${place.function} ${failure.cause?.did ?? 'changes data outside the state'}.`;
+  if (failure.isScript) return 'Go through the script’s steps, and find the first whose outcome you didn’t expect.';
   if (place) return describeTrial(place, failure);
   const event = keyEvents && (path?.excerpt.at(-1)?.number ?? decidingEvent);
   const replay = replayCommandFor(result, test);

@@ -37,6 +37,8 @@ function reasonOf(test: FailedTestResult): string {
 
 function askAbout(failure: Failure): string {
   const { wrong, finding, place, rows } = failure;
+  if (failure.isScript)
+    return 'Which step of your script should lead to the violation, and what happens there instead?';
   if (isEndlessLoop(failure)) return 'Which value must change for the loop to end, and does every iteration change it?';
   if (finding === 'MESSAGE-STORM' || finding === 'LIVELOCK')
     return 'What starts the next message or attempt, and what would ever stop it?';
