@@ -23,6 +23,7 @@ export function createClusterPane(options: TaskClusterOptions): ClusterPane {
   const element = html('div', { class: 'cluster-pane' });
   let loading: Promise<TaskCluster | undefined> | undefined;
   const load = async (): Promise<TaskCluster | undefined> => {
+    element.replaceChildren(html('p', { class: 'cluster-loading', role: 'status' }, 'Loading the cluster…'));
     try {
       return (await import('../play/task-cluster-view.tsx')).showTaskCluster(element, options);
     } catch {
