@@ -68,7 +68,7 @@ export class RunRecorder {
     return escapeDeep({
       ...patch,
       aliases: newAliases,
-      ending: ending ? diagramEndingOf(ending, drawn, this.names) : null,
+      ending: ending ? diagramEndingOf(ending, drawn, this.names, run.trace.events.at(-1)) : null,
     });
   }
 

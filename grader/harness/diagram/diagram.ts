@@ -190,6 +190,8 @@ export interface DiagramEnding {
   readonly isEvent: boolean;
   /** Marked ✗ in the logs. Set only if the violation is about exactly one entry. */
   readonly offendingEntry?: EntryPlace;
+  /** Set if the rule is violated by a server's reply to a client that is no node of the run. */
+  readonly wrongReply?: { readonly server: string; readonly text: string };
   /** The last row of each node involved. Their causal history explains the failure. */
   readonly causes: readonly number[];
 }

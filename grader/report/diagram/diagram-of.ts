@@ -64,7 +64,7 @@ export function diagramOfEvents(events: readonly TraceEvent[], ending?: RunEndin
   const faultyCall = ending && fault && locateFault(events, run.moments, fault, names);
   return escapeDeep({
     ...run,
-    ending: ending ? diagramEndingOf(ending, drawn, names) : null,
+    ending: ending ? diagramEndingOf(ending, drawn, names, events.at(-1)) : null,
     ...(faultyCall && { fault: faultyCall }),
   });
 }

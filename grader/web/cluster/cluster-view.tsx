@@ -128,6 +128,9 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
   const areEventsTooFastToRead =
     row >= stepwiseUntil && (props.showsCode ? isMoving : playback.isRunning || cursor.fraction > 0);
   const describedRow = areEventsTooFastToRead ? rowToDescribe(index, row, timeMs) : row;
+  const wrongReply = row === index.last ? diagram.ending?.wrongReply : undefined;
+  // Beside the violation, the names of functions would read as an accusation.
+  const isAfterFault = describedRow === index.last && (diagram.fault?.moment ?? index.last) < index.last;
   // These parts change only from one row to the next, and the ring changes with each frame.
   const grid = useMemo(() => <LogGrid index={index} row={row} />, [index, ...gridInputsAt(index, row)]);
   const recentEvents = useMemo(
@@ -175,7 +178,14 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
           ) : (
             <Ring
               frame={frame}
-              client={props.client}
+              client={
+                props.client ??
+                (wrongReply && {
+                  server: wrongReply.server,
+                  status: `✗ gets ${wrongReply.text} from ${wrongReply.server}`,
+                  isWrong: true,
+                })
+              }
               actor={diagram.moments[describedRow]?.node}
               selection={selection}
               isMoving={isMoving}
@@ -192,7 +202,7 @@ export function ClusterView(props: ClusterViewProps): JSX.Element {
             describedRow={describedRow}
             timeMs={timeMs}
             isMoving={isMoving}
-            calls={marks?.functionsAt(describedRow) ?? []}
+            calls={(!isAfterFault && marks?.functionsAt(describedRow)) || []}
             codeLinks={codeLinks}
             endingCause={props.endingCause}
             afterEnding={afterEnding}

@@ -15,16 +15,22 @@ export function playbackOf(diagram: Diagram): Playback {
 interface RecordedRunProps extends Omit<ClusterViewProps, 'menuOf' | 'hasClock' | 'children'> {
   /** Continues the run from the cursor with the learner's code, if that is possible. */
   readonly onTakeOver?: (() => void) | undefined;
+  /** Called when the viewer asks for the run's violation or end. */
+  readonly onGoToEnding?: (() => void) | undefined;
   readonly children?: ComponentChildren;
 }
 
 /** Shows a run that needs no simulator: a failure from a result, or a lesson's figure. */
-export function RecordedRun({ onTakeOver, children, ...view }: RecordedRunProps): JSX.Element {
+export function RecordedRun({ onTakeOver, onGoToEnding, children, ...view }: RecordedRunProps): JSX.Element {
   const { playback } = view;
   useChanges(playback);
   const { index, cursor } = playback;
   const { ending, fault } = index.diagram;
   const menu = onTakeOver && { commands: [{ label: TAKE_OVER, isRare: false, run: onTakeOver }], details: [] };
+  const goToEnding = (): void => {
+    playback.goTo(index.last);
+    onGoToEnding?.();
+  };
   return (
     <ClusterView {...view} menuOf={menu && (() => Promise.resolve(menu))}>
       {fault && fault.moment !== index.last && (
@@ -33,7 +39,7 @@ export function RecordedRun({ onTakeOver, children, ...view }: RecordedRunProps)
         </button>
       )}
       {ending && (
-        <button type="button" aria-pressed={cursor.row === index.last} onClick={() => playback.goTo(index.last)}>
+        <button type="button" aria-pressed={cursor.row === index.last} onClick={goToEnding}>
           {ending.isEvent ? 'Go to the violation' : 'Go to the end'}
         </button>
       )}

@@ -33,6 +33,8 @@ const OUTSIDE_CLIENT_CENTRE: Point = { x: 50, y: 72 };
 export interface OutsideClient {
   readonly server: string;
   readonly status: string;
+  /** Whether the server's reply violates a rule. Both are then marked. */
+  readonly isWrong?: boolean;
 }
 
 interface RingProps {
@@ -74,7 +76,12 @@ export function Ring({ frame, client, actor, selection, isMoving, onSelect }: Ri
     >
       {width > 0 && (
         <>
-          {client && (
+          {client?.isWrong && (
+            <p class="ring-client is-wrong">
+              <b>Client</b> {client.status}
+            </p>
+          )}
+          {client && !client.isWrong && (
             <Client
               status={client.status}
               server={layout.centres[nodes.findIndex(({ id }) => id === client.server)] as Point}
@@ -88,6 +95,7 @@ export function Ring({ frame, client, actor, selection, isMoving, onSelect }: Ri
               labelSide={layout.labelSides[i] as LabelSide}
               centre={layout.centres[i] as Point}
               isActor={i === actor}
+              isWrong={client?.isWrong === true && client.server === node.id}
               isSelected={selection?.kind === 'node' && selection.node === i}
               onClick={() => onSelect({ kind: 'node', node: i })}
             />
@@ -173,11 +181,12 @@ interface NodeButtonProps {
   readonly labelSide: LabelSide;
   readonly centre: Point;
   readonly isActor: boolean;
+  readonly isWrong: boolean;
   readonly isSelected: boolean;
   readonly onClick: () => void;
 }
 
-function NodeButton({ node, labelSide, centre, isActor, isSelected, onClick }: NodeButtonProps): JSX.Element {
+function NodeButton({ node, labelSide, centre, isActor, isWrong, isSelected, onClick }: NodeButtonProps): JSX.Element {
   const { id, role, standing, condition, era, eraName, timeout, isClient, isWriting, faulty } = node;
   const lastPart = eraName.slice(eraName.lastIndexOf(',') + 1).trim();
   const shortEra = lastPart.length <= ERA_LENGTH_MAX ? lastPart : lastPart.slice(lastPart.indexOf(' ') + 1);
@@ -189,6 +198,7 @@ function NodeButton({ node, labelSide, centre, isActor, isSelected, onClick }: N
     eraClass(era),
     isClient && 'is-client',
     isActor && 'is-actor',
+    isWrong && 'is-wrong',
     faulty !== undefined && 'is-faulty',
   ];
   return (

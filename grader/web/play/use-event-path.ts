@@ -8,17 +8,22 @@ import { REPLAY_DELAY_MS } from './use-code-marks.ts';
 
 const NO_LINES = { functions: [], lines: [] };
 
-/** Returns the path of the row at which a run is paused. It is undefined while the run moves or the path loads. */
-export function useEventPath(playback: Playback, source: CodeSource | undefined): PathView | undefined {
+/** Returns the path of a row, by default the one at which the run is paused. It is undefined while the run moves or the path loads. */
+export function useEventPath(
+  playback: Playback,
+  source: CodeSource | undefined,
+  chosenRow?: number,
+): PathView | undefined {
   useChanges(playback);
   const { index, cursor, isMoving } = playback;
-  const key = isMoving || !source ? undefined : `${index.version} ${cursor.row}`;
+  const row = chosenRow ?? cursor.row;
+  const key = isMoving || !source ? undefined : `${index.version} ${row}`;
   const [found, setFound] = useState<{ readonly key: string; readonly view: PathView }>();
   useEffect(() => {
     if (key === undefined || !source) return undefined;
     let isCurrent = true;
     const load = async (): Promise<void> => {
-      const view = await viewOfRow(playback, source);
+      const view = await viewOfRow(playback, row, source);
       if (isCurrent) setFound({ key, view });
     };
     const timer = setTimeout(() => void load(), REPLAY_DELAY_MS);
@@ -30,9 +35,9 @@ export function useEventPath(playback: Playback, source: CodeSource | undefined)
   return found?.key === key ? found?.view : undefined;
 }
 
-async function viewOfRow({ index: { diagram }, cursor }: Playback, source: CodeSource): Promise<PathView> {
-  const node = diagram.nodes[diagram.moments[cursor.row]?.node ?? -1]?.id;
-  const steps = stepsOfRows(diagram.moments)[cursor.row];
+async function viewOfRow({ index: { diagram } }: Playback, row: number, source: CodeSource): Promise<PathView> {
+  const node = diagram.nodes[diagram.moments[row]?.node ?? -1]?.id;
+  const steps = stepsOfRows(diagram.moments)[row];
   if (!steps || node === undefined) return { ...pathView(NO_LINES), title: 'There is no code to show for this event' };
   const path = await source.pathOf(steps).catch(() => undefined);
   return path && (path.node ?? node) === node

@@ -112,6 +112,39 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     expect(problems).toEqual([]);
   });
 
+  test('keeps the faulty call in the editor after a jump to the violation, but not after a step there', async () => {
+    const { page, problems } = await openSitePage(site, `tasks/${SNAPSHOTS}/`, { viewport });
+    const reference = readFileSync(new URL(`../../../../solutions/${SNAPSHOTS}/snapshots.ts`, import.meta.url), 'utf8');
+    await grade(page, reference.replace('!== lastIncludedTerm) state.log = [];', '$&\n    state.log = [];'));
+    const colourOf = (selector: string): Promise<string> =>
+      page.evaluate(`getComputedStyle(document.querySelector('${selector}')).backgroundColor`);
+    await page.locator('.cm-excerpt-line').first().waitFor();
+    const colourInResult = await colourOf('.cm-excerpt-line');
+    await click(page, 'Watch this run');
+    await notesOf(page, 'What onInstallSnapshot');
+    expect(await colourOf('.cm-path-line')).toBe(colourInResult);
+
+    await click(page, 'Go to the violation');
+    await page.locator('.cluster-ending').waitFor();
+    await notesOf(page, 'What onInstallSnapshot');
+    const pane = (await page.locator('.cm-scroller').boundingBox()) ?? expect.fail();
+    const faultyLine = page.locator('.cm-path-line', { hasText: /^\s*state\.log = \[\];/ });
+    await expect
+      .poll(async () => (await faultyLine.boundingBox())?.y)
+      .toSatisfy((y: number) => y > pane.y && y < pane.y + pane.height);
+    expect(await page.locator('.cluster-caption').innerText()).not.toContain('termAt');
+    const offender = (await page.locator('td .is-offending').boundingBox()) ?? expect.fail();
+    const match = (await page.locator('td:has(.is-offending) .is-match').boundingBox()) ?? expect.fail();
+    expect(offender.y + offender.height).toBeLessThanOrEqual(match.y);
+
+    await page.locator('.cluster-caption').press('ArrowLeft');
+    await click(page, 'Step forward');
+    await notesOf(page, 'What your code did on S1');
+    await click(page, 'Go to the violation');
+    await notesOf(page, 'What onInstallSnapshot');
+    expect(problems).toEqual([]);
+  });
+
   test('keeps the ring’s size up to a planned violation, which it tells as the summary does', async () => {
     const { page, problems } = await openSitePage(site, `tasks/${COMMITMENT}/`, { viewport });
     const file = new URL(`../../../../solutions/${COMMITMENT}/live-commitment.ts`, import.meta.url);
@@ -119,6 +152,9 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     const headline = await page.locator('.counterexample > .suspect').first().innerText();
     await click(page, 'Watch this run');
     expect(await page.locator('.cluster-ending').innerText()).toBe(`✗ ${headline}`);
+    expect(await page.locator('.ring-client.is-wrong').innerText()).toMatch(/✗ gets ok from S1/);
+    expect(await page.locator('.ring-node.is-wrong').getAttribute('data-node')).toBe('S1');
+    await page.getByRole('option', { name: 'onApplied, call 2 of 2' }).waitFor({ state: 'attached' });
     expect(await page.locator('.cluster-facts').isVisible()).toBe(false);
     expect(await page.locator('.log-leader-key').isVisible()).toBe(true);
     await expectWholeCaption(page);
@@ -142,6 +178,17 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
       expect([key, (await ring.boundingBox())?.height]).toEqual([key, height]);
     }
     expect(problems).toEqual([]);
+  });
+
+  test('says that it is loading until its code has arrived', async () => {
+    const { page } = await openSitePage(site, `tasks/${TASK}/`, { viewport });
+    await page.locator('.cm-content').waitFor();
+    const firstText = await page.evaluate(`(() => {
+      [...document.querySelectorAll('[role=tab]')].find((tab) => tab.textContent.includes('Cluster')).click();
+      return document.querySelector('.cluster-pane').innerText;
+    })()`);
+    expect(firstText).toBe('Loading the cluster…');
+    await page.locator('.cluster-loading').waitFor({ state: 'detached' });
   });
 
   test('opens a live run’s code where it last ran, even if it only continued there', async () => {

@@ -148,7 +148,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
     await call(page, 'editor.showExcerpt', { parts: [pathOf([3, 5, 'returns {term: 0}'])], wholePath });
     await page.getByRole('button', { name: 'Whole path' }).click();
     await textsOf(page, '.cm-path-note').toEqual(['← n = 4', '← returns {term: 0}']);
-    await page.getByLabel('Part of the path').selectOption('Part 1 of 2');
+    await page.getByLabel('Part of the path').selectOption('make, call 1 of 2');
     await textsOf(page, '.cm-path-note').toEqual(['← n = 0', '← returns']);
     expect(await accessibilityProblems(page)).toEqual([]);
     expect(problems).toEqual([]);

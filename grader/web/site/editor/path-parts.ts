@@ -22,3 +22,12 @@ export function splitPath(rows: readonly PathRow[], state: EditorState): readonl
   }
   return parts;
 }
+
+/** Names each part of a split path by the repeated function, such as `onApplied, call 2 of 3`, if there is only one. */
+export function labelParts(parts: readonly (readonly PathRow[])[], { doc }: EditorState): readonly string[] {
+  const [line, ...others] = new Set(parts.slice(1).map(([header]) => header?.line));
+  const header = line !== undefined && others.length === 0 ? doc.line(line).text : '';
+  const name = /\b(?:function|const)\s+([\w$]+)/.exec(header)?.[1];
+  const label = name === undefined ? 'Repeated calls, part' : `${name}, call`;
+  return parts.map((_, i) => `${label} ${i + 1} of ${parts.length}`);
+}

@@ -47,7 +47,8 @@ const text = EditorView.theme({
   '.cm-activeLineGutter': { background: 'none' },
   '&.cm-focused .cm-activeLineGutter': { color: 'var(--ink)', fontWeight: '700' },
 
-  '.cm-path-line': { background: tint('--link', 7) },
+  // A line that ran is neither right nor wrong, so it has no colour.
+  '.cm-path-line, .cm-excerpt-line': { background: 'color-mix(in srgb, gray 11%, transparent)' },
   '.cm-path-skipped, .cm-path-skipped span': { color: 'var(--quiet)', fontWeight: '300' },
   '.cm-path-note': {
     display: 'inline-block',
@@ -59,7 +60,6 @@ const text = EditorView.theme({
     verticalAlign: 'top',
     whiteSpace: 'pre-wrap',
   },
-  '.cm-excerpt-line': { background: tint('--open', 6) },
   '.cm-excerpt-caption': { color: 'var(--ink)', fontWeight: '600' },
 
   '.cm-path-title': {

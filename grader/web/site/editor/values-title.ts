@@ -1,8 +1,10 @@
+import type { EditorState } from '@codemirror/state';
 import { EditorView, type Panel } from '@codemirror/view';
 import { spansLine } from '../../../harness/localize/path/statements.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 import { html } from '../../viewer/elements.ts';
 import { lineAt } from './line-at.ts';
+import { labelParts } from './path-parts.ts';
 import {
   setExcerpt,
   setPartIndex,
@@ -59,21 +61,22 @@ export function titlePanel(view: EditorView): Panel {
     showPath(view, null);
     view.focus();
   });
-  const fill = (values: ShownValues): void => {
+  const fill = (state: EditorState): void => {
+    const values = state.field(shownValues);
     const { excerpt, shown, pathParts, partIndex } = values;
     title.textContent = titleOf(values);
-    parts.replaceChildren(...pathParts.map((_, i) => html('option', {}, `Part ${i + 1} of ${pathParts.length}`)));
+    parts.replaceChildren(...labelParts(pathParts, state).map((label) => html('option', {}, label)));
     parts.selectedIndex = partIndex;
     parts.hidden = pathParts.length < 2;
     toggle.textContent = shown === 'excerpt' ? 'Whole path' : 'Back to the failure';
     toggle.hidden = !excerpt || (shown === 'excerpt' && !excerpt.wholePath);
   };
-  fill(view.state.field(shownValues));
+  fill(view.state);
   return {
     top: true,
     dom: html('div', { class: 'cm-path-title' }, [title, parts, toggle, hide]),
     update: ({ state, startState }) => {
-      if (state.field(shownValues) !== startState.field(shownValues)) fill(state.field(shownValues));
+      if (state.field(shownValues) !== startState.field(shownValues)) fill(state);
     },
   };
 }

@@ -1,5 +1,5 @@
 import { render, type ComponentChildren, type JSX } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { historyView } from '../../../report/views/history-view.ts';
 import type { TestResult } from '../../../results/model.ts';
 import { titleOf } from '../../../results/test-title.ts';
@@ -88,9 +88,20 @@ function Failure({
   readonly failure: RecordedFailure;
 }): JSX.Element {
   const { test, playback, replay, source, paths } = failure;
-  const path = useEventPath(playback, paths);
+  useChanges(playback);
+  const isAtEnd = playback.cursor.row === playback.index.last;
+  // The code that runs at a violation is often correct. Only a learner who steps there gets that code.
+  const [hasJumpedToEnd, setHasJumpedToEnd] = useState(isAtEnd);
+  useEffect(() => setHasJumpedToEnd((hasJumped) => hasJumped && isAtEnd), [isAtEnd]);
+  const placeRow = rowOfPlace(failure);
+  const row = isAtEnd && hasJumpedToEnd ? (placeRow ?? playback.cursor.row) : playback.cursor.row;
+  const path = useEventPath(playback, paths, row);
   const { marks, isPending } = useCodeMarks(playback, paths);
-  useEffect(() => cluster.options.showPath(path ?? null, source), [path]);
+  // A replayed path doesn't know that it is the deciding one, which the editor opens at the summary's key line.
+  useEffect(
+    () => cluster.options.showPath(path ? { ...path, isDeciding: path.isDeciding || row === placeRow } : null, source),
+    [path],
+  );
   const schedule = replay?.failed?.[0]?.schedule;
   return (
     <>
@@ -109,6 +120,7 @@ function Failure({
           label="Failing run"
           hasDivider
           marks={isPending || marks.isComplete ? marks : undefined}
+          onGoToEnding={() => setHasJumpedToEnd(true)}
           onTakeOver={replay && (() => void cluster.takeOver(failure))}
         >
           {cluster.isPlayable && <Link onClick={() => cluster.watchCode()}>New cluster</Link>}
@@ -117,6 +129,14 @@ function Failure({
       <History test={test} />
     </>
   );
+}
+
+/** Returns the row of the call that the summary lists, if the failure has a place. */
+function rowOfPlace({ test, playback }: RecordedFailure): number | undefined {
+  const { fault, moments } = playback.index.diagram;
+  const event = test.failure?.place?.number;
+  const row = event === undefined ? -1 : moments.findIndex(({ number }) => number === event);
+  return fault?.moment ?? (row < 0 ? undefined : row);
 }
 
 /** Shows the clients' operations, if they are not linearizable. */
