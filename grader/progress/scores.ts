@@ -17,7 +17,7 @@ export function withGraded(progress: Progress, graded: readonly TaskResult[], ha
       best: Math.max(points, stored?.best ?? 0),
       last: points,
       ...(sourceHash !== undefined && { sourceHash }),
-      ...stepRecordOf(result, sourceHash),
+      ...stepRecordOf(result, sourceHash, stored),
     };
   }
   return merged;

@@ -127,19 +127,22 @@ test('with recorded outcomes, a trap is planned whenever the file behaves as the
 });
 
 test.each([
-  ['on arriving from the step before', ['a + + . -', 'b trap', 'b trap'], [false, false, false]],
-  ['after an edit at the trap', ['a + + . -', 'b trap', 'c trap', 'c trap'], [false, false, true, true]],
-  ['in a whole file that is graded at once', ['a trap'], [true]],
-])('whether a trap that fails as the simple version may be attempted, %s', (_, gradings, expected) => {
+  ['on arriving from the step before', ['a + + . -', 'b trap', 'b trap'], ['no', 'yes', 'yes']],
+  ['after edits at the trap', ['a + + . -', 'b trap', 'c trap', 'c trap', 'd trap'], ['no', 'yes', 'no', 'no', 'no']],
+  ['in a whole file that is graded at once, and then edited', ['a trap', 'a trap', 'b trap'], ['maybe', 'maybe', 'no']],
+  ['when an attempt is undone', ['a + + . -', 'b trap', 'c trap', 'b trap'], ['no', 'yes', 'no', 'maybe']],
+  ['after a return to an earlier step', ['a trap', 'b + + . -', 'c trap'], ['maybe', 'no', 'yes']],
+])('whether a trap that fails as the simple version is planned, %s', (_, gradings, expected) => {
   let progress: Progress = {};
-  const attempted = gradings.map((grading) => {
+  const answers = gradings.map((grading) => {
     const [source, marks] = [grading.slice(0, 1), grading.slice(2)];
     const graded = marks === 'trap' ? withCode(recordedTrap(atTrap), source) : steppedResult(marks);
     const result = withStepHistory(graded, progress[graded.task], source);
     progress = withGraded(progress, [result], { [result.task]: source });
-    return result.mayBeAttempted === true;
+    if (!result.isPlannedFailure) return 'no';
+    return result.mayBeAttempted ? 'maybe' : 'yes';
   });
-  expect(attempted).toEqual(expected);
+  expect(answers).toEqual(expected);
 });
 
 test('with recorded outcomes, a first grading tells a step that is not begun from an attempt', () => {

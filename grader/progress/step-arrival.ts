@@ -22,17 +22,19 @@ export function withStepHistory(result: TaskResult, stored: TaskProgress | undef
 }
 
 /**
- * A trap's failure is planned if the file behaves as the simple version. In another step, a wrong attempt may fail just
- * as no attempt does. That step counts as not begun from the first grading that reaches it until its code changes, and
- * so does a trap without recorded outcomes.
+ * A wrong attempt may fail just as no attempt does. So a step counts as not begun from the first grading that reaches it
+ * until its code changes. At a trap with recorded outcomes, the file must also behave as the simple version.
  */
 function withPlannedFailure(result: TaskResult, stored: TaskProgress | undefined, sourceHash = ''): TaskResult {
   if (!mayBePlannedFailure(result)) return result;
-  const isUnchanged = keysOf(result, sourceHash).some((key) => key === stored?.step?.plannedFailure);
+  const keys = keysOf(result, sourceHash);
+  const isUnchanged = keys.some((key) => key === stored?.step?.plannedFailure);
   if (!isAtRecordedTrap(result))
     return hasArrived(result, stored) || isUnchanged ? { ...result, isPlannedFailure: true } : result;
   if (!behavesAsCheckpoint(result, stepOf(result))) return result;
-  // A wrong attempt may behave just as the simple version does. A learner who still has stubs has not run ahead.
+  const asked = askedVersionOf(result, stored);
+  if (asked !== undefined && !keys.includes(asked)) return result;
+  // A learner who still has stubs has not run ahead.
   const previous = stored?.step?.number ?? 0;
   const isNew = previous === stepOf(result) - 1 || (previous < stepOf(result) && result.tests.some(isNotWritten));
   return { ...result, isPlannedFailure: true, ...(!isNew && !isUnchanged && { mayBeAttempted: true }) };
@@ -51,14 +53,26 @@ export function isPlannedUndecided(result: TaskResult, stored: TaskProgress | un
 }
 
 /** Returns what the next call of `withStepHistory` needs. A file that doesn't load says nothing about its steps. */
-export function stepRecordOf(result: TaskResult, sourceHash = ''): Pick<TaskProgress, 'step'> {
+export function stepRecordOf(
+  result: TaskResult,
+  sourceHash = '',
+  stored?: Pick<TaskProgress, 'step'>,
+): Pick<TaskProgress, 'step'> {
   if (result.problem || !hasCheckpoints(result.steps)) return {};
-  const planned = result.isPlannedFailure &&
-    !result.mayBeAttempted && { plannedFailure: keysOf(result, sourceHash)[0] };
+  const [key] = keysOf(result, sourceHash);
+  const planned = result.isPlannedFailure && !result.mayBeAttempted && { plannedFailure: key };
+  const askedVersion = result.isPlannedFailure && isAtRecordedTrap(result) ? key : askedVersionOf(result, stored);
   // The steps before a blamed one may never have passed.
   const reached = result.reachedStep ?? (result.blamedStep && firstFailedStep(result));
   const setback = reached !== undefined && { reached };
-  return { step: { number: stepOf(result), ...planned, ...setback } };
+  return {
+    step: { number: stepOf(result), ...planned, ...(askedVersion !== undefined && { askedVersion }), ...setback },
+  };
+}
+
+/** Returns the key of the code about which the current trap's question was asked. Other code is an attempt. */
+function askedVersionOf(result: TaskResult, stored: Pick<TaskProgress, 'step'> | undefined): string | undefined {
+  return stored?.step?.number === stepOf(result) ? stored.step.askedVersion : undefined;
 }
 
 function hasArrived(result: TaskResult, stored: TaskProgress | undefined): boolean {

@@ -109,10 +109,10 @@ describe('a trap that fails as the simple version does', () => {
     expect(standingOfResult(planned).state).toBe('planned');
   });
 
-  test('is not called planned or next if the learner may have attempted it', async () => {
+  test('is planned only on a condition, and shows its place, if the learner may have attempted it', async () => {
     const attempted: TaskResult = { ...planned, mayBeAttempted: true };
-    expect(screenOf(attempted)).toMatch(/fails as the lesson’s simple version does[^]*Why\?/);
-    for (const text of await reportsOf(attempted)) expect(text).not.toMatch(/planned|is next/i);
+    expect(screenOf(attempted)).toMatch(/Unless you have attempted this step[^]*Why\?[^]*> 22/);
+    for (const text of await reportsOf(attempted)) expect(text).not.toMatch(/Planned failure|is planned:|is next/i);
     expect(standingOfResult(attempted).state).toBe('failing');
   });
 });

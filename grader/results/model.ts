@@ -244,8 +244,8 @@ export interface TaskResult {
   /** Set for a learner's own reports if the counterexample only shows that the current step is not begun. */
   readonly isPlannedFailure?: true;
   /**
-   * Set with `isPlannedFailure` if the learner may have attempted the trap's step. The report then doesn't call the
-   * failure planned.
+   * Set with `isPlannedFailure` if it is unknown whether the learner has attempted the trap's step. The report then
+   * gives both possibilities, and explains the failure as any other.
    */
   readonly mayBeAttempted?: true;
   /** For a learner's own reports, if an edit has broken a step that passed: the step that was current before. */
@@ -345,9 +345,15 @@ export interface TaskProgress {
   /**
    * The current step after the last run; one more than the last step if all pass. `plannedFailure` is set while the
    * step is not begun, and identifies its failure, unless behaviour alone decides that. `reached` is the result's `reachedStep`,
-   * or else, if `number` is a blamed step, the first step with a failing test.
+   * or else, if `number` is a blamed step, the first step with a failing test. At a trap, `askedVersion` identifies the
+   * code about which the report asked the lesson's question.
    */
-  readonly step?: { readonly number: number; readonly plannedFailure?: string; readonly reached?: number };
+  readonly step?: {
+    readonly number: number;
+    readonly plannedFailure?: string;
+    readonly askedVersion?: string;
+    readonly reached?: number;
+  };
   /** Marks the learner's current task. */
   readonly here?: true;
 }

@@ -17,14 +17,16 @@ export function plannedView(result: TaskResult): PlannedView | null {
   // The learner may have written this step together with the previous one, so the failure is shown too.
   if (question === '') return { question, notice: 'This is what your code doesn’t handle yet:' };
   const notice = result.mayBeAttempted
-    ? 'Your code fails as the lesson’s simple version does.'
+    ? 'Unless you have attempted this step, this is planned.'
     : 'This failure is planned: it breaks the simple version.';
   return { question, notice };
 }
 
-/** Leaves the mistake and the cause of a planned failure to the hints. */
+/** Leaves the mistake and the cause of a planned failure to the hints, unless the failure may come from an attempt. */
 export function withoutAnswer(result: TaskResult): TaskResult {
   if (!result.isPlannedFailure) return result;
+  const { isPlannedFailure: _planned, ...ordinary } = result;
+  if (result.mayBeAttempted) return ordinary;
   const { cause: _cause, ...rest } = result;
   return { ...rest, diagnoses: [], tests: result.tests.map(withoutCause) };
 }

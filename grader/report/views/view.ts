@@ -176,7 +176,7 @@ function describeReferences(tests: readonly TestResult[]): string {
 
 export function taskView(result: TaskResult, root: string, pointersFor?: PointersFor): TaskView {
   const task = withoutAnswer(result);
-  const planned = plannedView(task);
+  const planned = plannedView(result);
   const { tests, points, maxPoints, cause } = task;
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
