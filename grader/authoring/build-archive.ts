@@ -6,6 +6,7 @@ import { FUZZ_FILE } from '../workbook/fuzz-targets.ts';
 import { referencesIn } from '../workbook/reference-in.ts';
 import { globWorkbook, archiveKey, type WorkbookArchive } from '../workbook/archive.ts';
 import { loadCodeChanges } from '../workbook/load-code-changes.ts';
+import { loadMutantOutcomes } from '../workbook/mutant-outcomes.ts';
 import { withoutDiff } from '../workbook/without-diff.ts';
 import { loadPuzzles } from './puzzles.ts';
 import { loadStarter } from './starter-of.ts';
@@ -53,6 +54,7 @@ export async function buildArchive(
     designs: Object.fromEntries(designs.map((file) => [archiveKey(root, file), designText(root, file) ?? ''])),
     code: await minifyFiles(root, [...new Set([...references, ...suites, ...targets, ...mistakes])]),
     starters: Object.fromEntries(await Promise.all(starters)),
+    mutantOutcomes: Object.fromEntries(ids.map((id) => [id, loadMutantOutcomes(root, id)])),
     puzzles: solutions ? puzzles : puzzles.map(withoutDiff),
     codeChanges: solutions ? codeChanges : codeChanges.map(withoutDiff),
   };

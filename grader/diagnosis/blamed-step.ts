@@ -1,6 +1,7 @@
 import { counterexampleOf, suspectedStep } from '../results/counterexample.ts';
 import { isFailed } from '../results/current-step.ts';
 import type { TaskResult } from '../results/model.ts';
+import { bestMatchOf } from '../results/planned-failure.ts';
 import type { Mistake } from './mistake.ts';
 
 /** Blames the suspected step if it also fails a test of its own, and nothing suggests a bug of an earlier step. */
@@ -13,7 +14,7 @@ export function withBlamedStep(result: TaskResult, mistakes: readonly Pick<Mista
   const doubts = [
     earlierTests.some(({ verdict, failure }) => verdict !== 'pass' && failure?.laterCode?.step !== step),
     !result.tests.some((test) => test.step === step && isFailed(test)),
-    mistakes.some((mistake) => mistake.id === result.diagnoses?.[0]?.mistake && isEarlier(mistake)),
+    mistakes.some((mistake) => mistake.id === bestMatchOf(result) && isEarlier(mistake)),
     // A leader's first heartbeat may bring a no-op, so the code may just throw at every heartbeat.
     symptom?.kind === 'throws-on-entries' && earlierTests.every(isFailed),
   ];

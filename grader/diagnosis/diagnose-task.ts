@@ -3,6 +3,7 @@ import type { FoundTypeError, TaskResult, TestResult } from '../results/model.ts
 import { withPlace } from '../results/place.ts';
 import { withBlamedStep } from './blamed-step.ts';
 import { withDeclarationLine, findHiddenStateCause } from './cause.ts';
+import { confirmMistakes } from './confirm-mistakes.ts';
 import { findFailingLaterStep } from './failing-later-step.ts';
 import { withLeftoverStubs } from './leftover-stubs.ts';
 import type { LoadedMistake } from './load-mistakes.ts';
@@ -50,12 +51,13 @@ async function withMistakes(result: TaskResult, options: TaskDiagnosisOptions): 
     const counterexample = counterexampleOf(focused) ?? simplest;
     const found = counterexample.failure.cause;
     const cause = found && source !== undefined ? withDeclarationLine(source, found) : found;
+    const suggested = nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures });
     return {
       ...result,
       tests: reattributeRules(result.tests),
       ...(cause && { cause }),
       counterexample: counterexample.name,
-      diagnoses: nameMistakes(focused, counterexample, { mistakes, code, fromAllFailures }),
+      ...(fromAllFailures ? { diagnoses: suggested } : confirmMistakes(suggested, focused, counterexample, mistakes)),
     };
   };
   try {

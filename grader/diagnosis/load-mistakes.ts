@@ -1,7 +1,9 @@
 import { basename, dirname, join } from 'node:path';
 import type { BuildFailure } from 'esbuild';
+import type { MutantOutcome } from '../results/mutant-outcome.ts';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
+import { loadMutantOutcomes } from '../workbook/mutant-outcomes.ts';
 import { renameDeprecatedFields, type Mistake } from './mistake.ts';
 import { TASK_FOLDERS, taskIdOf, taskFolder } from '../workbook/task-folders.ts';
 
@@ -11,6 +13,8 @@ export interface LoadedMistake extends Mistake {
   readonly task: string | null;
   /** Path of its file, relative to the workbook. */
   readonly file: string;
+  /** How its mutants fail, if that is recorded. A diagnosis must then match one of these. */
+  readonly outcomes?: readonly MutantOutcome[];
 }
 
 const SHARED = 'shared-mistakes';
@@ -29,7 +33,12 @@ export async function loadMistakes(root: string, tasks?: readonly string[]): Pro
   const problems = files.flatMap((file, i) => validateMistake(modules[i]).map((problem) => `${file}: ${problem}`));
   problems.push(...validateIds(files, modules as readonly (Partial<Mistake> | undefined)[]));
   if (problems.length > 0) throw new Error([CANNOT_READ, ...problems].join('\n'));
-  return (modules as readonly Mistake[]).map((mistake, i) => ({ ...mistake, ...locationOf(files[i] ?? '') }));
+  const taskIds = [...new Set(files.flatMap((file) => locationOf(file).task ?? []))];
+  const recorded = new Map(taskIds.flatMap((task) => Object.entries(loadMutantOutcomes(root, task))));
+  return (modules as readonly Mistake[]).map((mistake, i) => {
+    const outcomes = recorded.get(mistake.id);
+    return { ...mistake, ...locationOf(files[i] ?? ''), ...(outcomes && { outcomes }) };
+  });
 }
 
 function locationOf(file: string): { readonly task: string | null; readonly file: string } {

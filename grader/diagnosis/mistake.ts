@@ -62,7 +62,7 @@ export interface EvidenceSignal {
  * - 3: rarely has another cause
  * - 4: has no other known cause
  *
- * Negative weights count equally strongly against it. A mistake is reported if its matching signals sum to at least 3
+ * Negative weights count equally strongly against it. A mistake is suggested if its matching signals sum to at least 3
  * and include a positive `EvidenceSignal`, and if the counterexample alone matches a signal that is not negative.
  */
 export type Weight = -4 | -3 | -2 | -1 | 0 | 1 | 2 | 3 | 4;

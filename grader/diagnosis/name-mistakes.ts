@@ -19,7 +19,7 @@ export interface NamingOptions {
 }
 
 /**
- * Returns the mistakes that explain the counterexample, most likely first. The other failures help to tell similar
+ * Returns the mistakes whose signals fit the counterexample, best first. The other failures help to tell similar
  * mistakes apart, but they may come from other bugs. So the best match must also fit the failure that is shown, and any
  * other mistake needs all its evidence from there. Of several, those that fit the shown row come first.
  *

@@ -4,7 +4,7 @@ import type { Code } from './syntax/code.ts';
 import type { Evidence } from './evidence.ts';
 import type { Mistake } from './mistake.ts';
 
-/** A mistake is reported if the weights of its matching signals (diagnostic predicates) sum to at least this. */
+/** A mistake is suggested if the weights of its matching signals (diagnostic predicates) sum to at least this. */
 const SCORE_MIN = 3;
 
 /** Returns the evidence that a mistake's signals may see, if there is any. */

@@ -44,12 +44,16 @@ const measurement = v.object({
 const contrast = v.object({ fields: texts, did: text, should: text });
 const cause = v.object({ function: text, contrasts: v.optional(v.array(contrast)) });
 const calls = v.array(v.object({ functions: texts, lines: v.array(v.object({ line: number, text, notes: texts })) }));
+const diagnoses = v.array(
+  v.object({ mistake: text, title: text, signs: v.array(v.object({ kind: text, says: text })) }),
+);
 const moments = v.array(v.object({ label: text, effect: v.optional(text), lines: texts }));
 
 const resultParts: OptionalParts<TaskResult> = {
   cause,
   scorecard: v.array(measurement),
-  diagnoses: v.array(v.object({ mistake: text, title: text, signs: v.array(v.object({ kind: text, says: text })) })),
+  diagnoses,
+  unconfirmedMistakes: diagnoses,
   typeSlips: v.array(v.object({ line: number, message: text })),
   steps: v.array(v.object({ title: text, functions: texts })),
   standIns: v.array(v.object({ task: text })),

@@ -254,8 +254,10 @@ export interface TaskResult {
   readonly lessonLine?: number;
   /** For a learner's own reports: set if the result was stored by another version of the workbook. */
   readonly otherVersion?: 'earlier' | 'later';
-  /** The most likely common mistakes, best first. Absent before diagnosis, and empty if none matches. */
+  /** The confirmed common mistakes, most likely first. Absent before diagnosis, and empty if there is none. */
   readonly diagnoses?: readonly Diagnosis[];
+  /** Up to three mistakes that signals suggest, although the file fails as none of their mutants does. Best first. */
+  readonly unconfirmedMistakes?: readonly Diagnosis[];
   /** A solved task's figures without points, if its suites measure any. Less is better, and times are simulated. */
   readonly scorecard?: readonly Measurement[];
   /** Set while tests are still running. Such a result is shown, but never stored. */

@@ -10,24 +10,29 @@ import { extendsFunction, firstStepOf } from './lesson-steps.ts';
  */
 export function mayBePlannedFailure(result: TaskResult): boolean {
   if (result.blamedStep !== undefined) return false;
-  const { steps = [], tests, diagnoses = [], typeSlips = [] } = result;
+  const { steps = [], tests, typeSlips = [] } = result;
   const number = firstOpenStep(result) ?? 0;
   const step = steps[number - 1];
   const shown = counterexampleOf(result);
   if (!step?.hasCheckpoint || !shown || typeSlips.some(({ isCause }) => isCause)) return false;
   // The simple version has no slip, so one that fails the trap's example comes from an attempt or from another bug.
   if (step.question !== undefined && step.plannedMistakes?.length && shown.failure.path?.slip) return false;
-  if (diagnoses.length > 0 && !hasPlannedMistake(result)) return false;
+  if (bestMatchOf(result) !== undefined && !hasPlannedMistake(result)) return false;
   const introduced = step.functions.filter((name) => firstStepOf(name, steps) === number);
   const hasStub = tests.some(({ failure }) => introduced.includes(failure?.unwritten ?? ''));
   if (!extendsFunction(number, steps) || (introduced.length > 0 && !hasStub)) return false;
   return shown.verdict === 'fail' && (step.question === undefined || shown.name === step.example);
 }
 
-/** Whether the most likely mistake is one that the lesson leaves in the code until the current step. */
+/** Returns the id of the mistake that fits best. Even an unconfirmed one is evidence of which step has the bug. */
+export function bestMatchOf({ diagnoses, unconfirmedMistakes }: TaskResult): string | undefined {
+  return (diagnoses?.[0] ?? unconfirmedMistakes?.[0])?.mistake;
+}
+
+/** Whether the mistake that fits best is one that the lesson leaves in the code until the current step. */
 export function hasPlannedMistake(result: TaskResult): boolean {
   const planned = openStepOf(result)?.plannedMistakes ?? [];
-  return planned.includes(result.diagnoses?.[0]?.mistake ?? '');
+  return planned.includes(bestMatchOf(result) ?? '');
 }
 
 /** Whether the current step is a trap whose simple version can be recognized by its behaviour. */

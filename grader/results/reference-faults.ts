@@ -38,7 +38,13 @@ export function failedTestsOf({ problem, tests }: TaskResult): readonly string[]
 export function withoutFaultyVerdicts(result: TaskResult, faults: readonly ReferenceFault[]): TaskResult {
   const own = faults.filter(({ task }) => task === result.task);
   if (own.length === 0) return result;
-  const { cause: _cause, counterexample: _counterexample, diagnoses: _diagnoses, ...undiagnosed } = result;
+  const {
+    cause: _cause,
+    counterexample: _counterexample,
+    diagnoses: _diagnoses,
+    unconfirmedMistakes: _unconfirmed,
+    ...undiagnosed
+  } = result;
   const tests = result.tests.map((test): TestResult => {
     if (!hasFailed(test) || !own.some((fault) => fault.test === null || fault.test === test.name)) return test;
     const summary = 'The reference solution doesn’t pass this test either.';

@@ -4,6 +4,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
 import glob from 'fast-glob';
 import type { CodeChange } from './code-change.ts';
+import type { MutantOutcomes } from '../results/mutant-outcome.ts';
 import type { Puzzle } from './puzzle.ts';
 
 // A hand-out's archive decides which tasks exist, because unpacking an update removes no folder.
@@ -28,6 +29,8 @@ export interface WorkbookArchive {
   readonly puzzles?: readonly Puzzle[];
   /** Absent in archives from earlier versions. */
   readonly codeChanges?: readonly CodeChange[];
+  /** By task id. Absent in archives from earlier versions. */
+  readonly mutantOutcomes?: Readonly<Record<string, MutantOutcomes>>;
   /** Set if the course has left the walkthroughs out of the lessons. */
   readonly omitsWalkthroughs?: true;
   /** Paths of the unarchived files that were distributed alongside the archive. */

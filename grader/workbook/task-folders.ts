@@ -29,6 +29,11 @@ export function outcomesFile(id: string): string {
   return `${solutionFolder(id)}/steps/outcomes.json`;
 }
 
+/** The file that says which rows the mutants of each mistake fail. */
+export function mutantOutcomesFile(id: string): string {
+  return `${solutionFolder(id)}/mutant-outcomes.json`;
+}
+
 export function isInTaskFolder(path: string): boolean {
   return path.startsWith('tasks/task-') || path.startsWith(`tasks/${ELECTIVES}/`);
 }

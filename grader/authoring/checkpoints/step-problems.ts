@@ -7,6 +7,8 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { mayBePlannedFailure } from '../../results/planned-failure.ts';
+import { mutantOutcomesFile } from '../../workbook/task-folders.ts';
+import { shortId } from '../../workbook/task-id.ts';
 import type { GradedVariant, Variant } from '../variant.ts';
 import { outcomeProblems } from './record-outcomes.ts';
 
@@ -71,6 +73,10 @@ export function ownStepProblems(name: string, { variant, result, reported }: Gra
       `${name} belongs to step ${step}, but its report shows ${shown ? `“${shown.name}” of step ${shown.step}` : 'only a stub'}.`,
     ];
   if (!planted || !reported || isEarly || !(isInCheckpoint || design === 'reference')) return [];
+  if (reported.unconfirmedMistakes?.some(({ mistake }) => mistake === planted.mistake))
+    return [
+      `${name} doesn't fail as ${mutantOutcomesFile(result.task)} says, so a learner's report doesn't name it. If you have changed a test or a mutant, run \`grade dev outcomes ${shortId(result.task)} --mutants\`.`,
+    ];
   const [first] = reported.diagnoses ?? [];
   return first?.mistake === planted.mistake && screenOf(reported).includes('Most likely: ')
     ? []

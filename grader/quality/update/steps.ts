@@ -23,6 +23,11 @@ const PLAN: readonly (Step | SnapshotStep)[] = [
     subject: 'the checkpoints’ outcomes',
     run: (root) => runNode(root, [GRADE, 'dev', 'outcomes']),
   },
+  {
+    name: 'mutants',
+    subject: 'the mutants’ outcomes',
+    run: (root) => runNode(root, [GRADE, 'dev', 'outcomes', '--mutants']),
+  },
   { name: 'puzzles', subject: 'missing and invalid solutions of puzzles', run: updatePuzzles },
   { name: 'quiz', subject: 'the quiz’s code changes and runs', accepts: (path) => isIn('code-changes', path) },
   { name: 'figures', subject: 'the lessons’ figures and run files', accepts: (path) => isIn('lessons', path) },

@@ -241,3 +241,15 @@ test('a type error gets all three hints only if it is the cause', () => {
   });
   expect(hintsForTypeError({ ...twoFailures, typeSlips: [error] })).toBeUndefined();
 });
+
+test('the second hint lists unconfirmed mistakes as things to check, and none is called likely', () => {
+  const unconfirmedMistakes = ['the vote is lost', 'the term is old'].map((title) => ({
+    mistake: 'X',
+    title,
+    signs: [],
+  }));
+  const sequence = hintsFor({}, { diagnoses: [], unconfirmedMistakes });
+  expect(sequence.hints[1]).toMatch(/\nCommon mistakes to check for.*: the vote is lost; the term is old\.$/);
+  expect(JSON.stringify(sequence)).not.toMatch(/likely/i);
+  expect(hintsFor({}).hints[1]).not.toContain('Common mistakes');
+});

@@ -98,13 +98,24 @@ export function hintsForCounterexample(
   const separate = describeOtherMistakes(others, result);
   return {
     id: identifyFailure(test, result.cause),
-    hints: [questionFor(test), describePlace(test, result, pointers), last],
+    hints: [
+      questionFor(test),
+      [describePlace(test, result, pointers), ...describeUnconfirmed(result)].join('\n'),
+      last,
+    ],
     secondTitle: failure.place ? 'the place' : 'where to look',
     lastTitle,
     afterLastHint: separate,
-    above: [`No catalogued mistake matches the failure in “${titleOf(test)}”.`],
+    above: [
+      `No catalogued mistake ${result.unconfirmedMistakes ? 'is confirmed by' : 'matches'} the failure in “${titleOf(test)}”.`,
+    ],
     below: separate,
   };
+}
+
+function describeUnconfirmed({ unconfirmedMistakes = [] }: TaskResult): readonly string[] {
+  const titles = unconfirmedMistakes.map(({ title }) => title).join('; ');
+  return titles === '' ? [] : [`Common mistakes to check for, which your code may not have: ${titles}.`];
 }
 
 /** Lists the mistakes that also fit the counterexample, and then those that only other tests show. */

@@ -1,0 +1,37 @@
+import { behavesAsCheckpoint, hasOutcomes } from '../results/checkpoint-outcome.ts';
+import type { FailedTestResult } from '../results/counterexample.ts';
+import type { Diagnosis, TaskResult } from '../results/model.ts';
+import { failsAsMutant } from '../results/mutant-outcome.ts';
+import type { LoadedMistake } from './load-mistakes.ts';
+
+type RecordedMistake = Pick<LoadedMistake, 'id' | 'outcomes'>;
+
+/**
+ * Divides the mistakes that signals suggest into confirmed and unconfirmed ones. Many signals only say that some row or
+ * test failed, which other bugs cause too. So the file must also fail as one of the mistake's mutants does.
+ */
+export function confirmMistakes(
+  suggested: readonly Diagnosis[],
+  result: TaskResult,
+  counterexample: FailedTestResult,
+  mistakes: readonly RecordedMistake[],
+): Pick<TaskResult, 'diagnoses' | 'unconfirmedMistakes'> {
+  const isConfirmed = ({ mistake }: Diagnosis): boolean => {
+    const outcomes = mistakes.find(({ id }) => id === mistake)?.outcomes;
+    // A course's own mistakes and tests have no records, so their signals decide.
+    if (!outcomes || counterexample.added) return true;
+    return (
+      isLeftByCheckpoint(mistake, result, counterexample) ||
+      outcomes.some((outcome) => failsAsMutant(result, counterexample, outcome))
+    );
+  };
+  const diagnoses = suggested.filter(isConfirmed);
+  const unconfirmedMistakes = suggested.filter((one) => !diagnoses.includes(one));
+  return { diagnoses, ...(unconfirmedMistakes.length > 0 && { unconfirmedMistakes }) };
+}
+
+/** The previous step's checkpoint has this step's planned mistakes, so it serves as one more mutant of them. */
+function isLeftByCheckpoint(mistake: string, result: TaskResult, { step = 0 }: FailedTestResult): boolean {
+  const isPlanned = result.steps?.[step - 1]?.plannedMistakes?.includes(mistake) ?? false;
+  return isPlanned && (!hasOutcomes(result, step) || behavesAsCheckpoint(result, step));
+}
