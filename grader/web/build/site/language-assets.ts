@@ -53,7 +53,8 @@ async function mistakeAssets(source: SiteSource): Promise<SiteFiles> {
 /** Returns a module that exports these mistakes as `mistakes`. */
 async function bundleMistakes(source: SiteSource, mistakes: readonly LoadedMistake[]): Promise<string> {
   const entries = mistakes.map(
-    ({ task, file }, i) => `{ ...renameDeprecatedFields(m${i}), ...${JSON.stringify({ task, file })} }`,
+    ({ task, file, outcomes }, i) =>
+      `{ ...renameDeprecatedFields(m${i}), ...${JSON.stringify({ task, file, outcomes })} }`,
   );
   const contents = [
     `import { renameDeprecatedFields } from ${JSON.stringify(join(source.root, 'grader/diagnosis/mistake.ts'))};`,
