@@ -61,6 +61,19 @@ test('the rows of its step decide about a failing run', () => {
   expect(isNamed(confirm(resultOf([table('first'), table('second'), run], 'run'), 'A', [mutant]))).toBe(false);
 });
 
+test('a trace signal confirms a mistake for a failing run, but not for a row', () => {
+  const suggested = [{ mistake: 'A', title: '', signs: [{ kind: 'trace' as const, says: '' }] }];
+  const counts = [run, table('first', 'a=2')].map((shown) => {
+    const result = resultOf([shown], shown.name);
+    const counterexample = counterexampleOf(result);
+    return (
+      counterexample &&
+      confirmMistakes(suggested, result, counterexample, [{ id: 'A', outcomes: [] }]).diagnoses?.length
+    );
+  });
+  expect(counts).toEqual([1, 0]);
+});
+
 test('an early report waits for the tests that the mutant fails', () => {
   const result = resultOf([table('first', 'a=1', 'b=1'), { ...table('second'), verdict: 'not-run' }]);
   expect(isNamed(confirm({ ...result, isPartial: true }, 'A', [mutant]))).toBe(false);

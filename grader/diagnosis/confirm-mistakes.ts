@@ -16,10 +16,12 @@ export function confirmMistakes(
   counterexample: FailedTestResult,
   mistakes: readonly RecordedMistake[],
 ): Pick<TaskResult, 'diagnoses' | 'unconfirmedMistakes'> {
-  const isConfirmed = ({ mistake }: Diagnosis): boolean => {
+  const isConfirmed = ({ mistake, signs }: Diagnosis): boolean => {
     const outcomes = mistakes.find(({ id }) => id === mistake)?.outcomes;
     // A course's own mistakes and tests have no records, so their signals decide.
     if (!outcomes || counterexample.added) return true;
+    // A trace signal has observed the mistake itself, and some forms of it fail no row.
+    if (!counterexample.failure.rows && signs.some(({ kind }) => kind === 'trace')) return true;
     return (
       isLeftByCheckpoint(mistake, result, counterexample) ||
       outcomes.some((outcome) => failsAsMutant(result, counterexample, outcome))
