@@ -1,0 +1,52 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { buildArchive } from '../authoring/build-archive.ts';
+import { gradeIn } from '../cli/testing/grade-in.ts';
+import { copyTask } from '../testing/copy-task.ts';
+import { emptyWorkbook, type FixtureWorkbook } from '../testing/workbook.ts';
+import { ARCHIVE_PATH, packArchive } from '../workbook/archive.ts';
+import { discover } from '../workbook/discover.ts';
+import { loadMutantOutcomes } from '../workbook/mutant-outcomes.ts';
+import { mutantOutcomesFile } from '../workbook/task-folders.ts';
+
+const TASK = 'task-01-log-replication';
+const TITLE = 'prevLogIndex and prevLogTerm describe the wrong entry';
+
+function createWorkbook(): FixtureWorkbook {
+  const book = emptyWorkbook();
+  copyTask(book, TASK, /^starts each|^names the entry/);
+  return book;
+}
+
+/** Grades the reference with one edit, and returns the screen and all hints. */
+async function feedbackOn(book: FixtureWorkbook, find: string, replace: string): Promise<string> {
+  const { grade } = gradeIn(book);
+  const reference = readFileSync(join(book.root, 'solutions', TASK, 'log-replication.ts'), 'utf8');
+  book.write(`tasks/${TASK}/log-replication.ts`, reference.replace(find, replace));
+  return `${(await grade('1')).out} ${(await grade('hint', '1', '--all')).out}`.replaceAll(/\s+/g, ' ');
+}
+
+test('tells a mistake from another bug that fails the same test, unless the record is damaged', async () => {
+  const book = createWorkbook();
+  const sendsTooLittle = ['entriesFrom(state, nextIndex)', 'entriesFrom(state, nextIndex).slice(1)'] as const;
+  expect(await feedbackOn(book, 'prevLogIndex = nextIndex - 1', 'prevLogIndex = nextIndex')).toContain(
+    `Most likely: ${TITLE}`,
+  );
+  const other = await feedbackOn(book, ...sendsTooLittle);
+  expect(other).not.toContain('Most likely');
+  expect(other).toContain(`which your code may not have: ${TITLE}`);
+  book.write(mutantOutcomesFile(TASK), '{ "L1-WRONG-PREV": [null] }');
+  expect(await feedbackOn(book, ...sendsTooLittle)).toContain(`Most likely: ${TITLE}`);
+});
+
+test('a hand-out’s archive carries the record', async () => {
+  const book = createWorkbook();
+  const recorded = loadMutantOutcomes(book.root, TASK);
+  const { tasks } = await discover(book.root);
+  const archive = await buildArchive(book.root, tasks, { solutions: false, publicOnly: false });
+  writeFileSync(join(book.root, ARCHIVE_PATH), packArchive({ ...archive, open: [] }));
+  rmSync(join(book.root, mutantOutcomesFile(TASK)));
+  expect(recorded).toHaveProperty('L1-WRONG-PREV');
+  expect(loadMutantOutcomes(book.root, TASK)).toEqual(recorded);
+});
