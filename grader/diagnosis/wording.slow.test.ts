@@ -68,13 +68,13 @@ test('every kind that a shipped mistake selects occurs in its suites or in the g
   expect(unknown).toEqual([]);
 });
 
-function reword(run: RunResult): RunResult {
+function reword(run: RunResult, title?: string): RunResult {
   const text = { got: 'reworded', expected: 'reworded' };
   const tasks = run.tasks.map((task) => ({
     ...task,
     tests: task.tests.map(({ failure, ...result }) => {
       if (!failure) return result;
-      const rows = failure.rows?.map((row) => ({ ...row, ...text, name: 'reworded' }));
+      const rows = failure.rows?.map((row) => ({ ...row, ...text, name: title ?? row.name }));
       return {
         ...result,
         failure: { ...failure, ...text, summary: 'reworded', during: 'reworded', ...(rows && { rows }) },
@@ -92,7 +92,7 @@ async function firstMutantOf(id: string): Promise<Variant> {
   return { name: id, task, code: mutated.code };
 }
 
-test('diagnoses are unchanged when row titles and messages are reworded', { timeout: 240_000 }, async () => {
+test('diagnoses depend on no message, and signals on no row title', { timeout: 240_000 }, async () => {
   const ids = ['L1-MATCH-AT-REPLY', 'L3-HALF', 'L4-THROW', 'L5-LONGER-WINS', 'L19-ROUNDING', 'L20-TRUST-VR'];
   const tests = (await discover(root)).tasks.flatMap(({ manifest }) => manifest.tests);
   const { result, cleanUp } = await runVariants(root, await Promise.all(ids.map(firstMutantOf)), {
@@ -105,4 +105,8 @@ test('diagnoses are unchanged when row titles and messages are reworded', { time
   const reworded = (await diagnose(reword(result), options)).tasks.map(({ diagnoses }) => diagnoses);
   expect(original.map((diagnoses) => diagnoses?.[0]?.mistake)).toEqual(ids);
   expect(reworded).toEqual(original);
+  // The mutants' outcomes identify rows by their titles, and are recorded again after a change. No signal may need that.
+  const unrecorded = shipped.map(({ outcomes: _outcomes, ...mistake }) => mistake);
+  const retitled = await diagnose(reword(result, 'reworded'), { ...options, mistakes: unrecorded });
+  expect(retitled.tasks.map(({ diagnoses }) => diagnoses)).toEqual(original);
 });
