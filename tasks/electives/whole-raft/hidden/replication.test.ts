@@ -3,7 +3,7 @@ import { sizedRuns } from '#harness/unstable';
 import type { NodeId } from '#tasks/electives/whole-raft';
 import { ELECTION_MS, type Driver, type Steps } from './driver.ts';
 import { conflictAfterSharedEntries, conflictTwoTermsAgo, figure8Singly } from './early-commits.ts';
-import { ANSWER_MS, CONTACT_MS, fastCluster } from './gate.ts';
+import { ANSWER_MS, CONTACT_MS, fastCluster, Gate } from './gate.ts';
 import { requestOfEarlierTerm } from './late-votes.ts';
 import { changingMajorities } from './majorities.ts';
 import { partialMatch } from './partial-match.ts';
@@ -449,12 +449,53 @@ const idleWithDuplicates = scripted(
   },
 );
 
+/** Pauses one leader after another, until the group has a leader in `term` or later. Returns that leader. */
+function* reachTerm(d: Driver, group: readonly NodeId[], term: number): Steps<NodeId> {
+  let leader = yield* d.requireStableLeader(group);
+  while (d.status(leader).term < term) {
+    const paused = leader;
+    yield* d.inject('pause', [paused]);
+    yield* d.requireLeader(group.filter((server) => server !== paused));
+    yield* d.inject('resume', [paused]);
+    leader = yield* d.requireStableLeader(group);
+  }
+  return leader;
+}
+
+/** As text, "2" to "9" come after "10". */
+const termWithTwoDigits = scripted(
+  'entries from a leader of a one-digit term arrive after term 10 has committed others',
+  { ...fastCluster, servers: 5 },
+  function* (d) {
+    const gate = new Gate();
+    const old = yield* reachTerm(d, d.servers, 2);
+    yield* d.requireCommit(d.servers, 0);
+    yield* d.requireCaughtUp();
+    const group = d.except(old);
+    yield* gate.admit((from, to) => from !== old && to !== old);
+    yield* d.submit(old, 2);
+    yield wait(CONTACT_MS);
+    yield* d.inject('pause', [old]);
+    const late = yield* gate.take(old, group);
+    yield* reachTerm(d, group, 10);
+    yield* d.requireCommit(group, 1);
+    yield* d.requireCaughtUp(group);
+    yield* gate.deliver(late);
+    // Only the old leader has yet to apply the entries that the late ones may have replaced.
+    yield* gate.admit(() => true);
+    yield* d.inject('resume', [old]);
+    yield* d.requireCommit(d.servers, 2);
+    yield* d.requireCaughtUp();
+  },
+);
+
 test('is not misled by late and duplicated messages', async () => {
   await runAll(2, lateRequests, lateReplies);
   await runAll(1, repliesOfEarlierTerm, duplicatedReplies, lateRejections, overwrittenAcknowledgements('late'));
   await runAll(1, overwrittenAcknowledgements('prompt'));
   await runAll(1, idleWithDuplicates);
   await runAll(2, outdatedProgress, requestOfEarlierTerm);
+  await runAll(1, termWithTwoDigits);
 });
 
 test('applies the same entries everywhere under partitions and lost messages', async () => {
