@@ -56,7 +56,9 @@ class HookInserter {
   }
 
   visit(node: AnyNode, ancestors: readonly AnyNode[], name: string): void {
-    if (!this.#positions.positionOf(node)) return;
+    // The source map has no position for the `if` of an `else if`.
+    const start = node.type === 'IfStatement' && followsElse(node, ancestors) ? node.test : node;
+    if (!this.#positions.positionOf(start)) return;
     this.#place = {
       function: name,
       ...(!node.type.includes('Function') && isInForEach(ancestors) && { isInForEach: true }),
@@ -68,7 +70,10 @@ class HookInserter {
       case 'ArrowFunctionExpression':
         return this.#hookFunction(node);
       case 'IfStatement':
-        return this.#hookExpression(node, node.test, { kind: 'condition', branches: branchesOfIf(node, ancestors) });
+        return this.#hookExpression(start, node.test, {
+          kind: 'condition',
+          branches: branchesOfIf(node, ancestors),
+        });
       case 'WhileStatement':
       case 'ForStatement':
         return this.#hookExpression(node, node.test, {
@@ -298,6 +303,11 @@ function splicedCounter(call: AnyNode, loop: AnyNode | undefined): string | unde
     if (node.type === 'AssignmentExpression') targets.push(node.left);
   });
   return isCounter(call.arguments[0]) && !targets.some(isCounter) ? counter.name : undefined;
+}
+
+function followsElse(node: AnyNode, ancestors: readonly AnyNode[]): boolean {
+  const parent = ancestors.at(-2);
+  return parent?.type === 'IfStatement' && parent.alternate === node;
 }
 
 function isInForEach(ancestors: readonly AnyNode[]): boolean {
