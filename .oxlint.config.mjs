@@ -86,6 +86,9 @@ const harnessModules = {
   localize: ['kernel', 'node', 'cluster', 'protocol', 'trace', 'transcript', 'diagram'],
 };
 
+/** The folders of `harness/localize`, lowest first. The files beside them hold shared types, or combine the folders. */
+const localizeFolders = ['events', 'cause', 'path', 'chain', 'slips', 'place'];
+
 /** The folders of `grader`, lowest layer first. A folder may import only from the layers before its own. */
 const layers = [
   ['harness'],
@@ -157,11 +160,19 @@ function moduleRules([module, allowed]) {
   const others = [...Object.keys(harnessModules), 'suite'].filter((name) => name !== module && !allowed.includes(name));
   const message = `${module} may import only ${allowed.length > 0 ? allowed.join(', ') : 'nothing of ours'}.`;
   // Another module, a file beside the modules, or what lies outside of the harness.
-  const outside = (up) => noImport(`^${up}((${others.join('|')})/|[^/]+$|\\.\\./)`, message);
+  const outside = (up) => `^${up}((${others.join('|')})/|[^/]+$|\\.\\./)`;
   const folder = `grader/harness/${module}`;
+  const subfolders = module === 'localize' ? localizeFolders.slice(0, -1) : [];
   return [
-    { files: [`${folder}/*.ts`], rules: outside('\\.\\./') },
-    { files: [`${folder}/*/*.ts`], rules: outside('\\.\\./\\.\\./') },
+    { files: [`${folder}/*.ts`], rules: noImport(outside('\\.\\./'), message) },
+    { files: [`${folder}/*/*.ts`], rules: noImport(outside('\\.\\./\\.\\./'), message) },
+    ...subfolders.map((name, i) => ({
+      files: [`${folder}/${name}/*.ts`],
+      rules: noImport(
+        `${outside('\\.\\./\\.\\./')}|^\\.\\./(${localizeFolders.slice(i + 1).join('|')})/`,
+        `${message} Of its own folders, ${name} may import only from lower ones.`,
+      ),
+    })),
   ];
 }
 

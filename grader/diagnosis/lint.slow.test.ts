@@ -7,6 +7,7 @@ import { taskViewLines } from '../report/terminal/task-lines.ts';
 import { taskView } from '../report/views/view.ts';
 import type { FoundTypeError } from '../results/model.ts';
 import { placeOf, withPlace } from '../results/place.ts';
+import { withReleasedFields } from '../results/released-fields.ts';
 import type { RunnerRequest } from '../runner/node-runner.ts';
 import { gradeCode, root } from '../testing/grade-code.ts';
 import { designsIn } from '../workbook/designs-in.ts';
@@ -27,7 +28,10 @@ function check(id: string, source: string): readonly FoundTypeError[] {
 
 /** Grades `source`, and returns the short and the detailed report. */
 async function reportsOn(id: string, source: string, request?: Partial<RunnerRequest>) {
-  const result = withPlace(withTypeErrors((await gradeCode(id, source, request)).result, check(id, source)), source);
+  const result = withReleasedFields(
+    withPlace(withTypeErrors((await gradeCode(id, source, request)).result, check(id, source))),
+    source,
+  );
   const [view, options] = [taskView(result, root), { root, width: 400, paint: plain }];
   return { result, screen: screenLines(view, options).join('\n'), details: taskViewLines(view, options).join('\n') };
 }

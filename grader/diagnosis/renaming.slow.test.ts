@@ -90,6 +90,7 @@ async function diagnosisOf(task: string, step: number, code: string) {
     slip: slip && [slip.kind, slip.line],
     // Longer names may leave room for only the marked line of a statement that spans several.
     lines: listedLines(failure).map((one) => (spansLine(one, marked) ? marked : one.line)),
+    linesRun: failure?.linesRun,
   };
 }
 
@@ -104,7 +105,8 @@ test.for(DRAFTS)('other names change no diagnosis of %s, %s', async ([draft, , s
   const source = readFileSync(join(root, 'grader/quality/gallery/drafts', `${draft}.ts.txt`), 'utf8');
   const task = draft.slice(0, draft.indexOf('/'));
   const original = await diagnosisOf(task, step, source);
-  expect(original.lines).not.toEqual([]);
+  // A run without a place lists no code.
+  expect(original.place ? original.lines : original.linesRun).toContainEqual(expect.any(Number));
   for (const naming of [meaningless, misleading]) {
     const renamed = renameLocals(source, naming);
     expect(renamed).not.toBe(source);

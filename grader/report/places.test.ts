@@ -63,18 +63,21 @@ describe.for<[string, Place | undefined, marked: number[], opened: number[]]>([
 
   test('the annotations and “Next” point at the proven line, or else at the start of the proven function', () => {
     expect(annotatedLines(result)).toEqual(opened);
-    expect(nextView(result, root)?.sentence).toBe(`Next: open ${['a.ts', ...opened].join(':')}.`);
+    const named = place && place.kind !== 'line' ? 'first in ' : '';
+    expect(nextView(result, root)?.sentence).toBe(`Next: open ${named}${['a.ts', ...opened].join(':')}.`);
   });
 });
 
-test('a call that reads another function’s data shares the blame, unless it also fails alone', () => {
-  const earlier = { functions: ['second'], isEarlierCall: true as const, lines: lines.slice(0, 1) };
-  const failure = { path: { ...path, excerpt: [...path.excerpt, earlier], chain }, place: call };
-  const shared = screenOf(resultWith({ ...failure, cause: { function: 'first' } }));
-  expect(shared.match(/It goes wrong.*/g)).toEqual(['It goes wrong in first, or in second, whose data it reads.']);
-  expect(screenOf(resultWith({ ...failure, cause: { function: 'first', isAlone: true } }))).not.toContain(
-    'or in second',
-  );
+test.for<[string, Place]>([
+  ['reads what earlier calls left', { ...call, readsEarlierData: true }],
+  ['throws', { ...slip, proof: 'throw' }],
+  ['loops', { ...slip, proof: 'endless-loop' }],
+])('a call that %s is only where the failure shows', async ([, place]) => {
+  for (const text of await reportsOf(resultWith({ path: { ...path, chain }, place }))) {
+    expect(text).toContain('It shows in first');
+    expect(text).not.toContain('goes wrong');
+    expect(markedIn(text)).toEqual([]);
+  }
 });
 
 describe('a stored result of an earlier release', () => {

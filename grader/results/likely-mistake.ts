@@ -1,4 +1,4 @@
-import type { Slip } from '../harness/localize/slips/slip.ts';
+import { isSlipKind, type Slip } from '../harness/localize/slips/slip.ts';
 import { counterexampleOf } from './counterexample.ts';
 import type { TaskResult } from './model.ts';
 import { hasPlannedMistake } from './planned-failure.ts';
@@ -6,7 +6,8 @@ import { hasPlannedMistake } from './planned-failure.ts';
 /** Returns the slip that explains the counterexample, unless a type error or the lesson's plan already does. */
 export function explainingSlipOf(result: TaskResult): Slip | undefined {
   if (hasTypeErrorAsCause(result) || (result.isPlannedFailure && hasPlannedMistake(result))) return undefined;
-  return counterexampleOf(result)?.failure.path?.slip;
+  const slip = counterexampleOf(result)?.failure.path?.slip;
+  return slip && isSlipKind(slip.kind) ? slip : undefined;
 }
 
 /** Returns the catalogue's id, or the slip's kind, of the mistake that the report calls most likely. */

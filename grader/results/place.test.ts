@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Failure, Place } from '../harness/suite/outcome.ts';
 import type { TaskResult, TestResult } from './model.ts';
 import { lineToOpen, placeOf, withPlace } from './place.ts';
+import { withReleasedFields } from './released-fields.ts';
 
 const SOURCE = 'const index = 7;\r\nconst entry = log[index];\r\nreturn entry.term;\r\n';
 const location = { file: '/book/tasks/log.ts', line: 3, column: 14 };
@@ -13,7 +14,7 @@ function placed(details: Partial<Failure>, rest: Partial<TaskResult> = {}, verdi
   const failure = { summary: '', ...details };
   const tests = [{ name: 'a', suite: 'unit', source: '', points: 1, runs: 0, events: 0, verdict, failure }];
   const result = { task: 'task-01-log', title: '', file: 'tasks/log.ts', tests, points: 0, maxPoints: 1, ...rest };
-  return withPlace(result, SOURCE);
+  return withReleasedFields(withPlace(result), SOURCE);
 }
 
 function listing(line: number): NonNullable<Failure['path']> {
@@ -27,11 +28,11 @@ test.for<[string, Partial<Failure>, TestResult['verdict'], Place['proof']]>([
   ['threw', thrown, 'learner-error', 'throw'],
   ['changed a frozen message', { finding: 'G-ALIAS', location }, 'fail', 'throw'],
   ['was running at a timeout', { location }, 'timeout', 'timeout'],
-])('the line that %s is the place, also in the released fields', ([, failure, verdict, proof]) => {
-  const result = placed(failure, { cause }, verdict);
+])('the line that %s is the place if there is no other, also in the released fields', ([, failure, verdict, proof]) => {
+  const result = placed(failure, {}, verdict);
   expect(placeOf(result)).toEqual({ kind: 'line', proof, line: 3 });
   expect(frameOf(result)).toMatchObject({ marks: [{ line: 3 }], source: [{ line: 3, text: 'return entry.term;' }] });
-  expect(result.cause?.lines).toEqual([3]);
+  expect(placed(failure, { cause }, verdict).cause?.lines).toEqual([3]);
   expect(lineToOpen(result)).toBe(3);
 });
 
@@ -52,17 +53,16 @@ test('a cause without a recording proves only its function', () => {
   expect(lineToOpen(result)).toBe(1);
 });
 
-test('a proven call gets the line that threw only if it ran that line', () => {
-  expect(placeOf(placed({ ...thrown, place: call, path: listing(3) }))).toEqual({
-    ...call,
-    kind: 'line',
-    proof: 'throw',
-    line: 3,
-  });
-  const elsewhere = placed({ ...thrown, place: call, path: listing(9) });
-  expect(placeOf(elsewhere)).toEqual(call);
-  expect(lineToOpen(elsewhere)).toBe(8);
-  expect(frameOf(elsewhere)?.marks).toMatchObject([{ line: 3 }]);
+test.each([3, 9])('a proven call stays the place if a line throws, whatever is listed: line %i', (line) => {
+  const result = placed({ ...thrown, place: call, path: listing(line) });
+  expect(placeOf(result)).toEqual(call);
+  expect(lineToOpen(result)).toBe(line - 1);
+  expect(frameOf(result)?.marks).toMatchObject([{ line: 3 }]);
+});
+
+test('the function of an endless loop is its released cause', () => {
+  const place: Place = { kind: 'line', proof: 'endless-loop', function: 'termAt', line: 3 };
+  expect(placed({ place, path: listing(3) }).cause).toEqual({ function: 'termAt', line: 2, lines: [3] });
 });
 
 test('a tried slip or a type error that is the cause takes precedence over the line that threw', () => {

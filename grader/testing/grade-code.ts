@@ -54,7 +54,7 @@ export async function gradeCode(
   return { result, failure: counterexampleOf(result)?.failure };
 }
 
-/** Returns the lines of a failure's listing and chain. */
+/** Returns the lines of a failure's listings. */
 export function listedLines(failure: Failure | undefined): readonly PathLine[] {
   return failure?.path?.excerpt.flatMap(({ lines }) => lines) ?? [];
 }

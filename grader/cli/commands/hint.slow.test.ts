@@ -94,8 +94,8 @@ test('gives no hint before grading or after a pass', async () => {
   `);
   await grade('1');
   expect(await hint('1')).toMatchInlineSnapshot(`
-    "task-01 passed when it was graded last: there is nothing to hint at. npx grade
-    shows what comes next.
+    "task-01 passed when it was graded last: there is nothing to hint at.
+    npx grade shows what comes next.
     "
   `);
   expect(await hint()).toBe(await hint('1'));
@@ -154,7 +154,7 @@ test('--all shows every hint without advancing the hint level', async () => {
       1. What about X-ONE?
 
       2. The rule of X-ONE.
-      No trial shows where it goes wrong. Check each line that ran:
+      Check each line that ran:
       npx grade task-02 --details
 
       3. Fix X-ONE.
@@ -184,7 +184,7 @@ test("shows the failure's details when no known mistake matches", async () => {
       1. S3 lacks \\u{1b}[2Jentry 2. In which event does your code first go against
       that?
 
-      2. No trial shows where it goes wrong. Check each line that ran:
+      2. Check each line that ran:
       npx grade task-02 --details
 
       3. Work through this case on paper, following the lesson:

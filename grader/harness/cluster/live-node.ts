@@ -43,7 +43,7 @@ import { setActiveTrialCalls, TrialCalls } from './trial.ts';
 interface PendingRpc {
   readonly resolve: (reply: unknown) => void;
   readonly reject: (error: Error) => void;
-  readonly onTimeout: (() => void) | undefined;
+  readonly onTimeout: ((error: Error) => void) | undefined;
   readonly to: NodeId;
   readonly type: string;
   readonly timeoutMs: Milliseconds;
@@ -207,8 +207,9 @@ export class LiveNode implements HostedNode {
     this.#rpcs.delete(settlement.id);
     if (!rpc) return;
     if (settlement.kind === 'reply') return rpc.resolve(settlement.reply);
-    rpc.onTimeout?.();
-    rpc.reject(new RpcTimeout(rpc.to, rpc.type, rpc.timeoutMs));
+    const error = new RpcTimeout(rpc.to, rpc.type, rpc.timeoutMs);
+    rpc.onTimeout?.(error);
+    rpc.reject(error);
   }
 
   #handle(event: NodeEvent, request: RequestId | undefined): void {

@@ -13,7 +13,7 @@ export interface StepObserver {
   /** Called if `ctx.reply` has no request to answer. */
   onLostReply?(): void;
   /** Called when `ctx.rpc` or `ctx.execute` starts. Returns a callback to run if that call fails. */
-  onAsyncCall?(): () => void;
+  onAsyncCall?(): (error: unknown) => void;
 }
 
 /** Set only while an instrumented submission runs. */

@@ -5,7 +5,8 @@ import type { StoredNames } from '../diagram/value-names.ts';
 import type { Json } from '../kernel/codec.ts';
 import type { WrongFact } from '../trace/wrong-fact.ts';
 import type { CondensedEvent } from '../transcript/condense-trace.ts';
-import type { FailurePath } from './path/call-path.ts';
+import type { CallPath, ChainFacts } from './path/call-path.ts';
+import type { Slip } from './slips/slip.ts';
 
 /** The fields of a test's `Failure` that fault localization reads. */
 export interface FailureFacts extends LineFindings {
@@ -53,6 +54,29 @@ export interface LineFindings {
   readonly location?: SourceLocation;
 }
 
+/** What the submission did in a failure. All values are text for display. */
+export interface FailurePath {
+  /**
+   * The listings: one pass through the place's function, and through up to two of its helpers. An example without a
+   * place lists the call whose check failed, and a run without one lists nothing.
+   */
+  readonly excerpt: readonly CallPath[];
+  /** The slip that explains the failure, if there is one. The listing has its line. */
+  readonly slip?: Slip;
+  /** The whole paths of an example's last calls, or of a story's events. */
+  readonly calls: readonly CallPath[];
+  /** The whole paths of some other calls or events, from which those have their values. */
+  readonly origins?: readonly CallPath[];
+  /** The whole path that `grade replay --event` asked for. */
+  readonly requested?: CallPath;
+  /** The exported functions that were never called. */
+  readonly uncalled: readonly string[];
+  /** The names of the fields that the executed statements mention or change. */
+  readonly usedFields: readonly string[];
+  /** Absent if the wrong fact was not followed, as for hidden state. */
+  readonly chain?: ChainFacts;
+}
+
 /** Where the submission goes wrong, and how that is known. */
 export interface Place {
   /** How much is proven: a line, a call, or only that some call of a function goes wrong. */
@@ -65,9 +89,11 @@ export interface Place {
   /** The call's node in a run, and the number of its event or of the example's call. A `function` has its listed call's. */
   readonly node?: string;
   readonly number?: number;
+  /** Set if the call reads data that earlier calls left in the learner's own shape, so the fault may lie in one of those. */
+  readonly readsEarlierData?: true;
 }
 
-/** After a `timeout`, it is only known that the line was running. */
+/** Only a `slip` proves its line faulty. With the others, the failure shows there. */
 type LineProof = 'throw' | 'endless-loop' | 'timeout' | 'slip' | 'type-error';
 
 /** `trial`: see `Cause`. `only-call`: no other code ran. `hidden-state`: no other function changes data outside the state. */
@@ -85,7 +111,6 @@ export type Story = Pick<LineFindings, 'keyEvents' | 'decidingEvent' | 'premises
 
 /** The line of the submission that threw or never ended. Results of earlier releases also mark other suspects. */
 export interface CodeFrame {
-  /** One to three lines, most likely first. */
   readonly marks: readonly MarkedLine[];
   /** The first of the submission's functions that ran during the faulty call or event. */
   readonly entry?: string;

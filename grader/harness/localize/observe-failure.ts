@@ -1,15 +1,15 @@
 import { isEndlessLoop, type SourceLocation } from '../cluster/code-error.ts';
 import type { FailedTest } from './case-log.ts';
-import { confirmCause } from './cause/confirm-cause.ts';
 import { findMissingAction } from './cause/find-missing-action.ts';
 import { storyOf } from './events/key-events.ts';
 import { findFaultyEvent, spansOperation } from './faulty-event.ts';
+import { findPath, type FoundPath } from './find-path.ts';
 import type { FailureFacts, LineFindings, Story } from './findings.ts';
-import { findPath, type FoundPath } from './path/find-path.ts';
-import { findHiddenStatePath } from './path/hidden-state-path.ts';
+import { findHiddenStateCalls } from './path/hidden-state-path.ts';
 import { pathAt, RecordedCase, type RecordableSubmission } from './path/recorded-case.ts';
 import type { Recording } from './path/recording.ts';
 import type { Statement } from './path/statements.ts';
+import { confirmCause } from './place/confirm-cause.ts';
 
 const REPLY_CALL = /\breply\s*\(/;
 const ASYNC_CALL = /\b(?:execute|rpc)\s*[(<]/;
@@ -37,8 +37,8 @@ export async function observeFailure(
   const { exports, file } = submission;
   const { failure, reproduce } = test;
   if (failure.finding === 'G-HIDDEN-STATE') {
-    const path = await findHiddenStatePath(submission, reproduce);
-    return path && { path };
+    const calls = await findHiddenStateCalls(submission, reproduce);
+    return calls && { path: { excerpt: calls, calls, uncalled: [], usedFields: [] } };
   }
   const recorded = await RecordedCase.open(submission, reproduce, failure.rows !== undefined);
   if (recorded?.rerun.outcome.failure === undefined) return undefined;
@@ -46,7 +46,9 @@ export async function observeFailure(
   const storyAround = (event: number | undefined): Story => (run && event !== undefined ? storyOf(run, [event]) : {});
   const expectedEvent = (run && failure.cause?.call?.number) ?? findFaultyEvent(failure.cause, run);
   const story = storyAround(expectedEvent);
-  const found = await findPath(recorded, { ...failure, ...story }, submission, exports, stoppingLine(failure, file));
+  const linesRun = describeLinesRun(failure, recorded.rerun, submission);
+  const stop = stoppingLine({ ...failure, ...linesRun }, file);
+  const found = await findPath(recorded, { ...failure, ...story }, submission, exports, stop);
   const { path, place } = found ?? {};
   const extra = requested === undefined ? undefined : await pathAt(recorded, requested);
   // No single event of a storm or livelock is at fault.
@@ -58,23 +60,26 @@ export async function observeFailure(
     ...(marksFault && hasCauses && refineCause(failure, found ?? { recorded })),
     ...(place && { place }),
     ...(path && { path: { ...path, ...(extra && { requested: extra }) } }),
-    ...describeLinesRun(failure, recorded.rerun, submission),
+    ...linesRun,
   };
 }
 
-/** Returns the line that threw or loops, if any. Other findings, such as a promise in the state, are detected after the faulty line. */
+/** Returns the line that threw or loops, if any. Changing a frozen message throws too. Other findings, such as a promise in the state, are detected after the faulty line. */
 function stoppingLine(failure: FailureFacts, file: string): number | undefined {
-  const { location, finding } = failure;
-  return location?.file === file && (finding === undefined || isEndlessLoop(failure)) ? location.line : undefined;
+  const { location, finding, error } = failure;
+  const hasStopped = error !== undefined || finding === undefined || finding === 'G-ALIAS' || isEndlessLoop(failure);
+  return location?.file === file && hasStopped ? location.line : undefined;
 }
 
-/** Blames the function of an endless loop, or adds the missing action if no line is to blame. Keeps only what the run confirms. */
-function refineCause(failure: FailureFacts, { place, isDoubtful, recorded }: Omit<FoundPath, 'path'>): LineFindings {
-  if (isEndlessLoop(failure)) return place?.function === undefined ? {} : { cause: { function: place.function } };
+/** Adds the missing action, unless the code threw. Keeps only what the run confirms. */
+function refineCause(
+  failure: FailureFacts,
+  { isDoubtful, recorded }: Pick<FoundPath, 'isDoubtful' | 'recorded'>,
+): LineFindings {
   const { cause } = failure;
   if (!cause) return {};
   if (isDoubtful) return { cause: { ...cause, isDoubtful } };
-  const missing = place?.proof === 'throw' ? undefined : findMissingAction(failure);
+  const missing = failure.location ? undefined : findMissingAction(failure);
   const turn = recorded.turnNumbered(cause.eventNumber ?? cause.callNumber);
   const executions = recorded.rerun.executions.filter((execution) => execution.turn === turn);
   return { cause: confirmCause({ ...cause, ...(missing !== undefined && { missing }) }, executions) };
@@ -90,7 +95,9 @@ function describeLinesRun(
   const [lostReply] = lostReplies.flatMap((id) => locate(REPLY_CALL, statements[id], submission) ?? []);
   // The error of a call that fails later has no line of the submission in its stack.
   const location =
-    failure.error && !failure.location ? locate(ASYNC_CALL, statements[failedCall ?? -1], submission) : undefined;
+    failedCall && failedCall.errorName === failure.error?.name && !failure.location
+      ? locate(ASYNC_CALL, statements[failedCall.statement], submission)
+      : undefined;
   const linesRun = reached.flatMap((id) => (statements[id]?.kind === 'entry' ? [] : linesOf(statements[id])));
   return {
     linesRun: [...new Set(linesRun)].sort((a, b) => a - b),

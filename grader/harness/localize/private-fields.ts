@@ -3,6 +3,7 @@ import type { NodeId } from '../node/node.ts';
 import type { StepEvent } from '../trace/typed-events.ts';
 import { valueText } from '../protocol/value-text.ts';
 import { safeCopy } from './path/safe-copy.ts';
+import { valueAt } from './path/state-paths.ts';
 
 const FIELDS_MAX = 3;
 /** With its introduction, the list takes at most two lines of the report at 80 columns. */
@@ -46,10 +47,6 @@ function membersOf(parent: readonly string[], record: unknown): readonly Private
     const text = describeValue(value);
     return text === undefined ? membersOf(path, value) : [{ path, text: `${path.join('.')} = ${text}` }];
   });
-}
-
-function valueAt(state: unknown, path: readonly string[]): unknown {
-  return path.reduce((value, key) => (isRecord(value) ? value[key] : undefined), state);
 }
 
 /** Returns undefined if the value has no short form. */

@@ -10,7 +10,7 @@ export function createExecute(context: Context, parts: WholeParts): RaftContext[
     try {
       return parts.machine.applyCommand(machine, entry);
     } catch (error) {
-      onError?.();
+      onError?.(error);
       if (error instanceof RangeError || error instanceof TypeError)
         Reflect.set(error, 'message', `${error.message} (in ctx.execute)`);
       throw error;

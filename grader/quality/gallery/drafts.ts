@@ -8,23 +8,27 @@ export interface Draft {
   readonly name: string;
   /** The id of its task. */
   readonly task: string;
-  readonly faultyLines: readonly number[];
+  readonly bugs: readonly Bug[];
   /** A file beside the result, or the number of the lesson's step whose starting checkpoint it is. */
   readonly source: { readonly file: string } | { readonly step: number };
   readonly resultFile: string;
   readonly screenFile: string;
 }
 
-type Bugs = Readonly<Record<string, readonly { readonly lines: readonly number[] }[]>>;
+interface Bug {
+  readonly lines: readonly number[];
+}
 
-const bugs = parse(readFileSync(join(import.meta.dirname, 'bugs.yaml'), 'utf8')) as Bugs;
+type Bugs = Readonly<Record<string, readonly Bug[]>>;
 
-function draftAt(path: string, task: string, faultyLines: readonly number[]): Draft {
+const bugsByDraft = parse(readFileSync(join(import.meta.dirname, 'bugs.yaml'), 'utf8')) as Bugs;
+
+function draftAt(path: string, task: string, bugs: readonly Bug[]): Draft {
   const base = join(import.meta.dirname, path);
   return {
     name: path.replace(/^drafts\//, ''),
     task,
-    faultyLines,
+    bugs,
     source: { file: `${base}.ts.txt` },
     resultFile: `${base}.result.json`,
     screenFile: `${base}.screen.txt`,
@@ -32,16 +36,12 @@ function draftAt(path: string, task: string, faultyLines: readonly number[]): Dr
 }
 
 /** The drafts in `bugs.yaml`, on which the gallery's accuracy is measured. */
-export const labelledDrafts: readonly Draft[] = Object.entries(bugs).map(([name, list]) =>
-  draftAt(
-    `drafts/${name}`,
-    name.slice(0, name.indexOf('/')),
-    list.flatMap(({ lines }) => lines),
-  ),
+export const labelledDrafts: readonly Draft[] = Object.entries(bugsByDraft).map(([name, list]) =>
+  draftAt(`drafts/${name}`, name.slice(0, name.indexOf('/')), list),
 );
 
 /** The draft whose screen README.md quotes. */
-export const readmeDraft: Draft = draftAt('readme/waits-before-appending', 'task-08-no-op', [5]);
+export const readmeDraft: Draft = draftAt('readme/waits-before-appending', 'task-08-no-op', [{ lines: [5] }]);
 
 /** The lessons' planned failures. Every learner sees these screens. */
 export const plannedDrafts: readonly Draft[] = releasedTasks.flatMap(({ id, manifest: { steps = [] } }) =>

@@ -59,10 +59,16 @@ test.for(allDrafts.map((draft) => [draft.name, draft] as const))('%s', async ([,
   const { id, submission } = task;
   const starter = readFileSync(submission, 'utf8');
   rmSync(join(book.root, '.grade'), { recursive: true, force: true });
-  const [source = '', fixed] =
+  const [earlier, source = '', fixed] =
     'file' in draft.source
-      ? [readFileSync(draft.source.file, 'utf8')]
-      : (await checkpointSources(book.root, task)).slice(draft.source.step - 1);
+      ? [undefined, readFileSync(draft.source.file, 'utf8')]
+      : (await checkpointSources(book.root, task)).slice(draft.source.step - 2);
+  if (earlier !== undefined) {
+    // A learner arrives at a trap from the step before it, which shows that the trap's step is not attempted yet.
+    book.write(relative(book.root, submission), earlier);
+    await grade(id);
+    rmSync(join(book.root, '.grade/cache'), { recursive: true, force: true });
+  }
   book.write(relative(book.root, submission), source);
   const outputs = [];
   for (const args of [[id], ['hint', id], ['hint', id], ['hint', id]]) outputs.push(await grade(...args));

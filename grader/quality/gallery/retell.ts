@@ -1,7 +1,7 @@
 import { Judge } from '../../harness/cluster/judge.ts';
 import type { Run } from '../../harness/cluster/simulation.ts';
 import { decode, encode, type Json } from '../../harness/kernel/codec.ts';
-import { storyOf, storyOfAttack } from '../../harness/localize/events/key-events.ts';
+import { storyOf } from '../../harness/localize/events/key-events.ts';
 import { explainStall } from '../../harness/localize/explain-stall.ts';
 import { checkersNamed } from '../../harness/protocol/registry.ts';
 import type { Failure } from '../../harness/suite/outcome.ts';
@@ -10,7 +10,7 @@ import '../../protocols/index.ts';
 
 /** What is needed, beside its failure, to tell a run again. */
 export interface StoredRun {
-  /** The names of the checkers that watched it. A scripted attack has none. */
+  /** The names of the checkers that watched it. */
   readonly checkers?: readonly string[];
   readonly events: readonly Json[];
 }
@@ -21,7 +21,6 @@ export const TOLD_FIELDS = ['keyEvents', 'decidingEvent', 'premises', 'picture',
 /** Selects and words a failure's events as a grading does, but from the stored run. */
 export function retell(failure: Failure, stored: StoredRun): Failure {
   const run = restoreRun(failure, stored);
-  if (!stored.checkers) return { ...failure, ...storyOfAttack(run) };
   const stall = explainStall(run);
   const faultyEvents = [failure.faultyEvent ?? failure.place?.number ?? []].flat();
   return { ...failure, ...storyOf(run, faultyEvents), ...(stall && { stalledState: stall.lines }) };

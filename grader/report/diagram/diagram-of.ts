@@ -6,7 +6,6 @@ import { condenseTrace } from '../../harness/transcript/condense-trace.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
 import { withReliableCause } from '../../results/reliable-cause.ts';
 import type { Cause } from '../../results/model.ts';
-import { otherCandidateOf } from '../../results/place.ts';
 import { storedHeadlineOf } from '../views/headline.ts';
 import { withLine } from '../views/with-line.ts';
 import { faultMarkOf, type FaultMark } from '../views/fault-mark.ts';
@@ -95,11 +94,10 @@ function locateFault(
 function describePlace(fault: Fault, cause: Cause | undefined): string | undefined {
   const { function: name = cause?.function, node = cause?.node, line } = fault.place ?? {};
   if (name === undefined) return line === undefined ? undefined : `line ${line}`;
-  const other = otherCandidateOf(fault);
   return [
     withLine(name, line),
     ...(node === undefined ? [] : [`at ${node}`]),
-    ...(other === undefined ? [] : [`or ${other}, whose data it reads`]),
+    ...(fault.place?.readsEarlierData ? ['or an earlier call whose data it reads'] : []),
   ].join(', ');
 }
 

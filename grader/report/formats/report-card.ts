@@ -2,7 +2,7 @@ import { gradesReferences } from '../../results/grades-references.ts';
 import { namedMistakes } from '../views/slip-hints.ts';
 import { isNotWritten } from '../../results/is-not-written.ts';
 import type { Results, TaskResult, TestResult } from '../../results/model.ts';
-import { lineToOpen } from '../../results/place.ts';
+import { isFaultyPlace, lineToOpen, placeOf } from '../../results/place.ts';
 import { escapeText } from '../../support/escape.ts';
 import { failureLines } from '../terminal/failure-lines.ts';
 import { failureView } from '../views/failure-view.ts';
@@ -112,6 +112,7 @@ function summaryOf({ tasks }: Results, root: string): string {
 function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardTask {
   const { problem, cause } = task;
   const [mistake] = namedMistakes(task);
+  const place = placeOf(task);
   // A class's stored result may be older than places. Its `cause.lines` are only suspects.
   const line = lineToOpen(task) ?? cause?.line ?? null;
   const id = shortId(task.task);
@@ -129,7 +130,9 @@ function cardTask(task: TaskResult, root: string, hasOtherTasks: boolean): CardT
         }
       : cause
         ? {
-            title: escapeText(`the bug is in ${cause.function}`),
+            title: escapeText(
+              `the ${place && !isFaultyPlace(place) ? 'failure shows' : 'bug is'} in ${cause.function}`,
+            ),
             signs: escapeText(cause.did ?? ''),
             line,
           }

@@ -12,7 +12,7 @@ import { drawnTask } from './picture-view.ts';
 import { policyHash, createDiagramHelper, viewerFor } from './pictures.ts';
 import { createProseHelpers } from './prose-html.ts';
 import { TEMPLATE_OPTIONS } from './template-options.ts';
-import type { PathRow } from '../views/path-view.ts';
+import { notesOf, type PathRow } from '../views/path-view.ts';
 import { overviewOf } from '../views/overview.ts';
 import { runView } from '../views/view.ts';
 import { version } from '../../../package.json';
@@ -145,7 +145,12 @@ function markdownPage(result: Results, workbook: Workbook, root: string): Page {
       words: (markdown: string) => markdownText(escapeText(inlineText(markdown))),
       fence: fencedBlock,
       path: (rows: readonly PathRow[]) =>
-        fencedBlock(rows.map(({ gutter, indent, text, note }) => `${gutter} ${indent}${text}${note && `  ← ${note}`}`)),
+        fencedBlock(
+          rows.flatMap((row) => [
+            ...(row.divider === '' ? [] : [`… ${row.divider}:`]),
+            [`${row.gutter} ${row.indent}${row.text}`, ...notesOf(row)].join('  ← '),
+          ]),
+        ),
       timeline: (failure: FailureView) => fencedBlock(scheduleLines(failure)),
     },
     view: { ...run, tasks: run.tasks.map(drawnTask), overview: overviewOf(result.tasks, workbook, root) },

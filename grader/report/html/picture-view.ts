@@ -15,6 +15,8 @@ const COLUMNS = { counterexample: 64, failure: 96 } as const;
 export interface DrawnTask extends TaskView {
   readonly counterexample: DrawnCounterexample | null;
   readonly results: readonly DrawnTest[];
+  /** The title of the most likely mistake, or empty. */
+  readonly mistake: string;
 }
 
 export interface DrawnTest extends TestView {
@@ -64,6 +66,7 @@ export function drawnTask(view: TaskView): DrawnTask {
     ...view,
     counterexample: counterexample && drawnCounterexample(counterexample),
     results: results.map(drawnTest),
+    mistake: view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '',
   };
 }
 

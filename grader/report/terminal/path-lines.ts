@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { plural } from '../../support/plural.ts';
+import { textOfOrigin } from '../views/origin-view.ts';
 import type { PathRow, PathView } from '../views/path-view.ts';
 import { linesOf, type Block } from './blocks.ts';
 import type { Layout } from './paint.ts';
@@ -49,17 +50,18 @@ export function pathLines(path: PathView, file: string, layout: Layout): readonl
   ];
 }
 
-function rowLines(
-  { gutter, indent, text, note, isMarked, isContext }: PathRow,
-  { width, paint }: Layout,
-): readonly string[] {
-  const below = `  ${'|'.padStart(gutter.length)} ${indent}  `;
+function rowLines(row: PathRow, { width, paint }: Layout): readonly string[] {
+  const { gutter, indent, text, note, origins, divider, isMarked, isContext } = row;
+  const margin = `  ${'|'.padStart(gutter.length)} `;
+  const below = `${margin}${indent}  `;
   const plain = wrapCode(`  ${gutter} ${indent}`, text, width, `${below}  `);
   const code = isMarked ? plain.map(paint.strong) : plain;
-  if (note === '') return code;
   const beside = `  ← ${note}`;
-  if (widthOf(`${plain.at(-1)}${beside}`) <= width)
-    return [...code.slice(0, -1), `${code.at(-1)}${paint.warn(beside)}`];
-  if (isContext) return code;
-  return [...code, ...wrapAfter(`${below}└ `, note, width, `${below}  `).map(paint.warn)];
+  const isBeside = note !== '' && widthOf(`${plain.at(-1)}${beside}`) <= width;
+  const notes = [...(note === '' || isBeside || isContext ? [] : [note]), ...origins.map(textOfOrigin)];
+  return [
+    ...(divider === '' ? [] : [paint.dim(`${margin}… ${divider}:`)]),
+    ...(isBeside ? [...code.slice(0, -1), `${code.at(-1)}${paint.warn(beside)}`] : code),
+    ...notes.flatMap((one) => wrapAfter(`${below}└ `, one, width, `${below}  `)).map(paint.warn),
+  ];
 }

@@ -135,7 +135,7 @@ test('names the test of a run only if no rule says what it is about', () => {
   expect(linesOf(taskOf(failing('keeps', { ...run, keyEvents }))).join('\n')).not.toContain('Test:');
 });
 
-test('marks the line of a failure that has no recording, and escapes the source', () => {
+test('quotes the line of a failure that has no recording, and escapes the source', () => {
   const failure: Failure = {
     ...row,
     place: { kind: 'line', proof: 'throw', line: 10 },
@@ -146,7 +146,7 @@ test('marks the line of a failure that has no recording, and escapes the source'
     },
   };
   const text = linesOf(taskOf(failing('row', failure))).join('\n');
-  expect(text).toMatch(/commitment\.ts:10\):\n {2}> 10 \| return n \/ 2;.*← throws\n/);
+  expect(text).toMatch(/commitment\.ts:10\):\n {4}10 \| return n \/ 2;.*← throws\n/);
   expect(text).not.toContain('\u001B');
 });
 

@@ -1,4 +1,4 @@
-import { foldPath } from '../views/path-view.ts';
+import { foldListings } from '../views/fold-listings.ts';
 import type { TaskView, TestView } from '../views/view.ts';
 import { blankLine, linesOf, paragraphBlocks, type Block } from './blocks.ts';
 import { counterexampleBlocks } from './counterexample-lines.ts';
@@ -11,7 +11,7 @@ import type { PlannedView } from '../views/planned-view.ts';
 const COMMAND_GAP = '     ';
 /** A listing is folded until the screen has this many lines, but keeps some in any case. */
 const SCREEN_LINES_MAX = 40;
-const LISTED_LINES_MIN = { planned: 2, other: 8 } as const;
+const LISTED_LINES_MIN = { planned: 1, other: 8 } as const;
 
 /**
  * Formats a task's short report: its counterexample, the likely mistake and the commands that show more. If nothing
@@ -23,15 +23,16 @@ export function screenLines(task: TaskView, options: ReportOptions): readonly st
 
 /** The short report in blocks. In watch mode, keys replace the commands. */
 export function screenBlocks(task: TaskView, options: ReportOptions, hasKeys = false): readonly Block[] {
-  const blocks = unfoldedBlocks(task, options, hasKeys);
+  let blocks = unfoldedBlocks(task, options, hasKeys);
   const { counterexample, planned } = task;
-  const [listing, ...rest] = counterexample?.excerpt ?? [];
-  if (!counterexample || !listing || linesOf(blocks).length <= SCREEN_LINES_MAX) return blocks;
-  // Folding a single line gains nothing, because a line says so.
-  const count = listing.rows.length - (listing.foldedCount === 0 ? 2 : 1);
-  if (count < LISTED_LINES_MIN[planned ? 'planned' : 'other']) return blocks;
-  const excerpt = [foldPath(listing, count), ...rest];
-  return screenBlocks({ ...task, counterexample: { ...counterexample, excerpt } }, options, hasKeys);
+  if (!counterexample) return blocks;
+  const least = LISTED_LINES_MIN[planned ? 'planned' : 'other'];
+  let count = counterexample.excerpt.flatMap(({ rows }) => rows).length;
+  while (linesOf(blocks).length > SCREEN_LINES_MAX && --count >= least) {
+    const excerpt = foldListings(counterexample.excerpt, count);
+    blocks = unfoldedBlocks({ ...task, counterexample: { ...counterexample, excerpt } }, options, hasKeys);
+  }
+  return blocks;
 }
 
 function unfoldedBlocks(task: TaskView, options: ReportOptions, hasKeys: boolean): readonly Block[] {

@@ -59,6 +59,7 @@ function wholePathLines({ counterexample }: TaskView, options: ReportOptions): r
   const isQuoted = (number: number | null): boolean =>
     number !== null && excerpt.some((path) => path.number === number);
   const shown = paths.filter(({ isDeciding, number, prints }) => isDeciding || isQuoted(number) || prints.length > 0);
+  if (shown.length === 0) return [];
   return ['', ...wrapAfter('  ', setting, options.width), ...shown.flatMap((path) => pathLines(path, file, options))];
 }
 

@@ -2,53 +2,78 @@ import { basename } from 'node:path';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import type { CallPath } from '../../harness/localize/path/call-path.ts';
 import { spansLine } from '../../harness/localize/path/statements.ts';
+import { isSlipKind } from '../../harness/localize/slips/slip.ts';
 import type { Failure, Place } from '../../harness/suite/outcome.ts';
 import type { TaskResult } from '../../results/model.ts';
-import { otherCandidateOf } from '../../results/place.ts';
+import { isFaultyPlace } from '../../results/place.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatSourceLocation } from './failure-view.ts';
-import { foldPath, pathView, type PathContext, type PathView } from './path-view.ts';
+import { foldListings } from './fold-listings.ts';
+import { pathView, type PathContext, type PathView } from './path-view.ts';
 
 /** The learner's code in a failure. */
 export interface CodeView {
   readonly file: string;
-  /** Says how little is proven, if that is less than a call. Otherwise it is empty. */
+  /** Stands above the listings, or in their place. It is often empty. */
   readonly caption: string;
-  /** The listing of the place's call, or else the chain in one part for each call or event. */
+  /** The listings of a call and its helpers. */
   readonly excerpt: readonly PathView[];
   /** The whole paths of the example's calls or the story's events. */
   readonly paths: readonly PathView[];
+  /** The whole paths of other calls or events, to which values link. */
+  readonly originPaths: readonly PathView[];
   /** A position that the excerpt lacks. `line` is null in another file. */
   readonly location: { readonly text: string; readonly line: number | null } | null;
 }
 
-const LISTED_LINES_MAX = 14;
+/** A planned failure also has the lesson's question. */
+const LISTED_LINES_MAX = { planned: 10, other: 14 } as const;
 
-/** A planned failure lists its call too, but doesn't say that it goes wrong there. */
+/** A planned failure lists its call too, but claims nothing about it. */
 export function codeView(
-  result: Pick<TaskResult, 'file' | 'cause' | 'isPlannedFailure'>,
+  result: Pick<TaskResult, 'file' | 'cause' | 'isPlannedFailure'> & { readonly task?: string },
   failure: Failure,
   root: string,
 ): CodeView {
   const { path } = failure;
+  const { calls = [], origins = [] } = path ?? {};
   const place = result.isPlannedFailure ? undefined : failure.place;
-  const context = { ...pathContextOf(failure), markedLine: place?.line };
-  const calls = withStoppingLine(path?.excerpt ?? [], failure);
-  const other = otherCandidateOf(failure);
-  const digits = Math.max(2, ...calls.flatMap(({ lines }) => lines.map(({ line }) => String(line).length)));
-  const excerpt = calls.map((call) => {
-    const hasLine = place?.line === undefined || call.lines.some((one) => spansLine(one, place.line));
-    const isClaimed =
-      place !== undefined && place.kind !== 'function' && !other && call.firstLine !== undefined && hasLine;
-    return foldPath(pathView(call, { ...context, digits, role: isClaimed ? 'place' : 'excerpt' }), LISTED_LINES_MAX);
-  });
+  const anchorOf: PathContext['anchorOf'] = (number) =>
+    number !== undefined &&
+    [...calls, ...origins].some((one) => one.number === number && !one.write && one.lines.length > 0)
+      ? `${result.task ?? 'task'}-code-${number}`
+      : null;
+  const context = { ...pathContextOf(failure), markedLine: markedLineOf(place, failure), anchorOf };
+  const listings = withStoppingLine(path?.excerpt ?? [], failure);
+  const digits = Math.max(2, ...listings.flatMap(({ lines }) => lines.map(({ line }) => String(line).length)));
+  const claim = result.isPlannedFailure ? 'none' : claimOf(place);
+  const excerpt = listings.map((listing, i) =>
+    pathView(listing, {
+      ...context,
+      digits,
+      claim: listing.firstLine === undefined ? 'none' : claim,
+      previous: listings[i - 1]?.functions[0],
+    }),
+  );
+  const isOnlyFunction = place?.kind === 'function' && claim === 'none' && path?.chain !== undefined;
   return {
     file: escapeText(result.file),
-    caption: result.isPlannedFailure || !path?.chain ? '' : escapeText(captionOf(place, other)),
-    excerpt,
-    paths: (path?.calls ?? []).map((call) => pathView(call, context)),
+    caption: isOnlyFunction ? escapeText(`The bug is in ${place.function}. This is one of its calls.`) : '',
+    excerpt: foldListings(excerpt, LISTED_LINES_MAX[result.isPlannedFailure ? 'planned' : 'other']),
+    paths: calls.map((call) => pathView(call, context)),
+    originPaths: origins.map((call) => pathView(call, context)),
     location: locationOf(result, place, failure, excerpt, root),
   };
+}
+
+/** A line is marked only if its correction has passed. 1.3.0 also stored slips that it had not tried. */
+export function markedLineOf(place: Place | undefined, { path }: Failure): number | undefined {
+  return place?.proof === 'slip' && (!path?.slip || isSlipKind(path.slip.kind)) ? place.line : undefined;
+}
+
+function claimOf(place: Place | undefined): NonNullable<PathContext['claim']> {
+  if (!place || !isFaultyPlace(place)) return 'symptom';
+  return place.kind === 'function' ? 'none' : 'fault';
 }
 
 export function pathContextOf({
@@ -65,15 +90,9 @@ export function pathContextOf({
 function withStoppingLine(excerpt: readonly CallPath[], { frame, location }: Failure): readonly CallPath[] {
   const mark = frame?.marks.find(({ line }) => line === location?.line);
   const text = frame?.source.find(({ line }) => line === mark?.line)?.text.trim();
-  if (!mark || !text || excerpt.some(({ lines }) => lines.some((one) => spansLine(one, mark.line)))) return excerpt;
+  if (!mark || !text || excerpt.length > 0) return excerpt;
   const { line, notes } = mark;
-  return [...excerpt, { functions: [], lines: [{ line, lastLine: line, text, depth: 0, notes }] }];
-}
-
-function captionOf(place: Place | undefined, other: string | undefined): string {
-  if (!place) return 'No trial shows where it goes wrong. These lines led to the failure:';
-  if (other !== undefined) return `It goes wrong in ${place.function}, or in ${other}, whose data it reads.`;
-  return place.kind === 'function' ? `It goes wrong in ${place.function}, but no trial shows in which call.` : '';
+  return [{ functions: [], lines: [{ line, lastLine: line, text, depth: 0, notes }] }];
 }
 
 function locationOf(
@@ -86,7 +105,7 @@ function locationOf(
   // A capstone's error may be in an earlier solution.
   if (location && basename(location.file) !== basename(file))
     return { text: formatSourceLocation(location, root), line: null };
-  if (place?.line !== undefined && !excerpt.some(({ rows }) => rows.some(({ isMarked }) => isMarked)))
+  if (place?.line !== undefined && !excerpt.some(({ rows }) => rows.some((row) => spansLine(row, place.line))))
     return { text: escapeText(`${file}:${place.line}`), line: place.line };
   if (excerpt.length > 0) return null;
   if (location) return { text: formatSourceLocation(location, root), line: location.line };

@@ -77,11 +77,12 @@ export function counterexampleView(
   const test = counterexampleOf(result);
   if (!test) return null;
   const { failure } = test;
-  const { omittedLines } = pointersFor(result.task, test.suite);
+  const { omittedLines, anyEvent } = pointersFor(result.task, test.suite);
   const code = codeView(result, failure, root);
   const steps = stepsOf(failure, omittedLines, code);
   return {
     ...code,
+    ...(failure.keyEvents && failure.path?.excerpt.length === 0 && code.excerpt.length === 0 && { caption: anyEvent }),
     unlistedPath: code.paths.find((path) => path.isDeciding && !steps.some((step) => step.path === path)) ?? null,
     testIndex: result.tests.indexOf(test),
     isExample: failure.rows !== undefined,
@@ -127,21 +128,28 @@ function settingOf(test: FailedTestResult): string {
   return `Test: ${title}${details.length === 0 ? '' : ` (${details.join(', ')})`}`;
 }
 
-function stepsOf(failure: Failure, omittedLines: string, { paths, excerpt }: CodeView): readonly StepView[] {
+function stepsOf(failure: Failure, omittedLines: string, { paths }: CodeView): readonly StepView[] {
   const { keyEvents, faultyEvent, example, place, schedule = [], premises = [] } = failure;
   const pathOf = (number: number | undefined): PathView | null => paths.find((path) => path.number === number) ?? null;
-  const quoted = excerpt.map(({ number }) => number);
+  const quoted = (failure.path?.excerpt ?? []).flatMap(({ number, continues, lines }) => [
+    number ?? null,
+    continues?.number ?? null,
+    ...lines.flatMap(({ origins = [] }) => origins.map((origin) => origin.number ?? null)),
+  ]);
   const prints = sharePrints(paths, omittedLines);
   if (!keyEvents) {
     const lines = withoutUnquotedCalls(example ?? schedule.map((text) => ({ text })), quoted, omittedLines);
-    return withoutMiddle(lines, omittedLines).map((line) => {
+    // Every step of a script is the learner's own, and no other view has them.
+    return (failure.isScript ? lines : withoutMiddle(lines, omittedLines)).map((line) => {
       const covered = paths.filter(({ number }) => coversCall(line, number));
       const path = covered.findLast(({ number }) => quoted.includes(number)) ?? covered.at(-1) ?? null;
       return {
         number: numberOf(line),
         text: escapeText(readableText(withoutUnusedFields(line, failure))),
         details: covered.flatMap((one) => prints.get(one) ?? []).map((text) => `prints: ${text}`),
-        isFaulty: place?.kind !== 'function' && coversCall(line, place?.number),
+        isFaulty:
+          place?.kind !== 'function' &&
+          coversCall(line, place && (failure.path?.excerpt[0]?.continues?.number ?? place.number)),
         isCited: path?.isDeciding === true,
         path,
       };
@@ -220,7 +228,7 @@ function withoutMiddle(lines: readonly ExampleLine[], omittedLines: string): rea
 
 /** `expected` comes from the test, never from the reference solution, whose behaviour may be optional. */
 function factsOf(
-  { steps, cause }: TaskResult,
+  { task, steps, cause }: TaskResult,
   test: FailedTestResult,
   omittedLines: string,
 ): CounterexampleView['facts'] {
@@ -231,10 +239,13 @@ function factsOf(
     ? {}
     : describeDifference((isWrongRow(test) ? rows?.[0] : undefined) ?? failure);
   const printed = firstPrints(unplacedPrints(failure), OUTPUT_LINES_MAX, omittedLines).join('\n');
-  // Beside an excerpt, the headline and the rule say what a run should have done, and the excerpt has the code's own fields.
-  const isToldByExcerpt =
-    hasExcerpt(failure) && failure.keyEvents !== undefined && (failure.step !== undefined || stalledState.length > 0);
-  const situation = isToldByExcerpt ? stalledState.slice(0, 1) : stalledState;
+  // Beside a story, the headline and the rule say what a run should have done. An excerpt has the code's own fields.
+  const isToldByStory =
+    failure.wrong !== undefined &&
+    path !== undefined &&
+    failure.keyEvents !== undefined &&
+    (failure.step !== undefined || stalledState.length > 0);
+  const situation = isToldByStory && hasExcerpt(failure) ? stalledState.slice(0, 1) : stalledState;
   // Only a run without progress makes a missing call worth noting. A lone server gets no replies to handle.
   const uncalled =
     stalledState.length > 0 && failure.servers !== 1
@@ -242,13 +253,14 @@ function factsOf(
       : [];
   const { rename } = new ValueNames([], failure.valueNames);
   const facts = Object.entries({
-    expected: !isToldByExcerpt && expected,
-    got: !isToldByExcerpt && got,
+    expected: !isToldByStory && expected,
+    got: !isToldByStory && got,
     why: isWrongRow(test) && purpose === undefined ? readableText(summary) : undefined,
     'at the end': situation.join('\n'),
     'never called': uncalled.length > 0 && formatList(uncalled),
     'your code': finding === 'G-HIDDEN-STATE' && cause?.did !== undefined && `${cause.function} ${cause.did}`,
-    cause: culprits && describeCulprits(culprits),
+    // A place in this task's file says more.
+    cause: culprits && !(failure.place && culprits.join() === task) && describeCulprits(culprits),
   }).flatMap(([label, text]) => (text ? [{ label: label as FactLabel, text: rename(escapeText(text)) }] : []));
   // What the code printed is shown as it is, without the names of values.
   return printed === '' ? facts : [...facts, { label: 'printed', text: escapeText(printed) }];

@@ -92,7 +92,7 @@ test('the hints lead from the wrong value, through the trial, to the walkthrough
   expect(hintsFor({ ...keptVote, place: call, cause }, {}, 'fail', 2)).toMatchObject({
     hints: [
       expect.stringMatching(/^The test is “votes once” \(Raft §5\)\. Which .* `votedFor` .*\?$/),
-      'Trials with the reference solution lead to your onVote in event #4.\nWith yours: votedFor stays S1.\nWith the reference’s: votedFor becomes null.',
+      'It goes wrong in onVote in event #4.\nWith yours: votedFor stays S1.\nWith the reference’s: votedFor becomes null.',
       'Compare your code with the walkthrough of step 2.',
     ],
     secondTitle: 'the place',
@@ -101,10 +101,10 @@ test('the hints lead from the wrong value, through the trial, to the walkthrough
 });
 
 test.for<[string, Place, RegExp]>([
-  ['a line', { ...call, kind: 'line', proof: 'throw', line: 9 }, /^Line 9 throws: votes is undefined\.$/],
+  ['a line', { ...call, kind: 'line', proof: 'throw', line: 9 }, /^Line 9 throws\.$/],
   ['a timeout’s line', { kind: 'line', proof: 'timeout', line: 7 }, /^Line 7 was running when the time ran out\.$/],
   ['the only call', { ...call, proof: 'only-call' }, /^Only onVote and its helpers ran, so it goes wrong there\.$/],
-  ['a function', { ...call, kind: 'function' }, /^[^#\d]* your onVote causes the failure, but not in which call\.$/],
+  ['a function', { ...call, kind: 'function' }, /^The bug is in onVote\.$/],
 ])('if %s is proven, the second hint says no more than that', ([, place, text]) => {
   expect(hintsFor({ ...keptVote, place, cause }).hints[1]).toMatch(text);
 });
@@ -113,10 +113,10 @@ test('if nothing is proven, the second hint names no function or line, and says 
   const unproven = { ...keptVote, cause, frame: markAt(7) };
   expect(hintsFor(unproven)).toMatchObject({
     secondTitle: 'where to look',
-    hints: { 1: 'No trial shows where it goes wrong. Check each line that ran:\nnpx grade task-05 --details' },
+    hints: { 1: 'Check each line that ran:\nnpx grade task-05 --details' },
   });
   expect(hintsFor({ ...unproven, keyEvents: [], seed: 3 }).hints[1]).toMatch(
-    /^No trial .* event #4:\nnpx grade replay task-05 --seed 3 --test ".*" --event 4$/,
+    /^[^#]* any event[^#]*\nnpx grade replay task-05 --seed 3 --test ".*"$/,
   );
 });
 
@@ -132,7 +132,7 @@ test.for<[Failure['wrong'], string]>([
 
 test('the second hint tells the replaced call from the event in which the difference shows', () => {
   expect(hintsFor({ place: call, cause: { ...cause, eventNumber: 6 } }).hints[1]).toContain(
-    'your onVote in event #4. The difference shows in event #6.',
+    'in onVote in event #4. The difference shows in event #6.',
   );
 });
 
@@ -186,11 +186,11 @@ function hintsForTwoBugs(failure: Partial<Failure>, walkthroughStep?: number) {
 
 test('the second hint for a catalogued mistake has the rule, and begins with the place if there is one', () => {
   expect(hintsForTwoBugs({ place: call })).toMatchObject({
-    hints: { 1: expect.stringMatching(/your onVote in event #4\.\nThe rule\.$/) as unknown },
+    hints: { 1: expect.stringMatching(/in onVote in event #4\.\nThe rule\.$/) as unknown },
     secondTitle: 'the place and the rule',
   });
   expect(hintsForTwoBugs({ frame: markAt(7) })).toMatchObject({
-    hints: { 1: expect.stringMatching(/^The rule\.\nNo trial shows/) as unknown },
+    hints: { 1: expect.stringMatching(/^The rule\.\nCheck each line/) as unknown },
     secondTitle: 'the rule',
   });
 });

@@ -4,7 +4,7 @@ import type { TaskResult, TestResult } from '../../results/model.ts';
 import { currentStep, stepProgress } from '../../results/step-progress.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
-import { lineToOpen } from '../../results/place.ts';
+import { lineToOpen, placeOf } from '../../results/place.ts';
 import { stubRemarkOf } from './stub-remark.ts';
 import { formatSourceLocation } from './failure-view.ts';
 import { rerunArgumentsOf } from './rerun-arguments.ts';
@@ -45,7 +45,10 @@ export function nextView(result: TaskResult, root: string): NextView | null {
     reported && (line === undefined || line === reported.line)
       ? formatSourceLocation(reported, root)
       : escapeText(withLineNumber(file, line));
-  return { sentence: `Next: open ${location}.`, location, commands: Object.values(investigationsOf(result)) };
+  const { kind, function: name } = placeOf(result) ?? {};
+  const target =
+    name === undefined || kind === 'line' || line === undefined ? location : `${escapeText(name)} in ${location}`;
+  return { sentence: `Next: open ${target}.`, location, commands: Object.values(investigationsOf(result)) };
 }
 
 function unresolvedTests(result: TaskResult): readonly TestResult[] {

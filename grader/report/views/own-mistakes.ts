@@ -1,4 +1,4 @@
-import { isSlipKind, SLIP_TEXTS } from '../../harness/localize/slips/slip-texts.ts';
+import { isSlipKind } from '../../harness/localize/slips/slip.ts';
 import { getOwn } from '../../progress/task-records.ts';
 import type { TaskStatus } from '../../progress/task-status.ts';
 import { practiceOf } from '../../progress/weak-spots.ts';
@@ -12,6 +12,8 @@ import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { currentResult, standingOf } from './standing.ts';
+import { RETIRED_SLIPS } from './retired-slips.ts';
+import { SLIP_TEXTS } from './slip-texts.ts';
 
 /** The mistakes that the grader has named in a learner's code, the open ones first. */
 export interface OwnMistakesView {
@@ -97,7 +99,11 @@ function mistakesOfTask(status: TaskStatus, result: TaskResult | undefined, sour
 function textsOf(id: string, { mistakes }: Sources): Pick<OwnMistake, 'title' | 'rule'> | undefined {
   const mistake = mistakes.find((one) => one.id === id);
   if (mistake) return { title: mistake.title, rule: mistake.hints[1] };
-  return isSlipKind(id) ? SLIP_TEXTS[id] : undefined;
+  return textsOfSlip(id);
+}
+
+function textsOfSlip(id: string): Pick<OwnMistake, 'title' | 'rule'> | undefined {
+  return isSlipKind(id) ? SLIP_TEXTS[id] : Object.hasOwn(RETIRED_SLIPS, id) ? RETIRED_SLIPS[id] : undefined;
 }
 
 function practiceFor(id: string, task: string, questions: readonly Question[]): Pick<OwnMistake, 'card' | 'command'> {
@@ -106,7 +112,7 @@ function practiceFor(id: string, task: string, questions: readonly Question[]): 
   const drill = (lesson: string): string => `npx grade interview ${shortId(lesson)}`;
   if (card) return { card: { anchor: cardAnchor(card), question: card.question }, command: drill(card.lesson.id) };
   // Quizzes and cards are about protocols, and don't practise a slip of JavaScript.
-  if (isSlipKind(id)) return { card: null, command: '' };
+  if (textsOfSlip(id)) return { card: null, command: '' };
   if (hasQuiz(task)) return { card: null, command: `npx grade quiz ${shortId(task)}` };
   return { card: null, command: questions.some(({ lesson }) => lesson.id === task) ? drill(task) : '' };
 }

@@ -2,21 +2,23 @@ import type { CallPath, PathLine } from '../../harness/localize/path/call-path.t
 import { spansLine } from '../../harness/localize/path/statements.ts';
 import { escapeText } from '../../support/escape.ts';
 import { formatList } from '../../support/format-list.ts';
+import { plural } from '../../support/plural.ts';
+import { describeOrigin, textOfOrigin, type OriginView } from './origin-view.ts';
 
-/** The lines that ran for one call or event. Also built in the browser. */
+/** The lines that ran for one call or event, or in one pass through a function. Also built in the browser. */
 export interface PathView {
-  /** Such as `What onPromise did in call 3`, or in an excerpt `In call 3, onPromise`. */
+  /** Such as `What onPromise did in call 3`, or for a listing `It shows in call 3, in onPromise`. */
   readonly title: string;
   /** The number of the call or event, if the reader can look it up. */
   readonly number: number | null;
-  /** When the call or event ran, such as `event #3`, or empty. */
-  readonly moment: string;
+  /** Identifies a whole path on a page, if values may link to it. */
+  readonly anchor: string | null;
   /** The line that the title cites: a marked one, or else the first. */
   readonly line: number | null;
   readonly isDeciding: boolean;
   readonly isShortened: boolean;
   readonly rows: readonly PathRow[];
-  /** How many lines that ran are folded away. */
+  /** How many lines that ran are folded away, in this listing and those before it. */
   readonly foldedCount: number;
   readonly prints: readonly string[];
 }
@@ -26,15 +28,18 @@ export interface PathRow {
   readonly lastLine: number;
   /** The marker and line number. All gutters of a path have the same width. */
   readonly gutter: string;
-  /** Shows how deep in helpers the line is. */
+  /** Shows how deep in helpers or blocks the line is. */
   readonly indent: string;
   readonly text: string;
   /** The line's values and actions, or empty. */
   readonly note: string;
-  /** When the line ran, and its note without that, for a view that names each moment once. */
-  readonly moment: string;
-  readonly untimedNote: string;
+  readonly origins: readonly OriginView[];
+  /** In a listing: when the function continued after an `await`, if the line ran then. */
+  readonly resumption: string;
+  /** The `resumption`, unless the row above has the same. */
+  readonly divider: string;
   readonly isMarked: boolean;
+  readonly callsHelper: boolean;
   /** Whether the note may be left out where space is short. */
   readonly isContext: boolean;
   /** A short window keeps the lowest ranks. */
@@ -44,116 +49,159 @@ export interface PathRow {
 export interface PathContext {
   /** The line that is proven faulty, if any. */
   readonly markedLine?: number | undefined;
-  /** A `place` is the part of an excerpt in which the code is proven to go wrong. Defaults to `whole`. */
-  readonly role?: 'whole' | 'excerpt' | 'place';
-  /** The least width of a line's number, so that the parts of an excerpt line up. */
+  /** What a listing's title claims: that the call is faulty, that the failure shows in it, or nothing. Absent for a whole path. */
+  readonly claim?: 'fault' | 'symptom' | 'none';
+  /** The function of the listing above. */
+  readonly previous?: string | undefined;
+  /** The least width of a line's number, so that listings line up. */
   readonly digits?: number;
   /** Whether the example numbers its calls. Events always have numbers. */
   readonly hasNumberedCalls?: boolean;
   /** Replaces digests and long values with the names that the story uses. */
   readonly rename?: (text: string) => string;
+  /** Returns the anchor of a call's or event's whole path, if the page has it. */
+  readonly anchorOf?: (number: number | undefined) => string | null;
 }
 
-const INDENT = '  ';
+export const INDENT = '  ';
 const DEPTH_SHOWN_MAX = 3;
-/** A path that is folded to so few lines keeps those with values, rather than the call that led to them. */
-const FEW_LINES = 2;
+
+type TimeOf = (number: number | undefined) => string;
 
 export function pathView(path: CallPath, context: PathContext = {}): PathView {
-  const { markedLine, role = 'whole', hasNumberedCalls = false, rename = (text) => text } = context;
-  const { node, functions, lines, write, prints = [] } = path;
-  const timeOf = (number: number | undefined): string =>
+  const { markedLine, claim, hasNumberedCalls = false, rename = (text) => text, anchorOf = () => null } = context;
+  const { node, lines, write, prints = [] } = path;
+  const timeOf: TimeOf = (number) =>
     number === undefined ? '' : node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
-  const time = write ? '' : timeOf(path.number);
-  const timeOfLine = ({ during, isAfterWrite }: Partial<PathLine>): string => {
-    if (during !== undefined) return `${isAfterWrite ? 'after ' : ''}${timeOf(during)}`;
-    return isAfterWrite ? 'after a write' : write ? `at ${write.at} ms` : time;
-  };
-  const occasion = occasionOf(path, time);
-  const onNode = node === undefined ? '' : ` on ${node}`;
-  const place = `${onNode}${occasion && ` ${occasion}`}`;
-  const isAnnotated = (one: PathLine): boolean => noteOf(one) !== '' || spansLine(one, markedLine);
   const digits = Math.max(context.digits ?? 2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
-    const { line, lastLine, during, isAfterWrite, begunIn, repeat, rank = 0 } = one;
+    const { line, lastLine, origins = [], rank = 0 } = one;
     const isMarked = spansLine(one, markedLine);
+    const note = noteOf(one);
     // A line without values leaves it to the next one to say when they ran.
-    // Any line of an excerpt may be folded away, so none relies on another.
-    const previous = role === 'whole' ? lines.slice(0, i).findLast(isAnnotated) : undefined;
-    const repeatsAlike = previous?.depth === one.depth && previous.repeat?.join() === repeat?.join();
-    const noteAt = (moment: string): string => {
-      const when = [
-        begunIn === undefined || begunIn === previous?.begunIn || begunIn === previous?.during
-          ? ''
-          : `continued from ${timeOf(begunIn) || 'an earlier call'}`,
-        moment,
-        repeat && !repeatsAlike ? `${ordinal(repeat[0])} of ${repeat[1]} times` : '',
-        isMarked && markedLine !== line ? `on line ${markedLine}` : '',
-      ].filter(Boolean);
-      return escapeText(
-        `${when.length > 0 && isAnnotated(one) ? `(${when.join(', ')}) ` : ''}${rename(noteOf(one))}`.trimEnd(),
-      );
-    };
+    const previous = lines.slice(0, i).findLast((other) => noteOf(other) !== '');
+    const remarks = [
+      ...(claim ? [describeIteration(one)] : note === '' && !isMarked ? [] : describeWhen(path, one, previous, timeOf)),
+      isMarked && markedLine !== line ? `on line ${markedLine}` : '',
+    ].filter(Boolean);
     return {
       line,
       lastLine,
       gutter: `${isMarked ? '>' : ' '} ${String(line).padStart(digits)} |`,
-      indent: INDENT.repeat(Math.min(depths.indexOf(one.depth), DEPTH_SHOWN_MAX)),
+      indent: INDENT.repeat(Math.min(depths.indexOf(one.depth), claim ? Infinity : DEPTH_SHOWN_MAX)),
       text: escapeText(one.text.replaceAll('\t', ' ')),
-      note: noteAt(during === previous?.during && isAfterWrite === previous?.isAfterWrite ? '' : timeOfLine(one)),
-      moment: timeOfLine(one),
-      untimedNote: noteAt(''),
+      note: escapeText(
+        note === '' || remarks.length === 0
+          ? remarks.join(', ') + rename(note)
+          : `(${remarks.join(', ')}) ${rename(note)}`,
+      ),
+      origins: origins.map((origin) => {
+        const { lead, write: written } = describeOrigin(origin, timeOf(origin.number));
+        const anchor = origin.line === undefined ? null : anchorOf(origin.number);
+        return { lead: escapeText(rename(lead)), write: written, line: origin.line ?? null, anchor };
+      }),
+      resumption: claim ? describeResumption(path, one, timeOf) : '',
+      divider: '',
       isMarked,
-      isContext: one.isContext === true,
+      callsHelper: one.callsHelper === true,
+      isContext: one.isContext === true && !one.iteration,
       rank,
     };
   });
-  const subject = functions.length > 2 || functions.length === 0 ? 'your code' : formatList(functions);
-  const opening = occasion === '' ? 'In' : `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)},`;
-  const begun = timeOf(path.continues?.number);
-  const earlierTitle = `It reads what ${subject} left${occasion ? ` ${occasion}` : ' in an earlier call'}`;
-  const excerptTitle = path.isEarlierCall
-    ? earlierTitle
-    : `${opening} ${subject}${onNode}${path.continues && path.firstLine === undefined ? ` continues${begun && ` from ${begun}`}` : ''}`;
-  const placeTitle = `It goes wrong ${occasion && `${occasion}, `}in ${subject}${onNode}`;
-  const wholeTitle =
-    functions.length + lines.length === 0 ? `None of your code ran${place}` : `What ${subject} did${place}`;
   return {
-    title: escapeText({ whole: wholeTitle, excerpt: excerptTitle, place: placeTitle }[role]),
+    title: escapeText(claim ? titleOfListing(path, context, timeOf) : titleOfWholePath(path, timeOf)),
     line: rows.some(({ isMarked }) => isMarked) ? (markedLine ?? null) : (path.firstLine ?? rows[0]?.line ?? null),
     foldedCount: 0,
-    moment: timeOfLine({}),
-    number: time === '' ? null : (path.number ?? null),
+    number: write || timeOf(path.number) === '' ? null : (path.number ?? null),
+    anchor: claim || write ? null : anchorOf(path.number),
     isDeciding: path.isDeciding === true,
     isShortened: path.isShortened === true,
-    rows,
+    rows: withDividers(rows),
     prints: prints.map(escapeText),
   };
 }
 
-/** Keeps the `count` lines that bear most directly on the failure. A single further line is kept too. */
-export function foldPath(path: PathView, count: number): PathView {
-  const { rows, foldedCount } = path;
-  if (rows.length <= count + Number(foldedCount === 0)) return path;
-  const weightOf = ({ isMarked, note }: PathRow): number => (isMarked ? 2 : Number(count <= FEW_LINES && note !== ''));
-  const kept = rows.toSorted((a, b) => weightOf(b) - weightOf(a) || a.rank - b.rank).slice(0, count);
-  const indents = [...new Set(kept.map(({ indent }) => indent))].sort();
-  return {
-    ...path,
-    rows: rows
-      .filter((row) => kept.includes(row))
-      .map((row) => ({ ...row, indent: INDENT.repeat(indents.indexOf(row.indent)) })),
-    foldedCount: foldedCount + rows.length - count,
-  };
+export function withDividers(rows: readonly PathRow[]): readonly PathRow[] {
+  return rows.map((row, i) => ({ ...row, divider: row.resumption === rows[i - 1]?.resumption ? '' : row.resumption }));
+}
+
+/** Lists a row's note and origins as text. */
+export function notesOf({ note, origins }: PathRow): readonly string[] {
+  return [...(note === '' ? [] : [note]), ...origins.map(textOfOrigin)];
+}
+
+/** Says when a line of a whole path ran, as far as that differs from the `previous` one. */
+function describeWhen(
+  path: CallPath,
+  line: PathLine,
+  previous: PathLine | undefined,
+  timeOf: TimeOf,
+): readonly string[] {
+  const { during, isAfterWrite, begunIn, repeat } = line;
+  const isContinued = begunIn !== undefined && begunIn !== previous?.begunIn && begunIn !== previous?.during;
+  const ownMoment = isAfterWrite ? 'after a write' : path.write ? `at ${path.write.at} ms` : timeOf(path.number);
+  const moment = during === undefined ? ownMoment : `${isAfterWrite ? 'after ' : ''}${timeOf(during)}`;
+  const repeatsAlike = previous?.depth === line.depth && previous.repeat?.join() === repeat?.join();
+  return [
+    isContinued ? `continued from ${timeOf(begunIn) || 'an earlier call'}` : '',
+    during === previous?.during && isAfterWrite === previous?.isAfterWrite ? '' : moment,
+    repeat && !repeatsAlike ? `${ordinal(repeat[0])} of ${repeat[1]} times` : '',
+  ];
+}
+
+function describeIteration({ iteration }: PathLine): string {
+  if (!iteration) return '';
+  const { nth, of } = iteration;
+  if (of === undefined) return `${ordinal(nth)} iteration`;
+  return nth > of ? `after ${plural(of, 'iteration')}` : `${ordinal(nth)} of ${of} iterations`;
+}
+
+/** In an example, the function continues while a later call is the current one, but is no part of that call. */
+function describeResumption({ node }: CallPath, { during, isAfterWrite }: PathLine, timeOf: TimeOf): string {
+  const time = timeOf(during);
+  if (isAfterWrite) return `it continues when a write ends${time && `, after ${time}`}`;
+  if (during === undefined) return '';
+  return time === ''
+    ? 'it continues later'
+    : `it continues ${node === undefined ? 'after' : 'in'} ${time}${node === undefined ? ' has begun' : ''}`;
+}
+
+function titleOfWholePath(path: CallPath, timeOf: TimeOf): string {
+  const occasion = occasionOf(path, timeOf);
+  const place = `${onNode(path)}${occasion && ` ${occasion}`}`;
+  return path.functions.length + path.lines.length === 0
+    ? `None of your code ran${place}`
+    : `What ${subjectOf(path)} did${place}`;
+}
+
+function titleOfListing(path: CallPath, { claim, previous }: PathContext, timeOf: TimeOf): string {
+  const { calledBy, continues, stops, node } = path;
+  const subject = subjectOf(path);
+  if (calledBy !== undefined) return `In ${subject}${calledBy === previous ? '' : `, called by ${calledBy}`}`;
+  const begun = timeOf(continues?.number);
+  // An example's reader knows a function's call by its number, whatever has begun since.
+  const occasion = begun !== '' && node === undefined ? `in ${begun}` : occasionOf(path, timeOf);
+  const where = `${subject}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
+  const verb = stops ? 'stops' : claim === 'fault' ? 'goes wrong' : claim === 'symptom' ? 'shows' : undefined;
+  if (verb) return `It ${verb} ${occasion && `${occasion}, `}in ${where}`;
+  return occasion === '' ? `In ${where}` : `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)}, ${where}`;
+}
+
+function subjectOf({ functions }: CallPath): string {
+  return functions.length > 2 || functions.length === 0 ? 'your code' : formatList(functions);
+}
+
+function onNode({ node }: CallPath): string {
+  return node === undefined ? '' : ` on ${node}`;
 }
 
 /** Says when a call ran. A call of another run has no number that the learner could look up. */
-function occasionOf({ isFromAnotherRun, isLaterCall, continues, node, write }: CallPath, time: string): string {
+function occasionOf({ isFromAnotherRun, isLaterCall, continues, number, write }: CallPath, timeOf: TimeOf): string {
   if (isFromAnotherRun) return isLaterCall ? 'in a later call' : 'when the grader repeated the test';
   if (write) return `when a write ended at ${write.at} ms`;
-  if (time !== '') return `in ${time}`;
-  return continues ? 'after a wait' : isLaterCall && node === undefined ? 'in a later call' : '';
+  if (timeOf(number) !== '') return `in ${timeOf(number)}`;
+  return continues ? 'after a wait' : '';
 }
 
 function ordinal(n: number): string {
@@ -161,7 +209,12 @@ function ordinal(n: number): string {
   return `${n}${(!isTeen && ['th', 'st', 'nd', 'rd'][n % 10]) || 'th'}`;
 }
 
-export function noteOf({ notes, remark }: PathLine): string {
-  const facts = notes.join('; ');
+/** Leaves out the values that the line's origins state. */
+export function noteOf({ notes, remark, origins = [] }: PathLine): string {
+  const stated = origins.map(({ name, value }) => `${name} is ${value}`);
+  const facts = notes
+    .flatMap((note) => note.split('; '))
+    .filter((fact) => !stated.includes(fact))
+    .join('; ');
   return (remark === undefined ? facts : `${facts}${facts === '' ? '' : '. '}Note: ${remark}`).replaceAll('\n', ' ');
 }

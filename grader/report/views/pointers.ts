@@ -8,8 +8,10 @@ export interface Pointers {
   readonly omittedLines: string;
   /** Ends a sentence that asks the learner to read the lesson. */
   readonly lesson: string;
-  /** Asks the learner to look at all the lines that ran in an event of the run that `replay` repeats, or else in an example. */
-  readonly stepThrough: (at: { readonly event: number; readonly replay: string } | undefined) => string;
+  /** Says that any event of a run can be opened, without choosing one. */
+  readonly anyEvent: string;
+  /** Asks the learner to look at all the lines that ran in an example. */
+  readonly stepThrough: string;
 }
 
 /** Returns the pointers for a failure of the given task and suite. */
@@ -20,11 +22,9 @@ export const terminalPointers: PointersFor = (task, suite) => {
   return {
     omittedLines: `shown by ${isFuzz ? 'replay' : '--details'}`,
     lesson: `the lesson: ${taskFolder(task)}/README.md`,
-    stepThrough: (at) => {
-      if (isFuzz) return `Step through your code:\nnpx grade debug ${shortId(task)} --fuzz`;
-      return at
-        ? `Check each line that ran in event #${at.event}:\n${at.replay} --event ${at.event}`
-        : `Check each line that ran:\nnpx grade ${shortId(task)} --details`;
-    },
+    anyEvent: 'To see your code in any event, add --event and its number to the replay command.',
+    stepThrough: isFuzz
+      ? `Step through your code:\nnpx grade debug ${shortId(task)} --fuzz`
+      : `Check each line that ran:\nnpx grade ${shortId(task)} --details`,
   };
 };

@@ -7,7 +7,7 @@ import { hintsFor } from './hint-sequence.ts';
 import { hintsForSlip, namedMistakes } from './slip-hints.ts';
 import { taskView } from './view.ts';
 
-const slip: Slip = { kind: 'change-after-persist', line: 61, otherLine: 60, field: 'log' };
+const slip: Slip = { kind: 'fall-through', line: 61, otherLine: 62 };
 const diagnosed = steppedResult('+ -', 'X-ONE');
 const path = { excerpt: [], calls: [], uncalled: [], usedFields: [], slip };
 const result: TaskResult = {
@@ -17,13 +17,18 @@ const result: TaskResult = {
 
 test('a slip takes the place of the catalogued mistake, in the report and in the hints', async () => {
   expect(taskView(result, '/').diagnoses).toMatchObject([
-    { lead: 'Most likely', title: 'line 61 changes log after ctx.persist() has begun the write' },
+    { lead: 'Most likely', title: 'the switch falls through from line 61 into the next case' },
   ]);
   const advice = adviceFor(result);
   const hints =
     advice.kind === 'mistake' ? await hintsFor(result, advice, { loadMistakes: async () => [] }) : undefined;
-  expect(hints?.hints[1]).toContain('Line 60 begins the write, and line 61 changes log');
+  expect(hints?.hints[1]).toContain('The case that ran line 61');
   expect(JSON.stringify(hints)).not.toContain('X-ONE');
+});
+
+test('a slip that an earlier version stored without trying it hides no diagnosis', () => {
+  const untried = JSON.parse(JSON.stringify(result).replace('fall-through', 'lost-update')) as TaskResult;
+  expect(namedMistakes(untried)).toMatchObject([{ mistake: 'X-ONE' }]);
 });
 
 test('a type error that is the cause leaves no other name', () => {

@@ -1,18 +1,12 @@
-import { isSlipKind, SLIP_TEXTS } from '../../harness/localize/slips/slip-texts.ts';
 import type { Slip } from '../../harness/localize/slips/slip.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { explainingSlipOf, hasTypeErrorAsCause } from '../../results/likely-mistake.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
 import type { HintSequence } from './hints.ts';
+import { SLIP_TEXTS } from './slip-texts.ts';
 
 /** A diagnosis, or a slip, which has no id in the catalogue. */
 export type NamedMistake = Omit<Diagnosis, 'mistake'> & { readonly mistake?: string };
-
-/** Returns the slip that explains the counterexample. A type error that causes it, or the lesson's own trap, comes first. */
-export function slipOf(result: TaskResult): Slip | undefined {
-  const slip = explainingSlipOf(result);
-  return slip && isSlipKind(slip.kind) ? slip : undefined;
-}
 
 /** Returns the one line that names a slip. */
 export function nameOfSlip(slip: Slip): string {
@@ -21,12 +15,12 @@ export function nameOfSlip(slip: Slip): string {
 
 /** Returns what a report names as the likely mistakes. A slip, or a type error that is the cause, leaves no other. */
 export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
-  const slip = result.isPlannedFailure ? undefined : slipOf(result);
+  const slip = result.isPlannedFailure ? undefined : explainingSlipOf(result);
   if (slip)
     return [
       {
         title: nameOfSlip(slip),
-        signs: [{ kind: 'trace', says: 'this happened in the failure, and led to it', line: slip.line }],
+        signs: [{ kind: 'trace', says: 'the failure vanishes when this is corrected', line: slip.line }],
       },
     ];
   return hasTypeErrorAsCause(result) ? [] : (result.diagnoses ?? []);
@@ -34,7 +28,7 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
 
 /** Builds the hints for the slip that explains the counterexample, if there is one. */
 export function hintsForSlip(result: TaskResult): HintSequence | undefined {
-  const slip = slipOf(result);
+  const slip = explainingSlipOf(result);
   if (!slip) return undefined;
   const [name, ...hints] = SLIP_TEXTS[slip.kind].describe(slip);
   return {

@@ -43,9 +43,14 @@ test('marks no line if only the call is proven', async () => {
   expect([failure?.place?.line, failure?.frame, result.cause?.lines]).toEqual([undefined, undefined, undefined]);
 });
 
-test('marks a line that throws, also in the released fields', async () => {
+test('notes a line that throws in the faulty call, also in the released fields', async () => {
   const { result, failure } = await gradeCode('task-03-commitment', halfIsEnough.replace('>= size', '>= size.of.all'));
-  expect(failure?.place).toMatchObject({ kind: 'line', proof: 'throw', function: 'quorumMatch', line: 2 });
+  expect(failure?.place).toMatchObject({ kind: 'call', proof: 'trial', function: 'quorumMatch' });
+  expect(
+    listedLines(failure)
+      .find(({ line }) => line === 2)
+      ?.notes.join(),
+  ).toMatch(/throws$/);
   expect(failure?.frame).toMatchObject({
     marks: [{ line: 2 }],
     source: [{ line: 2, text: '  return 2 * count >= size.of.all;' }],
@@ -112,7 +117,7 @@ export const nextCommitIndex = (view) => quorumMatch(view);
 test.each([
   ['tables', /majority holds|more than half/],
   ['a cluster run', /Figure 8 when the old/],
-])('stops an endless loop in %s, and marks it instead of the loop that it calls', async (_, names) => {
+])('stops an endless loop in %s, and names it instead of the loop that it calls', async (_, names) => {
   const request = { wanted: (name: string) => names.test(name), limits: { heartbeatTimeoutMs: 600_000 } };
   const { result, failure } = await gradeCode('task-03-commitment', stuckSearch, request);
   expect(counterexampleOf(result)?.verdict).toBe('timeout');
@@ -124,7 +129,7 @@ test.each([
     listedLines(failure)
       .find(({ line }) => line === 9)
       ?.notes.join(),
-  ).toMatch(/^low is \d+, high is \d+, so < is true$/);
+  ).toMatch(/^low is \d+, high is \d+, so < is true; this loop never ends$/);
   if (!sandbox) return;
   const isolated = await gradeCode('task-03-commitment', stuckSearch, { ...request, host: sandbox });
   expect(isolated.failure).toMatchObject({ summary: failure?.summary, frame: failure?.frame });
@@ -194,4 +199,15 @@ export function onVoteReply() {}`,
   );
   expect(listedLines(failure).map(({ line }) => line)).toContain(5);
   expect(failure?.frame).toBeUndefined();
+});
+
+test.each([
+  ['an uncaught timeout', '.catch(() => null)', true],
+  ['another error after a caught timeout', 'if (reply === null) return;', false],
+])('says that an RPC throws only for its own error: %s', async (_, removed, isBlamed) => {
+  const design = readFileSync(join(root, 'solutions/task-06-live-commitment/accepted/short-lock.ts'), 'utf8');
+  const { failure } = await gradeCode('task-06-live-commitment', design.replace(removed, ''), { wanted: () => true });
+  const rpc =
+    listedLines(failure).find(({ text }) => text.includes('ctx.rpc')) ?? expect.fail('The RPC is not listed.');
+  expect(rpc.notes.join().endsWith('throws')).toBe(isBlamed);
 });

@@ -8,17 +8,15 @@ import { sample } from '../../testing/sample.ts';
 
 const { tasks } = await discover(root);
 
-test.for(sample(tasks, 3))('a mistake in $id gets a listing or a short chain of its own lines', async (task) => {
+test.for(sample(tasks, 3))('a mistake in $id gets ascending listings of its own lines', async (task) => {
   const [{ code } = expect.fail()] = await sampleMistakes({ root, task }, 1);
   const options = { seeds: null, firstSeed: 1, explainsOneStep: true } as const;
   const { failure } = await gradeCode(task.id, code, { options, wanted: () => true });
   const { excerpt = [] } = failure?.path ?? {};
   const lines = listedLines(failure);
-  const chain = excerpt.filter(({ firstLine }) => firstLine === undefined).flatMap((call) => call.lines);
+  if (!failure?.place && !failure?.rows) return expect(lines).toEqual([]);
   expect(excerpt.filter(({ isDeciding }) => isDeciding)).toHaveLength(1);
-  const isListed = excerpt[0]?.firstLine !== undefined;
-  expect(chain.length).toBeLessThanOrEqual(isListed ? 1 : 5);
-  if (isListed) expect(failure?.place).toBeDefined();
+  for (const listing of excerpt) expect(listing.lines).toEqual(listing.lines.toSorted((a, b) => a.line - b.line));
   expect(lines.flatMap(({ notes }) => notes)).not.toEqual([]);
   for (const { line, text } of lines) expect(code.split('\n')[line - 1]).toContain(text.split(/[ (.[]/)[0]);
 });

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PathView } from '../../report/views/path-view.ts';
+import { notesOf, type PathView } from '../../report/views/path-view.ts';
 import type { Playback } from '../cluster/playback.ts';
 import { RecentEvents } from '../cluster/recent-events.tsx';
 import type { CodeMarks } from '../cluster/code-marks.ts';
@@ -32,10 +32,16 @@ export function PathPanel({ playback, marks, path }: PathPanelProps): JSX.Elemen
         <p>
           <b>{path?.title ?? (isMoving ? 'Pause at an event to see what your code did.' : 'Recording your code…')}</b>
         </p>
-        {path?.rows.map(({ gutter, indent, text, note }) => (
+        {path?.rows.map((row) => (
           <div translate={false}>
-            <Code prefix={`${gutter.slice(2)} ${indent}`} text={text} highlight={highlighter?.highlightLines} />{' '}
-            {note !== '' && <span>← {note}</span>}
+            <Code
+              prefix={`${row.gutter.slice(2)} ${row.indent}`}
+              text={row.text}
+              highlight={highlighter?.highlightLines}
+            />{' '}
+            {notesOf(row).map((note) => (
+              <span>← {note} </span>
+            ))}
           </div>
         ))}
         {path?.isShortened && <p>The middle of this long path is left out.</p>}

@@ -1,10 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
-import { listChain } from '../place/list-chain.ts';
 import { formatLines, graphOfCalls } from '../testing/explain-calls.ts';
 import type { Call } from '../testing/record-calls.ts';
+import { describeLink } from './describe-link.ts';
+import type { ExecutionGraph } from './execution-graph.ts';
 import { startsOf, type Lead } from './find-leads.ts';
 import { followLinks } from './follow-links.ts';
+import { isPassedCheck, passesOn, type ReachedLink } from './link.ts';
+
+/** Returns the five nearest lines that say something, in the order in which they produced their values. */
+function nearestLines(graph: ExecutionGraph, links: readonly ReachedLink[]) {
+  return links
+    .filter((link) => link.step.statement.kind !== 'entry' && !(link.parent && passesOn(link)))
+    .filter((link) => link.distance <= 1 || !isPassedCheck(link))
+    .map((link) => ({ ...link, ...describeLink(graph, link) }))
+    .filter(({ note, parent }) => note ?? !parent)
+    .filter(({ step }, i, all) => all.findIndex((other) => other.step.statement.line === step.statement.line) === i)
+    .slice(0, 5)
+    .sort((a, b) => graph.completionOf(a.step) - graph.completionOf(b.step));
+}
 
 /** Makes the calls in order, and follows `fact` back from the last. */
 async function follow(source: string, state: object, calls: readonly Call[], fact: WrongFact, ...more: Lead[]) {
@@ -12,7 +26,7 @@ async function follow(source: string, state: object, calls: readonly Call[], fac
   const starts = startsOf(graph, [{ fact, node: 'S1', since: 0, turn: calls.length - 1 }, ...more]);
   const links = followLinks(graph, starts);
   return {
-    chain: formatLines(listChain(graph, links)),
+    chain: formatLines(nearestLines(graph, links)),
     /** All that the fact depends on, the nearest first. */
     lines: links.map(({ step }) => step.statement.line),
     skippedLines: links.flatMap(({ skipped }) => skipped?.line ?? []),

@@ -1,4 +1,4 @@
-import type { StatePath } from '../path/state-paths.ts';
+import { isAccess, statePathOf, type StatePath } from '../path/state-paths.ts';
 import { decidingOperands, operandsOf, splitCall, type Expression } from '../path/statements.ts';
 import { operandOf, type Step } from './execution-graph.ts';
 
@@ -19,9 +19,6 @@ export type Input = (
   readonly isKey: boolean;
 };
 
-/** The recorder skips the value of a variable with this name. Under any other name, the state has an empty path. */
-const STATE = 'state';
-
 /** Lists the inputs of an expression, as far as they bear on its `fields`, or on its truth if it `isTest`. */
 export function inputsOf(step: Step, root: Expression, wanted: readonly string[], isTest: boolean): readonly Input[] {
   const visit = (expression: Expression, fields: readonly string[], isKey: boolean, isTested = false): Input[] => {
@@ -29,7 +26,7 @@ export function inputsOf(step: Step, root: Expression, wanted: readonly string[]
     const operands = operandsOf(expression);
     const all = (list: readonly Expression[], inner = fields): Input[] =>
       list.flatMap((one) => visit(one, inner, isKey));
-    const path = statePathOf(step, expression);
+    const path = statePathOf(step.operands, expression);
     const [name] = parts;
     if (path?.length) {
       const whole = [...path, ...fields];
@@ -82,7 +79,7 @@ export function inputsOf(step: Step, root: Expression, wanted: readonly string[]
     // A helper's parameters lead back to the arguments that it used.
     if (calls && call.operator === '') return results;
     // The functions of `ctx.log` get the whole state, and read its log.
-    const takesState = args[0] !== undefined && statePathOf(step, args[0])?.length === 0;
+    const takesState = args[0] !== undefined && statePathOf(step.operands, args[0])?.length === 0;
     const log: Input[] =
       takesState && receivers[0]?.operator === 'log' ? [{ kind: 'state', path: ['log'], fields: [], isKey }] : [];
     return [...results, ...log, ...[...receivers, ...args].flatMap((one) => visit(one, fields, isKey))];
@@ -91,24 +88,8 @@ export function inputsOf(step: Step, root: Expression, wanted: readonly string[]
   return visit(root, wanted, false, isTest);
 }
 
-/** Whether an expression reads a field, an item or a Map's entry. */
-function isAccess({ kind, operator = '' }: Expression): boolean {
-  return kind === 'lookup' || (kind === 'name' && operator !== '') || (kind === 'call' && /^(get|has)$/.test(operator));
-}
-
 /** Returns the expression with which a chain of accesses starts. */
 function rootOf(expression: Expression): Expression {
   const [owner] = operandsOf(expression);
   return owner && isAccess(expression) ? rootOf(owner) : expression;
-}
-
-/** Returns the part of the node's state that an expression read, if any. */
-function statePathOf(step: Step, expression: Expression): StatePath | undefined {
-  const { kind, operator, parts } = expression;
-  const [owner, key] = operandsOf(expression);
-  if (!owner || !isAccess(expression))
-    return kind === 'name' && parts[0] === STATE ? [] : operandOf(step, expression)?.path;
-  const name = key ? (key.literal ?? operandOf(step, key)?.key) : operator;
-  const ownerPath = statePathOf(step, owner);
-  return ownerPath && name !== undefined ? [...ownerPath, String(name)] : undefined;
 }

@@ -130,9 +130,11 @@ test('tells both sides of a divergence in sentences', async () => {
   expect(failure.got).not.toContain('entry');
 });
 
-test('a failed attack shows the request that the faulty node ignored', async () => {
+test('a failed attack shows its script, and what the goal lacks', async () => {
   const { text } = await explain('task-16', await withMistake('task-16', 'L16-WEAK-ADVERSARY'), 2);
-  expect(text).toMatch(/#\d+ S3 .*RequestVote.* S1[^]*#\d+ S3 .*RequestVote.* S2/);
+  expect(text).toMatch(
+    /no correct server becomes a leader[^]*S3 is faulty: it sends nothing[^]*2\. timeout S1[^]*4\. timeout S2/,
+  );
 });
 
 test('says how many disks have an entry when it is applied too early', async () => {

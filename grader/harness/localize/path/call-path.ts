@@ -1,28 +1,6 @@
 import type { Milliseconds, NodeId } from '../../node/node.ts';
-import type { Slip } from '../slips/slip.ts';
 
-/** What the submission did in a failure. All values are text for display. */
-export interface FailurePath {
-  /**
-   * The listing of the place's call, which has a `firstLine`. Without one, the chain: the few lines that led to the wrong
-   * fact, cause first, grouped by the call or event in which they ran.
-   */
-  readonly excerpt: readonly CallPath[];
-  /** The slip that explains the failure, if there is one. The listing has its line. */
-  readonly slip?: Slip;
-  /** The whole paths of an example's last calls, or of a story's events. */
-  readonly calls: readonly CallPath[];
-  /** The whole path that `grade replay --event` asked for. */
-  readonly requested?: CallPath;
-  /** The exported functions that were never called. */
-  readonly uncalled: readonly string[];
-  /** The names of the fields that the executed statements mention or change. */
-  readonly usedFields: readonly string[];
-  /** Absent if the excerpt was not found by following the wrong fact, as for hidden state. */
-  readonly chain?: ChainFacts;
-}
-
-/** Summarizes the excerpt and the nearest lines that the wrong fact depends on, for the diagnosis. */
+/** Summarizes the faulty call and the nearest lines that the wrong fact depends on, for the diagnosis. */
 export interface ChainFacts {
   /** The functions that hold its lines, and those that called them. */
   readonly functions: readonly string[];
@@ -46,15 +24,17 @@ export interface CallPath {
   readonly functions: readonly string[];
   /** Set for a listing: the line on which its function begins. */
   readonly firstLine?: number;
-  /** Set for the listed call, or for the call or event in which the chain ends. */
+  /** Set for a listed helper: the function that called it. */
+  readonly calledBy?: string;
+  /** Set for the listed call, or for the call or event in which it goes wrong. */
   readonly isDeciding?: true;
   /** Set if the code keeps data outside its state, so that the values may differ from those of the failure. */
   readonly isFromAnotherRun?: true;
-  /** Set in a chain if an earlier call is shown too. */
+  /** Set for such code if an earlier call is shown too. */
   readonly isLaterCall?: true;
-  /** Set after a listing, for a line that wrote what the listed call reads. */
-  readonly isEarlierCall?: true;
-  /** Set in an excerpt if the lines continue a function after its `await`. It has the number of the call or event that began it. */
+  /** Set after a listing, for the call that threw or never ended, if that is another one. */
+  readonly stops?: true;
+  /** Set in a listing whose function began before this call or event. It has the number of the one that began it. */
   readonly continues?: Pick<CallPath, 'number'>;
   readonly lines: readonly PathLine[];
   /** Set if `lines` leaves some out. */
@@ -76,14 +56,18 @@ export interface PathLine {
   readonly lastLine: number;
   /** The source, on one line. */
   readonly text: string;
-  /** 0 in the function that the grader called, and one more in each helper or callback. A listing also counts blocks. */
+  /** In a whole path: 0 in the function that the grader called, and one more in each helper. In a listing: the blocks around it. */
   readonly depth: number;
   /** Operands and results, and then what was changed, sent or returned. */
   readonly notes: readonly string[];
+  /** Where the line's values from the state came from. */
+  readonly origins?: readonly ValueOrigin[];
   /** A pitfall of JavaScript that took effect here. */
   readonly remark?: string;
   /** For a line that ran repeatedly: which execution this is, and how many there were. */
   readonly repeat?: readonly [nth: number, of: number];
+  /** In a listing, where a loop begins: the iteration that is shown. One beyond `of` is the test that ended the loop. */
+  readonly iteration?: { readonly nth: number; readonly of?: number };
   /** The number of the call or event in which the line ran, if an `await` lies between that and the path's own. */
   readonly during?: number;
   /** Set if it ran when a write ended, after that event or else after the path's own. */
@@ -92,6 +76,26 @@ export interface PathLine {
   readonly begunIn?: number;
   /** In an excerpt, 0 for the line that bears most directly on the failure. Folding keeps it longest. */
   readonly rank?: number;
+  /** Set in a listing if the line leads to a listed helper. */
+  readonly callsHelper?: true;
   /** Set in a listing if the line's notes are only context. */
   readonly isContext?: true;
+}
+
+/** A value is `created` together with the object that holds it. */
+export type OriginKind = 'start' | 'set' | 'created' | 'removed';
+
+/** The last change of a value from the state. */
+export interface ValueOrigin {
+  /** The expression that read it, and its value unless that is an object. */
+  readonly name: string;
+  readonly value?: string;
+  /** With `start`, nothing has changed it since its node started, or restarted in event `number`. */
+  readonly kind: OriginKind;
+  /** Absent if supplied code made the change. */
+  readonly line?: number;
+  /** The call or event. A node's first start has no number. */
+  readonly number?: number;
+  /** Set if it changed when a write ended, after that event. */
+  readonly isAfterWrite?: true;
 }

@@ -66,6 +66,12 @@ export function summarizeStatement(statement: Statement, values: ObservedValues)
   return new StatementDescriber(values).summarize(statement);
 }
 
+/** Returns an operand's source with the values of its keys, as in `state.matchIndex["S2"]`. */
+export function nameOfOperand(operand: Expression, values: ObservedValues): string {
+  // A method's receiver would be replaced by its contents.
+  return operand.kind === 'call' ? sourceOf(operand) : new StatementDescriber(values).expand(operand);
+}
+
 class StatementDescriber {
   readonly #values: ObservedValues;
 
@@ -115,7 +121,7 @@ class StatementDescriber {
       const fact = operand.kind === 'name' ? this.#ownFact(operand, true) : undefined;
       return fact !== undefined && facts.includes(fact) ? [[sourceOf(operand), fact] as const] : [];
     });
-    const targets = target ? [this.#expand(target)] : variables;
+    const targets = target ? [this.expand(target)] : variables;
     const names = this.#values.result ? targets.slice(0, defined.length) : [];
     return [...read, ...names.map((name, i) => [name, `${name} is ${copyText(defined[i], VALUE_LENGTH)}`] as const)];
   }
@@ -143,7 +149,7 @@ class StatementDescriber {
     if (kind === 'subject') return { text: this.#ownFact(expression, true), oddity };
     if (result.value === PROMISE || result.value === OBJECT) return {};
     // A formula's terms say more than its result.
-    const terms = isFormula(expression) && this.#expand(expression);
+    const terms = isFormula(expression) && this.expand(expression);
     const text =
       terms && terms !== sourceOf(expression) && terms.length <= VALUE_LENGTH ? `${terms} = ${value}` : value;
     // A chain of methods gets its value on its last line.
@@ -185,9 +191,9 @@ class StatementDescriber {
 
   /** Returns how a note refers to an operand. A call or lookup shows its arguments' values, if they are short. */
   #nameOf(operand: Expression): string {
-    if (isThreeWayComparison(operand)) return this.#expand(operand);
+    if (isThreeWayComparison(operand)) return this.expand(operand);
     const names = [
-      ...(isFormula(operand) || operand.kind === 'logic' ? [] : [this.#expand(operand)]),
+      ...(isFormula(operand) || operand.kind === 'logic' ? [] : [this.expand(operand)]),
       sourceOf(operand),
     ];
     return names.find((name) => name.length <= NAME_LENGTH) ?? sourceWithoutArguments(operand);
@@ -220,7 +226,7 @@ class StatementDescriber {
         ? facts
         : [
             ...facts,
-            `${this.#expand(first)} ${/^[?|&]{2}=$/.test(operator) ? 'is' : '='} ${copyText(value, VALUE_LENGTH)}`,
+            `${this.expand(first)} ${/^[?|&]{2}=$/.test(operator) ? 'is' : '='} ${copyText(value, VALUE_LENGTH)}`,
           ];
     }
     if (receiver && MUTATORS.includes(operator) && !isRecord(receiver.value))
@@ -228,7 +234,7 @@ class StatementDescriber {
         ...facts,
         `${first.kind === 'assignment' ? 'it' : sourceOf(first)} is now ${copyText(receiver.value, VALUE_LENGTH)}`,
       ];
-    const call = this.#expand(expression);
+    const call = this.expand(expression);
     return kind === 'call' && call !== sourceOf(expression) ? [...facts, call] : facts;
   }
 
@@ -258,7 +264,7 @@ class StatementDescriber {
     if (this.#describeComparison(parent) !== undefined) return operand.kind !== 'size';
     const showsValue =
       isFormula(parent) || parent.kind === 'comparison' || parent.kind === 'call' || parent.kind === 'lookup';
-    const isUnexpandedCall = operand.kind === 'call' && !isObject(value) && this.#expand(operand) === sourceOf(operand);
+    const isUnexpandedCall = operand.kind === 'call' && !isObject(value) && this.expand(operand) === sourceOf(operand);
     return showsValue && (isFormula(operand) || isUnexpandedCall);
   }
 
@@ -277,18 +283,18 @@ class StatementDescriber {
     const isComputed = kind === 'lookup' || kind === 'call' || kind === 'arithmetic' || kind === 'comparison';
     const isPlain = kind === 'name' || kind === 'size' || kind === 'await';
     return isComputed || (isTested && isPlain)
-      ? `${this.#expand(expression)} is ${copyText(copy.value, VALUE_LENGTH)}`
+      ? `${this.expand(expression)} is ${copyText(copy.value, VALUE_LENGTH)}`
       : undefined;
   }
 
   /** Returns the expression's source with its operands' values. The object of a field or key keeps its name. */
-  #expand(expression: Expression): string {
+  expand(expression: Expression): string {
     const { kind, parts } = expression;
     const texts = parts.map((part, i) => {
       if (typeof part === 'string') return part;
-      if (i === 0 && (kind === 'name' || kind === 'lookup' || kind === 'size')) return this.#expand(part);
+      if (i === 0 && (kind === 'name' || kind === 'lookup' || kind === 'size')) return this.expand(part);
       const isTerm = kind === 'comparison' || isFormula(expression);
-      if (isTerm && (isFormula(part) || isThreeWayComparison(part))) return this.#expand(part);
+      if (isTerm && (isFormula(part) || isThreeWayComparison(part))) return this.expand(part);
       const copy = this.#copyOf(part);
       if (copy && (isTerm || this.#fits(part, OPERAND_LENGTH)))
         return copyText(copy.value, isTerm ? VALUE_LENGTH : OPERAND_LENGTH);

@@ -1,7 +1,7 @@
 import { clip } from '../../protocol/value-text.ts';
-import { SLIP_TEXTS } from '../slips/slip-texts.ts';
 import type { PathLine } from './call-path.ts';
-import type { Execution, Recording, StepPosition } from './recording.ts';
+import { PITFALL_REMARKS } from './pitfalls.ts';
+import type { Execution, Recording, StateRead, StepPosition } from './recording.ts';
 import type { SourceOutline, Statement } from './statements.ts';
 
 export const TEXT_LENGTH_MAX = 260;
@@ -15,6 +15,7 @@ export interface ExecutedLine
     Pick<Statement, 'kind' | 'line' | 'function'> {
   readonly statements: number[];
   readonly notes: string[];
+  readonly reads: StateRead[];
   readonly callbackNotes: Set<string>;
   lastLine: number;
   remark: string | undefined;
@@ -63,8 +64,9 @@ export function executedLines(
       target.statements.push(execution.statement);
       target.notes.push(...execution.notes);
     }
+    target.reads.push(...execution.reads);
     target.lastLine = Math.max(target.lastLine, lastLine);
-    target.remark ??= execution.pitfall && SLIP_TEXTS[execution.pitfall.kind].remark;
+    target.remark ??= execution.pitfall && PITFALL_REMARKS[execution.pitfall.kind];
     lineOfExecution.set(i, target);
     lastOfCall.set(execution.call, target);
   }
@@ -91,6 +93,7 @@ function newLine(
     function: statement.function,
     statements: [],
     notes: [],
+    reads: [],
     callbackNotes: new Set(),
     remark: undefined,
   };

@@ -1,5 +1,5 @@
 import { isEqual, isObject, isRecord } from '../../kernel/plain.ts';
-import type { PitfallKind } from '../slips/slip.ts';
+import type { PitfallKind } from './pitfalls.ts';
 import type { ObservedValues } from './describe-statement.ts';
 import type { Pitfall } from './recording.ts';
 import { copyText, FUNCTION, Opaque, PROMISE, type Copy } from './safe-copy.ts';

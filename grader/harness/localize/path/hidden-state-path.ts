@@ -1,5 +1,5 @@
 import type { Reproducer } from '../cause/trials.ts';
-import type { CallPath, FailurePath } from './call-path.ts';
+import type { CallPath } from './call-path.ts';
 import { executedLines, describeExecutedLine, type ExecutedLine } from './executed-lines.ts';
 import type { RecordableSubmission } from './recorded-case.ts';
 import { record } from './recording.ts';
@@ -11,10 +11,10 @@ const LINES_PER_CALL_MAX = 4;
  * Shows the last call that uses a variable outside the state, and the call that changed one before it. Such code may
  * run differently each time, so it is recorded only once, and its calls have no numbers that refer to the failing run.
  */
-export async function findHiddenStatePath(
+export async function findHiddenStateCalls(
   submission: RecordableSubmission,
   reproduce: Reproducer,
-): Promise<FailurePath | undefined> {
+): Promise<readonly CallPath[] | undefined> {
   const { host, statements, source } = submission;
   const variables = changedOuterVariables(statements);
   // If the data is changed only through an alias, no line is known to matter.
@@ -31,8 +31,11 @@ export async function findHiddenStatePath(
   const write = lines.findLast(
     (line) => line.turn < last.turn && line.statements.some((id) => isRelevant(statements[id]?.changes ?? [])),
   );
-  const pathOf = ({ turn }: ExecutedLine): CallPath => {
-    const firstExecutions = lines.filter((line) => line.turn === turn && line.nth === 1).slice(0, LINES_PER_CALL_MAX);
+  const pathOf = ({ turn, call }: ExecutedLine): CallPath => {
+    const firstExecutions = lines
+      .filter((line) => line.call === call && line.turn === turn && line.nth === 1)
+      .slice(0, LINES_PER_CALL_MAX)
+      .sort((a, b) => a.line - b.line);
     const node = rerun?.outcome.run && rerun.turns[turn]?.node;
     return {
       functions: [...new Set(firstExecutions.map((line) => line.function))],
@@ -43,8 +46,7 @@ export async function findHiddenStatePath(
       lines: firstExecutions.map((line, rank) => ({ ...describeExecutedLine(line, source), depth: 0, rank })),
     };
   };
-  const calls = (write ? [write, last] : [last]).map(pathOf);
-  return { excerpt: calls, calls, uncalled: [], usedFields: [] };
+  return (write ? [write, last] : [last]).map(pathOf);
 }
 
 /** Returns the variables that some function changes without declaring them. */

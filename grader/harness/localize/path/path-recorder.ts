@@ -4,7 +4,7 @@ import type { NodeEvent, NodeId } from '../../node/node.ts';
 import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { clip } from '../../protocol/value-text.ts';
 import type { StateCopy } from '../../trace/events.ts';
-import { ValueCorrector } from '../slips/correct-value.ts';
+import { ValueCorrector } from './correct-value.ts';
 import { copyState, describeStateChanges } from './describe-actions.ts';
 import type { StatedValues } from './describe-statement.ts';
 import {
@@ -17,6 +17,8 @@ import {
 } from './recording.ts';
 import { beginRunning, describeExecution, describeWait, type RunningStatement } from './running-statement.ts';
 import { safeCopy, type Copy } from './safe-copy.ts';
+import { StateHistory, type Version } from './state-history.ts';
+import { stateReadsOf } from './state-reads.ts';
 import { StatePaths } from './state-paths.ts';
 import { MUTATORS, SET_PATH_HOOKS, type PathHooks, type Statement } from './statements.ts';
 
@@ -83,8 +85,9 @@ class PathRecorder implements StepObserver {
   readonly #executions: RunningStatement[] = [];
   readonly #reached = new Set<number>();
   readonly #statePaths = new StatePaths();
+  readonly #histories = new Map<NodeId | undefined, StateHistory>();
   readonly #lostReplies = new Set<number>();
-  #failedCall: number | undefined;
+  #failedCall: Recording['failedCall'];
   /** Undefined between steps. */
   #turn: OpenTurn | undefined;
   #stack: Call[] = [];
@@ -113,7 +116,11 @@ class PathRecorder implements StepObserver {
   }
 
   onStep(node: NodeId, { kind }: NodeEvent, state: object): void {
+    const previous = this.#lastTurnOfNode.get(node);
     this.#beginStep(node, state, this.#plan.isExample ? kind === 'client' : kind !== 'durable');
+    if (!this.#turn?.repeatsMax) return;
+    const isStart = !previous || (kind === 'start' && !this.#plan.isExample);
+    this.#copyState(isStart ? 'start' : previous.repeatsMax === 0 ? 'gap' : 'change');
   }
 
   onPureCall(): void {
@@ -142,6 +149,7 @@ class PathRecorder implements StepObserver {
   }
 
   onStepEnd(output: readonly string[]): void {
+    if (this.#turn?.repeatsMax && this.#turn.node !== undefined) this.#copyState();
     if (this.#turn && this.#turn.repeatsMax > 0 && output.length > 0)
       currentStepOf(this.#turn).prints.push(...output.slice(0, PRINTS_MAX).map((line) => clip(line, NOTE_LENGTH_MAX)));
     this.#turn = undefined;
@@ -158,9 +166,13 @@ class PathRecorder implements StepObserver {
     if (call) this.#lostReplies.add(call.statement);
   }
 
-  onAsyncCall(): () => void {
-    const statement = this.#stack.at(-1)?.statement;
-    return () => (this.#failedCall = statement);
+  onAsyncCall(): (error: unknown) => void {
+    const { statement, running } = this.#stack.at(-1) ?? {};
+    return (error) => {
+      const errorName = clip(error instanceof Error ? String(error.name) : '', NOTE_LENGTH_MAX);
+      this.#failedCall = statement === undefined ? undefined : { statement, errorName };
+      if (running) running.hasFailedCall = true;
+    };
   }
 
   #enter(statement: number, args: readonly unknown[]): Call {
@@ -226,14 +238,20 @@ class PathRecorder implements StepObserver {
     };
     call.running = beginRunning(index, position);
     this.#executions.push(call.running);
-    if (this.#statementOf(call).canAct || !this.#statePaths.pathOf(this.#state)) this.#snapshot ??= this.#copyState();
+    this.#snapshot ??= this.#copyState();
+    call.running.time = this.#historyOf(turn.node).now;
   }
 
   #noteValue(call: Call, value: unknown, slot: number): void {
     this.#resume(call);
     if (!call.running) return;
     const calls = call.running.openCalls.splice(0);
-    call.running.slots.set(slot, { ...this.#copy(value), path: this.#statePaths.pathOf(value), calls });
+    call.running.slots.set(slot, {
+      ...this.#copy(value),
+      path: this.#statePaths.pathOf(value),
+      calls,
+      time: this.#historyOf(this.#turn?.node).now,
+    });
     const { parts: [receiver] = [], operator = '' } = this.#statementOf(call).expression ?? {};
     if (typeof receiver === 'object' && receiver.slot === slot && MUTATORS.includes(operator))
       call.running.liveReceiver = value;
@@ -262,7 +280,8 @@ class PathRecorder implements StepObserver {
   #takeChanges(call: Call): void {
     if (!this.#statementOf(call).canAct) return;
     const before = this.#snapshot;
-    this.#snapshot = call.running && before && this.#copyState();
+    const writer = { statement: call.statement, root: call.root.id };
+    this.#snapshot = call.running && before && this.#copyState('change', writer);
     if (before && this.#snapshot) call.running?.changes.push(...describeStateChanges(before, this.#snapshot));
   }
 
@@ -270,9 +289,19 @@ class PathRecorder implements StepObserver {
     return this.#plan.statements[statement] as Statement;
   }
 
-  #copyState(): StateCopy {
+  #historyOf(node: NodeId | undefined): StateHistory {
+    const history = this.#histories.get(node) ?? new StateHistory();
+    this.#histories.set(node, history);
+    return history;
+  }
+
+  /** Copies the state, and adds it to the node's history. */
+  #copyState(source: Version['source'] = 'change', writer?: Version['writer']): StateCopy {
     this.#statePaths.addRoot(this.#state);
-    return this.#copying(() => copyState(this.#state, this.#statePaths.addMember));
+    const state = this.#copying(() => copyState(this.#state, this.#statePaths.addMember));
+    const turn = this.#turn;
+    if (turn) this.#historyOf(turn.node).add({ state, source, writer, turn: turn.index, step: turn.step });
+    return state;
   }
 
   #copy(value: unknown): Copy {
@@ -300,7 +329,9 @@ class PathRecorder implements StepObserver {
       passes.set(call, pass);
       pass.statements.add(statement);
       const times = this.#turns[turn]?.counts.get(statement) ?? 1;
-      return describeExecution(running, this.#statementOf(position), times, pass.stated);
+      const execution = describeExecution(running, this.#statementOf(position), times, pass.stated);
+      const history = this.#historyOf(this.#turns[turn]?.node);
+      return { ...execution, reads: stateReadsOf(running, this.#statementOf(position), execution.operands, history) };
     });
   }
 

@@ -1,15 +1,24 @@
 import type { CodeHost } from '../../cluster/code-host.ts';
 import type { StepRange } from '../../diagram/row-steps.ts';
+import { isEqual } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import { isNumberedEvent } from '../../transcript/transcript.ts';
 import { attempt } from '../attempt.ts';
 import type { Reproducer } from '../cause/trials.ts';
 import { Timeline } from '../events/timeline.ts';
-import type { Correction } from '../slips/correct-value.ts';
-import type { ActiveStep, CallPath, PathLine } from './call-path.ts';
+import type { Correction } from './correct-value.ts';
+import type { ActiveStep, CallPath, PathLine, ValueOrigin } from './call-path.ts';
 import { executedLines, executionsUntil, describeExecutedLine, type ExecutedLine } from './executed-lines.ts';
-import { record, type RecordedRerun, type RecordingPlan, type StepPosition } from './recording.ts';
+import {
+  record,
+  type RecordedRerun,
+  type Execution,
+  type RecordingPlan,
+  type StateRead,
+  type StepPosition,
+} from './recording.ts';
 import { turnsByNode, type RunTurn } from './run-turns.ts';
+import { valueAt, type StatePath } from './state-paths.ts';
 import type { SourceOutline } from './statements.ts';
 
 /** The first rerun records this many turns, so that a short case needs no second one. */
@@ -77,7 +86,61 @@ export class RecordedCase {
     ];
     const isCut = this.rerun.executions.some(({ turn, times }) => examined.includes(turn) && times > REPEATS_MAX.other);
     if (!isCut && around.every((turn) => this.#plan.turns.has(turn))) return this;
-    const turns = new Map(around.map((turn) => [turn, REPEATS_MAX[examined.includes(turn) ? 'examined' : 'other']]));
+    return this.#record(
+      new Map(around.map((turn) => [turn, REPEATS_MAX[examined.includes(turn) ? 'examined' : 'other']])),
+    );
+  }
+
+  /** Returns a recording that also has the turns in which the values that these turns read last changed. */
+  async includingOrigins(turns: readonly number[]): Promise<RecordedCase> {
+    const missing = this.rerun.executions
+      .filter(({ turn }) => turns.includes(turn))
+      .flatMap(({ turn, reads }) => reads.flatMap((read) => this.#unrecordedChangeOf(read, turn) ?? []));
+    if (missing.length === 0) return this;
+    const added = missing.map((turn) => [turn, REPEATS_MAX.other] as const);
+    return (await this.#record(new Map([...this.#plan.turns, ...added]))) ?? this;
+  }
+
+  /** Returns the turn that may have changed a value last, if that turn is not recorded. An example has no trace to ask. */
+  #unrecordedChangeOf({ path, origin }: StateRead, reader: number): number | undefined {
+    for (let turn = reader - 1; turn > (origin?.turn ?? -1); turn--) {
+      if (this.nodeOf(turn) !== this.nodeOf(reader) || this.#plan.turns.has(turn)) continue;
+      const runTurn = this.#runTurns[turn];
+      if (!runTurn || runTurn.isStart || changes(runTurn, path)) return turn;
+    }
+    return undefined;
+  }
+
+  /** Says where the values that a line read came from, unless its own call or the example shows that. */
+  originsOf({ turn, root, reads }: Pick<Execution, 'turn' | 'root' | 'reads'>): readonly ValueOrigin[] {
+    const isRun = this.rerun.outcome.run !== undefined;
+    const origins = reads.flatMap((read): ValueOrigin | [] => {
+      const { name, value, origin, isEmpty, path } = read;
+      if (!origin || origin.root === root || this.#unrecordedChangeOf(read, turn) !== undefined) return [];
+      const line = this.#submission.statements[origin.statement ?? -1]?.line;
+      const number = this.#numbers[origin.turn];
+      const isUnwritten = line === undefined && (origin.kind === 'start' || this.#isFirstTurn(origin.turn));
+      const isGiven = isRun
+        ? path[0] === 'config'
+        : line === undefined && !(isUnwritten && (path[0] === 'own' || (isEmpty && path[0] !== 'log')));
+      if (isGiven) return [];
+      return {
+        name,
+        ...(value !== undefined && { value }),
+        kind: isUnwritten || (line === undefined && this.#runTurns[origin.turn]?.isStart) ? 'start' : origin.kind,
+        ...(line !== undefined && { line }),
+        ...(number !== undefined && (isRun || !isUnwritten) && { number }),
+        ...(isRun && origin.step > 0 && { isAfterWrite: true }),
+      };
+    });
+    return [...new Map(origins.map((origin) => [origin.name, origin])).values()];
+  }
+
+  #isFirstTurn(turn: number): boolean {
+    return this.rerun.turns.findIndex(({ node }) => node === this.nodeOf(turn)) === turn;
+  }
+
+  async #record(turns: RecordingPlan['turns']): Promise<RecordedCase | undefined> {
     const plan = { ...this.#plan, turns };
     const rerun = await record(this.#submission.host, this.#reproduce, plan);
     // Code with hidden state may take another course this time.
@@ -193,9 +256,10 @@ export class RecordedCase {
     const rootsAt = (step: number): readonly number[] =>
       this.rerun.turns[turn]?.steps.find((one) => one.step === step)?.roots ?? [];
     const starts = [0];
-    for (const [step, { changesState }] of (this.#runTurns[turn]?.steps ?? []).entries()) {
+    for (const [step, { changed }] of (this.#runTurns[turn]?.steps ?? []).entries()) {
       const continued = rootsAt(starts.at(-1) ?? 0);
-      if (step > 0 && (changesState || rootsAt(step).some((root) => !continued.includes(root)))) starts.push(step);
+      if (step > 0 && (changed.length > 0 || rootsAt(step).some((root) => !continued.includes(root))))
+        starts.push(step);
     }
     return starts;
   }
@@ -228,7 +292,7 @@ export class RecordedCase {
     const own = kept.length > LINES_MAX ? kept.filter((line) => line.turn === start.turn) : kept;
     const shown = own.length > LINES_MAX ? [...own.slice(0, LINES_MAX / 2), ...own.slice(-LINES_MAX / 2)] : own;
     return {
-      lines: shown.map((line) => this.#describeLine(line, start.turn, start.step)),
+      lines: withoutRepeatedOrigins(shown.map((line) => this.#describeLine(line, start.turn, start.step))),
       ...(shown.length < all.length && { isShortened: true }),
       ...(prints.length > 0 && { prints }),
     };
@@ -241,6 +305,7 @@ export class RecordedCase {
     const begunIn = firstTurn < line.turn && firstTurn !== turn ? this.#numbers[firstTurn] : undefined;
     return {
       ...describeExecutedLine(line, this.#submission.source),
+      origins: this.originsOf(line),
       ...(during !== undefined && { during }),
       ...(line.step > (during === undefined ? step : 0) && this.rerun.outcome.run && { isAfterWrite: true }),
       ...(begunIn !== undefined && { begunIn }),
@@ -248,12 +313,29 @@ export class RecordedCase {
   }
 }
 
+function changes({ steps }: RunTurn, path: StatePath): boolean {
+  return steps.some(
+    ({ changed, before, after }) =>
+      changed.includes(path[0] ?? '') && !isEqual(valueAt(before, path), valueAt(after, path)),
+  );
+}
+
+/** Leaves each origin to the first line that has it. */
+export function withoutRepeatedOrigins(lines: readonly PathLine[]): readonly PathLine[] {
+  const stated = new Set<string>();
+  return lines.map(({ origins: all = [], ...line }) => {
+    const origins = all.filter((origin) => !stated.has(JSON.stringify(origin)));
+    for (const origin of origins) stated.add(JSON.stringify(origin));
+    return { ...line, ...(origins.length > 0 && { origins }) };
+  });
+}
+
 /** Returns the whole path of one call or event. It has no lines if the submission did not run then. */
 export async function pathAt(recorded: RecordedCase, number: number): Promise<CallPath | undefined> {
   const turn = recorded.turnNumbered(number);
   return turn === undefined
     ? { number, functions: [], lines: [] }
-    : (await recorded.including([turn]))?.wholePathOf(turn);
+    : (await (await recorded.including([turn]))?.includingOrigins([turn]))?.wholePathOf(turn);
 }
 
 /** Returns what the submission did in some steps of a run. It has no lines if the submission did not run then. */
@@ -261,5 +343,5 @@ export async function pathIn(recorded: RecordedCase, { event, first, last }: Ste
   const turn = recorded.turnNumbered(event);
   return turn === undefined
     ? { number: event, functions: [], lines: [] }
-    : (await recorded.including([turn]))?.pathOfSteps(turn, first, last);
+    : (await (await recorded.including([turn]))?.includingOrigins([turn]))?.pathOfSteps(turn, first, last);
 }

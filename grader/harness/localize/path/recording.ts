@@ -3,9 +3,10 @@ import { isRecord } from '../../kernel/plain.ts';
 import type { NodeId } from '../../node/node.ts';
 import type { Action } from '../../trace/wrong-fact.ts';
 import type { Reproducer, RerunOutcome } from '../cause/trials.ts';
-import type { Correction } from '../slips/correct-value.ts';
-import { PITFALL_KINDS, type PitfallKind } from '../slips/slip.ts';
-import type { StatePath } from './state-paths.ts';
+import type { OriginKind } from './call-path.ts';
+import type { Correction } from './correct-value.ts';
+import { isPitfallKind, type PitfallKind } from './pitfalls.ts';
+import type { PathOperand, StatePath } from './state-paths.ts';
 import type { Statement } from './statements.ts';
 
 /** The pure call that returns the current `Recording`, and starts the next one if it is given a `RecordingPlan`. */
@@ -31,8 +32,8 @@ export interface Recording {
   readonly reached: readonly number[];
   /** The statements in which `ctx.reply` had no request to answer. */
   readonly lostReplies: readonly number[];
-  /** The statement that began the last `ctx.rpc` or `ctx.execute` that failed, if any. */
-  readonly failedCall?: number | undefined;
+  /** The statement that began the last `ctx.rpc` or `ctx.execute` that failed, if any. The code may have caught its error. */
+  readonly failedCall?: { readonly statement: number; readonly errorName: string } | undefined;
 }
 
 export interface Turn {
@@ -86,9 +87,12 @@ export interface Execution {
   /** An operand that was undefined, if the statement computed with it. */
   readonly oddity?: string | undefined;
   readonly pitfall?: Pitfall | undefined;
+  /** Whether it began a `ctx.rpc` or `ctx.execute` that failed. */
+  readonly hasFailedCall?: boolean | undefined;
   /** A condition's outcome, and true for any other statement. Absent if it did not finish. */
   readonly isTruthy?: boolean | undefined;
   readonly operands: readonly Operand[];
+  readonly reads: readonly StateRead[];
   readonly changes: readonly StateChange[];
   /** What other code changed while it waited. */
   readonly changesMeanwhile: readonly StateChange[];
@@ -106,17 +110,33 @@ export interface Pitfall {
 }
 
 /** The value of one expression that was evaluated. */
-export interface Operand {
-  readonly slot: number;
+export interface Operand extends PathOperand {
   readonly isTruthy: boolean;
-  /** For a primitive value: its form as a key in a `StatePath`. */
-  readonly key?: string | undefined;
   /** For a field of an object literal: its value. */
   readonly text?: string | undefined;
-  /** For an object that is part of the node's state. */
-  readonly path?: StatePath | undefined;
   /** For a call: the ids of the calls of the submission's functions that it made, directly or as callbacks. */
   readonly calls?: readonly number[] | undefined;
+}
+
+/** A part of the state that a statement used. */
+export interface StateRead {
+  /** As the code writes it. */
+  readonly name: string;
+  readonly path: StatePath;
+  /** Absent for an object or collection. */
+  readonly value?: string | undefined;
+  /** Whether it is undefined or null. */
+  readonly isEmpty: boolean;
+  /** Absent if it changed in a turn that is not recorded, or if the state is too large to tell. */
+  readonly origin?: Origin | undefined;
+}
+
+/** The last change of a value in the recorded turns, or else the start of its node. */
+export interface Origin extends StepPosition {
+  readonly kind: OriginKind;
+  /** The statement that made the change, and the grader's call in which it ran. Absent if other code did. */
+  readonly statement?: number | undefined;
+  readonly root?: number | undefined;
 }
 
 export interface StateChange {
@@ -170,7 +190,14 @@ export function isRecording(value: unknown, statementCount: number): value is Re
   const [statement, count] = [below(statementCount), below(Infinity)];
   const text: Check = (item) => typeof item === 'string' && item.length <= NOTE_LENGTH_MAX;
   const flag: Check = (item) => typeof item === 'boolean';
-  const pitfallKind: Check = (item) => PITFALL_KINDS.some((kind) => kind === item);
+  const originKind: Check = (item) => ['start', 'set', 'created', 'removed'].includes(item as string);
+  const origin = shaped({
+    kind: originKind,
+    turn: count,
+    step: count,
+    statement: optional(statement),
+    root: optional(count),
+  });
   const changes = listOf(shaped({ path: listOf(text), text }));
   const operand = shaped({
     slot: count,
@@ -196,12 +223,16 @@ export function isRecording(value: unknown, statementCount: number): value is Re
         times: count,
         notes: listOf(text),
         waits: listOf(shaped({ notes: listOf(text), end: optional(shaped({ turn: count, step: count })) })),
-        pitfall: optional(shaped({ kind: pitfallKind, slot: optional(count), value: optional(text) })),
+        pitfall: optional(shaped({ kind: isPitfallKind, slot: optional(count), value: optional(text) })),
         summary: optional(text),
         summaryLine: optional(count),
         oddity: optional(text),
+        hasFailedCall: optional(flag),
         isTruthy: optional(flag),
         operands: listOf(operand),
+        reads: listOf(
+          shaped({ name: text, path: listOf(text), value: optional(text), isEmpty: flag, origin: optional(origin) }),
+        ),
         changes,
         changesMeanwhile: changes,
         actions: listOf(shaped({ kind: text, with: isRecord, text })),
@@ -210,6 +241,6 @@ export function isRecording(value: unknown, statementCount: number): value is Re
     ),
     reached: listOf(statement),
     lostReplies: listOf(statement),
-    failedCall: optional(statement),
+    failedCall: optional(shaped({ statement, errorName: text })),
   })(value);
 }

@@ -14,13 +14,15 @@ import { expressionsIn, type Statement } from './statements.ts';
 const ACTIONS_MAX = 4;
 const KEPT_MAX = 16;
 const FIELD_LENGTH = 48;
-const ENDLESS_WAIT = 'never gets past this wait';
+export const ENDLESS_WAIT = 'is still waiting here when the test ends';
 
 /** What has been observed of one execution of a statement. */
 export interface RunningStatement {
   readonly index: number;
   readonly position: Pick<Execution, 'statement' | 'turn' | 'step' | 'call' | 'root' | 'caller' | 'depth' | 'nth'>;
-  readonly slots: Map<number, Copy & Pick<Operand, 'path' | 'calls'>>;
+  /** The version of its node's `StateHistory` when it began. Each slot has that of its own evaluation. */
+  time: number;
+  readonly slots: Map<number, Copy & Pick<Operand, 'path' | 'calls'> & { readonly time: number }>;
   /** The calls that it has made since its last value. */
   readonly openCalls: number[];
   readonly changes: StateChange[];
@@ -35,12 +37,14 @@ export interface RunningStatement {
   isWaiting?: boolean;
   hasWaited?: true;
   callsHelper?: true;
+  hasFailedCall?: true;
 }
 
 export function beginRunning(index: number, position: RunningStatement['position']): RunningStatement {
   return {
     index,
     position,
+    time: -1,
     slots: new Map(),
     openCalls: [],
     changes: [],
@@ -61,7 +65,7 @@ export function describeExecution(
   statement: Statement,
   times: number,
   stated: StatedValues,
-): Execution {
+): Omit<Execution, 'reads'> {
   const { position, changes, effects, changesMeanwhile, result, isWaiting, hasWaited, callsHelper } = running;
   const emitted = describeEffects(effects);
   const actions = [...firstFew(changes), ...firstFew(emitted)];
@@ -84,6 +88,7 @@ export function describeExecution(
   const hasThrown = ending !== undefined && !hasWaited;
   return {
     times,
+    hasFailedCall: running.hasFailedCall,
     notes: notes.map(bounded),
     waits: running.waits,
     pitfall: findPitfall(statement, running),

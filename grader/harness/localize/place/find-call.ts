@@ -152,12 +152,18 @@ function privateKeysIn(items: readonly { readonly path?: StatePath | undefined }
   return items.flatMap(({ path: [field, key] = [] }) => (field === 'own' && key !== undefined ? [key] : []));
 }
 
-/** Returns the nearest change of the state that a call read, and that an earlier call had made. */
-export function earlierWriteFor(entry: Step, links: readonly ReachedLink[]): ReachedLink | undefined {
-  return links.find(
-    (link) =>
-      isNear(link) && link.step.root !== entry.root && link.step.node === entry.node && link.step.changes.length > 0,
-  );
+/**
+ * Whether the fault may lie in an earlier call on the node, although a trial points at this one. The reference ignores
+ * data in the learner's own shape, so replacing its reader also cures a write that was wrong or missing.
+ */
+export function readsEarlierData(graph: ExecutionGraph, entry: Step, { isAlone, isGrouped, isWait }: Cause): boolean {
+  const steps = graph.stepsInside(entry);
+  const end = steps.at(-1)?.index ?? entry.index;
+  if (isWait || !graph.steps.some(({ node, root, index }) => node === entry.node && root !== entry.root && index < end))
+    return false;
+  // Functions that can't be tried alone share some data, whichever fields hold it.
+  if (isGrouped || !isAlone) return true;
+  return steps.some(({ reads }) => reads.some(({ path, origin }) => path[0] === 'own' && origin?.root !== entry.root));
 }
 
 function isNear({ distance, isOutcome }: ReachedLink): boolean {

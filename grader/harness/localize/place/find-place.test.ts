@@ -6,9 +6,9 @@ import type { Call } from '../testing/record-calls.ts';
 import type { FoundPlace, PlaceSearch } from './find-place.ts';
 
 /** What a place claims. Calls count from 1. */
-function claimOf({ listing }: FoundPlace) {
-  if (!listing) return undefined;
-  const { kind, proof, line, entry } = listing;
+function claimOf({ place }: FoundPlace) {
+  if (!place) return undefined;
+  const { kind, proof, line, entry } = place;
   return { kind, proof, line, function: entry.statement.function, call: entry.turn + 1 };
 }
 
@@ -32,7 +32,7 @@ describe('a wrong value that passes through two functions', () => {
   test.each([1, 2])('is placed in call %i if the trial replaced it, and not where it shows', async (number) => {
     const found = await placeWith(trial({ function: 'put', isAlone: true, call: { number, nth: 1 }, callNumber: 3 }));
     expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'put', call: number });
-    expect(found.chain).toEqual([]);
+    expect(found.place?.readsEarlierData).toBeUndefined();
   });
 
   test('claims only the function if no call was replaced, and lists the call that the value came from', async () => {
@@ -45,20 +45,24 @@ describe('a wrong value that passes through two functions', () => {
     expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'put', call: 1 });
   });
 
-  test('gets the earlier write as context, unless the function also fails alone', async () => {
+  test('may come from an earlier call, unless the function also fails alone', async () => {
     const cause = { function: 'read', call: { number: 3, nth: 1 } };
-    expect(formatLines((await placeWith(trial(cause))).chain)).toEqual(['1:2 slots.x becomes 6']);
-    expect((await placeWith(trial({ ...cause, isAlone: true }))).chain).toEqual([]);
+    expect((await placeWith(trial(cause))).place?.readsEarlierData).toBe(true);
+    expect((await placeWith(trial({ ...cause, isAlone: true }))).place?.readsEarlierData).toBeUndefined();
   });
 
-  test('has only a chain without a trial', async () => {
-    const found = await placeWith({});
-    expect(found.listing).toBeUndefined();
-    expect(formatLines(found.chain)).toEqual(['1:2 slots.x becomes 6', '3:5 out 0 → 6']);
+  test('has no place without a trial, and an example lists only the call whose check failed', async () => {
+    const { place, listings } = await placeWith({});
+    expect(place).toBeUndefined();
+    expect(listings.map(({ lines }) => formatLines(lines))).toEqual([['3:5 out 0 → 6']]);
+  });
+
+  test('has no code in a run without a place', async () => {
+    expect((await placeWith({ isExample: false })).listings).toEqual([]);
   });
 
   test('has no place if the blamed function never ran', async () => {
-    expect((await placeWith(trial({ function: 'erase' }))).listing).toBeUndefined();
+    expect((await placeWith(trial({ function: 'erase' }))).place).toBeUndefined();
   });
 });
 
@@ -80,8 +84,8 @@ test.each([
     if (isNewer(n) && isNewer(n + 1)) state.vote = n;
   }`;
   const search = trial({ function: 'isNewer', call: { number: 1, nth } });
-  const { listing } = await placeOfCalls(source, { vote: 0 }, [['vote', 2]], wrong.state('vote'), search);
-  expect(formatLines(listing?.lines)).toEqual([line]);
+  const { listings } = await placeOfCalls(source, { vote: 0 }, [['vote', 2]], wrong.state('vote'), search);
+  expect(formatLines(listings[0]?.lines)).toEqual([line]);
 });
 
 describe('a line that throws', () => {
@@ -100,14 +104,25 @@ describe('a line that throws', () => {
       { stoppingLine: 5, ...search },
     );
 
-  test('is marked', async () => {
+  test('is the place if no trial gives one', async () => {
     expect(claimOf(await placeWith({}))).toEqual({ kind: 'line', proof: 'throw', line: 5, function: 'last', call: 2 });
   });
 
   test('is only context if a trial blames an earlier call', async () => {
     const found = await placeWith(trial({ function: 'clear', isAlone: true, call: { number: 1, nth: 1 } }));
     expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'clear', call: 1 });
-    expect(found.chain.map(({ line }) => line)).toEqual([5]);
+    expect(found.listings.at(-1)).toMatchObject({
+      stops: true,
+      lines: [{ line: 5, note: expect.stringMatching(/throws$/) as unknown }],
+    });
+  });
+
+  test('is not the place if a trial blames its caller', async () => {
+    const caller = `${source}\nexport function check(state) {\nreturn last({ log: [] });\n}`;
+    const search = { stoppingLine: 5, ...trial({ function: 'check', isAlone: true, call: { number: 1, nth: 1 } }) };
+    const found = await placeOfCalls(caller, {}, [['check']], { kind: 'throw' }, search);
+    expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'check', call: 1 });
+    expect(found.listings.map(({ lines }) => lines.map(({ line }) => line))).toEqual([[8], [5]]);
   });
 });
 
@@ -135,9 +150,8 @@ describe('a trial that blames the reader of some data', () => {
     ['was tried only with its group', 'act', { isAlone: true, isGrouped: true }],
     ['only reports that data', 'report', { isAlone: true }],
   ])('gives no place if the data is private and the reader %s', async (_, name, cause) => {
-    const { listing, isDoubtful, chain } = await placeOf(name, 'own.index', cause);
-    expect({ listing, isDoubtful }).toEqual({ isDoubtful: true });
-    expect(formatLines(chain)[0]).toBe('1:2 own.index 0 → 2');
+    const { place, isDoubtful } = await placeOf(name, 'own.index', cause);
+    expect({ place, isDoubtful }).toEqual({ isDoubtful: true });
   });
 
   test.each<[string, string, Partial<Cause>]>([
@@ -147,5 +161,6 @@ describe('a trial that blames the reader of some data', () => {
     const found = await placeOf('act', field, cause);
     expect(claimOf(found)).toEqual({ kind: 'call', proof: 'trial', function: 'act', call: 2 });
     expect(found.isDoubtful).toBeUndefined();
+    expect(found.place?.readsEarlierData).toBe(true);
   });
 });

@@ -2,132 +2,200 @@ import { describeLink, describeWait } from '../chain/describe-link.ts';
 import { isInside, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { isComputedCall, isPassedCheck, passesOn, type Link, type ReachedLink } from '../chain/link.ts';
 import { createsOnDemand } from '../chain/links-of.ts';
+import { PITFALL_REMARKS } from '../path/pitfalls.ts';
 import { spansLine } from '../path/statements.ts';
+import { choosePass, type Pass } from './choose-pass.ts';
 import type { ListedLine } from './listed-line.ts';
 
 /** The number of key lines: those nearest to the wrong value. They show their operands, and are folded last. */
 const KEY_LINES = 5;
 /** A key line is at most this far from the wrong value. */
 const DISTANCE_MAX = 3;
-/** The number of nearest lines that may show a different iteration of a loop from the other lines. */
-const ANY_ITERATION_LINES = 2;
-/** A helper's lines are listed if it contains one of this many nearest lines. */
+const HELPERS_MAX = 2;
+/** A listed helper's call and a line with a pitfall are kept, except where only two lines fit. */
+const CALLER_RANK_MIN = 2;
+/** A helper is listed only if it contains one of this many nearest lines. */
 const OPENING_LINES = 8;
 const OPENING_LINES_MIN = 4;
 /** A passed check whose note is longer than this shows only that its condition is false. */
 const CHECK_NOTE_LENGTH_MAX = 80;
 
+/** One pass through one function, in the order of the source. */
+export interface Listing {
+  readonly entry: Step;
+  readonly lines: readonly ListedLine[];
+}
+
 export interface ListingOptions {
   readonly source: readonly string[];
-  /** The functions that are never opened, because the failure doesn't need them. */
+  /** The functions that are never listed as helpers, because the failure doesn't need them. */
   readonly closed: readonly string[];
 }
 
-/**
- * Lists a call as the learner wrote it: in the order of the source, and each line once. A helper's lines follow its call
- * if one of the `links` lies in it. Their order gives the lines their ranks, and chooses among repeated executions.
- */
+/** The links that lie on the chosen passes, one for each line, the nearest first. */
+interface Ranking {
+  readonly links: readonly ReachedLink[];
+  readonly keyCount: number;
+  /** The links after this many only explain what else the call did. */
+  readonly nearCount: number;
+}
+
+/** Lists a call, and then the helpers that are nearest to the failure. The order of `links` chooses their passes. */
 export function listCall(
   graph: ExecutionGraph,
   entry: Step,
   links: readonly ReachedLink[],
   { source, closed }: ListingOptions,
-): readonly ListedLine[] {
-  const indentOf = (line: number): number => (source[line - 1] ?? '').search(/\S/);
-  const inside = graph.stepsInside(entry);
-  const isOpen = ({ call, statement, caller }: Step): boolean =>
-    call === entry.call || (!closed.includes(statement.function) && caller !== undefined && isOpen(caller));
-  const all = links.filter(({ step }) => isInside(step, entry) && hasLine(step) && isOpen(step));
-  const needed = [...all.filter((link) => !isTrivial(link)), ...all.filter(isTrivial)].filter(
-    ({ step }, i, list) => list.findIndex((other) => lineOf(other.step) === lineOf(step)) === i,
+): readonly Listing[] {
+  const inCall = links.filter(({ step }) => isInside(step, entry) && hasLine(step));
+  const ordered = [...inCall.filter((link) => !isTrivial(link)), ...inCall.filter(isTrivial)];
+  const ranks = new Map<Step, number>();
+  for (const [rank, link] of ordered.entries())
+    for (let step: Step | undefined = link.step; step && !ranks.has(step); step = step.caller) ranks.set(step, rank);
+  const passes = new Map<Step, Pass>();
+  const passOf = (frame: Step): Pass => {
+    const pass = passes.get(frame) ?? choosePass(graph, frame, (step) => ranks.get(step) ?? Infinity);
+    passes.set(frame, pass);
+    return pass;
+  };
+  /** Returns the first step of the function's call in which a step ran. A callback belongs to the function around it. */
+  const frameOf = (step: Step): Step => {
+    const [first = step] = graph.stepsOfCall(step.call);
+    const outer = first !== entry && step.caller ? frameOf(step.caller) : undefined;
+    return outer?.statement.function === step.statement.function && outer.statement !== first.statement ? outer : first;
+  };
+  const isOnPass = (step: Step): boolean => {
+    const frame = frameOf(step);
+    if (!passOf(frame).steps.includes(step)) return false;
+    return frame === entry || (!closed.includes(frame.statement.function) && isOnPass(frame.caller as Step));
+  };
+  const ranking = rank(
+    ordered.filter(({ step }) => isOnPass(step)),
+    (step) => frameOf(step) !== entry,
+  );
+  const frames = [entry, ...linksToOpen(ranking).map(({ step }) => frameOf(step))]
+    .filter((frame, i, all) => all.findIndex(({ statement }) => statement === frame.statement) === i)
+    .slice(0, HELPERS_MAX + 1)
+    .sort((a, b) => a.index - b.index);
+  return frames.map((frame) => ({
+    entry: frame,
+    lines: listPass(graph, passOf(frame), ranking, source, frames),
+  }));
+}
+
+/** Returns the links whose helpers are worth listing, the best first. */
+function linksToOpen({ links, nearCount }: Ranking): readonly ReachedLink[] {
+  const leading = links.filter((link) => !isTrivial(link)).slice(0, Math.max(nearCount, OPENING_LINES_MIN));
+  // If something is missing, a check that let the call go on is not the reason.
+  const isMissing = leading[0]?.skipped !== undefined;
+  const isInPassedCheck = ({ caller }: Step): boolean =>
+    caller !== undefined &&
+    (isPassedCheck(leading.find(({ step }) => step === caller) ?? { step: caller }) || isInPassedCheck(caller));
+  const relevant = leading.filter(({ step }) => !isMissing || !isInPassedCheck(step));
+  return [...links.filter(({ step }) => step.pitfall), ...relevant];
+}
+
+/** Whether a step only sends or stores what it is given. */
+function onlyActs({ step }: Link): boolean {
+  return step.statement.kind === 'action' && !isComputedCall(step);
+}
+
+function rank(ordered: readonly ReachedLink[], isInHelper: (step: Step) => boolean): Ranking {
+  const links = ordered.filter(
+    ({ step }, i) => ordered.findIndex((other) => lineOf(other.step) === lineOf(step)) === i,
   );
   const keyCount =
-    needed.slice(0, KEY_LINES).findLastIndex(({ distance, isOutcome }) => distance <= DISTANCE_MAX && !isOutcome) + 1;
-  const leading = needed.filter((link) => !isTrivial(link)).slice(0, OPENING_LINES);
-  const nearCount = Math.max(keyCount, leading.findLastIndex(({ isOutcome }) => !isOutcome) + 1);
-  // What else the call did is worth opening a helper only if little is known about the wrong value.
-  const openingCount = Math.min(leading.length, Math.max(nearCount, OPENING_LINES_MIN));
-  const opened = new Set([entry.statement.function]);
-
-  /** A callback belongs to the function in which it is written. */
-  const frameOf = (step: Step): number =>
-    step.call !== entry.call && step.caller?.statement.function === step.statement.function
-      ? frameOf(step.caller)
-      : step.call;
-  /** Returns the step itself, or the one of that frame which called its helper. */
-  const stepIn = (frame: number, step: Step | undefined): Step | undefined =>
-    !step || frameOf(step) === frame ? step : stepIn(frame, step.caller);
-
-  const listFrame = (frame: number, depth: number, margin: number): readonly ListedLine[] => {
-    const steps = inside.filter((step) => frameOf(step) === frame && hasLine(step));
-    const ranked = needed.flatMap((link, rank) => {
-      const step = stepIn(frame, link.step);
-      return step ? { link, rank, step, line: lineOf(step) } : [];
-    });
-    const indents = [...new Set(steps.map((step) => indentOf(lineOf(step))))];
-    const anchor = ranked[0]?.step.index ?? Infinity;
-    return [...new Set(steps.map(lineOf))]
-      .sort((a, b) => a - b)
-      .flatMap((line) => {
-        const executions = steps.filter((step) => lineOf(step) === line && !isInlineCallback(step));
-        const onLine = ranked.filter((one) => one.line === line);
-        const current = executions.findLast(({ index }) => index <= anchor) ?? executions[0];
-        // The values of another iteration would be taken for those of the one that matters.
-        const own = onLine.find(
-          ({ link: { step }, rank }) =>
-            executions.includes(step) && (rank < ANY_ITERATION_LINES || !isOtherExecution(step, current)),
-        );
-        const step = own?.step ?? current;
-        if (!step) return [];
-        const repeats = executions.filter(({ statement }) => statement === step.statement);
-        const text = own ? describeLink(graph, own.link) : { line, note: undefined };
-        const isWordy =
-          own !== undefined && isPassedCheck(own.link) && (text.note?.length ?? 0) > CHECK_NOTE_LENGTH_MAX;
-        const isKey = own !== undefined && own.rank < keyCount && !isWordy;
-        const hasValues = onLine.length > 0 || repeats.length === 1;
-        const note = isKey ? text.note : hasValues ? briefNote(graph, step, source) : undefined;
-        // A loop's last check is listed above the values of an iteration that passed it.
-        const isLoopEnd = repeats.length > 1 && step.statement.isLoop === true && step.isTruthy === false;
-        const isRepeated =
-          isLoopEnd ||
-          isOtherExecution(step, current) ||
-          (own === ranked[0] && repeats.length > 1 && step.actions.length === 0);
-        const listed: ListedLine = {
-          step,
-          line: text.line,
-          note,
-          depth: margin + indents.filter((indent) => indent < indentOf(line)).length,
-          rank: rankOf(depth === 0 ? onLine[0]?.rank : own?.rank, depth, nearCount, needed.length),
-          ...(!isKey && !graph.isInterrupted(step) && { isContext: true }),
-          ...(isRepeated && { repeat: [repeats.indexOf(step) + 1, repeats.length] }),
-        };
-        return [
-          listed,
-          ...onLine
-            .filter(({ rank }) => rank < openingCount)
-            .flatMap(({ link }) => listHelper(link.step, frame, depth + 1, listed.depth + 1)),
-        ];
-      });
+    links.slice(0, KEY_LINES).findLastIndex(({ distance, isOutcome }) => distance <= DISTANCE_MAX && !isOutcome) + 1;
+  const leading = links.filter((link) => !isTrivial(link)).slice(0, OPENING_LINES);
+  // A helper that sends or stores for its callers says less than the lines that decide or compute.
+  const isPlumbing = (link: Link): boolean => onlyActs(link) && isInHelper(link.step);
+  const key = links.slice(0, keyCount);
+  return {
+    links: [...key.filter((link) => !isPlumbing(link)), ...key.filter(isPlumbing), ...links.slice(keyCount)],
+    keyCount,
+    nearCount: Math.max(keyCount, leading.findLastIndex(({ isOutcome }) => !isOutcome) + 1),
   };
+}
 
-  /** Lists the helper that a frame called, and in which a step ran, unless another of its calls is listed. */
-  const listHelper = (step: Step, frame: number, depth: number, margin: number): readonly ListedLine[] => {
-    if (frameOf(step) === frame || !step.caller) return [];
-    if (frameOf(step.caller) !== frame) return listHelper(step.caller, frame, depth, margin);
-    if (opened.has(step.statement.function)) return [];
-    opened.add(step.statement.function);
-    return listFrame(step.call, depth, margin);
-  };
-
-  return listFrame(entry.call, 0, 0).map((line, i, lines) =>
+function listPass(
+  graph: ExecutionGraph,
+  { steps: all, iterations }: Pass,
+  { links, keyCount, nearCount }: Ranking,
+  source: readonly string[],
+  frames: readonly Step[],
+): readonly ListedLine[] {
+  const isEntry = all[0] === frames[0];
+  const steps = all.filter((step) => hasLine(step) && !isInlineCallback(step));
+  // A loop's initial value would be taken for that of a later iteration.
+  const isInitializer = ({ statement, index }: Step): boolean =>
+    statement.kind === 'definition' &&
+    [...iterations].some(
+      ([head, { nth }]) =>
+        nth > 1 && index < head.index && head.statement.isLoop && head.statement.line === statement.line,
+    );
+  const lines = groupByLine(steps.filter((step) => !isInitializer(step))).map((executions): ListedLine => {
+    const position = links.findIndex(({ step }) => executions.includes(step));
+    const link = links[position];
+    // A `return` in a `forEach` is often harmless, and the other pitfalls rarely are.
+    const odd = executions.find(
+      ({ pitfall }) => pitfall && (link !== undefined || pitfall.kind !== 'return-in-for-each'),
+    );
+    const step = link?.step ?? odd ?? executions.findLast((one) => briefNote(graph, one, source)) ?? executions[0];
+    const text = (link ?? odd) && describeLink(graph, link ?? { step });
+    const isWordy = link !== undefined && isPassedCheck(link) && (text?.note?.length ?? 0) > CHECK_NOTE_LENGTH_MAX;
+    const isKey = odd !== undefined || (link !== undefined && position < keyCount && !isWordy);
+    const helpers = frames.filter((frame) => executions.some((one) => isCalledBy(frame, one)));
+    const calling = links.findIndex((other) => helpers.some((frame) => isInside(other.step, frame)));
+    // A callback's iteration is told on its caller's line, if it has lines of its own.
+    const [iteration] = [...iterations].flatMap(([head, which]) =>
+      executions.includes(head) ||
+      (executions.includes(head.caller as Step) && steps.some(({ call }) => call === head.call))
+        ? which
+        : [],
+    );
+    // After the nearest lines come the others of the function itself, by which a reader recognizes it.
+    const laterRank = nearCount + (position < 0 ? links.length : position) + (isEntry ? 0 : links.length + 1);
+    const ownRank = position >= 0 && position < nearCount ? position : laterRank;
+    return {
+      step,
+      executions,
+      line: text?.line ?? step.statement.line,
+      note: isKey ? text?.note : iteration && step.statement.isLoop ? undefined : briefNote(graph, step, source),
+      rank: Math.min(
+        ownRank,
+        calling < 0 ? Infinity : Math.max(calling, CALLER_RANK_MIN),
+        odd ? CALLER_RANK_MIN : Infinity,
+      ),
+      ...(!isKey && !graph.isInterrupted(step) && { isContext: true }),
+      ...(odd?.pitfall && { remark: PITFALL_REMARKS[odd.pitfall.kind] }),
+      ...(helpers.length > 0 && { callsHelper: true }),
+      ...(iteration && { iteration }),
+    };
+  });
+  return lines.map((line, i) =>
     repeatsValue(line, lines[i - 1]) ? { ...line, note: briefNote(graph, line.step, source) } : line,
   );
 }
 
+/** Sorts steps by line, and groups those whose statements share one, as in `if (isStale) return;`. */
+function groupByLine(steps: readonly Step[]): readonly (readonly [Step, ...Step[]])[] {
+  const groups: [Step, ...Step[]][] = [];
+  for (const step of steps.toSorted((a, b) => a.statement.line - b.statement.line)) {
+    const group = groups.at(-1);
+    if (group?.some(({ statement }) => spansLine(statement, step.statement.line))) group.push(step);
+    else groups.push([step]);
+  }
+  return groups;
+}
+
+function isCalledBy({ caller }: Step, other: Step): boolean {
+  return caller !== undefined && (caller === other || isCalledBy(caller, other));
+}
+
 /** Whether a condition's note would only give the variable that the line above has just defined and shown. */
-function repeatsValue({ step, note, repeat }: ListedLine, above: ListedLine | undefined): boolean {
+function repeatsValue({ step, note }: ListedLine, above: ListedLine | undefined): boolean {
   const { kind, reads } = step.statement;
-  if (kind !== 'condition' || reads.length !== 1 || note !== step.summary || repeat || !above?.note) return false;
+  if (kind !== 'condition' || reads.length !== 1 || note !== step.summary || !above?.note) return false;
   const { statement, summary, call } = above.step;
   return (
     call === step.call &&
@@ -137,21 +205,11 @@ function repeatsValue({ step, note, repeat }: ListedLine, above: ListedLine | un
   );
 }
 
-/** After the nearest lines come the others of the function itself, by which a reader recognizes it, and then its helpers'. */
-function rankOf(position: number | undefined, depth: number, nearCount: number, count: number): number {
-  if (position !== undefined && position < nearCount) return position;
-  return nearCount + (position ?? count) + depth * (count + 1);
-}
-
 /** Whether a step only hands a value on, or only calls the helper in which something happens. */
 function isTrivial(link: Link): boolean {
   const { step, isOccurrence, note } = link;
   if (isOccurrence && step.statement.kind === 'action' && note === undefined) return !isComputedCall(step);
   return passesOn(link) || createsOnDemand(step.statement);
-}
-
-function isOtherExecution(step: Step, current: Step | undefined): boolean {
-  return step !== current && step.statement === current?.statement;
 }
 
 function hasLine({ statement: { kind } }: Step): boolean {
@@ -171,6 +229,7 @@ function lineOf(step: Step): number {
 function briefNote(graph: ExecutionGraph, step: Step, source: readonly string[]): string | undefined {
   const { statement, isTruthy, changes, actions } = step;
   if (graph.isInterrupted(step)) return describeWait(step);
+  if (statement.kind === 'item') return step.summary;
   const [effect] = [...changes, ...actions.filter(({ kind }) => kind !== 'persist')];
   if (statement.kind !== 'condition' || isTruthy === undefined) return effect?.text;
   // After `if (…) return;`, a bare `false` would read as the result.

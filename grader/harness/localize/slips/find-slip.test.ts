@@ -3,7 +3,7 @@ import { isEqual } from '../../kernel/plain.ts';
 import { wrong, type WrongFact } from '../../trace/wrong-fact.ts';
 import { placeOfCalls } from '../testing/explain-calls.ts';
 import { recordCalls, type Call, type RecordedCalls } from '../testing/record-calls.ts';
-import type { Correction } from './correct-value.ts';
+import type { Correction } from '../path/correct-value.ts';
 
 interface Example {
   readonly state?: object;
@@ -25,32 +25,15 @@ async function explain(
     const trial = await recordCalls(source, state, calls, corrections);
     return isEqual({ ...trial.outcome, ...expected }, trial.outcome) ? trial.recording : undefined;
   };
-  const { slip, listing } = await placeOfCalls(source, state, calls, fact, { isExample: !isRun, passWith });
+  const { suspect, place, listings } = await placeOfCalls(source, state, calls, fact, { isExample: !isRun, passWith });
+  const slip = suspect?.slip;
   // A slip's line is marked, and no other.
-  expect(listing?.line).toBe(slip?.line);
-  return { slip, listing: listing?.lines.map(({ line, note }) => `${line} ${note}`) };
+  expect(place?.line).toBe(slip?.line);
+  return { slip, listing: listings[0]?.lines.map(({ line, note }) => `${line} ${note}`), lines: listings[0]?.lines };
 }
 
 const slipOf = async (body: string, example: Example) => (await explain(body, example)).slip;
 const returning = (result: unknown, input?: unknown): Example => ({ calls: [['f', input]], expected: { result } });
-
-describe('a change after persist', () => {
-  const example = { state: { vote: null, term: 1 }, fact: wrong.disk('vote') };
-
-  test.each(['ctx.persist();', 'await ctx.persist();'])('is named after %s', async (persist) => {
-    const calls: Call[] = [['f'], ['set', {}]];
-    const slip = await slipOf(`${persist}\nstate.vote = 'S2';`, { ...example, calls });
-    expect(slip).toEqual({ kind: 'change-after-persist', line: 3, otherLine: 2, field: 'vote' });
-  });
-
-  test.each([
-    ['there is no write', "state.vote = 'S2';"],
-    ['a later write has it', "ctx.persist();\nstate.vote = 'S2';\nctx.send('S2', {});\nctx.persist();"],
-    ['another field changes', "state.vote = 'S2';\nctx.persist();\nstate.term = 2;"],
-  ])('is not named if %s', async (_, body) => {
-    expect(await slipOf(body, example)).toBeUndefined();
-  });
-});
 
 describe('a default sort', () => {
   const body = 'return input\n.map((n) => n)\n.sort()\n.pop();';
@@ -112,7 +95,7 @@ describe('the value of x++', () => {
     const slipIfBlaming = async (name: string) => {
       const passWith = async () => (await recordCalls(source, { seq: 4 }, [['f']])).recording;
       const search = { failure: { cause: { function: name } }, passWith };
-      return (await placeOfCalls(source, { seq: 4 }, [['f']], wrong.result(), search)).slip?.kind;
+      return (await placeOfCalls(source, { seq: 4 }, [['f']], wrong.result(), search)).suspect?.slip.kind;
     };
     expect([await slipIfBlaming('f'), await slipIfBlaming('g')]).toEqual(['postfix-value', undefined]);
   });
@@ -203,15 +186,6 @@ describe('a value from before an await', () => {
     expected,
   });
 
-  test('is named if it overwrites a change', async () => {
-    const body = 'const next = state.n + 1;\nawait ctx.persist();\nstate.n = next;';
-    expect(await explain(body, during({ n: 5 }, wrong.state('n')))).toMatchObject({
-      slip: { kind: 'lost-update', line: 4, otherLine: 2, waitLine: 3, code: 'next', value: 'n 1 → 5' },
-      listing: ['2 next = 1 + 1 = 2', '3 while it waits, n 1 → 5', '4 n 5 → 2'],
-    });
-    expect(await slipOf(body, during({ other: 5 }, wrong.state('n')))).toBeUndefined();
-  });
-
   test('is named if the current value is the right one', async () => {
     const body = "const n = state.n;\nawait ctx.persist();\nctx.send('S2', { n: n + 1 });";
     const sending = (n: number) => during({ n: 5 }, wrong.action('send', {}, 'n'), { sent: [{ n }] });
@@ -226,20 +200,18 @@ describe('a value from before an await', () => {
 });
 
 describe('a pitfall', () => {
-  test.each([
-    ['equal-objects', 'return [[1]].some((one) => one === input.list);', true],
-    ['equal-item', 'return [[1]].includes(input.list);', true],
-    ['not-a-number', 'const n = input.count + 1;\nreturn n;', 1],
-    ['brackets-on-collection', "state.votes['S2'] = true;\nreturn state.votes.size;", 1],
-  ])('is named: %s', async (kind, body, result) => {
-    const example = { ...returning(result, { list: [1] }), state: { votes: new Map() } };
-    expect(await slipOf(body, example)).toMatchObject({ kind, line: 2 });
+  test('is named if its correction passes', async () => {
+    const slip = await slipOf('return [[1]].some((one) => one === input.list);', returning(true, { list: [1] }));
+    expect(slip).toMatchObject({ kind: 'equal-objects', line: 2 });
   });
 
-  test.each(['const n = input.count + 1;\nreturn 2;', 'return input.count + 1 || 2;'])(
-    'is not named in %j',
-    async (body) => {
-      expect(await slipOf(body, returning(1, {}))).toBeUndefined();
-    },
-  );
+  test.each([
+    ['return [[1]].includes(input.list);', 'an equal item is there'],
+    ['const n = input.count + 1;\nreturn n;', 'the result is NaN'],
+    ["state.votes['S2'] = true;\nreturn state.votes.size;", 'brackets use a property'],
+  ])('that has no correction gets only a remark: %j', async (body, remark) => {
+    const { slip, lines } = await explain(body, { ...returning(1, { list: [1] }), state: { votes: new Map() } });
+    expect(slip).toBeUndefined();
+    expect(lines?.[0]?.remark).toContain(remark);
+  });
 });

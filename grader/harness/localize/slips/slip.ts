@@ -1,35 +1,25 @@
-/** The slips that one statement's values show. The recorder finds them, because only it has the values. */
-export const PITFALL_KINDS = [
+/** The recorder can correct each of these, so it can be tried. */
+const SLIP_KINDS = [
   'default-sort',
-  'return-in-for-each',
-  'uncalled-function',
-  'promise-as-condition',
-  'brackets-on-collection',
-  'object-as-key',
-  'object-as-text',
   'equal-objects',
-  'equal-item',
-  'ordered-objects',
-  'ordered-strings',
-  'not-a-number',
+  'fall-through',
+  'removal-in-loop',
+  'postfix-value',
+  'ordered-undefined',
+  'falsy-value',
+  'return-in-loop',
+  'replicated-time',
+  'stale-read',
 ] as const;
 
-export type PitfallKind = (typeof PITFALL_KINDS)[number];
+export type SlipKind = (typeof SLIP_KINDS)[number];
 
-export type SlipKind =
-  | PitfallKind
-  | 'change-after-persist'
-  | 'fall-through'
-  | 'removal-in-loop'
-  | 'postfix-value'
-  | 'ordered-undefined'
-  | 'falsy-value'
-  | 'return-in-loop'
-  | 'replicated-time'
-  | 'stale-read'
-  | 'lost-update';
+/** A stored kind may come from another version, and a stored mistake's id from the catalogue. */
+export function isSlipKind(name: string): name is SlipKind {
+  return SLIP_KINDS.some((kind) => kind === name);
+}
 
-/** A mistake of programming that any task can have, and that explains a failure. Code and values are text for display. */
+/** A mistake of programming that any task can have, and whose correction makes a failure vanish. Code and values are text for display. */
 export interface Slip {
   readonly kind: SlipKind;
   readonly line: number;
@@ -39,7 +29,7 @@ export interface Slip {
   readonly value?: string | undefined;
   /** The field of the state that it is about. */
   readonly field?: string | undefined;
-  /** The line that goes with it: the `persist`, the loop, the next `case`, the read or the replicated change. */
+  /** The line that goes with it: the loop, the next `case`, the read or the replicated change. */
   readonly otherLine?: number | undefined;
   readonly waitLine?: number | undefined;
 }

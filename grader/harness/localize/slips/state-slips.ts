@@ -1,35 +1,10 @@
 import type { ExecutionGraph, Step } from '../chain/execution-graph.ts';
 import { inputsOf } from '../chain/inputs-of.ts';
-import type { Lead } from '../chain/find-leads.ts';
 import type { ReachedLink } from '../chain/link.ts';
 import { sourceOf } from '../path/describe-statement.ts';
-import { overlaps, pathKeyOf, type StatePath } from '../path/state-paths.ts';
+import { overlaps, type StatePath } from '../path/state-paths.ts';
 import { variableOf } from '../path/statements.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
-
-/** Finds the change that the disk lacks, if its handler began its last write before it. */
-export function changesAfterPersist(graph: ExecutionGraph, { fact, node, turn }: Lead): readonly Suspect[] {
-  if (fact?.kind !== 'disk' || fact.path.length === 0) return [];
-  const end = graph.steps.findLastIndex((step) => step.turn <= turn) + 1;
-  const [write] = graph.writesOf(node, fact.path.map(pathKeyOf), end);
-  if (!write) return [];
-  const { step } = write;
-  const persist = graph.steps.findLast(
-    (one) =>
-      one.node === node &&
-      (one.index < end || one.root === step.root) &&
-      one.actions.some(({ kind }) => kind === 'persist'),
-  );
-  if (persist?.root !== step.root || graph.completionOf(persist) >= step.index) return [];
-  const { line } = step.statement;
-  const slip = {
-    kind: 'change-after-persist',
-    line,
-    field: String(fact.path[0]),
-    otherLine: persist.statement.line,
-  } as const;
-  return [{ step, slip, context: [{ step: persist }] }];
-}
 
 /** Finds a call of `ctx.now()` on which a later change of the state machine depends. */
 export function replicatedTimesAt(link: ReachedLink): readonly Suspect[] {
@@ -44,7 +19,7 @@ export function replicatedTimesAt(link: ReachedLink): readonly Suspect[] {
 
 /**
  * Finds a variable that was computed from the state before an `await`, during which that state changed. Such a value is
- * often wanted. So it must overwrite the change, or be a plain copy whose current value can be tried in its place.
+ * often wanted. So it must be a plain copy whose current value can be tried in its place.
  */
 export function staleReadsAt(graph: ExecutionGraph, step: Step): readonly Suspect[] {
   return expressionsOf(step).flatMap((use): Suspect | [] => {
@@ -71,9 +46,6 @@ export function staleReadsAt(graph: ExecutionGraph, step: Step): readonly Suspec
       waitLine: wait.statement.line,
     };
     const suspect = { step, context: [{ step: read }, { step: wait, note: `while it waits, ${change.text}` }] };
-    const isOverwritten = step.changes.some((one) => isChanged(one.path));
-    if (isOverwritten && step.statement.expression?.operator === '=' && step.statement.expression.parts.at(-1) === use)
-      return { ...suspect, slip: { kind: 'lost-update', ...slip } };
     if (read.statement.expression?.kind !== 'name' || !read.statement.variables || use.slot === undefined) return [];
     return {
       ...suspect,

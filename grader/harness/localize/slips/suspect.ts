@@ -2,7 +2,7 @@ import { clip } from '../../protocol/value-text.ts';
 import type { Step } from '../chain/execution-graph.ts';
 import { sourceOf } from '../path/describe-statement.ts';
 import { expressionsIn, type Expression } from '../path/statements.ts';
-import type { Correction } from './correct-value.ts';
+import type { Correction } from '../path/correct-value.ts';
 import type { Slip } from './slip.ts';
 
 const CODE_LENGTH_MAX = 32;
@@ -16,8 +16,8 @@ export interface Suspect {
   readonly note?: string | undefined;
   /** Other steps that the listing must show with it, and any notes that replace their usual ones. */
   readonly context?: readonly { readonly step: Step; readonly note?: string }[];
-  /** If it is set, the slip counts only if the failure vanishes with it. */
-  readonly correction?: Correction | undefined;
+  /** The slip counts only if the failure vanishes with this. */
+  readonly correction: Correction;
   /** A step whose statement must then also run more often in its turn. */
   readonly repeats?: Step;
 }

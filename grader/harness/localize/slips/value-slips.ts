@@ -1,28 +1,21 @@
 import { operandOf, type ExecutionGraph, type Step } from '../chain/execution-graph.ts';
 import { sourceOf } from '../path/describe-statement.ts';
 import { inEvaluationOrder, operandsOf, variableOf, type Expression } from '../path/statements.ts';
-import type { Correction } from './correct-value.ts';
+import type { Correction } from '../path/correct-value.ts';
 import { codeOf, expressionsOf, lineOf, type Suspect } from './suspect.ts';
 
 /** Log indices and terms start at 1, so a truth test is right for them, as it is for a size or an order. */
 const ZERO_MEANS_NONE = /^(index|term|termAt|length|size|compare)$|^(?!find(Last)?Index$)\w+(Index|Term)$/;
 
-/** Returns the pitfall that the recorder saw in a step. */
+/** Returns the pitfall that the recorder saw in a step, if it can be corrected. */
 export function pitfallsIn(step: Step): readonly Suspect[] {
-  if (!step.pitfall) return [];
-  const { kind, slot, value } = step.pitfall;
+  const { kind, slot, value } = step.pitfall ?? {};
   const expression = slot === undefined ? undefined : expressionsOf(step).find((one) => one.slot === slot);
-  const [first] = expression ? operandsOf(expression) : [];
-  const code = kind === 'uncalled-function' ? expression && codeOf(expression) : expression?.operator;
-  const line = lineOf(step, expression);
-  const suspect = { step, slip: { kind, line, code, value } };
-  if (!expression) return [suspect];
-  if (kind === 'equal-objects') return [{ ...suspect, correction: correctionOf(expression, 'byContents') }];
-  if (kind === 'default-sort')
-    return [{ ...suspect, note: `${code}() gives ${value}`, correction: correctionOf(expression, 'numericOrder') }];
-  // `(count + 1) || 1` expects the NaN.
-  const isHandled = expressionsOf(step).some((one) => one.operator === '||' && one.parts.includes(expression));
-  return kind === 'not-a-number' && (isHandled || !first) ? [] : [suspect];
+  if (!expression || (kind !== 'equal-objects' && kind !== 'default-sort')) return [];
+  const slip = { kind, line: lineOf(step, expression), code: expression.operator, value };
+  return kind === 'equal-objects'
+    ? [{ step, slip, correction: correctionOf(expression, 'byContents') }]
+    : [{ step, slip, note: `${slip.code}() gives ${value}`, correction: correctionOf(expression, 'numericOrder') }];
 }
 
 /** Finds `x++` and `x--` whose value is used. */

@@ -1,6 +1,7 @@
 import type { WrongFact } from '../../trace/wrong-fact.ts';
 import { ExecutionGraph } from '../chain/execution-graph.ts';
 import { findPlace, type FoundPlace, type PlaceSearch } from '../place/find-place.ts';
+import { listFailure, type FailureListing } from '../place/list-failure.ts';
 import type { ListedLine } from '../place/listed-line.ts';
 import { recordCalls, type Call } from './record-calls.ts';
 
@@ -10,21 +11,24 @@ export async function graphOfCalls(source: string, state: object, calls: readonl
   return new ExecutionGraph(recording, statements, (turn) => (calls[turn - 1]?.[2] === 'S2' ? turn - 1 : undefined));
 }
 
-/** Finds the place of a `fact` that is wrong on S1 after the calls. Nothing is proven unless `search` says so. */
+export interface Explanation extends FoundPlace {
+  readonly listings: readonly FailureListing[];
+}
+
+/** Finds and lists the place of a `fact` that is wrong on S1 after the calls. Nothing is proven unless `search` says so. */
 export async function placeOfCalls(
   source: string,
   state: object,
   calls: readonly Call[],
   fact: WrongFact,
   search: Partial<PlaceSearch> = {},
-): Promise<FoundPlace> {
+): Promise<Explanation> {
   const graph = await graphOfCalls(source, state, calls);
   const lastTurn = calls.length - 1;
-  return findPlace(graph, {
-    failure: {},
+  const whole: PlaceSearch = {
+    failure: { rows: [] },
     leads: [{ fact, node: 'S1', since: 0, turn: lastTurn }],
     exports: [...source.matchAll(/export +(?:async )?function (\w+)/g)].flatMap(([, name]) => name ?? []),
-    source: source.split('\n'),
     stoppingLine: undefined,
     replacedTurn: undefined,
     lastTurn,
@@ -32,10 +36,12 @@ export async function placeOfCalls(
     isSingleCall: false,
     passWith: () => Promise.resolve(undefined),
     ...search,
-  });
+  };
+  const found = await findPlace(graph, whole);
+  return { ...found, listings: listFailure(graph, found, whole, source.split('\n')) };
 }
 
 /** Writes each line as `call:line note`, with the calls counted from 1. */
-export function formatLines(lines: readonly ListedLine[] = []): readonly string[] {
+export function formatLines(lines: readonly Pick<ListedLine, 'step' | 'line' | 'note'>[] = []): readonly string[] {
   return lines.map(({ step, line, note = '' }) => `${step.turn + 1}:${line} ${note}`.trimEnd());
 }

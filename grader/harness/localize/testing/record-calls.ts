@@ -10,7 +10,7 @@ import type { LoadedModule } from '../../protocol/node-factory.ts';
 import { connectRecorder } from '../path/path-recorder.ts';
 import { CONTROL_RECORDER, isRecording, type Recording } from '../path/recording.ts';
 import type { Statement } from '../path/statements.ts';
-import type { Correction } from '../slips/correct-value.ts';
+import type { Correction } from '../path/correct-value.ts';
 
 export type Call = readonly [name: string, input?: unknown, node?: string];
 

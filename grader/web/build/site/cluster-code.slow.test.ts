@@ -54,7 +54,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
     expect(await notesOf(page, /when a write ended at \d+ ms/)).toContain('log [1] → [1 2]');
 
     await click(page, 'Watch this run');
-    expect(await notesOf(page, 'What onElected did on S1 in event #3')).toMatch(/^← term = 2\n.*waits here$/);
+    expect(await notesOf(page, 'What onElected did on S1 in event #3')).toMatch(/^← term = 2\n[^]*waits here$/);
     await click(page, 'Step forward');
     await click(page, 'Step forward');
     expect(await notesOf(page, 'None of your code ran on S1 in event #5')).toBe('');
@@ -86,7 +86,7 @@ describe.runIf(hasBrowser())('the code beside the Cluster tab', () => {
       expect(await page.locator('.result .is-marked, .cm-suspect-line').count()).toBe(0);
     };
 
-    const title = await page.locator('.excerpt > .suspect').innerText();
+    const title = await page.locator('.excerpt > .suspect').first().innerText();
     const [, event] = /event #(\d+), in onInstallSnapshot/.exec(title) ?? expect.fail(title);
     expect(await page.locator('.excerpt').innerText()).toContain(movedOffset);
     expect(await page.locator('.cm-path-title [role=status]').innerText()).toBe(title);

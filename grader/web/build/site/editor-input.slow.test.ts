@@ -15,12 +15,14 @@ const DECORATED = [2, 4, 6];
 const CLIPBOARD = 'one\ntwo';
 
 const MARKS = DECORATED.map((line) => ({ line, message: 'Is `next` right?' }));
-const PATH = { title: 'Path', rows: DECORATED.map((line) => ({ line, lastLine: line, note: 'a is 1\nb is 2' })) };
+const PATH = {
+  title: 'Path',
+  rows: DECORATED.map((line) => ({ line, lastLine: line, note: 'a is 1\nb is 2', origins: [] })),
+};
 const EXCERPT = {
   parts: PATH.rows.map((row) => ({
     title: 'In call 1',
-    moment: '',
-    rows: [{ ...row, moment: '', untimedNote: 'b is 2' }],
+    rows: [{ ...row, resumption: '', note: 'b is 2' }],
   })),
   wholePath: PATH,
 };

@@ -100,7 +100,7 @@ describe.runIf(hasBrowser())('in a browser', () => {
 
   test('an excerpt is shown at once, and one key away from the whole path', async () => {
     const { page, problems } = await openSitePage(server, '', await profileWithoutTypes('never'));
-    const partOf = (number: number, lines: readonly number[], role: 'excerpt' | 'whole') =>
+    const partOf = (number: number, lines: readonly number[], claim?: 'none') =>
       pathView(
         {
           number,
@@ -108,12 +108,12 @@ describe.runIf(hasBrowser())('in a browser', () => {
           ...(number === 2 && { isDeciding: true }),
           lines: lines.map((line) => ({ line, lastLine: line, depth: 0, text: '', notes: [`<b>${line}</b>`] })),
         },
-        { role, hasNumberedCalls: true },
+        { ...(claim && { claim }), hasNumberedCalls: true },
       );
-    const parts = [partOf(1, [153], 'excerpt'), partOf(2, [150, 152], 'excerpt')];
-    const notes = ['← In call 2, onTimer: <b>150</b>', '← <b>152</b>', '← In call 1, onTimer: <b>153</b>'];
+    const parts = [partOf(1, [153], 'none'), partOf(2, [150, 152], 'none')];
+    const notes = ['← In call 2, onTimer: <b>150</b>', '← <b>152</b>', '← <b>153</b>'];
     await call(page, 'editor.setSource', 'step();\n'.repeat(200));
-    await call(page, 'editor.showExcerpt', { parts, wholePath: partOf(2, [149, 150, 152], 'whole') });
+    await call(page, 'editor.showExcerpt', { parts, wholePath: partOf(2, [149, 150, 152]) });
     await textsOf(page, '.cm-excerpt-line .cm-path-note').toEqual(notes);
     expect(await page.locator('.cm-path-skipped, .cm-suspect-line').count()).toBe(0);
     for (const colorScheme of ['light', 'dark'] as const) {

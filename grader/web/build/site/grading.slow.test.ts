@@ -12,7 +12,7 @@ test.runIf(hasBrowser())('the site grades a draft, and still has it after a relo
   const { page, problems } = await openSitePage(site, `tasks/${TASK}/`);
   await grade(page, DRAFT);
   expect(await page.locator('.counterexample').innerText()).toMatch(
-    /threw Error: first draft[^]*> +1 \| export const quorumMatch/,
+    /threw Error: first draft[^]* 1 \| export const quorumMatch.*throws/,
   );
   await page.reload();
   expect(await editorText(page)).toBe(DRAFT);

@@ -62,7 +62,7 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = edited('  void ctx.persist();\n}', '  console.log("appended", state.log.length);\n}');
     await grade(page, faulty);
-    expect(await text(page, '.result')).toMatch(/^It goes wrong [^]*Most likely: .*does not persist[^]*Rule:/m);
+    expect(await text(page, '.result')).toMatch(/^Most likely: .*does not persist[^]*^It goes wrong [^]*Rule:/m);
     const suspicion = (await page.locator('.suspicion').boundingBox()) ?? expect.fail();
     for (const part of await page.locator('#panel-summary .counterexample > :not(.suspicion):visible').all()) {
       const { y, height } = (await part.boundingBox()) ?? expect.fail();
@@ -148,17 +148,18 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     expect(problems).toEqual([]);
   });
 
-  test('marks a line that throws, also after a reload, until the code changes', async () => {
+  test('notes that a line throws, also after a reload, until the code changes', async () => {
     const { page, problems } = await openSitePage(site, PATH, { viewport });
     const faulty = startingWith('state.missing.field = 1;');
     const line = faulty.split('\n').findIndex((one) => one.includes('state.missing')) + 1;
     await grade(page, faulty);
-    expect(await text(page, '.cm-suspect-line')).toContain('state.missing');
-    expect(await page.locator('.excerpt .is-marked [data-line]').getAttribute('data-line')).toBe(String(line));
+    const notedLine = page.locator('.cm-excerpt-line', { hasText: /state\.missing.*throws/ });
+    await notedLine.waitFor();
+    expect(await page.locator('.result .is-marked, .cm-suspect-line').count()).toBe(0);
     await page.reload();
     await openTab(page, 'Result');
     await page.locator(`.path [data-line="${line}"]`).first().click();
-    await page.locator('.cm-suspect-line').waitFor();
+    await notedLine.waitFor();
     expect(await page.locator('.outdated').isVisible()).toBe(false);
     await write(page, `\n${faulty}`);
     await page.reload();
@@ -167,6 +168,20 @@ describe.runIf(hasBrowser())('the workbench of a task', () => {
     await page.locator(`.path [data-line="${line}"]`).first().click();
     await page.locator('.cm-line:has-text("state.missing")').waitFor();
     expect(await page.locator('.cm-suspect-line, .cm-path-note').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('follows a value to the line that wrote it, from the result and from the editor', async () => {
+    const { page, problems } = await openSitePage(site, PATH, { viewport });
+    await grade(page, edited('const prevLogIndex = nextIndex - 1;', 'const prevLogIndex = nextIndex;'));
+    const writer = await page.locator('.excerpt .origin-link').first().getAttribute('data-line');
+    for (const pane of ['.cm-content', '.excerpt']) {
+      await page.locator(`${pane} .origin-link`).first().click();
+      expect(await text(page, '.cm-path-title')).toContain('What becomeLeader did in call 1');
+      expect(await text(page, '.cm-lineNumbers .cm-activeLineGutter')).toBe(writer);
+      await click(page, 'Back to the failure');
+    }
+    expect(await page.locator('.outdated').isVisible()).toBe(false);
     expect(problems).toEqual([]);
   });
 

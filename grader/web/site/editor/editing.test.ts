@@ -46,20 +46,18 @@ describe('an excerpt’s captions', () => {
       notes: ['n = 1'],
       ...(during && { during }),
     }));
-    return pathView({ node: 'S1', number, functions: ['onVote'], lines }, { role: 'excerpt' });
+    return pathView({ node: 'S1', number, functions: ['onVote'], lines }, { claim: 'none' });
   };
   const captionsOf = (...parts: readonly PathView[]) => excerptNotes(parts).map(({ caption }) => caption);
 
-  test('name another event of the only call once, and then the return to its own', () => {
-    const part = partOf(3, [1], [2, 5], [3, 5], [4]);
-    expect(captionsOf(part)).toEqual(['', 'event #5', '', 'event #3']);
+  test('say once when the function continued', () => {
+    const part = partOf(3, [1], [2, 5], [3, 5]);
+    expect(captionsOf(part)).toEqual(['', 'it continues in event #5', '']);
     expect(new Set(excerptNotes([part]).map(({ values }) => values))).toEqual(new Set(['n = 1']));
   });
 
-  test('name each of several calls once, and again only below a line of another', () => {
-    const [third, fifth] = ['In event #3, onVote on S1', 'In event #5, onVote on S1'];
-    expect(captionsOf(partOf(3, [7], [8]), partOf(5, [1], [2]))).toEqual([fifth, '', third, '']);
-    expect(captionsOf(partOf(3, [1], [8]), partOf(5, [4]))).toEqual([third, fifth, third]);
+  test('name each further listing once', () => {
+    expect(captionsOf(partOf(3, [7], [8]), partOf(5, [1], [2]))).toEqual(['', '', 'In event #5, onVote on S1', '']);
   });
 });
 

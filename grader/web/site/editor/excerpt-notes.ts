@@ -1,22 +1,21 @@
+import type { OriginView } from '../../../report/views/origin-view.ts';
 import type { PathView } from '../../../report/views/path-view.ts';
 
 export interface ExcerptNote {
   readonly line: number;
-  /** Says when this line and the following ones ran. It is empty if the note above, or the title bar, says so. */
+  /** Names a further listing at its first note, or says when the function continued. Often empty. */
   readonly caption: string;
   readonly values: string;
+  readonly origins: readonly OriginView[];
 }
 
-/** Lists an excerpt's notes in the order of the source. The title bar names the call of an excerpt that has only one. */
-export function excerptNotes(parts: readonly PathView[]): readonly ExcerptNote[] {
-  const noted = parts
-    .flatMap((part) => part.rows.filter(({ untimedNote }) => untimedNote !== '').map((row) => ({ part, row })))
-    .sort((a, b) => a.row.lastLine - b.row.lastLine);
-  return noted.map(({ part, row }, i) => {
-    const above = noted[i - 1]?.part === part ? noted[i - 1]?.row : undefined;
-    const title = parts.length > 1 && !above ? part.title : '';
-    const moment = row.moment === (above ?? part).moment ? '' : row.moment;
-    const caption = title && moment ? `${title} (${moment})` : title || moment;
-    return { line: row.lastLine, caption, values: row.untimedNote };
+/** Lists the notes of an excerpt's listings. The title bar names the first of those. */
+export function excerptNotes(listings: readonly PathView[]): readonly ExcerptNote[] {
+  return listings.flatMap(({ title, rows }, position) => {
+    const noted = rows.filter(({ note, origins }) => note !== '' || origins.length > 0);
+    return noted.map(({ lastLine, note, origins, resumption }, i) => {
+      const parts = [position > 0 && i === 0 && title, resumption !== noted[i - 1]?.resumption && resumption];
+      return { line: lastLine, caption: parts.filter(Boolean).join('; '), values: note, origins };
+    });
   });
 }

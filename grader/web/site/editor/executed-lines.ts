@@ -1,6 +1,7 @@
 import type { Extension, Text } from '@codemirror/state';
 import { Decoration, EditorView, showPanel, type DecorationSet } from '@codemirror/view';
 import { spansLine } from '../../../harness/localize/path/statements.ts';
+import type { OriginView } from '../../../report/views/origin-view.ts';
 import { html } from '../../viewer/elements.ts';
 import { excerptNotes } from './excerpt-notes.ts';
 import { noteBeside } from './notes.ts';
@@ -10,8 +11,15 @@ import { titlePanel } from './values-title.ts';
 /** A line that ran repeatedly shows its last few executions. */
 const NOTES_PER_LINE_MAX = 3;
 
-function renderValues(text: string): HTMLElement {
-  return html('span', { class: 'cm-path-note' }, text);
+/** An origin's button has the data attributes of the Result pane's, so one listener serves both. */
+function renderNotes(notes: readonly (readonly (string | Node)[])[], origins: readonly OriginView[]): HTMLElement {
+  const linked = origins.map(({ lead, write, line, anchor }) => {
+    if (write === '') return [lead];
+    const link = { 'type': 'button', 'class': 'origin-link', 'data-line': String(line), 'data-anchor': anchor ?? '' };
+    return [lead, html('button', link, write)];
+  });
+  const lines = [...notes, ...linked].flatMap((parts, i) => [i === 0 ? '← ' : '\n← ', ...parts]);
+  return html('span', { class: 'cm-path-note' }, lines);
 }
 
 const dimmed = Decoration.line({ class: 'cm-path-skipped' });
@@ -26,9 +34,15 @@ function decoratePath(values: ShownValues, doc: Text): DecorationSet {
     if (!rows.some((row) => spansLine(row, number))) return [dimmed.range(from)];
     // A long statement's values stand at its end.
     const own = rows.filter(({ lastLine }) => lastLine === number);
-    const notes = new Set(own.flatMap(({ note }) => (note === '' ? [] : [`← ${note}`])));
-    const text = [...notes].slice(-NOTES_PER_LINE_MAX).join('\n');
-    return [executed.range(from), ...(notes.size > 0 ? [noteBeside(line, { text, render: renderValues })] : [])];
+    const notes = [...new Set(own.flatMap(({ note }) => (note === '' ? [] : note)))].slice(-NOTES_PER_LINE_MAX);
+    const origins = own.flatMap((row) => row.origins).slice(-NOTES_PER_LINE_MAX);
+    const render = (): HTMLElement =>
+      renderNotes(
+        notes.map((note) => [note]),
+        origins,
+      );
+    const hasNotes = notes.length + origins.length > 0;
+    return [executed.range(from), ...(hasNotes ? [noteBeside(line, { text: notes.join(), render })] : [])];
   });
   return Decoration.set(ranges, true);
 }
@@ -41,9 +55,9 @@ function decorateExcerpt({ parts }: Excerpt, doc: Text): DecorationSet {
     .map(({ line }) => listed.range(doc.line(line).from));
   const notes = excerptNotes(parts)
     .filter(({ line }) => line <= doc.lines)
-    .map(({ line, caption, values }) => {
+    .map(({ line, caption, values, origins }) => {
       const label = caption === '' ? [] : [html('span', { class: 'cm-excerpt-caption' }, `${caption}: `)];
-      const render = (): HTMLElement => html('span', { class: 'cm-path-note' }, ['← ', ...label, values]);
+      const render = (): HTMLElement => renderNotes(caption + values === '' ? [] : [[...label, values]], origins);
       return noteBeside(doc.line(line), { text: values, render });
     });
   return Decoration.set([...lines, ...notes], true);

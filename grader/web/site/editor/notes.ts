@@ -44,8 +44,8 @@ class NoteWidget extends WidgetType {
 }
 
 class InlineNoteWidget extends NoteWidget {
-  /** Otherwise a click would put the browser's cursor inside the note, where typing has no effect. */
-  override ignoreEvent(): boolean {
-    return false;
+  /** Otherwise a click would put the browser's cursor inside the note, where typing has no effect. A link is left alone. */
+  override ignoreEvent({ target }: Event): boolean {
+    return target instanceof HTMLButtonElement;
   }
 }

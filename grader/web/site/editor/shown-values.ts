@@ -5,7 +5,7 @@ import { splitPath } from './path-parts.ts';
 
 /** The code that a failure's summary shows. */
 export interface Excerpt {
-  /** The listed call, or else one part for each call or event of the chain. */
+  /** The listings of a call and its helpers. */
   readonly parts: readonly PathView[];
   /** All lines of the deciding call or event. */
   readonly wholePath: PathView | null;
@@ -49,10 +49,10 @@ function withPath(values: ShownValues, path: PathView | null, state: EditorState
   return { ...values, shown: path, pathParts, partIndex: Math.max(0, partIndex) };
 }
 
-/** Returns the row that must be in view: the marked one, or else the one nearest to the wrong value. */
+/** Returns the row that must be in view: the marked one, or else the listed call's nearest to the wrong value. */
 function keyRowOf({ parts }: Excerpt): PathRow | undefined {
   const rows = parts.flatMap((part) => part.rows);
-  return rows.find(({ isMarked }) => isMarked) ?? rows.toSorted((a, b) => a.rank - b.rank)[0];
+  return rows.find(({ isMarked }) => isMarked) ?? parts[0]?.rows.toSorted((a, b) => a.rank - b.rank)[0];
 }
 
 /** Returns the excerpt's key row, unless the editor shows another call or event than the deciding one. */

@@ -83,8 +83,7 @@ export function titlePanel(view: EditorView): Panel {
 
 function titleOf({ excerpt, shown }: ShownValues): string {
   if (shown !== 'excerpt') return shown ? `${shown.title}${shown.isShortened ? ' (shortened)' : ''}` : '';
-  const [first, second] = excerpt?.parts ?? [];
-  return first && !second ? `${first.title}:` : 'Lines that led to the failure:';
+  return `${excerpt?.parts[0]?.title ?? ''}:`;
 }
 
 function button(label: string, onClick: () => void): HTMLButtonElement {

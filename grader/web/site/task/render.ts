@@ -1,6 +1,7 @@
 import counterexample from '../../../../templates/report/counterexample.html.hbs';
 import diagnoses from '../../../../templates/report/diagnoses.html.hbs';
 import path from '../../../../templates/report/path.html.hbs';
+import originLink from '../../../../templates/site/result-origin-link.html.hbs';
 import pathLink from '../../../../templates/site/result-path-link.html.hbs';
 import picture from '../../../../templates/report/picture.html.hbs';
 import problem from '../../../../templates/report/problem.html.hbs';
@@ -22,6 +23,7 @@ const PARTIALS = {
   explanation,
   lineLink,
   path,
+  originLink,
   pathLink,
   picture,
   problem,

@@ -114,7 +114,19 @@ export class ResultPanel {
     if (this.element.contains(document.activeElement)) this.element.focus();
   }
 
+  /** Goes to the line that wrote a value, and shows what ran with it if the result has that. Returns false for any other click. */
+  followOrigin({ target }: MouseEvent): boolean {
+    const link = (target as Element).closest<HTMLElement>('.origin-link');
+    if (!link) return false;
+    const { paths = [], originPaths = [] } = this.#shown?.view.counterexample ?? {};
+    const path = [...paths, ...originPaths].find(({ anchor }) => anchor === link.dataset['anchor']);
+    if (path) this.#actions.showPath(path);
+    this.#actions.goToLine(Number(link.dataset['line']));
+    return true;
+  }
+
   #handleClick(event: MouseEvent): void {
+    if (this.followOrigin(event)) return;
     const control = (event.target as Element).closest<HTMLElement>('button, a');
     if (!control) return;
     const { line, path, run, watchCode, hint } = control.dataset;
@@ -125,7 +137,7 @@ export class ResultPanel {
     if (!this.#shown) return;
     const { result, view } = this.#shown;
     // A path without a number, such as that of a completed write, is known by its title.
-    const paths = view.counterexample?.paths ?? [];
+    const paths = [...(view.counterexample?.paths ?? []), ...(view.counterexample?.originPaths ?? [])];
     const titled = paths.filter(({ title }) => path === '' && title === control.title);
     const chosen =
       titled.find(({ isDeciding }) => isDeciding) ?? titled[0] ?? paths.find(({ number }) => String(number) === path);

@@ -5,6 +5,7 @@ import type { Place } from '../../../harness/suite/outcome.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
 import type { Task, TaskResult, TestResult } from '../../../results/model.ts';
 import { withPlace } from '../../../results/place.ts';
+import { withReleasedFields } from '../../../results/released-fields.ts';
 import { everyOutcome } from '../../../testing/every-outcome.ts';
 import { resultView } from './result-view.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -82,7 +83,7 @@ function failingAt(place: Place | undefined): TaskResult {
 }
 
 test.each<[string, Place | undefined, readonly number[]]>([
-  ['a line', { kind: 'line', proof: 'throw', line: 4 }, [4]],
+  ['a line', { kind: 'line', proof: 'slip', line: 4 }, [4]],
   ['a call', { kind: 'call', proof: 'trial', function: 'quorumMatch' }, []],
   ['a function', { kind: 'function', proof: 'trial', function: 'quorumMatch' }, []],
   ['nothing', undefined, []],
@@ -97,7 +98,7 @@ test.each<[string, Place | undefined, readonly number[]]>([
 
 test('a planned failure shows the same excerpt in the editor and the summary, but no marked line or mistake', () => {
   const result: TaskResult = {
-    ...failingAt({ kind: 'line', proof: 'throw', line: 4 }),
+    ...failingAt({ kind: 'line', proof: 'slip', line: 4 }),
     diagnoses: [{ mistake: 'X', title: 'it forgets', signs: [] }],
   };
   expect(viewOf(result)).toMatchObject({ marks: [{ line: 4 }], mistake: 'it forgets' });
@@ -111,12 +112,12 @@ test('marks the line of a load problem', () => {
   expect(viewOf({ ...unloadable, problem }).marks).toEqual([{ line: 3, message: problem.message }]);
 });
 
-test("marks an error's line only if it is in the task's own file", () => {
-  const error = { name: 'Error', message: 'Threw.' };
-  const marksAt = (file: string) =>
-    viewOf(withPlace(failingWith({ summary: 'Threw.', error, location: { file, line: 7, column: 1 } }), '')).marks;
-  expect(marksAt('/workbook/tasks/task-03-commitment/commitment.ts')).toEqual([{ line: 7, message: 'Threw.' }]);
-  expect(marksAt('/workbook/tasks/task-02-log-matching/log-matching.ts')).toEqual([]);
+test('quotes the line that threw, but does not mark it', () => {
+  const location = { file: '/workbook/tasks/task-03-commitment/commitment.ts', line: 1, column: 1 };
+  const failing = failingWith({ summary: 'Threw.', error: { name: 'Error' }, location });
+  const { marks, excerpt } = viewOf(withReleasedFields(withPlace(failing), 'run();'));
+  expect(marks).toEqual([]);
+  expect(excerpt?.parts[0]?.rows).toMatchObject([{ line: 1, text: 'run();', note: 'throws', isMarked: false }]);
 });
 
 test('marks a lint warning that causes the failure with its message, and omits one that did not run', () => {
@@ -128,7 +129,7 @@ test('marks a lint warning that causes the failure with its message, and omits o
       { line: 9, kind: 'slip', message: 'Write `of`.', hasRun: false },
     ],
   };
-  const { marks, typeErrors } = viewOf(withPlace(result, ''));
+  const { marks, typeErrors } = viewOf(withPlace(result));
   expect(marks).toEqual([{ line: 4, message: 'Write `===`.' }]);
   expect(typeErrors.map(({ line }) => line)).toEqual([4]);
 });

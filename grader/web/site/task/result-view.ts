@@ -1,15 +1,17 @@
 import { playableTasks } from '../../../harness/protocol/registry.ts';
 import { drawnTask, type DrawnTask, type DrawnTest } from '../../../report/html/picture-view.ts';
 import { stubRemarkOf } from '../../../report/views/stub-remark.ts';
+import { markedLineOf } from '../../../report/views/code-view.ts';
 import { nextStub } from '../../../report/views/next-view.ts';
 import { printedIn } from '../../../report/views/printed-view.ts';
-import { nameOfSlip, slipOf } from '../../../report/views/slip-hints.ts';
+import { nameOfSlip } from '../../../report/views/slip-hints.ts';
 import { describeLaterFailure, type StepsView } from '../../../report/views/steps-view.ts';
 import { relevantTypeErrorViews, type TypeErrorView } from '../../../report/views/type-errors-view.ts';
 import { failuresFirst, taskView, type TaskView, type TestView } from '../../../report/views/view.ts';
 import { counterexampleOf, failedTestsOf } from '../../../results/counterexample.ts';
 import { isSolved } from '../../../results/is-conclusive.ts';
 import { isNotWritten } from '../../../results/is-not-written.ts';
+import { explainingSlipOf } from '../../../results/likely-mistake.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { withWithheldPoints } from '../../../results/withheld-points.ts';
 import { escapeText } from '../../../support/escape.ts';
@@ -37,8 +39,6 @@ export interface ResultView extends Omit<
   readonly lessonStep: { readonly number: number; readonly url: string } | null;
   /** The function to write next, if no test fails except at a stub. */
   readonly unwritten: ({ readonly remark: string } & ReturnType<typeof nextStub>) | null;
-  /** The probable mistake, or empty. */
-  readonly mistake: string;
   readonly hasHints: boolean;
   readonly solved: SolvedLinks | null;
   readonly isPlayable: boolean;
@@ -84,7 +84,6 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
   const stepUrl = context.stepLinks?.[stepIndex];
   const hasStubsOnly = !view.problem && !view.counterexample && !view.planned && result.tests.some(isNotWritten);
   const marks = view.planned ? [] : marksOf(result, view);
-  const mistake = view.diagnoses.find(({ isSeparate }) => !isSeparate)?.title ?? '';
   const page = {
     ...view,
     tone: toneOf(result, view),
@@ -103,7 +102,6 @@ export function resultView(graded: TaskResult, context: ResultContext): ResultVi
     run: offeredRun(view, results),
     marks,
     excerpt: excerptOf(view),
-    mistake,
   };
   return { ...page, announcement: announcementOf(page) };
 }
@@ -158,12 +156,11 @@ function marksOf(result: TaskResult, { problem, counterexample }: TaskView): rea
   if (problem) return problem.line === null ? [] : [{ line: problem.line, message: problem.message }];
   const failure = counterexampleOf(result)?.failure;
   if (!failure || !counterexample) return [];
-  const line = failure.place?.line;
-  if (line === undefined) return [];
   const typeError = result.typeSlips?.find((error) => error.isCause);
-  const slip = slipOf(result);
-  const message = escapeText(typeError?.message ?? (slip ? `Most likely: ${nameOfSlip(slip)}.` : ''));
-  return [{ line, message: message || counterexample.headline }];
+  if (typeError) return [{ line: typeError.line, message: escapeText(typeError.message) }];
+  const [line, slip] = [markedLineOf(failure.place, failure), explainingSlipOf(result)];
+  if (line === undefined) return [];
+  return [{ line, message: slip ? escapeText(`Most likely: ${nameOfSlip(slip)}.`) : counterexample.headline }];
 }
 
 function excerptOf({ counterexample }: TaskView): Excerpt | null {

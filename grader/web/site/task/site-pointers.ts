@@ -4,6 +4,6 @@ import type { PointersFor } from '../../../report/views/pointers.ts';
 export const sitePointers: PointersFor = () => ({
   omittedLines: 'shown under “All tests”',
   lesson: 'the lesson.',
-  stepThrough: (at) =>
-    `Check each line that ran. To see them in the editor, choose ${at ? `event #${at.event} in the Cluster tab` : 'a call of the example'}.`,
+  anyEvent: 'To see your code in any event, choose it above, or in the Cluster tab.',
+  stepThrough: 'Check each line that ran. To see them in the editor, choose a call of the example.',
 });

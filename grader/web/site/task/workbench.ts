@@ -94,6 +94,7 @@ class Workbench {
       },
     });
     const editorPane = html('div', { class: 'editor-pane', translate: 'no' });
+    editorPane.addEventListener('click', (event) => this.#panel.followOrigin(event));
     panes.element('code').replaceChildren(this.#toolbar.element, createStorageNotice(workspace), editorPane);
     // A screen reader would ignore it in a hidden pane.
     panes.element('code').after(this.#panel.announcer);

@@ -1,5 +1,5 @@
 import { isEqual, isObject } from '../../kernel/plain.ts';
-import type { StatePath } from '../path/state-paths.ts';
+import type { StatePath } from './state-paths.ts';
 
 /** Replaces the value of one expression whenever it is evaluated, to try the code without a slip. */
 export interface Correction {
