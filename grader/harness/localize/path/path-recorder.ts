@@ -169,7 +169,7 @@ class PathRecorder implements StepObserver {
   onAsyncCall(): (error: unknown) => void {
     const { statement, running } = this.#stack.at(-1) ?? {};
     return (error) => {
-      const errorName = clip(error instanceof Error ? String(error.name) : '', NOTE_LENGTH_MAX);
+      const errorName = clip(error instanceof Error ? error.name : '', NOTE_LENGTH_MAX);
       this.#failedCall = statement === undefined ? undefined : { statement, errorName };
       if (running) running.hasFailedCall = true;
     };
