@@ -88,7 +88,7 @@ export interface TestClaim {
   readonly acceptsFailure: boolean;
 }
 
-/** Likewise for one simulated run. */
+/** A process has reached this simulated run, and waits for a `ClaimReply`. */
 export interface RunClaim {
   readonly kind: 'claim-run';
   readonly suite: string;

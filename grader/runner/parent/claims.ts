@@ -24,7 +24,7 @@ function keyOf({ run, ...claim }: RunClaim): string {
 export class Claims {
   /** By share. A promise is pending while a speculative process runs the share. */
   readonly #results = new Map<string, Promise<SpeculativeResults | undefined>>();
-  /** By `keyOf`, likewise. */
+  /** By `keyOf`. A promise is pending while a speculative process does the run. */
   readonly #runs = new Map<string, Promise<PassedRun | undefined>>();
   /** The shares whose remaining runs nobody needs. */
   readonly #decided = new Set<string>();

@@ -239,7 +239,7 @@ class PathRecorder implements StepObserver {
     call.running = beginRunning(index, position);
     this.#executions.push(call.running);
     this.#snapshot ??= this.#copyState();
-    call.running.time = this.#historyOf(turn.node).now;
+    call.running.version = this.#historyOf(turn.node).version;
   }
 
   #noteValue(call: Call, value: unknown, slot: number): void {
@@ -250,7 +250,7 @@ class PathRecorder implements StepObserver {
       ...this.#copy(value),
       path: this.#statePaths.pathOf(value),
       calls,
-      time: this.#historyOf(this.#turn?.node).now,
+      version: this.#historyOf(this.#turn?.node).version,
     });
     const { parts: [receiver] = [], operator = '' } = this.#statementOf(call).expression ?? {};
     if (typeof receiver === 'object' && receiver.slot === slot && MUTATORS.includes(operator))

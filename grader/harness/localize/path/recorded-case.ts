@@ -106,7 +106,7 @@ export class RecordedCase {
     for (let turn = reader - 1; turn > (origin?.turn ?? -1); turn--) {
       if (this.nodeOf(turn) !== this.nodeOf(reader) || this.#plan.turns.has(turn)) continue;
       const runTurn = this.#runTurns[turn];
-      if (!runTurn || runTurn.isStart || changes(runTurn, path)) return turn;
+      if (!runTurn || runTurn.isStart || changesValueAt(runTurn, path)) return turn;
     }
     return undefined;
   }
@@ -313,14 +313,14 @@ export class RecordedCase {
   }
 }
 
-function changes({ steps }: RunTurn, path: StatePath): boolean {
+function changesValueAt({ steps }: RunTurn, path: StatePath): boolean {
   return steps.some(
     ({ changed, before, after }) =>
       changed.includes(path[0] ?? '') && !isEqual(valueAt(before, path), valueAt(after, path)),
   );
 }
 
-/** Leaves each origin to the first line that has it. */
+/** Keeps each origin only on the first line that has it. */
 export function withoutRepeatedOrigins(lines: readonly PathLine[]): readonly PathLine[] {
   const stated = new Set<string>();
   return lines.map(({ origins: all = [], ...line }) => {

@@ -21,8 +21,8 @@ export interface RunningStatement {
   readonly index: number;
   readonly position: Pick<Execution, 'statement' | 'turn' | 'step' | 'call' | 'root' | 'caller' | 'depth' | 'nth'>;
   /** The version of its node's `StateHistory` when it began. Each slot has that of its own evaluation. */
-  time: number;
-  readonly slots: Map<number, Copy & Pick<Operand, 'path' | 'calls'> & { readonly time: number }>;
+  version: number;
+  readonly slots: Map<number, Copy & Pick<Operand, 'path' | 'calls'> & { readonly version: number }>;
   /** The calls that it has made since its last value. */
   readonly openCalls: number[];
   readonly changes: StateChange[];
@@ -44,7 +44,7 @@ export function beginRunning(index: number, position: RunningStatement['position
   return {
     index,
     position,
-    time: -1,
+    version: -1,
     slots: new Map(),
     openCalls: [],
     changes: [],

@@ -16,8 +16,8 @@ export interface Version extends StepPosition {
 export class StateHistory {
   readonly #versions: Version[] = [];
 
-  /** Identifies the current version. */
-  get now(): number {
+  /** The index of the current version. */
+  get version(): number {
     return this.#versions.length - 1;
   }
 
@@ -26,14 +26,14 @@ export class StateHistory {
     if (version.source === 'start' || !last || !isEqual(last.state, version.state)) this.#versions.push(version);
   }
 
-  valueAt(path: StatePath, time: number): unknown {
-    return valueAt(this.#versions[time]?.state, path);
+  valueAt(path: StatePath, version: number): unknown {
+    return valueAt(this.#versions[version]?.state, path);
   }
 
-  /** Returns what gave a part of the state the value that it has at `time`, or undefined if the copies can't show that. */
-  originOf(path: StatePath, time: number): Origin | undefined {
-    const value = this.valueAt(path, time);
-    for (let at = time; at >= 0; at--) {
+  /** Returns what gave a part of the state the value that it has in `version`, or undefined if the copies can't show that. */
+  originOf(path: StatePath, version: number): Origin | undefined {
+    const value = this.valueAt(path, version);
+    for (let at = version; at >= 0; at--) {
       const { state, source, writer, turn, step } = this.#versions[at] as Version;
       if (isCutOff(state, path)) return undefined;
       if (source === 'start') return { kind: 'start', turn, step };

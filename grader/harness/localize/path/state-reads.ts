@@ -14,8 +14,7 @@ const TEXT_LENGTH = 56;
 interface Read {
   readonly name: string;
   readonly path: StatePath;
-  /** The version of the state that it saw. */
-  readonly time: number;
+  readonly version: number;
 }
 
 /** Lists the parts of the state that one execution of a statement used, each with the origin of its value. */
@@ -38,18 +37,18 @@ export function stateReadsOf(
     const seen = running.slots.get(expression.slot ?? -1);
     if (!path || !seen) return parts.flatMap(visit);
     const keys = parts.slice(1).flatMap(visit);
-    // An object that only gets a shorter name says nothing yet.
+    // A statement that only makes an alias of an object reads none of its values.
     if (isObject(seen.value) && expression === whole && kind !== 'subject') return keys;
     // An object may have moved since it got its path.
-    const stored = history.valueAt(path, seen.time);
+    const stored = history.valueAt(path, seen.version);
     const isAtPath = seen.isComplete ? isEqual(stored, seen.value) : isObject(stored) && isObject(seen.value);
-    return isAtPath ? [...keys, { name: nameOfOperand(expression, running), path, time: seen.time }] : keys;
+    return isAtPath ? [...keys, { name: nameOfOperand(expression, running), path, version: seen.version }] : keys;
   };
   const owner = kind === 'definition' && !variables ? pathOf(whole) : undefined;
-  const reads = owner ? fieldsOfPattern(statement, owner, running.time, history) : visit(whole);
-  return reads.slice(0, READS_MAX).map(({ name, path, time }) => {
-    const origin = history.originOf(path, time);
-    const value = history.valueAt(path, time);
+  const reads = owner ? fieldsOfPattern(statement, owner, running.version, history) : visit(whole);
+  return reads.slice(0, READS_MAX).map(({ name, path, version }) => {
+    const origin = history.originOf(path, version);
+    const value = history.valueAt(path, version);
     const isEmpty = value === undefined || value === null;
     return {
       name: clip(name, TEXT_LENGTH),
@@ -66,13 +65,18 @@ function isWrite({ kind, operator = '' }: Expression): boolean {
 }
 
 /** Lists the plain values that a pattern takes, as `const { term } = state` does. */
-function fieldsOfPattern(statement: Statement, owner: StatePath, time: number, history: StateHistory): readonly Read[] {
+function fieldsOfPattern(
+  statement: Statement,
+  owner: StatePath,
+  version: number,
+  history: StateHistory,
+): readonly Read[] {
   const named = expressionsIn(statement).map(({ operator }) => operator);
   return statement.reads
     .flatMap((name) => (name.startsWith('.') ? name.slice(1) : []))
-    .map((name) => ({ name, path: [...owner, name], time }))
+    .map((name) => ({ name, path: [...owner, name], version }))
     .filter(({ name, path }) => {
-      const value = history.valueAt(path, time);
+      const value = history.valueAt(path, version);
       return !named.includes(name) && statement.declares?.includes(name) && value !== undefined && !isObject(value);
     });
 }

@@ -51,13 +51,13 @@ function originsOf(recorded: RecordedCase, { executions, note = '', isContext }:
   const isTest = executions.some(({ statement }) => statement.kind === 'condition');
   if (isContext) return all.filter(({ line, value }) => isTest && line !== undefined && value !== undefined).slice(-1);
   const facts = note.split('; ');
-  const telling = all.filter(
+  const informative = all.filter(
     ({ name, value, line, kind, number }) =>
       line !== undefined ||
       facts.includes(`${name} is ${value}`) ||
       (kind === 'start' && (value === 'undefined' || number !== undefined)),
   );
-  const named = telling.filter(({ name }) => note.includes(name));
+  const named = informative.filter(({ name }) => note.includes(name));
   const isAction = executions.some(({ changes, actions }) => changes.length + actions.length > 0);
-  return (named.length > 0 || isAction ? named : telling.toReversed()).slice(0, ORIGINS_PER_LINE_MAX);
+  return (named.length > 0 || isAction ? named : informative.toReversed()).slice(0, ORIGINS_PER_LINE_MAX);
 }

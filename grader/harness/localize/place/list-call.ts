@@ -108,10 +108,14 @@ function rank(ordered: readonly ReachedLink[], isInHelper: (step: Step) => boole
     links.slice(0, KEY_LINES).findLastIndex(({ distance, isOutcome }) => distance <= DISTANCE_MAX && !isOutcome) + 1;
   const leading = links.filter((link) => !isTrivial(link)).slice(0, OPENING_LINES);
   // A helper that sends or stores for its callers says less than the lines that decide or compute.
-  const isPlumbing = (link: Link): boolean => onlyActs(link) && isInHelper(link.step);
+  const onlyActsInHelper = (link: Link): boolean => onlyActs(link) && isInHelper(link.step);
   const key = links.slice(0, keyCount);
   return {
-    links: [...key.filter((link) => !isPlumbing(link)), ...key.filter(isPlumbing), ...links.slice(keyCount)],
+    links: [
+      ...key.filter((link) => !onlyActsInHelper(link)),
+      ...key.filter(onlyActsInHelper),
+      ...links.slice(keyCount),
+    ],
     keyCount,
     nearCount: Math.max(keyCount, leading.findLastIndex(({ isOutcome }) => !isOutcome) + 1),
   };
@@ -137,13 +141,14 @@ function listPass(
     const position = links.findIndex(({ step }) => executions.includes(step));
     const link = links[position];
     // A `return` in a `forEach` is often harmless, and the other pitfalls rarely are.
-    const odd = executions.find(
+    const withPitfall = executions.find(
       ({ pitfall }) => pitfall && (link !== undefined || pitfall.kind !== 'return-in-for-each'),
     );
-    const step = link?.step ?? odd ?? executions.findLast((one) => briefNote(graph, one, source)) ?? executions[0];
-    const text = (link ?? odd) && describeLink(graph, link ?? { step });
+    const step =
+      link?.step ?? withPitfall ?? executions.findLast((one) => briefNote(graph, one, source)) ?? executions[0];
+    const text = (link ?? withPitfall) && describeLink(graph, link ?? { step });
     const isWordy = link !== undefined && isPassedCheck(link) && (text?.note?.length ?? 0) > CHECK_NOTE_LENGTH_MAX;
-    const isKey = odd !== undefined || (link !== undefined && position < keyCount && !isWordy);
+    const isKey = withPitfall !== undefined || (link !== undefined && position < keyCount && !isWordy);
     const helpers = frames.filter((frame) => executions.some((one) => isCalledBy(frame, one)));
     const calling = links.findIndex((other) => helpers.some((frame) => isInside(other.step, frame)));
     // A callback's iteration is told on its caller's line, if it has lines of its own.
@@ -164,10 +169,10 @@ function listPass(
       rank: Math.min(
         ownRank,
         calling < 0 ? Infinity : Math.max(calling, CALLER_RANK_MIN),
-        odd ? CALLER_RANK_MIN : Infinity,
+        withPitfall ? CALLER_RANK_MIN : Infinity,
       ),
       ...(!isKey && !graph.isInterrupted(step) && { isContext: true }),
-      ...(odd?.pitfall && { remark: PITFALL_REMARKS[odd.pitfall.kind] }),
+      ...(withPitfall?.pitfall && { remark: PITFALL_REMARKS[withPitfall.pitfall.kind] }),
       ...(helpers.length > 0 && { callsHelper: true }),
       ...(iteration && { iteration }),
     };
