@@ -4,7 +4,7 @@ import { ts } from 'ts-morph';
 import type { Task } from '../results/model.ts';
 import { entryNames, type GlossaryEntry } from '../study/glossary.ts';
 import { allRules } from '../study/rules.ts';
-import { formatList } from '../support/format-list.ts';
+import { formatList } from '../harness/kernel/format-list.ts';
 import { pathIn } from '../support/path-in.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import type { GradedVariant } from './variant.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { posix } from 'node:path';
 import type { Task } from '../results/model.ts';
 import { isWalkthrough, withoutFolds } from '../study/folds.ts';
-import { formatList } from '../support/format-list.ts';
+import { formatList } from '../harness/kernel/format-list.ts';
 import { taskFolder } from '../workbook/task-folders.ts';
 import { shortId } from '../workbook/task-id.ts';
 import { version } from '../../package.json';

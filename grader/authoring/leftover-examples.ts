@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import glob from 'fast-glob';
 import type { Task } from '../results/model.ts';
-import { formatList } from '../support/format-list.ts';
+import { formatList } from '../harness/kernel/format-list.ts';
 import { pathIn } from '../support/path-in.ts';
 
 /** A file that still has example text from `grade dev new`. */

@@ -1,5 +1,5 @@
 import type { TaskManifest } from '../results/model.ts';
-import { formatList } from '../support/format-list.ts';
+import { formatList } from '../harness/kernel/format-list.ts';
 import { taskSubpath } from '../workbook/task-folders.ts';
 import { isElective, taskNumber } from '../workbook/task-id.ts';
 import {

@@ -8,7 +8,7 @@ import type { PlayableRun } from '../harness/suite/outcome.ts';
 import type { Task, TaskManifest } from '../results/model.ts';
 import { HARNESS_NAME } from '../runner/compile/harness-name.ts';
 import { escapeText } from '../support/escape.ts';
-import { formatList } from '../support/format-list.ts';
+import { formatList } from '../harness/kernel/format-list.ts';
 import { toPuzzleView, type LearnerPuzzle, type PuzzleView } from '../workbook/puzzle.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { getOwn } from '../progress/task-records.ts';
 import { openWrongAnswers, practiceOf } from '../progress/weak-spots.ts';
 import { escapeText } from '../support/escape.ts';
-import { formatList } from '../support/format-list.ts';
+import { formatList } from '../harness/kernel/format-list.ts';
 import { explainsMistake } from './explains-mistake.ts';
 import { isReviewedSince, type StudyHistory } from './history.ts';
 import { listLessons, type Lesson } from './lesson.ts';

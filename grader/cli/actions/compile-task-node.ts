@@ -8,7 +8,7 @@ import { resolveTask } from './resolve-tasks.ts';
 import { withReference } from './with-reference.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../../results/model.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 
 export interface TaskNode extends PreparedNode {
   readonly task: Task;

@@ -5,7 +5,7 @@ import { serversMinOf, supportsByzantine, withByzantineServer } from '../../play
 import type { Task } from '../../results/model.ts';
 import { NODES_MAX } from '../../progress/played-run.ts';
 import { shortId, taskNumber } from '../../workbook/task-id.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { requireInteger } from '../options.ts';
 import type { Session } from '../session.ts';

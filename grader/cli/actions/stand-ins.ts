@@ -1,6 +1,6 @@
 import type { Task } from '../../results/model.ts';
 import { hasStubs, readSource } from '../../runner/source/read-source.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import type { Session } from '../session.ts';
 
 /**

@@ -9,7 +9,7 @@ import type { StoreFolder } from '../../maelstrom/interactive/store-folder.ts';
 import { readingWidth, widthOf, wrap } from '../../report/terminal/wrap.ts';
 import { exitCodes, type ExitCode } from '../../results/exit-code.ts';
 import { escapeText } from '../../support/escape.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import type { Session } from '../session.ts';

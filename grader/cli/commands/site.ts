@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { wrap } from '../../report/terminal/wrap.ts';
 import { exitCodes } from '../../results/exit-code.ts';
 import type { SiteSource } from '../../web/build/site/site-source.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import { UsageError } from '../../support/usage-error.ts';
 import { resolveTaskList } from '../actions/resolve-tasks.ts';

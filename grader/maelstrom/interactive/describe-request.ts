@@ -1,5 +1,5 @@
 import { errorCodes, type KvOperation, type KvReply } from '../../harness/node/kv.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import type { Attempt } from '../cluster/process-cluster.ts';
 import type { RetriedOperation } from '../cluster/retrying-client.ts';
 import { groupBy } from '../../support/group-by.ts';

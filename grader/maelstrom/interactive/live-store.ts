@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { KvOperation } from '../../harness/node/kv.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import type { History } from '../cluster/history.ts';
 import { watchMachineLoad } from '../cluster/machine-load.ts';

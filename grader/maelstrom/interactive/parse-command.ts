@@ -1,6 +1,6 @@
 import { nearest } from '../../harness/kernel/nearest.ts';
 import type { KvOperation } from '../../harness/node/kv.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { UsageError } from '../../support/usage-error.ts';
 
 export type StoreCommand =

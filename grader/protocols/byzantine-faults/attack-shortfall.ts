@@ -1,3 +1,4 @@
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import type { NodeId } from '../../harness/node/node.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
@@ -9,8 +10,6 @@ import type { Goal } from './attack.ts';
 /*
  * Each requirement here follows from the goal's checker, so it holds for every attack. None says how to meet it.
  */
-
-const list = new Intl.ListFormat('en-GB');
 
 /** Names the first thing that a violation of the goal needs and the run lacks. The run must not violate the goal. */
 export function describeShortfall(goal: Goal, events: readonly TraceEvent[], faulty: readonly NodeId[]): string {
@@ -45,8 +44,10 @@ function describeTerms(leaderSteps: readonly StepEvent<RaftTypes>[]): string {
   const termsByNode = new Map<NodeId, Set<string>>();
   for (const { node, after } of leaderSteps)
     termsByNode.set(node, (termsByNode.get(node) ?? new Set<string>()).add(String(after.currentTerm)));
-  return list.format(
-    [...termsByNode].map(([node, terms]) => `${node} leads ${terms.size > 1 ? 'terms' : 'term'} ${list.format(terms)}`),
+  return formatList(
+    [...termsByNode].map(
+      ([node, terms]) => `${node} leads ${terms.size > 1 ? 'terms' : 'term'} ${formatList([...terms])}`,
+    ),
   );
 }
 

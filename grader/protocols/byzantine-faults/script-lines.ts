@@ -1,3 +1,4 @@
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
 import type { ExampleLine } from '../../harness/suite/outcome.ts';
@@ -23,8 +24,6 @@ interface Action {
   readonly verb: readonly [singular: string, plural: string];
   readonly object: string;
 }
-
-const list = new Intl.ListFormat('en-GB');
 
 /** Lists the faulty server, and then each step of the script with what happened during it. */
 export function scriptLines(goal: Goal, { script, events, stepStarts }: ScriptRun): readonly ExampleLine[] {
@@ -111,7 +110,7 @@ function describeActions(actions: readonly Action[]): readonly string[] {
   }
   return [...groups.values()].map(
     ({ action: { verb, object }, nodes }) =>
-      `${list.format([...nodes].sort())} ${verb[nodes.size > 1 ? 1 : 0]} ${object}.`,
+      `${formatList([...nodes].sort())} ${verb[nodes.size > 1 ? 1 : 0]} ${object}.`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { canonicalText } from '../../harness/kernel/plain.ts';
 import { Broken } from '../../harness/trace/checker.ts';
 import type { TraceEvent } from '../../harness/trace/events.ts';
@@ -12,7 +13,7 @@ export function describeBallots(events: readonly TraceEvent[]): string | undefin
   );
   const count = new Set(prepares.map(({ ballot }) => ballot)).size;
   if (count < 2) return undefined;
-  const proposers = new Intl.ListFormat('en-GB').format([...new Set(prepares.map(({ node }) => node))].sort());
+  const proposers = formatList([...new Set(prepares.map(({ node }) => node))].sort());
   const ms = (events.at(-1)?.at ?? 0) - (prepares[0]?.at ?? 0);
   const outcome = isAnyChosen(events) ? 'a value was chosen' : 'no ballot was accepted by a majority';
   return `${proposers} started ${count} ballots in ${ms} ms, and ${outcome}`;

@@ -8,7 +8,7 @@ import { changedLines } from './changed-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrap } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 
 /** The recommendation of what to work on next. */
 export interface NextTaskAdvice {

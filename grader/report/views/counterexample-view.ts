@@ -14,7 +14,7 @@ import { describeCulprits } from './failure-view.ts';
 import { codeView, type CodeView } from './code-view.ts';
 import type { PathView } from './path-view.ts';
 import { wrongRowSentence } from './wrong-row-sentence.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { citationOf, hasRowSentence, headlineOf, isWrongRow } from './headline.ts';
 import { historyView } from './history-view.ts';
 import { terminalPointers, type PointersFor } from './pointers.ts';

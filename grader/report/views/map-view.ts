@@ -10,7 +10,7 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { isUngraded } from '../../results/is-conclusive.ts';
 import type { Task, TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { groupBy } from '../../support/group-by.ts';
 import { taskFolder, taskSubpath } from '../../workbook/task-folders.ts';
 import { isElective, shortId, taskNumber } from '../../workbook/task-id.ts';

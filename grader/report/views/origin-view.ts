@@ -11,8 +11,6 @@ export interface OriginView {
   readonly anchor: string | null;
 }
 
-const VERBS = { set: 'set', created: 'created', removed: 'removed' } as const;
-
 /** `time` names the origin's call or event, if the reader can look it up. */
 export function describeOrigin(origin: ValueOrigin, time: string): Pick<OriginView, 'lead' | 'write'> {
   const { name, value, kind, line, isAfterWrite } = origin;
@@ -28,7 +26,7 @@ export function describeOrigin(origin: ValueOrigin, time: string): Pick<OriginVi
     return { lead: `${value === undefined ? name : `${fact}, and`} last changed ${when}`, write: '' };
   return value === undefined
     ? { lead: `${name} last changed `, write: `on line ${line}, ${when}` }
-    : { lead: `${fact}, since `, write: `line ${line} ${VERBS[kind]} it ${when}` };
+    : { lead: `${fact}, since `, write: `line ${line} ${kind} it ${when}` };
 }
 
 export function textOfOrigin({ lead, write }: OriginView): string {

@@ -1,7 +1,7 @@
 import type { CallPath, PathLine } from '../../harness/localize/path/call-path.ts';
 import { spansLine } from '../../harness/localize/path/statements.ts';
 import { escapeText } from '../../support/escape.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
 import { describeOrigin, textOfOrigin, type OriginView } from './origin-view.ts';
 
@@ -69,10 +69,9 @@ const DEPTH_SHOWN_MAX = 3;
 type TimeOf = (number: number | undefined) => string;
 
 export function pathView(path: CallPath, context: PathContext = {}): PathView {
-  const { markedLine, claim, hasNumberedCalls = false, rename = (text) => text, anchorOf = () => null } = context;
+  const { markedLine, claim, hasNumberedCalls, rename = (text) => text, anchorOf = () => null } = context;
   const { node, lines, write, prints = [] } = path;
-  const timeOf: TimeOf = (number) =>
-    number === undefined ? '' : node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
+  const timeOf: TimeOf = (number) => describeTime(number, node, hasNumberedCalls);
   const digits = Math.max(context.digits ?? 2, ...lines.map(({ line }) => String(line).length));
   const depths = [...new Set(lines.map(({ depth }) => depth))].sort((a, b) => a - b);
   const rows = lines.map((one, i): PathRow => {
@@ -120,6 +119,12 @@ export function pathView(path: CallPath, context: PathContext = {}): PathView {
     rows: withDividers(rows),
     prints: prints.map(escapeText),
   };
+}
+
+/** Names an event on a node, or else a call of an example. Returns '' if the reader can't look the number up. */
+export function describeTime(number: number | undefined, node: string | undefined, hasNumberedCalls = false): string {
+  if (number === undefined) return '';
+  return node !== undefined ? `event #${number}` : hasNumberedCalls ? `call ${number}` : '';
 }
 
 export function withDividers(rows: readonly PathRow[]): readonly PathRow[] {

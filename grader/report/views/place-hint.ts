@@ -5,6 +5,7 @@ import type { WrongFact } from '../../harness/trace/wrong-fact.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { pathContextOf } from './code-view.ts';
+import { describeTime } from './path-view.ts';
 import type { Pointers } from './pointers.ts';
 import { readableText } from './readable-text.ts';
 import { replayCommandFor } from './replay-command.ts';
@@ -38,8 +39,10 @@ function describeTrial({ kind, function: name, node, number, readsEarlierData }:
   const { rename, hasNumberedCalls } = pathContextOf(failure);
   const doubt = 'The bug may be in an earlier call.';
   if (kind === 'function') return readsEarlierData ? `It shows in ${name}. ${doubt}` : `The bug is in ${name}.`;
-  const timeOf = (at: number | undefined): string =>
-    at === undefined ? '' : node !== undefined ? ` in event #${at}` : hasNumberedCalls ? ` in call ${at}` : '';
+  const timeOf = (at: number | undefined): string => {
+    const time = describeTime(at, node, hasNumberedCalls);
+    return time && ` in ${time}`;
+  };
   if (failure.cause?.isWait)
     return `Your ${name} waits for a write${timeOf(failure.cause.call?.number)}, and other events are handled meanwhile. In a trial without that wait, the run passes.`;
   const begun = node === undefined ? (failure.path?.excerpt[0]?.continues?.number ?? number) : number;

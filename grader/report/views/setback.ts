@@ -3,7 +3,7 @@ import { counterexampleOf } from '../../results/counterexample.ts';
 import { firstOpenStep } from '../../results/current-step.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { escapeText } from '../../support/escape.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 
 const SYMPTOMS: Readonly<Record<Symptom['kind'], string>> = {
   'throws-on-entries': 'fails while it handles log entries',

@@ -8,7 +8,7 @@ import {
 import type { TaskResult, TestResult } from '../../results/model.ts';
 import { plural } from '../../support/plural.ts';
 import { escapeText } from '../../support/escape.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 
 /** The learner's position among a task's steps. */
 export interface StepsView {

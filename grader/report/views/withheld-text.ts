@@ -1,6 +1,6 @@
 import { isSolved } from '../../results/is-conclusive.ts';
 import type { TaskResult } from '../../results/model.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import { plural } from '../../support/plural.ts';
 
 export function withheldPointsText(points: number): string {

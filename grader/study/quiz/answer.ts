@@ -1,6 +1,6 @@
 import { isEqual } from '../../harness/kernel/plain.ts';
 import type { QuizOutcome } from '../../progress/weak-spots.ts';
-import { formatList } from '../../support/format-list.ts';
+import { formatList } from '../../harness/kernel/format-list.ts';
 import type { Answer, AnswerForm, QuizQuestion, Study, Witness } from './question.ts';
 
 export interface Feedback {

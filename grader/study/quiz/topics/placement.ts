@@ -1,5 +1,5 @@
 import { shuffled, type Random } from '../../../harness/kernel/random.ts';
-import { formatList } from '../../../support/format-list.ts';
+import { formatList } from '../../../harness/kernel/format-list.ts';
 import type { Answer, QuizQuestion } from '../question.ts';
 import { majorityOf } from '../sampling.ts';
 import { sum } from '../../../support/sum.ts';

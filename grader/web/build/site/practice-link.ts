@@ -1,4 +1,4 @@
-import { formatList } from '../../../support/format-list.ts';
+import { formatList } from '../../../harness/kernel/format-list.ts';
 
 /** The link that replaces a command on the site. */
 export interface PracticeLink {

@@ -1,4 +1,4 @@
-import { formatList } from '../../../support/format-list.ts';
+import { formatList } from '../../../harness/kernel/format-list.ts';
 import type { DiagramIndex } from '../../../harness/diagram/diagram-index.ts';
 import { frameAt } from '../../cluster/frame.ts';
 import { gridAt, type GridEntry } from '../../../harness/diagram/grid-model.ts';

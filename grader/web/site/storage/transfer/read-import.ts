@@ -1,5 +1,5 @@
 import { DOWNLOAD_INDEX, isForeignFolder, isNewerDownload } from '../../../../progress/download-layout.ts';
-import { formatList } from '../../../../support/format-list.ts';
+import { formatList } from '../../../../harness/kernel/format-list.ts';
 import { UsageError } from '../../../../support/usage-error.ts';
 import { taskFolder } from '../../../../workbook/task-folders.ts';
 import { isUneditedStarter, type BookTask, type Sources } from '../../book.ts';

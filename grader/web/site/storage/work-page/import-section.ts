@@ -1,4 +1,4 @@
-import { formatList } from '../../../../support/format-list.ts';
+import { formatList } from '../../../../harness/kernel/format-list.ts';
 import { plural } from '../../../../support/plural.ts';
 import { html } from '../../../viewer/elements.ts';
 import { loadBook, taskPageUrl } from '../../assets.ts';
