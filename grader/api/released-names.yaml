@@ -592,6 +592,8 @@ entryPoints:
     - WrongFact
   '#mistake':
     - Call
+    - Checklist
+    - ChecklistItem
     - Code
     - CodeSign
     - CodeSignal

@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
-import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
+import { loadCatalogue, loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
 import { nearest } from '../harness/kernel/nearest.ts';
 import type { Task } from '../results/model.ts';
 import { messageOf } from '../support/message-of.ts';
 import { UsageError } from '../support/usage-error.ts';
 import { globWorkbook } from '../workbook/archive.ts';
+import { checklistProblems } from './checklist-problems.ts';
 import {
   comparisonProblems,
   contentProblems,
@@ -47,12 +48,13 @@ export async function prepareCheck(
   seed: number,
 ): Promise<PreparedCheck> {
   const problems: string[] = [];
-  const mistakes = await loadMistakes(root).catch((error: unknown) => {
+  const { mistakes, checklist } = await loadCatalogue(root).catch((error: unknown) => {
     problems.push((error as Error).message);
-    return [];
+    return { mistakes: [], checklist: [] };
   });
   const prepared = await Promise.all(tasks.map((task) => prepareTask(root, task, folder, mistakes, seed)));
   problems.push(...prepared.flatMap((task) => task.problems));
+  problems.push(...tasks.flatMap((task) => checklistProblems(task, checklist)));
   const shared = mistakes.filter(({ task }) => task === null);
   if (shared.length > 0) problems.push(...missingMutantProblems(shared, await readAllMutantLabels(root)));
   problems.push(...(await comparisonProblems(root)));

@@ -4,15 +4,21 @@ import type { MutantOutcome } from '../results/mutant-outcome.ts';
 import { bundleToDataUrl } from '../support/bundle-to-data-url.ts';
 import { globWorkbook, archivePlugin } from '../workbook/archive.ts';
 import { loadMutantOutcomes } from '../workbook/mutant-outcomes.ts';
+import { validateChecklist, type Checklist, type ChecklistItem } from './checklist.ts';
 import { renameDeprecatedFields, type Mistake } from './mistake.ts';
 import { TASK_FOLDERS, taskIdOf, taskFolder } from '../workbook/task-folders.ts';
 
-/** An entry in the catalogue of common learner mistakes, with the location that it was loaded from. */
-export interface LoadedMistake extends Mistake {
+interface Location {
   /** The id of the mistake's task; null for a shared mistake. */
   readonly task: string | null;
   /** Path of its file, relative to the workbook. */
   readonly file: string;
+}
+
+export type LoadedChecklistItem = ChecklistItem & Location;
+
+/** An entry in the catalogue of common learner mistakes, with the location that it was loaded from. */
+export interface LoadedMistake extends Mistake, Location {
   /** How its mutants fail, if that is recorded. A diagnosis must then match one of these. */
   readonly outcomes?: readonly MutantOutcome[];
 }
@@ -20,41 +26,68 @@ export interface LoadedMistake extends Mistake {
 const SHARED = 'shared-mistakes';
 const CANNOT_READ = "The mistake definitions can't be loaded.";
 
+/** The contents of the `mistakes` folders. */
+export interface Catalogue {
+  readonly mistakes: readonly LoadedMistake[];
+  readonly checklist: readonly LoadedChecklistItem[];
+}
+
+/** What one file exports, before it is validated. */
+interface CatalogueFile {
+  readonly file: string;
+  readonly mistake?: unknown;
+  readonly checklist?: unknown;
+}
+
 /**
  * Loads `tasks/<task>/mistakes/*.ts` and `tasks/shared-mistakes/*.ts`, sorted by path. Throws a single error that lists
  * every invalid file. `tasks` selects task ids, and defaults to all.
  */
-export async function loadMistakes(root: string, tasks?: readonly string[]): Promise<readonly LoadedMistake[]> {
+export async function loadCatalogue(root: string, tasks?: readonly string[]): Promise<Catalogue> {
   const folders = tasks ? [...new Set(tasks)].map(taskFolder) : [TASK_FOLDERS];
-  const files = [...folders.map((folder) => `${folder}/mistakes/*.ts`), `tasks/${SHARED}/*.ts`]
+  const paths = [...folders.map((folder) => `${folder}/mistakes/*.ts`), `tasks/${SHARED}/*.ts`]
     .flatMap((pattern) => globWorkbook(root, pattern))
     .sort();
-  const modules = await importAll(root, files);
-  const problems = files.flatMap((file, i) => validateMistake(modules[i]).map((problem) => `${file}: ${problem}`));
-  problems.push(...validateIds(files, modules as readonly (Partial<Mistake> | undefined)[]));
+  const files = await importAll(root, paths);
+  const checklistFiles = files.filter(({ checklist }) => checklist !== undefined);
+  const mistakeFiles = files.filter(({ mistake, checklist }) => mistake !== undefined || checklist === undefined);
+  const problems = [
+    ...mistakeFiles.flatMap(({ file, mistake }) => validateMistake(mistake).map((problem) => `${file}: ${problem}`)),
+    ...validateIds(mistakeFiles),
+    ...checklistFiles.flatMap(({ file, checklist }) => validateChecklist(checklist).map((one) => `${file}: ${one}`)),
+  ];
   if (problems.length > 0) throw new Error([CANNOT_READ, ...problems].join('\n'));
-  const taskIds = [...new Set(files.flatMap((file) => locationOf(file).task ?? []))];
+  const taskIds = [...new Set(paths.flatMap((file) => locationOf(file).task ?? []))];
   const recorded = new Map(taskIds.flatMap((task) => Object.entries(loadMutantOutcomes(root, task))));
-  return (modules as readonly Mistake[]).map((mistake, i) => {
-    const outcomes = recorded.get(mistake.id);
-    return { ...mistake, ...locationOf(files[i] ?? ''), ...(outcomes && { outcomes }) };
-  });
+  return {
+    mistakes: mistakeFiles.map(({ file, mistake }) => {
+      const outcomes = recorded.get((mistake as Mistake).id);
+      return { ...(mistake as Mistake), ...locationOf(file), ...(outcomes && { outcomes }) };
+    }),
+    checklist: checklistFiles.flatMap(({ file, checklist }) =>
+      (checklist as Checklist).map((item) => ({ ...item, ...locationOf(file) })),
+    ),
+  };
 }
 
-function locationOf(file: string): { readonly task: string | null; readonly file: string } {
+export async function loadMistakes(root: string, tasks?: readonly string[]): Promise<readonly LoadedMistake[]> {
+  return (await loadCatalogue(root, tasks)).mistakes;
+}
+
+function locationOf(file: string): Location {
   const folder = taskIdOf(file);
   return { task: folder === SHARED ? null : folder, file };
 }
 
-/** Bundles all the files into one module, and returns each file's `mistake` export. */
-async function importAll(root: string, files: readonly string[]): Promise<readonly unknown[]> {
+/** Bundles all the files into one module, and returns their exports. */
+async function importAll(root: string, files: readonly string[]): Promise<readonly CatalogueFile[]> {
   const contents = files.map((file, i) => `import * as m${i} from ${JSON.stringify(`./${file}`)};`).join('\n');
-  const list = `export const modules = [${files.map((_, i) => `m${i}.mistake`).join(', ')}];`;
+  const list = `export const modules = [${files.map((_, i) => `m${i}`).join(', ')}];`;
   const url = await bundleToDataUrl(root, `${contents}\n${list}`, archivePlugin(root)).catch((error: unknown) => {
     throw new Error(formatCompileError(error));
   });
-  const { modules } = (await import(url)) as { modules: readonly unknown[] };
-  return modules.map(renameDeprecatedFields);
+  const { modules } = (await import(url)) as { modules: readonly Omit<CatalogueFile, 'file'>[] };
+  return files.map((file, i) => ({ file, ...modules[i], mistake: renameDeprecatedFields(modules[i]?.mistake) }));
 }
 
 function formatCompileError(error: unknown): string {
@@ -122,15 +155,15 @@ function isText(value: unknown): value is string {
 }
 
 /** Checks that ids are unique and match their file names, so that a mistake is easy to find by its id. */
-function validateIds(files: readonly string[], mistakes: readonly (Partial<Mistake> | undefined)[]): readonly string[] {
-  const ids = mistakes.map((mistake) => mistake?.id);
-  return files.flatMap((file, i) => {
+function validateIds(files: readonly CatalogueFile[]): readonly string[] {
+  const ids = files.map(({ mistake }) => (mistake as Partial<Mistake> | undefined)?.id);
+  return files.flatMap(({ file }, i) => {
     const id = ids[i];
     if (!isText(id)) return [];
     const expected = `${id.toLowerCase()}.ts`;
     if (basename(file) !== expected)
       return [`${file}: it has the id ${id}; call the file ${join(dirname(file), expected)}, or fix the id.`];
     const first = ids.indexOf(id);
-    return first < i ? [`${file}: ${files[first] ?? ''} has the id ${id} as well; ids are unique.`] : [];
+    return first < i ? [`${file}: ${files[first]?.file ?? ''} has the id ${id} as well; ids are unique.`] : [];
   });
 }

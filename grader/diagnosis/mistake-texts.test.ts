@@ -1,11 +1,12 @@
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { checklistProblems } from '../authoring/checklist-problems.ts';
 import { discover } from '../workbook/discover.ts';
 import { firstStepOf } from '../results/lesson-steps.ts';
-import { loadMistakes, type LoadedMistake } from './load-mistakes.ts';
+import { loadCatalogue, type LoadedMistake } from './load-mistakes.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const [mistakes, { tasks }] = await Promise.all([loadMistakes(root), discover(root)]);
+const [{ mistakes, checklist }, { tasks }] = await Promise.all([loadCatalogue(root), discover(root)]);
 
 const HINT = { lines: 6, columns: 76 } as const;
 
@@ -69,4 +70,19 @@ test('an entry of fixes is for an exported function, and names none of a later s
     });
   });
   expect(problems).toEqual([]);
+});
+
+test.for(tasks.map((task) => [task.id, task] as const))('the checklist of %s fits its task', ([id, task]) => {
+  const { steps = [] } = task.manifest;
+  const items = checklist.filter((item) => item.task === id);
+  expect(checklistProblems(task, items)).toEqual([]);
+  for (const { title, step = 0 } of items) {
+    expect(step, title).toBeGreaterThan(0);
+    expect(lineCountOf(title), title).toBeLessThanOrEqual(2);
+    const names = title.match(/\b[a-z]+[A-Z]\w*/g) ?? [];
+    expect(
+      names.filter((name) => firstStepOf(name, steps) > step),
+      title,
+    ).toEqual([]);
+  }
 });
