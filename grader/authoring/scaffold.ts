@@ -2,6 +2,7 @@ import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import glob from 'fast-glob';
 import type { HelperOptions } from 'handlebars';
+import { capitalize } from '../harness/kernel/capitalize.ts';
 import type { TaskManifest } from '../results/model.ts';
 import { slugOf, shortId, taskNumber } from '../workbook/task-id.ts';
 import { isCommand } from '../workbook/command-words.ts';
@@ -136,7 +137,7 @@ function resolveTemplateValues(
     short: shortId(id),
     slug,
     number: taskNumber(id),
-    title: title ?? capitalise(slug.replaceAll('-', ' ')),
+    title: title ?? capitalize(slug.replaceAll('-', ' ')),
     part: part ?? slug.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
     prefix: elective ? slug.toUpperCase() : `L${newNumber}`,
   };
@@ -146,10 +147,6 @@ function firstFree(numbers: ReadonlySet<number>): number {
   let number = 1;
   while (numbers.has(number)) number += 1;
   return number;
-}
-
-function capitalise(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Renders the task's files, by path. The starter is generated from them. */

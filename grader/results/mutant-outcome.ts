@@ -34,11 +34,29 @@ export function mutantOutcomeOf({ tests }: Pick<TaskResult, 'tests'>, step: numb
  * mutant fails, but may fail more, because it may have other bugs. A shown row must have the mutant's wrong value.
  */
 export function failsAsMutant(result: TaskResult, counterexample: FailedTestResult, mutant: MutantOutcome): boolean {
+  return fitsMutant(result, counterexample, mutant, entryOf);
+}
+
+/** Like `failsAsMutant`, but the shown row may have another wrong value. */
+export function failsRowsOfMutant(
+  result: TaskResult,
+  counterexample: FailedTestResult,
+  mutant: MutantOutcome,
+): boolean {
+  return fitsMutant(result, counterexample, mutant, ({ name }) => shortDigestOf(name));
+}
+
+function fitsMutant(
+  result: TaskResult,
+  counterexample: FailedTestResult,
+  mutant: MutantOutcome,
+  prefixOf: (row: FailedRow) => string,
+): boolean {
   if (mutant.step !== counterexample.step) return false;
   const rowsOf = ({ name }: TestResult): readonly string[] => mutant.rows[shortDigestOf(name)] ?? [];
   const [shown] = fixedRowsOf(counterexample);
-  if (shown && shown === counterexample.failure.rows?.[0] && !rowsOf(counterexample).includes(entryOf(shown)))
-    return false;
+  const isShown = shown !== undefined && shown === counterexample.failure.rows?.[0];
+  if (isShown && !rowsOf(counterexample).some((entry) => entry.startsWith(prefixOf(shown)))) return false;
   return result.tests.every((test) => {
     // An early report must not name a mistake that an unfinished test then rules out.
     const mayPassRows = test.verdict === 'pass' || (test.verdict === 'not-run' && result.isPartial);

@@ -1,4 +1,4 @@
-import { loadMistakes, type LoadedMistake } from '../diagnosis/load-mistakes.ts';
+import { loadCatalogue, type Catalogue } from '../diagnosis/load-mistakes.ts';
 import type { Discovery, Progress, TaskResult } from '../results/model.ts';
 import { findChangedTasks } from '../progress/changed-files.ts';
 import { readProgress } from '../progress/progress.ts';
@@ -12,7 +12,7 @@ import { readHistory } from './read-history.ts';
 import { describeWeakestTopics } from './weakest-topics.ts';
 
 /** A workbook's tasks and study material, and the learner's progress. */
-export interface Workbook extends Discovery {
+export interface Workbook extends Discovery, Catalogue {
   readonly progress: Progress;
   /** Ids of the tasks whose file has changed since it was graded. */
   readonly changed: readonly string[];
@@ -23,7 +23,6 @@ export interface Workbook extends Discovery {
   readonly questions: readonly Question[];
   readonly comparisons: readonly Comparison[];
   readonly glossary: readonly GlossaryEntry[];
-  readonly mistakes: readonly LoadedMistake[];
   /** A sentence, or null if no topic is weak. */
   readonly weakestTopics: string | null;
 }
@@ -40,20 +39,21 @@ export const emptyWorkbook: Workbook = {
   comparisons: [],
   glossary: [],
   mistakes: [],
+  checklist: [],
   weakestTopics: null,
 };
 
 /** Reads the workbook, omitting content that fails to load. `grade dev check` reports such problems to authors. */
 export async function readWorkbook(root: string, { tasks, broken }: Discovery): Promise<Workbook> {
   const progress = await readProgress(root);
-  const [changed, lastResults, history, questions, comparisons, glossary, mistakes] = await Promise.all([
+  const [changed, lastResults, history, questions, comparisons, glossary, catalogue] = await Promise.all([
     findChangedTasks(root, tasks, progress),
     readLastResults(root, tasks),
     readHistory(root),
     readAllQuestions(root, tasks),
     readComparisons(root),
     readGlossary(root),
-    loadMistakes(root).catch(() => []),
+    loadCatalogue(root).catch(() => ({ mistakes: [], checklist: [] })),
   ]);
   return {
     tasks,
@@ -66,7 +66,7 @@ export async function readWorkbook(root: string, { tasks, broken }: Discovery): 
     questions,
     comparisons,
     glossary,
-    mistakes,
+    ...catalogue,
     weakestTopics: describeWeakestTopics(questions, history),
   };
 }

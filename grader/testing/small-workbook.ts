@@ -46,6 +46,7 @@ export const smallWorkbook: Workbook = {
   glossary: parseGlossary(
     '## quorum\n\nEnough *servers*.\n\n- Also: majority\n- Source: Raft §5\n- Tasks: [3](task-03-commitment/README.md)\n',
   ),
+  checklist: [],
   mistakes: [
     {
       id: 'L3-OLD-TERM',

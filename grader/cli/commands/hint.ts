@@ -1,5 +1,4 @@
 import { adviceFor } from '../../diagnosis/advice.ts';
-import type { LoadedMistake } from '../../diagnosis/load-mistakes.ts';
 import { advanceHintLevel } from '../../progress/hint-store.ts';
 import { readLastRunOf, type SavedRun } from '../../progress/last-run.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
@@ -29,10 +28,10 @@ export const addHint: AddCommand = (yargs, session, finish) =>
     (command) =>
       command
         .positional('task', taskArgument)
-        .option('all', { type: 'boolean', default: false, describe: 'Show all hint levels at once' })
+        .option('all', { type: 'boolean', default: false, describe: 'Show all hints at once' })
         .option('fuzz', fuzzOption)
         .example([
-          ['$0 hint task-03', 'Show a question first; repeat for the place, then what to change'],
+          ['$0 hint task-03', 'Show the first hint; repeat for the next one'],
           ['$0 hint task-03 --all', 'Show all hints'],
         ]),
     async (args) => {
@@ -95,9 +94,9 @@ async function nextHintForRun(
   }
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample')
     return (options) => adviceLines(result, advice, options, inWatchMode);
-  const loadMistakes = async (): Promise<readonly LoadedMistake[]> =>
-    (await import('../../diagnosis/load-mistakes.ts')).loadMistakes(root);
-  const hints = await hintsFor(result, advice, { loadMistakes, walkthroughStep: walkthrough?.step.number });
+  const { loadCatalogue } = await import('../../diagnosis/load-mistakes.ts');
+  const catalogue = await loadCatalogue(root, [task.id]);
+  const hints = hintsFor(result, advice, { catalogue, walkthroughStep: walkthrough?.step.number });
   if (!hints)
     return () => [
       `The last diagnosis, ${result.diagnoses?.[0]?.mistake}, no longer exists in this workbook. Grade again: npx grade ${shortId(result.task)}`,

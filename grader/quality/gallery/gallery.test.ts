@@ -30,8 +30,8 @@ const ACCURATE_SCREENS_MIN = 35;
 const FAULTY_PLACES_MIN = 23;
 const RETOLD_RUNS_MIN = 9;
 
-/** The second hint may have both the place and the rule. A walkthrough follows its hint as a paragraph of its own. */
-const HINT_LINES_MAX = [6, 8, 6];
+/** A hint's paragraph or list. A walkthrough is the lesson's, and may be longer. */
+const PARAGRAPH_LINES_MAX = 6;
 
 const root = join(import.meta.dirname, '../../..');
 const { tasks } = await discover(root);
@@ -64,8 +64,14 @@ test('every draft has its bugs listed, and no file is left over', () => {
 test.for(allDrafts.map((draft) => [draft.name, draft] as const))('%s', async ([, draft]) => {
   const outputs = await outputsOf(draft);
   const { screen, hints } = outputs;
-  for (const [i, linesMax] of HINT_LINES_MAX.entries())
-    expect(hints[i]?.split('\n\n')[1]?.split('\n').length, hints[i]).toBeLessThanOrEqual(linesMax);
+  for (const hint of hints.filter((text) => !/^.*the walkthrough/.test(text))) {
+    for (const paragraph of hint.split('\n\n'))
+      expect(paragraph.split('\n').length, hint).toBeLessThanOrEqual(PARAGRAPH_LINES_MAX);
+    expect(hint).not.toMatch(/\b(trials?|the place|reference|catalogued)\b/);
+  }
+  expect(hints.length, 'A learner needs more than the walkthrough').toBeGreaterThan(
+    Number(/^.*the walkthrough/.test(hints[0] ?? '')),
+  );
   for (const lines of listingsOn(screen)) expect(lines, screen).toEqual([...new Set(lines)].sort((a, b) => a - b));
   await expect(formatScreenFile(draft, outputs)).toMatchFileSnapshot(draft.screenFile);
 });

@@ -15,7 +15,7 @@ const repository = join(import.meta.dirname, '../../..');
 
 export const COLUMNS = 80;
 
-/** What `grade <task>` prints, and then `grade hint` at each of its three levels. */
+/** What `grade <task>` prints, and then `grade hint` until its last hint. */
 export interface Outputs {
   readonly screen: string;
   readonly hints: readonly string[];
@@ -24,7 +24,6 @@ export interface Outputs {
 /** Prints a result with the command line's functions, for a learner who has graded nothing before. */
 export async function render(task: Task, result: TaskResult): Promise<Outputs> {
   const root = scratchFolder();
-  // Each hint compiles all the mistakes that it finds, so the other tasks are left out.
   for (const folder of [taskFolder(task.id), 'tasks/shared-mistakes']) {
     mkdirSync(dirname(join(root, folder)), { recursive: true });
     symlinkSync(join(repository, folder), join(root, folder), 'junction');
@@ -45,6 +44,7 @@ export async function render(task: Task, result: TaskResult): Promise<Outputs> {
   const screen = print(runLines(run, options, screenLines));
   await saveLastRun(root, run);
   const hints: string[] = [];
-  while (hints.length < 3) hints.push(print((await nextHint(session, task, false))(options)));
+  while (hints.length === 0 || hints.at(-1)?.includes('The next hint:'))
+    hints.push(print((await nextHint(session, task, false))(options)));
   return { screen, hints };
 }

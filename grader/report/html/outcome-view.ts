@@ -8,7 +8,7 @@ import type { Workbook } from '../../study/workbook.ts';
 import { escapeText } from '../../support/escape.ts';
 import { investigationsOf } from '../views/next-view.ts';
 import { hintsFor } from '../views/hint-sequence.ts';
-import { hintTitle } from '../views/hints.ts';
+import { hintHeading } from '../views/hints.ts';
 import { solvedNextView, solvedView } from '../views/solved-view.ts';
 import { failuresFirst, taskView } from '../views/view.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
@@ -44,19 +44,20 @@ interface ReportedTest extends DrawnTest {
 export interface HintView {
   /** Such as `Hint 1 of 3: a question`. */
   readonly title: string;
-  readonly text: string;
+  readonly paragraphs: readonly string[];
+  readonly items: readonly string[];
   /** The Markdown that follows the text, if any. */
   readonly walkthrough: Prose | null;
   /** Can be opened only after this one. */
   readonly next: HintView | null;
 }
 
-export async function outcomeView(
+export function outcomeView(
   result: TaskResult,
   workbook: Workbook,
   root: string,
   { playPages, tasks: tasksLink }: PageLinks,
-): Promise<OutcomeView> {
+): OutcomeView {
   const view = drawnTask(taskView(result, root));
   const isOwnTask = workbook.tasks.some(({ id }) => id === result.task);
   const featured = view.results[view.featuredRun ?? -1];
@@ -68,7 +69,7 @@ export async function outcomeView(
   const isCounterexample = view.featuredRun === view.counterexample?.testIndex;
   const followUp =
     isOwnTask && isSolved(result) ? solvedNextView(solvedView(root, result, workbook.questions, workbook.tasks)) : null;
-  const hint = isOwnTask ? await firstHint(result, workbook, tasksLink) : null;
+  const hint = isOwnTask ? firstHint(result, workbook, tasksLink) : null;
   // The page has the hints themselves.
   const hintCommand = hint && investigationsOf(result).hint?.command;
   const next = view.next && {
@@ -85,27 +86,28 @@ export async function outcomeView(
   };
 }
 
-async function firstHint(
+function firstHint(
   result: TaskResult,
-  { tasks, mistakes, lessons }: Workbook,
+  { tasks, mistakes, checklist, lessons }: Workbook,
   tasksLink: string,
-): Promise<HintView | null> {
+): HintView | null {
   const task = tasks.find(({ id }) => id === result.task);
   const step = task && hintedStep(result, task)?.number;
   const markdown = step === undefined ? undefined : walkthroughOf(lessons.get(result.task) ?? '', step);
   const advice = adviceFor(result);
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return null;
-  const sequence = await hintsFor(result, advice, {
-    loadMistakes: () => Promise.resolve(mistakes),
+  const sequence = hintsFor(result, advice, {
+    catalogue: { mistakes, checklist },
     walkthroughStep: markdown === undefined ? undefined : step,
   });
   if (!sequence) return null;
   const folder = posix.join(tasksLink, '..', taskFolder(result.task));
   return sequence.hints.reduceRight<HintView | null>(
-    (next, text, i, all) => ({
-      title: `Hint ${i + 1} of ${all.length}: ${hintTitle(sequence, i + 1)}`,
-      text: escapeText(text),
-      walkthrough: !next && markdown && sequence.lastTitle === 'the walkthrough' ? { markdown, folder } : null,
+    (next, { paragraphs, items = [], hasWalkthrough }, i) => ({
+      title: hintHeading(sequence, i),
+      paragraphs: paragraphs.map(escapeText),
+      items: items.map(escapeText),
+      walkthrough: hasWalkthrough && markdown ? { markdown, folder } : null,
       next,
     }),
     null,

@@ -35,10 +35,10 @@ interface RowContents {
   readonly isOpen: boolean;
 }
 
-export async function pageView(result: Results, workbook: Workbook, root: string, links: PageLinks): Promise<PageView> {
+export function pageView(result: Results, workbook: Workbook, root: string, links: PageLinks): PageView {
   const overview = overviewOf(result.tasks, workbook, root);
   const { map, focus, groups, hasList } = overview;
-  const outcomes = await Promise.all(result.tasks.map((one) => outcomeView(one, workbook, root, links)));
+  const outcomes = result.tasks.map((one) => outcomeView(one, workbook, root, links));
   const lessons = new Map([...workbook.lessons].map(([id, text]) => [shortId(id), text]));
   const withContents = <Row extends TaskRow>(row: Row): Row & RowContents => ({
     ...row,

@@ -126,7 +126,7 @@ async function htmlPage(
       link: (path: string) => linkTo(join(root, path)),
     },
     view: {
-      ...(await pageView(result, workbook, root, links)),
+      ...pageView(result, workbook, root, links),
       scripts: scripts.map((text) => ({ text, hash: policyHash(text) })),
       viewer: await viewerFor(result, root),
     },

@@ -13,19 +13,25 @@ const result: TaskResult = {
 };
 const sequence = {
   id: 'X',
-  above: [],
-  hints: ['Why?', 'The rule.', 'Do it.'],
-  lastTitle: 'the fix',
-  afterLastHint: ['In short.'],
-  below: [],
-} as const;
+  hints: [
+    { title: 'a question', paragraphs: ['Why?'] },
+    { title: 'things to check', paragraphs: ['Check:'], items: [`One ${'long '.repeat(16)}item.`, 'Another.'] },
+    { title: 'the fix', paragraphs: ['Do it.'] },
+  ],
+};
+const options = { root: '/book', width: 80, paint: plain };
+const walkthrough = { step: { number: 2, title: 'Count' }, markdown: 'Count once.' };
 
-test('shows the other possible mistakes before it offers a walkthrough', () => {
-  const walkthrough = { step: { number: 2, title: 'Count' }, markdown: 'Count once.' };
-  const options = { root: '/book', width: 80, paint: plain };
-  expect(hintLevelLines(result, sequence, 3, options, true, walkthrough).join('\n')).toMatch(
-    /Do it\.\s+In short\.\s+That was the last hint.*step 2:\s+key h$/,
-  );
+test('offers the walkthrough after the last hint, and shows it when asked again', () => {
+  const textAt = (level: number) => hintLevelLines(result, sequence, level, options, true, walkthrough).join('\n');
+  expect(textAt(3)).toMatch(/Do it\.\s+That was the last hint.*step 2:\s+key h$/);
+  expect(textAt(4)).toMatch(/the walkthrough of step 2\s+Count once\./);
+});
+
+test('numbers only the hints that there are, and indents a list', () => {
+  const short = { id: 'X', hints: sequence.hints.slice(1, 2) };
+  const text = hintLevelLines(result, short, 1, options, true).join('\n');
+  expect(text).toMatch(/hint 1 of 1, things to check\n\n {2}Check:\n\n {2}- One .*\n {4}long .*\n {2}- Another\./);
 });
 
 test('ends a hint with the next command, or with a key or save prompt in watch mode', () => {
@@ -34,11 +40,11 @@ test('ends a hint with the next command, or with a key or save prompt in watch m
   expect([1, 3, 4].map((step) => last(step, false))).toEqual([
     '  The next hint: npx grade hint task-03',
     '  That was the last hint. Fix it, then grade again: npx grade task-03',
-    '  Fix it, then grade again: npx grade task-03',
+    '  That was the last hint. Fix it, then grade again: npx grade task-03',
   ]);
   expect([1, 3, 4].map((step) => last(step, true))).toEqual([
     '  The next hint: key h',
     '  That was the last hint. Fix it, then save.',
-    '  Fix it, then save.',
+    '  That was the last hint. Fix it, then save.',
   ]);
 });

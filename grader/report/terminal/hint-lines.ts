@@ -1,17 +1,17 @@
 import { posix } from 'node:path';
 import type { Advice } from '../../diagnosis/advice.ts';
-import { HINT_LEVELS } from '../../progress/hint-level.ts';
+import { capitalize } from '../../harness/kernel/capitalize.ts';
 import { hasFuzzTest } from '../../results/fuzz-test.ts';
 import type { TaskResult } from '../../results/model.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { linkTargets } from '../../support/markdown.ts';
-import { hintTitle, type HintSequence } from '../views/hints.ts';
+import type { Hint, HintSequence } from '../views/hints.ts';
 import type { HintedStep } from '../views/hinted-step.ts';
 import { formatTypeErrors } from '../views/type-errors-view.ts';
 import type { ReportOptions } from './paint.ts';
 import { proseLines } from './prose-lines.ts';
-import { wrap } from './wrap.ts';
+import { wrap, wrapAfter } from './wrap.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
 
 type OtherAdvice = Exclude<Advice, { kind: 'mistake' | 'counterexample' }>;
@@ -32,50 +32,39 @@ export interface Walkthrough {
 }
 
 /**
- * Formats hint number `step`, counted from 1. Past the last level, shows the walkthrough, or without one repeats the
- * last hint with what else is known. In watch mode, suggests a key or a save instead of a command.
+ * Formats hint number `level`, counted from 1. Past the last one, shows the walkthrough, or without one repeats the
+ * last hint. In watch mode, suggests a key or a save instead of a command.
  */
 export function hintLevelLines(
   result: TaskResult,
-  sequence: HintSequence,
-  step: number,
+  { hints }: HintSequence,
+  level: number,
   options: ReportOptions,
   isWatchMode: boolean,
   walkthrough?: Walkthrough,
 ): readonly string[] {
-  const { hints, lastTitle, afterLastHint } = sequence;
   const fix = `Fix it, then ${howToRetry(result, isWatchMode)}`;
-  if (step > HINT_LEVELS) {
-    if (walkthrough) return walkthroughLines(result, walkthrough, fix, options);
-    const head = formatHeading(
-      result,
-      `the last hint again${sequence.hasShortFix ? ', and the fix in short' : ''}`,
-      options,
-    );
-    return [head, ...paragraphs([hints[2], ...afterLastHint, fix], options)];
-  }
-  const head = formatHeading(result, `hint ${step} of ${HINT_LEVELS}, ${hintTitle(sequence, step)}`, options);
-  const hint = hints[step - 1] ?? '';
+  if (level > hints.length && walkthrough) return walkthroughLines(result, walkthrough, fix, options);
+  const hint = hints[Math.min(level, hints.length) - 1];
+  if (!hint) return [];
+  const subtitle = level > hints.length ? 'the last hint again' : `hint ${level} of ${hints.length}, ${hint.title}`;
+  const lines = [formatHeading(result, subtitle, options), ...hintBody(hint, options)];
   const ask = howToAsk(result, isWatchMode);
-  if (step < HINT_LEVELS) return [head, ...paragraphs([hint, `The next hint: ${ask}`], options)];
-  if (walkthrough && lastTitle === 'the walkthrough')
-    return [
-      head,
-      ...paragraphs([hint], options),
-      ...walkthroughBody(result, walkthrough, options),
-      ...paragraphs(
-        [...afterLastHint, `That was the last hint. ${fix}`, ...offerSolution(result, walkthrough)],
-        options,
-      ),
-    ];
-  const ending = walkthrough
-    ? [
-        ...afterLastHint,
-        `That was the last hint. ${offerWalkthrough(walkthrough, ask)}`,
-        ...offerSolution(result, walkthrough),
-      ]
-    : [`That was the last hint. ${fix}`];
-  return [head, ...paragraphs([hint, ...ending], options)];
+  if (level < hints.length) return [...lines, ...paragraphs([`The next hint: ${ask}`], options)];
+  const next = walkthrough && !hint.hasWalkthrough ? offerWalkthrough(walkthrough, ask) : fix;
+  return [
+    ...lines,
+    ...(walkthrough && hint.hasWalkthrough ? walkthroughBody(result, walkthrough, options) : []),
+    ...paragraphs(
+      [`That was the last hint. ${next}`, ...(walkthrough ? offerSolution(result, walkthrough) : [])],
+      options,
+    ),
+  ];
+}
+
+function hintBody({ paragraphs: texts, items = [] }: Hint, options: ReportOptions): readonly string[] {
+  const list = items.flatMap((item) => wrapAfter('  - ', escapeText(item), options.width));
+  return [...paragraphs(texts, options), ...(list.length > 0 ? ['', ...list] : [])];
 }
 
 /** Formats the help for an unwritten step. Level 1 points to the step's text, and later levels show its walkthrough. */
@@ -101,16 +90,22 @@ export function unwrittenStepLines(
     : [...pointer, ...paragraphs([offerWalkthrough(walkthrough, howToAsk(result, isWatchMode))], options)];
 }
 
-/** Formats all hint levels with their background information. */
+/** Formats all hints with their background information. */
 export function allHintLines(
   result: TaskResult,
-  { above, hints, below }: HintSequence,
+  sequence: HintSequence,
   options: ReportOptions,
   walkthrough?: Walkthrough,
 ): readonly string[] {
+  const { hints, background = [] } = sequence;
   return [
     formatHeading(result, 'all hints', options),
-    ...paragraphs([...above, ...hints.map((hint, i) => `${i + 1}. ${hint}`), ...below], options),
+    ...hints.flatMap((hint, i) =>
+      hint.hasWalkthrough
+        ? []
+        : ['', `  ${options.paint.strong(`${i + 1}. ${capitalize(hint.title)}`)}`, ...hintBody(hint, options)],
+    ),
+    ...paragraphs(background, options),
     ...(walkthrough ? walkthroughSection(result, walkthrough, options) : []),
   ];
 }

@@ -1,142 +1,141 @@
 import type { Advice } from '../../diagnosis/advice.ts';
+import type { Catalogue } from '../../diagnosis/load-mistakes.ts';
 import type { Mistake } from '../../diagnosis/mistake.ts';
+import { mistakesToCheck } from '../../diagnosis/mistakes-to-check.ts';
 import { isEndlessLoop } from '../../harness/cluster/code-error.ts';
+import { endSentence } from '../../harness/kernel/end-sentence.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { identifyFailure } from '../../results/identify-failure.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
-import { titleNamed, titleOf } from '../../results/test-title.ts';
-import type { HintSequence } from './hints.ts';
-import { describePlace } from './place-hint.ts';
-import { terminalPointers, type Pointers, type PointersFor } from './pointers.ts';
-import { questionFor } from './question-hint.ts';
+import { titleNamed } from '../../results/test-title.ts';
+import { describeComparison } from './comparison-hint.ts';
+import { citationOf } from './headline.ts';
+import type { Hint, HintSequence } from './hints.ts';
+import { withoutAnswer } from './planned-view.ts';
+import { terminalPointers, type PointersFor } from './pointers.ts';
 import { hintsForSlip } from './slip-hints.ts';
-import { hintsForTypeError } from './type-error-hints.ts';
+import { hintForTypeError } from './type-error-hint.ts';
 import { withLine } from './with-line.ts';
+
+/* A hint says only what the failure's screen doesn't. A level that has nothing to add is left out. */
 
 /** What the hints take from the task, and from the place where they are shown. */
 export interface HintSources {
-  readonly loadMistakes: () => Promise<readonly Omit<Mistake, 'signals'>[]>;
+  readonly catalogue: Catalogue;
   /** The number of the `hintedStep`, if this edition has its walkthrough. */
   readonly walkthroughStep?: number | undefined;
   readonly pointersFor?: PointersFor;
 }
 
-type MistakeAdvice = Extract<Advice, { kind: 'mistake' }>;
-type CounterexampleAdvice = Extract<Advice, { kind: 'counterexample' }>;
-type LastHint = readonly [title: HintSequence['lastTitle'], text: string];
+type HintedAdvice = Extract<Advice, { kind: 'mistake' | 'counterexample' }>;
+type UnnumberedHints = Omit<HintSequence, 'id'>;
 
-const ENDLESS_LOOP_FIX =
-  'Make every path through the loop bring it closer to its end. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx.';
+const ENDLESS_LOOP_RULE =
+  'Every path through a loop must bring it closer to its end. A loop cannot wait for a message, a timer or the clock: none of them advances until your function returns or awaits something from ctx.';
 
-/** Chooses the hints for a failed result. Returns undefined if `loadMistakes` lacks the diagnosed mistake. */
-export async function hintsFor(
-  result: TaskResult,
-  advice: MistakeAdvice | CounterexampleAdvice,
-  sources: HintSources,
-): Promise<HintSequence | undefined> {
-  const forSlipOrTypeError = hintsForSlip(result) ?? hintsForTypeError(result);
-  if (forSlipOrTypeError) return forSlipOrTypeError;
-  if (advice.kind === 'counterexample') return hintsForCounterexample(advice, result, sources);
-  const mistake = (await sources.loadMistakes()).find(({ id }) => id === advice.diagnosis.mistake);
-  return mistake && hintsForMistake(mistake, advice, result, sources);
+/** Chooses the hints for a failed result. Returns undefined if the catalogue lacks the diagnosed mistake. */
+export function hintsFor(result: TaskResult, advice: HintedAdvice, sources: HintSources): HintSequence | undefined {
+  const hints = chooseHints(result, advice, sources);
+  return hints && { ...hints, id: sequenceIdOf(result, hints) };
 }
 
-/** Builds the hints for a catalogued mistake. Its fix is the last hint only if one of its functions, or the mistake itself, is proven. */
-export function hintsForMistake(
-  mistake: Omit<Mistake, 'signals'>,
-  { diagnosis, others }: MistakeAdvice,
-  result: TaskResult,
-  { walkthroughStep, pointersFor = terminalPointers }: Omit<HintSources, 'loadMistakes'> = {},
-): HintSequence {
-  const { id, title, hints, affects, fixes = {}, symptom, why, source } = mistake;
-  const [question, rule, fix] = hints;
+function chooseHints(result: TaskResult, advice: HintedAdvice, sources: HintSources): UnnumberedHints | undefined {
+  const typeError = hintForTypeError(result);
+  const hints = typeError ? [typeError] : hintsForSlip(result);
+  if (hints) return { hints };
+  if (advice.kind === 'counterexample') return { hints: hintsWithoutMistake(result, advice, sources) };
+  const mistake = sources.catalogue.mistakes.find(({ id }) => id === advice.diagnosis.mistake);
+  return mistake && hintsForMistake(mistake, advice, result);
+}
+
+/** Another wrong value or another diagnosis is a new failure, even in the same example or run. */
+function sequenceIdOf(result: TaskResult, { hints }: UnnumberedHints): string {
   const test = counterexampleOf(result);
-  const name = test?.failure.place?.function;
-  const isProven = name !== undefined && (affects?.includes(name) ?? true);
-  const ownFix = isProven && Object.hasOwn(fixes, name) ? fixes[name] : undefined;
-  const walkthrough = isProven || test?.failure.finding === id ? undefined : walkthroughHint(walkthroughStep);
-  const [lastTitle, last]: LastHint = walkthrough ?? ['the fix', ownFix ?? fix];
-  const place = test && describePlace(test, result, pointersFor(result.task, test.suite));
-  const alternatives = describeOtherMistakes(others, result);
+  const { wrong, rows, path } = test?.failure ?? {};
+  const typeError = result.typeSlips?.find(({ isCause }) => isCause);
+  return JSON.stringify([
+    test && [identifyFailure(test, result.cause), test.name, rows?.[0]?.mismatch ?? wrong?.kind],
+    [result.diagnoses?.[0]?.mistake, path?.slip?.kind, path?.slip?.code, typeError?.kind, typeError?.functions],
+    hints.map(({ title }) => title),
+  ]);
+}
+
+function hintsForMistake(
+  { id, title, hints: [question, rule, fix], fixes = {}, symptom, why, source }: Mistake,
+  { diagnosis, others }: Extract<Advice, { kind: 'mistake' }>,
+  result: TaskResult,
+): UnnumberedHints {
+  const failure = counterexampleOf(result)?.failure;
+  const name = failure?.place?.function;
+  const ownFix = name !== undefined && Object.hasOwn(fixes, name) ? fixes[name] : undefined;
+  const comparison = failure && describeComparison(failure);
+  const explanation = [isAnswerWithheld(result) && `Most likely: ${title}.`, comparison, rule];
   return {
-    id: JSON.stringify([id, test?.name]),
     hints: [
-      // The report of a planned failure leaves the name to the first hint.
-      result.isPlannedFailure ? `Most likely: ${title}. ${question}` : question,
-      (test?.failure.place ? [place, rule] : [rule, place]).filter(Boolean).join('\n'),
-      last,
+      { title: 'a question', paragraphs: [question] },
+      { title: 'the rule', paragraphs: explanation.filter((text) => typeof text === 'string') },
+      { title: 'the fix', paragraphs: [ownFix ?? fix, ...describeOtherMistakes(others, result)] },
     ],
-    secondTitle: test?.failure.place ? 'the place and the rule' : 'the rule',
-    lastTitle,
-    afterLastHint: [...(ownFix === undefined ? [`In short: ${mistake.fix}`] : []), ...alternatives],
-    ...(ownFix === undefined && { hasShortFix: true }),
-    above: [
-      `Most likely: ${title} (${id})`,
-      `What points to it: ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
-    ],
-    below: [
+    background: [
+      `What points to this mistake (${id}): ${diagnosis.signs.map(({ says, line }) => withLine(says, line)).join('; ')}.`,
       `A typical symptom: ${symptom}`,
       `A common reason: ${why}`,
-      `The fix: ${mistake.fix}`,
       `Source: ${source}`,
-      ...alternatives,
     ],
   };
 }
 
-/** Builds the hints for a counterexample that matches no catalogued mistake. */
-export function hintsForCounterexample(
-  { test, others }: CounterexampleAdvice,
+function hintsWithoutMistake(
   result: TaskResult,
-  { walkthroughStep, pointersFor = terminalPointers }: Omit<HintSources, 'loadMistakes'> = {},
-): HintSequence {
-  const { failure } = test;
-  const pointers = pointersFor(result.task, test.suite);
-  const [lastTitle, last]: LastHint = isEndlessLoop(failure)
-    ? ['what to change', ENDLESS_LOOP_FIX]
-    : (walkthroughHint(walkthroughStep) ?? ['what to do next', nextActionFor(test, pointers)]);
+  { test, others }: Extract<Advice, { kind: 'counterexample' }>,
+  { catalogue, walkthroughStep, pointersFor = terminalPointers }: HintSources,
+): readonly Hint[] {
+  const correct = describeCorrectSolution(result, test);
+  const items = mistakesToCheck(result, test, catalogue).map(asSentence);
   const separate = describeOtherMistakes(others, result);
-  return {
-    id: identifyFailure(test, result.cause),
-    hints: [
-      questionFor(test),
-      [describePlace(test, result, pointers), ...describeUnconfirmed(result)].join('\n'),
-      last,
-    ],
-    secondTitle: failure.place ? 'the place' : 'where to look',
-    lastTitle,
-    afterLastHint: separate,
-    above: [
-      `No catalogued mistake ${result.unconfirmedMistakes ? 'is confirmed by' : 'matches'} the failure in “${titleOf(test)}”.`,
-    ],
-    below: separate,
-  };
+  const hints: Hint[] = [];
+  if (correct.length > 0) hints.push({ title: 'what a correct solution does', paragraphs: correct });
+  if (items.length + separate.length > 0) {
+    const introduction = items.length === 0 ? [] : [introduceMistakes(items.length)];
+    hints.push({ title: 'things to check', paragraphs: [...separate, ...introduction], items });
+  }
+  if (walkthroughStep !== undefined)
+    hints.push({ title: `the walkthrough of step ${walkthroughStep}`, paragraphs: [], hasWalkthrough: true });
+  if (hints.length > 0) return hints;
+  const lesson = `${test.step ? `step ${test.step} of ` : ''}${pointersFor(result.task, test.suite).lesson}`;
+  const text = `The grader knows no more about this failure than it has shown. The requirements are in ${lesson}`;
+  return [{ title: 'what to read', paragraphs: [text] }];
 }
 
-function describeUnconfirmed({ unconfirmedMistakes = [] }: TaskResult): readonly string[] {
-  const titles = unconfirmedMistakes.map(({ title }) => title).join('; ');
-  return titles === '' ? [] : [`Common mistakes to check for, which your code may not have: ${titles}.`];
+function describeCorrectSolution(result: TaskResult, test: FailedTestResult): readonly string[] {
+  if (isEndlessLoop(test.failure)) return [ENDLESS_LOOP_RULE];
+  const rule = isAnswerWithheld(result) ? citationOf(test) : undefined;
+  return [describeComparison(test.failure), rule && `Rule: ${rule}`].filter((text) => text !== undefined);
+}
+
+/** The screen of a planned failure names neither the mistake nor the rule. */
+function isAnswerWithheld(result: TaskResult): boolean {
+  return withoutAnswer(result).isPlannedFailure ?? false;
+}
+
+function introduceMistakes(count: number): string {
+  return count === 1
+    ? 'The grader can’t tell whether your code has this common mistake, so check for it:'
+    : 'The grader can’t tell whether your code has one of these common mistakes, so check for them:';
+}
+
+/** A name from code keeps its case. */
+function asSentence(title: string): string {
+  return endSentence(title.replace(/^[a-z](?=[a-z’-]*[ ,])/, (first) => first.toUpperCase()));
 }
 
 /** Lists the mistakes that also fit the counterexample, and then those that only other tests show. */
 function describeOtherMistakes(diagnoses: readonly Diagnosis[], { tests }: TaskResult): readonly string[] {
-  const fitting = diagnoses
-    .filter(({ foundIn }) => foundIn === undefined)
-    .map(({ title, mistake }) => `${title} (${mistake})`);
+  const fitting = diagnoses.filter(({ foundIn }) => foundIn === undefined).map(({ title }) => title);
   return [
-    ...(fitting.length === 0 ? [] : [`If it isn't that, it may be: ${fitting.join('; ')}.`]),
+    ...(fitting.length === 0 ? [] : [`If it isn’t that, it may be that ${fitting.join(', or that ')}.`]),
     ...diagnoses.flatMap(({ title, foundIn }) =>
       foundIn === undefined ? [] : [`Separate finding, in “${titleNamed(foundIn, tests)}”: ${title}.`],
     ),
   ];
-}
-
-function walkthroughHint(step: number | undefined): LastHint | undefined {
-  return step === undefined
-    ? undefined
-    : ['the walkthrough', `Compare your code with the walkthrough of step ${step}.`];
-}
-
-function nextActionFor({ step }: FailedTestResult, { lesson }: Pointers): string {
-  return `Work through this case on paper, following ${step ? `step ${step} of ` : ''}${lesson}`;
 }

@@ -1,22 +1,23 @@
-/** Three increasingly specific hints for one mistake. */
-export interface HintSequence {
-  /** Identifies the sequence. Hints restart at the first level when the id changes. */
-  readonly id: string;
-  readonly hints: readonly [question: string, place: string, last: string];
-  /** What the second hint offers. Defaults to the place. */
-  readonly secondTitle?: 'the place' | 'the rule' | 'the place and the rule' | 'where to look';
-  /** What the last hint offers. `the walkthrough` follows its text, whole and with the lesson's formatting. */
-  readonly lastTitle: 'the fix' | 'what to change' | 'the walkthrough' | 'what to do next';
-  /** Extra paragraphs shown when the last hint is requested again. */
-  readonly afterLastHint: readonly string[];
-  /** Set if the first paragraph of `afterLastHint` sums up the fix. */
-  readonly hasShortFix?: true;
-  /** Paragraphs shown before the hints (and `below`, after them) when all levels are printed together. */
-  readonly above: readonly string[];
-  readonly below: readonly string[];
+export interface Hint {
+  /** What it offers, such as `a question`. */
+  readonly title: string;
+  readonly paragraphs: readonly string[];
+  /** A list that follows the paragraphs. */
+  readonly items?: readonly string[];
+  /** Set if the step's walkthrough follows, with the lesson's formatting. */
+  readonly hasWalkthrough?: true;
 }
 
-/** Says what hint number `level`, counted from 1, offers. */
-export function hintTitle({ secondTitle = 'the place', lastTitle }: HintSequence, level: number): string {
-  return ['a question', secondTitle][level - 1] ?? lastTitle;
+/** Up to three increasingly specific hints for one failure. */
+export interface HintSequence {
+  /** Identifies the failure. Hints restart at the first one when the id changes. */
+  readonly id: string;
+  readonly hints: readonly Hint[];
+  /** More about the mistake, shown when all hints are printed together. */
+  readonly background?: readonly string[];
+}
+
+/** Returns the heading of the hint at `index`, such as `Hint 1 of 3: a question`. */
+export function hintHeading({ hints }: HintSequence, index: number): string {
+  return `Hint ${index + 1} of ${hints.length}: ${hints[index]?.title ?? ''}`;
 }

@@ -1,6 +1,5 @@
 import { FUZZ_TEST } from '../../results/fuzz-test.ts';
 import { taskFolder } from '../../workbook/task-folders.ts';
-import { shortId } from '../../workbook/task-id.ts';
 
 /** The phrases that send the learner elsewhere. They differ between the terminal and the site. */
 export interface Pointers {
@@ -10,8 +9,6 @@ export interface Pointers {
   readonly lesson: string;
   /** Says that any event of a run can be opened, without choosing one. */
   readonly anyEvent: string;
-  /** Asks the learner to look at all the lines that ran in an example. */
-  readonly stepThrough: string;
 }
 
 /** Returns the pointers for a failure of the given task and suite. */
@@ -23,8 +20,5 @@ export const terminalPointers: PointersFor = (task, suite) => {
     omittedLines: `shown by ${isFuzz ? 'replay' : '--details'}`,
     lesson: `the lesson: ${taskFolder(task)}/README.md`,
     anyEvent: 'To see your code in any event, add --event and its number to the replay command.',
-    stepThrough: isFuzz
-      ? `Step through your code:\nnpx grade debug ${shortId(task)} --fuzz`
-      : `Check each line that ran:\nnpx grade ${shortId(task)} --details`,
   };
 };

@@ -15,14 +15,14 @@ const result: TaskResult = {
   tests: diagnosed.tests.map((one) => (one.failure ? { ...one, failure: { ...one.failure, path } } : one)),
 };
 
-test('a slip takes the place of the catalogued mistake, in the report and in the hints', async () => {
+test('a slip takes the place of the catalogued mistake, in the report and in the hints', () => {
   expect(taskView(result, '/').diagnoses).toMatchObject([
     { lead: 'Most likely', title: 'the switch falls through from line 61 into the next case' },
   ]);
   const advice = adviceFor(result);
   const hints =
-    advice.kind === 'mistake' ? await hintsFor(result, advice, { loadMistakes: async () => [] }) : undefined;
-  expect(hints?.hints[1]).toContain('The case that ran line 61');
+    advice.kind === 'mistake' ? hintsFor(result, advice, { catalogue: { mistakes: [], checklist: [] } }) : undefined;
+  expect(hints?.hints[1]?.paragraphs[0]).toContain('The case that ran line 61');
   expect(JSON.stringify(hints)).not.toContain('X-ONE');
 });
 

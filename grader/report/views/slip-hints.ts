@@ -1,8 +1,7 @@
 import type { Slip } from '../../harness/localize/slips/slip.ts';
-import { counterexampleOf } from '../../results/counterexample.ts';
 import { explainingSlipOf, hasTypeErrorAsCause } from '../../results/likely-mistake.ts';
 import type { Diagnosis, TaskResult } from '../../results/model.ts';
-import type { HintSequence } from './hints.ts';
+import type { Hint } from './hints.ts';
 import { SLIP_TEXTS } from './slip-texts.ts';
 
 /** A diagnosis, or a slip, which has no id in the catalogue. */
@@ -27,16 +26,13 @@ export function namedMistakes(result: TaskResult): readonly NamedMistake[] {
 }
 
 /** Builds the hints for the slip that explains the counterexample, if there is one. */
-export function hintsForSlip(result: TaskResult): HintSequence | undefined {
+export function hintsForSlip(result: TaskResult): readonly Hint[] | undefined {
   const slip = explainingSlipOf(result);
   if (!slip) return undefined;
-  const [name, ...hints] = SLIP_TEXTS[slip.kind].describe(slip);
-  return {
-    id: JSON.stringify([slip.kind, slip.code, slip.field, counterexampleOf(result)?.name]),
-    hints,
-    lastTitle: 'what to change',
-    afterLastHint: [],
-    above: [`Most likely: ${name}`],
-    below: [],
-  };
+  const [, question, explanation, fix] = SLIP_TEXTS[slip.kind].describe(slip);
+  return [
+    { title: 'a question', paragraphs: [question] },
+    { title: 'what happens', paragraphs: [explanation] },
+    { title: 'the fix', paragraphs: [fix] },
+  ];
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { steppedResult } from '../../testing/stepped-result.ts';
-import { hintsForCounterexample } from './hint-sequence.ts';
+import { hintsFor } from './hint-sequence.ts';
 import { counterexampleOf, type FailedTestResult } from '../../results/counterexample.ts';
 import { stepsView } from './steps-view.ts';
 
@@ -13,6 +13,6 @@ test.each([
   const view = stepsView(result);
   expect([view?.heading.match(/\d/)?.[0], view?.passing]).toEqual([step.toString(), passing]);
   const advice = { kind: 'counterexample', test: counterexampleOf(result) as FailedTestResult, others: [] } as const;
-  const [, , last] = hintsForCounterexample(advice, result).hints;
-  expect(last).toContain(`following step ${step} of the lesson`);
+  const sequence = hintsFor(result, advice, { catalogue: { mistakes: [], checklist: [] } });
+  expect(sequence?.hints[0]?.paragraphs[0]).toContain(`step ${step} of the lesson`);
 });

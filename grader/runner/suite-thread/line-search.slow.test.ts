@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { adviceFor } from '../../diagnosis/advice.ts';
-import { hintsForCounterexample } from '../../report/views/hint-sequence.ts';
 import { counterexampleOf } from '../../results/counterexample.ts';
 import { gradeCode, listedLines, root, sandbox } from '../../testing/grade-code.ts';
 
@@ -24,17 +22,12 @@ let halfIsEnoughGraded: ReturnType<typeof gradeCode> | undefined;
 /** The ordinary grading, which several tests compare theirs with. */
 const gradeHalfIsEnough = () => (halfIsEnoughGraded ??= gradeCode('task-03-commitment', halfIsEnough));
 
-test('shows a wrong comparison in a helper, and gives three different hints about that row', async () => {
+test('shows a wrong comparison in a helper', async () => {
   const { result, failure } = await gradeHalfIsEnough();
   expect(result.cause).toMatchObject({ function: 'quorumMatch', line: 4 });
   expect(listedLines(failure).find(({ line }) => line === 2)?.notes).toEqual([
     expect.stringMatching(/^2 \* \w+ and \w+ are both 2, so >= is true$/),
   ]);
-  const advice = adviceFor(result);
-  if (advice.kind !== 'counterexample') throw new Error(advice.kind);
-  const { hints } = hintsForCounterexample(advice, result);
-  expect(new Set(hints).size).toBe(3);
-  expect(hints[1]).toContain('quorumMatch');
 });
 
 test('marks no line if only the call is proven', async () => {

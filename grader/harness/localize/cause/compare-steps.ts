@@ -4,7 +4,7 @@ import { comparableValue } from '../../protocol/value-text.ts';
 import {
   describeClientReply,
   describeApplied,
-  describeMessage,
+  describeMessageFrom,
   describeReply,
   adapterOf,
 } from '../../transcript/describe.ts';
@@ -377,6 +377,8 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
   const extra = effects.filter((_, i) => !expectedTexts.includes(actual[i] ?? ''));
   const missing = expected.filter((_, i) => !actual.includes(expectedTexts[i] ?? ''));
   const fields = [...extra, ...missing].some(isWrite) ? ['disk'] : [];
+  const describe = (some: readonly EmittedEffect[], counterparts: readonly EmittedEffect[]): string =>
+    joinPhrases(some.map((one) => describeEffectBeside(counterparts, one, step.node)));
   if (extra.length + missing.length === 0)
     return inAnyOrder || isEqual(actual, expectedTexts)
       ? []
@@ -392,12 +394,10 @@ function diffEffects(step: StepRecord, other: StepRecord, inAnyOrder: boolean): 
   return [
     {
       did:
-        extra.length > 0
-          ? joinPhrases(extra.map(describeEffect))
-          : joinPhrases(missing.map((one) => describeMissingEffect(one, all))),
+        extra.length > 0 ? describe(extra, others) : joinPhrases(missing.map((one) => describeMissingEffect(one, all))),
       should:
         missing.length > 0
-          ? joinPhrases(missing.map(describeEffect))
+          ? describe(missing, all)
           : joinPhrases(extra.map((one) => describeMissingEffect(one, others))),
       fields,
       deviations: [
@@ -417,7 +417,7 @@ function textOf(effect: EmittedEffect): string {
 }
 
 function orderOf(effects: readonly EmittedEffect[]): string {
-  return `in this order, ${joinPhrases(effects.map(describeEffect))}`;
+  return `in this order, ${joinPhrases(effects.map((one) => describeEffect(one)))}`;
 }
 
 function describeOrder(wording: readonly string[]): string {
@@ -442,14 +442,25 @@ function joinPhrases(all: readonly Phrase[]): string {
     .join(', ');
 }
 
-function describeEffect(effect: EmittedEffect): Phrase {
+/** The recipient is beside the point if the other step sends no such message at all. The run may also end mid-broadcast. */
+function describeEffectBeside(counterparts: readonly EmittedEffect[], effect: EmittedEffect, sender?: string): Phrase {
+  return effect.kind === 'send' && !sendsType(counterparts, effect.message.type)
+    ? [`sends ${describeMessageFrom(effect.message, sender)}`, '', '']
+    : describeEffect(effect, sender);
+}
+
+function sendsType(effects: readonly EmittedEffect[], type: string): boolean {
+  return effects.some((one) => one.kind === 'send' && one.message.type === type);
+}
+
+function describeEffect(effect: EmittedEffect, sender?: string): Phrase {
   switch (effect.kind) {
     case 'send':
-      return ['sends', effect.to, describeMessage(effect.message)];
+      return [`sends ${describeMessageFrom(effect.message, sender)} to`, effect.to, ''];
     case 'reply':
-      return ['replies to', effect.to, describeReply(effect.request, effect.reply)];
+      return ['replies to', effect.to, `with ${describeReply(effect.request, effect.reply)}`];
     case 'answer':
-      return ['replies to', 'the client', describeClientReply(effect.reply)];
+      return ['replies to', 'the client', `with “${describeClientReply(effect.reply)}”`];
     case 'persist':
       return ['writes to disk', '', ''];
     case 'apply':
@@ -480,6 +491,7 @@ function describeAction(effect: EmittedEffect): string {
 function describeMissingEffect(effect: EmittedEffect, emitted: readonly EmittedEffect[]): Phrase {
   switch (effect.kind) {
     case 'send': {
+      if (!sendsType(emitted, effect.message.type)) return [`sends no ${effect.message.type}`, '', ''];
       const hasSimilar = emitted.some((one) => describeAction(one) === describeAction(effect));
       return [`sends no ${hasSimilar ? 'other ' : ''}${effect.message.type} to`, effect.to, ''];
     }

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Plugin } from 'esbuild';
-import { loadMistakes, type LoadedMistake } from '../../../diagnosis/load-mistakes.ts';
+import { loadCatalogue, type Catalogue } from '../../../diagnosis/load-mistakes.ts';
 import { LANGUAGE_WORKER, mistakesAsset, TYPES_ASSET } from '../../site/language/asset-names.ts';
 import { bundleForSite } from './bundle-for-site.ts';
 import { collectTypes } from './collect-types.ts';
@@ -42,16 +42,17 @@ function compilerPlugin(root: string): Plugin {
 }
 
 async function mistakeAssets(source: SiteSource): Promise<SiteFiles> {
-  const all = await loadMistakes(source.workbook);
+  const all = await loadCatalogue(source.workbook);
   const assets = source.tasks.map(async ({ id }) => {
-    const mistakes = all.filter(({ task }) => task === null || task === id);
-    return [mistakesAsset(id), await bundleMistakes(source, mistakes)] as const;
+    const isForTask = ({ task }: { readonly task: string | null }): boolean => task === null || task === id;
+    const catalogue = { mistakes: all.mistakes.filter(isForTask), checklist: all.checklist.filter(isForTask) };
+    return [mistakesAsset(id), await bundleCatalogue(source, catalogue)] as const;
   });
   return Object.fromEntries(await Promise.all(assets));
 }
 
-/** Returns a module that exports these mistakes as `mistakes`. */
-async function bundleMistakes(source: SiteSource, mistakes: readonly LoadedMistake[]): Promise<string> {
+/** Returns a module that exports the catalogue's fields. */
+async function bundleCatalogue(source: SiteSource, { mistakes, checklist }: Catalogue): Promise<string> {
   const entries = mistakes.map(
     ({ task, file, outcomes }, i) =>
       `{ ...renameDeprecatedFields(m${i}), ...${JSON.stringify({ task, file, outcomes })} }`,
@@ -60,6 +61,7 @@ async function bundleMistakes(source: SiteSource, mistakes: readonly LoadedMista
     `import { renameDeprecatedFields } from ${JSON.stringify(join(source.root, 'grader/diagnosis/mistake.ts'))};`,
     ...mistakes.map(({ file }, i) => `import { mistake as m${i} } from ${JSON.stringify(`./${file}`)};`),
     `export const mistakes = [${entries.join(', ')}];`,
+    `export const checklist = ${JSON.stringify(checklist)};`,
   ].join('\n');
   const files = await bundleForSite(source, { stdin: { contents, resolveDir: source.workbook }, tsconfigRaw: {} });
   return Object.values(files).join('');

@@ -3,7 +3,7 @@ import { failureToDiagnose, needsTypeCheck } from '../../../diagnosis/needs-diag
 import type { RunResult, Task, TaskResult } from '../../../results/model.ts';
 import { askSpareWorker, askWorker } from './connection.ts';
 
-export { mistakesOf } from './mistakes.ts';
+export { catalogueOf } from './mistakes.ts';
 
 /** After this, the diagnosis does without TypeScript. The worker carries on, so it is ready for the next grading. */
 const WAIT_MS_MAX = 12_000;

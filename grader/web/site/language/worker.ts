@@ -6,7 +6,7 @@ import { fetchJson } from '../assets.ts';
 import { WORKBOOK_ROOT } from '../book.ts';
 import { TYPES_ASSET } from './asset-names.ts';
 import type { EditorService } from './editor-service.ts';
-import { mistakesOf } from './mistakes.ts';
+import { catalogueOf } from './mistakes.ts';
 import type { SourceText, WorkbookTypes } from './workbook-types.ts';
 
 /** Entry point of the language worker, which serves the editor and the diagnosis. It never runs a learner's code. */
@@ -43,7 +43,10 @@ const worker = {
     const path = `${WORKBOOK_ROOT}/${result.file}`;
     const isChecked = source !== undefined && needsTypeCheck(result.tests);
     const [mistakes, typeErrors] = await Promise.all([
-      mistakesOf(result.task).catch(() => []),
+      catalogueOf(result.task).then(
+        ({ mistakes }) => mistakes,
+        () => [],
+      ),
       isChecked ? compiler().then(({ typeCheck }) => typeCheck({ path, source })) : undefined,
     ]);
     return diagnoseTask(result, { mistakes, source, typeErrors });

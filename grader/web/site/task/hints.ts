@@ -1,13 +1,12 @@
 import { adviceFor } from '../../../diagnosis/advice.ts';
-import { HINT_LEVELS } from '../../../progress/hint-level.ts';
 import { hintsFor } from '../../../report/views/hint-sequence.ts';
-import { hintTitle, type HintSequence } from '../../../report/views/hints.ts';
+import { hintHeading, type Hint, type HintSequence } from '../../../report/views/hints.ts';
 import { hintedStep, type HintedStep } from '../../../report/views/hinted-step.ts';
 import type { Task, TaskResult } from '../../../results/model.ts';
 import { escapeText } from '../../../support/escape.ts';
 import { html } from '../../viewer/elements.ts';
 import { siteUrl } from '../assets.ts';
-import { mistakesOf } from '../language/client.ts';
+import { catalogueOf } from '../language/client.ts';
 import type { Workspace } from '../storage/workspace.ts';
 import { retryNotice } from './retry-notice.ts';
 import { sitePointers } from './site-pointers.ts';
@@ -32,7 +31,7 @@ export async function showHints(
   const step = stepWithWalkthrough(result, task);
   try {
     const sequence = await loadHints(result, task);
-    const needsLink = step && sequence?.lastTitle !== 'the walkthrough';
+    const needsLink = step && !sequence?.hints.at(-1)?.hasWalkthrough;
     const furtherHelp = [
       ...(needsLink ? [walkthroughLink(step)] : []),
       ...(allowsReveal ? [solutionLink(task, step)] : []),
@@ -53,8 +52,8 @@ export async function showHints(
 async function loadHints(result: TaskResult, task: Task): Promise<HintSequence | undefined> {
   const advice = adviceFor(result);
   if (advice.kind !== 'mistake' && advice.kind !== 'counterexample') return undefined;
-  const hints = await hintsFor(result, advice, {
-    loadMistakes: () => mistakesOf(result.task),
+  const hints = hintsFor(result, advice, {
+    catalogue: await catalogueOf(result.task),
     walkthroughStep: stepWithWalkthrough(result, task)?.number,
     pointersFor: sitePointers,
   });
@@ -70,18 +69,16 @@ function showUpTo(
   advance: () => number,
   furtherHelp: readonly HTMLElement[],
 ): void {
-  const { hints, afterLastHint, lastTitle } = sequence;
-  const endTitle = sequence.hasShortFix ? 'the fix in short' : 'other possible mistakes';
-  const all = [
-    ...hints.map((text, i) => hintElement(`Hint ${i + 1} of ${HINT_LEVELS}: ${hintTitle(sequence, i + 1)}`, [text])),
-    ...(afterLastHint.length > 0 ? [hintElement(`After the hints: ${endTitle}`, afterLastHint)] : []),
-  ];
-  if (step && lastTitle === 'the walkthrough') all[HINT_LEVELS - 1]?.append(copyWalkthrough(step));
-  const shown = all.slice(0, level);
-  const label = level < HINT_LEVELS ? `Next hint: ${hintTitle(sequence, level + 1)}` : `Show ${endTitle}`;
-  const next = html('button', { type: 'button' }, label);
-  next.addEventListener('click', () => showUpTo(advance(), parent, sequence, step, advance, furtherHelp));
-  show(parent, shown, [...(shown.length < all.length ? [next] : []), ...(level >= HINT_LEVELS ? furtherHelp : [])]);
+  const shown = sequence.hints.slice(0, level).map((hint, i) => {
+    const element = hintElement({ ...hint, title: hintHeading(sequence, i) });
+    if (step && hint.hasWalkthrough) element.append(copyWalkthrough(step));
+    return element;
+  });
+  const next = sequence.hints[level];
+  if (!next) return show(parent, shown, furtherHelp);
+  const button = html('button', { type: 'button' }, `Next hint: ${next.title}`);
+  button.addEventListener('click', () => showUpTo(advance(), parent, sequence, step, advance, furtherHelp));
+  show(parent, shown, [button]);
 }
 
 function copyWalkthrough({ number }: HintedStep): HTMLElement {
@@ -97,7 +94,7 @@ function copyWalkthrough({ number }: HintedStep): HTMLElement {
 function showUnwrittenStep(parent: HTMLElement, step: HintedStep, furtherHelp: readonly HTMLElement[]): void {
   const { number, title } = step;
   const text = `Read “Step ${number}: ${title}” in the lesson. If that is not enough, its walkthrough tells you how to write the code.`;
-  show(parent, [hintElement(`Step ${number} is not written yet`, [text])], furtherHelp);
+  show(parent, [hintElement({ title: `Step ${number} is not written yet`, paragraphs: [text] })], furtherHelp);
 }
 
 /** Following the link opens the fold in the lesson. */
@@ -119,9 +116,12 @@ function show(parent: HTMLElement, hints: readonly HTMLElement[], controls: read
   hints.at(-1)?.firstElementChild?.scrollIntoView({ block: 'nearest' });
 }
 
-function hintElement(title: string, paragraphs: readonly string[]): HTMLElement {
+function hintElement({ title, paragraphs, items = [] }: Hint): HTMLElement {
+  const contentOf = (text: string): readonly (string | Node)[] => withCodeSpans(escapeText(text.trim()));
+  const list = items.map((item) => html('li', {}, contentOf(item)));
   return html('div', { tabindex: -1 }, [
     html('h3', {}, title),
-    ...paragraphs.map((text) => html('p', { class: 'text' }, withCodeSpans(escapeText(text.trim())))),
+    ...paragraphs.map((text) => html('p', { class: 'text' }, contentOf(text))),
+    ...(list.length > 0 ? [html('ul', {}, list)] : []),
   ]);
 }

@@ -5,5 +5,4 @@ export const sitePointers: PointersFor = () => ({
   omittedLines: 'shown under “All tests”',
   lesson: 'the lesson.',
   anyEvent: 'To see your code in any event, choose it above, or in the Cluster tab.',
-  stepThrough: 'Check each line that ran. To see them in the editor, choose a call of the example.',
 });

@@ -1,0 +1,19 @@
+import type { TaskResult, TypeDiagnostic } from '../../results/model.ts';
+import type { Hint } from './hints.ts';
+
+const ADVICE: Readonly<Record<NonNullable<TypeDiagnostic['kind']>, string>> = {
+  'missing-field':
+    'Code that reads a missing field gets undefined. Give the object every field that its type requires, with exactly that name.',
+  'missing-await':
+    'An async function returns a promise, not its result. Await the call, or make the called function synchronous if it waits for nothing.',
+  'missing-import': 'The helpers of `#harness` are not global. Import each one that your file uses.',
+  'async-function':
+    'An async function returns a promise, and a caller that expects a plain result does not wait for it. Remove `async` from the function, and every `await` in it.',
+  slip: 'In JavaScript, that code does not do what it appears to. Print its values with console.log, and compare them with what you meant.',
+};
+
+/** Builds the hint for the type error that causes the counterexample, if there is one. The screen has its message. */
+export function hintForTypeError({ typeSlips: [error] = [] }: TaskResult): Hint | undefined {
+  if (!error?.isCause || error.kind === undefined) return undefined;
+  return { title: 'what to change', paragraphs: [`Correct line ${error.line} first. ${ADVICE[error.kind]}`] };
+}
