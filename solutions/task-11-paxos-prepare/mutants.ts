@@ -634,6 +634,27 @@ export const mutants = [
     edits: [{ find: '150 + Math.floor(ctx.random() * 150)', replace: '150 + (Date.now() % 150)' }],
   },
 
+  // L11-FIXED-WAIT
+  {
+    mistake: 'L11-FIXED-WAIT',
+    edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '200' }],
+  },
+  {
+    mistake: 'L11-FIXED-WAIT',
+    edits: [
+      {
+        find: 'state.lastBallot = reply.promised; scheduleRetry(ctx);',
+        replace: "state.lastBallot = reply.promised; ctx.setTimer('retry', RETRY_MIN_MS);",
+      },
+    ],
+  },
+  {
+    mistake: 'L11-FIXED-WAIT',
+    design: 'silent-tuples',
+    second: true,
+    edits: [{ find: 'Math.floor(120 * ctx.random())', replace: '120 * Math.floor(ctx.random())' }],
+  },
+
   // Bugs without a named mistake.
   {
     about: 'counts promises for the old ballot that arrive while the new ballot is being persisted',
@@ -703,11 +724,6 @@ export const mutants = [
     ],
   },
   {
-    about: 'retries after a fixed wait',
-    step: 7,
-    edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '200' }],
-  },
-  {
     about: 'compares only the first digit of a name',
     step: 1,
     edits: [
@@ -747,15 +763,6 @@ export const mutants = [
   {
     about: 'retries only after a nack',
     edits: [{ find: "{ type: 'prepare', n }); scheduleRetry(ctx);", replace: "{ type: 'prepare', n });" }],
-  },
-  {
-    about: 'waits a fixed time after a nack',
-    edits: [
-      {
-        find: 'state.lastBallot = reply.promised; scheduleRetry(ctx);',
-        replace: "state.lastBallot = reply.promised; ctx.setTimer('retry', RETRY_MIN_MS);",
-      },
-    ],
   },
   {
     about: 'persists only its first promise',
@@ -821,7 +828,7 @@ export const mutants = [
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, (ctx.peers.length >> 1) + 1))' }],
   },
   {
-    about: 'retries after a long fixed wait',
+    mistake: 'L11-FIXED-WAIT',
     step: 7,
     edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '1000' }],
   },
