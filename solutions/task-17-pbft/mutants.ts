@@ -195,6 +195,41 @@ export const mutants = [
     ],
   },
 
+  // L17-MAJORITY
+  {
+    mistake: 'L17-MAJORITY',
+    edits: [
+      {
+        find: 'votersFor(slot.prepares, digest).length >= state.config.quorum - 1',
+        replace: 'votersFor(slot.prepares, digest).length + 1 > state.config.n / 2',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-MAJORITY',
+    edits: [
+      {
+        find: 'votersFor(commits, accepted.digest).length < state.config.quorum)',
+        replace: 'votersFor(commits, accepted.digest).length <= state.config.n / 2)',
+      },
+    ],
+  },
+  {
+    mistake: 'L17-MAJORITY',
+    design: 'primary-prepares',
+    second: true,
+    edits: [
+      {
+        find: "countVotes(state, 'prepare', prePrepare) >= state.config.quorum",
+        replace: "2 * countVotes(state, 'prepare', prePrepare) > state.config.n",
+      },
+      {
+        find: "countVotes(state, 'commit', accepted) >= state.config.quorum",
+        replace: "2 * countVotes(state, 'commit', accepted) > state.config.n",
+      },
+    ],
+  },
+
   // L17-DIGEST
   {
     mistake: 'L17-DIGEST',

@@ -2,10 +2,11 @@ import type { Evidence, Mistake } from '#mistake';
 
 /**
  * Whether the test cases show a replica that executes a request with one commit too few, but does require it to be
- * prepared.
+ * prepared. A quorum that is too small only among seven replicas is L17-MAJORITY.
  */
 const acceptsTooFewCommits = ({ rows }: Evidence): boolean =>
-  rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).length > 0 && rows({ tag: 'not-prepared' }).length === 0;
+  rows({ tag: 'one-commit-short', kind: 'wrong-execution' }).some(({ tags }) => tags.includes('four-replicas')) &&
+  rows({ tag: 'not-prepared' }).length === 0;
 
 export const mistake: Mistake = {
   id: 'L17-COMMIT-COUNT',

@@ -7,8 +7,7 @@ const prepareQuorumTest = 'sends a commit as soon as a quorum has voted';
  * pre-prepare.
  */
 const acceptsTooFewPrepares = ({ rows }: Evidence): boolean =>
-  (rows({ kind: 'unexpected-commit', test: prepareQuorumTest }).length > 0 ||
-    rows({ kind: 'unexpected-commit', tag: 'one-prepare-short' }).length > 0) &&
+  rows({ kind: 'unexpected-commit', test: prepareQuorumTest }).length > 0 &&
   rows({ test: prepareQuorumTest, tag: 'without-pre-prepare' }).length === 0;
 
 export const mistake: Mistake = {
@@ -54,6 +53,12 @@ export const mistake: Mistake = {
       weight: 0,
       says: 'the replica sends a commit too early',
       seen: ({ rows }) => rows({ kind: 'unexpected-commit' }).length > 0,
+    },
+    {
+      kind: 'test',
+      weight: -4,
+      says: 'the replica counts each backup once, and only its quorum is too small',
+      seen: ({ rows, passed }) => passed(prepareQuorumTest) && rows({ tag: 'one-prepare-short' }).length > 0,
     },
   ],
 };
