@@ -15,7 +15,7 @@ export const mistake: Mistake = {
   why: 'Without network delay, the leader’s last index and nextIndex give the same result as the request. They differ only when the log grows before the reply arrives, or a reply is duplicated.',
   fix: 'Compute matchIndex from the request that comes with the reply: request.prevLogIndex + request.entries.length.',
   hints: [
-    'You sent a request when your log ended at entry 5. Its successful reply arrives when your log ends at entry 7. Which entries has the follower seen?',
+    'The leader’s log and nextIndex can change between sending a request and getting its reply. What does your handler receive that still shows which entries were sent?',
     'A successful reply confirms only its own request: the log up to prevLogIndex, plus the request’s entries. matchIndex must cover only entries that are known to be replicated (Raft Fig. 2, volatile state on leaders; §5.3).',
     'Compute the new matchIndex from request.prevLogIndex + request.entries.length. Don’t use the log’s last index or nextIndex.',
   ],

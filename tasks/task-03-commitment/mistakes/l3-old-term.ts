@@ -18,7 +18,7 @@ export const mistake: Mistake = {
   why: '"A majority holds the entry" sounds like the whole rule. The failure needs three elections, so simple tests don’t show it (Raft Fig. 8).',
   fix: 'Commit an index only if its entry is from the leader’s current term. That also commits all earlier entries.',
   hints: [
-    'Suppose that three of five servers hold entry 2 of term 2. Which server could still win an election without that entry, and why?',
+    'Voters compare the terms of the last entries. Which further entry would a majority have to hold, so that they all reject a candidate that lacks the old entry?',
     'A leader counts replicas only for entries from its current term. Committing such an entry also commits all earlier entries (Raft §5.4.2; Fig. 2, last rule for leaders).',
     'Find the highest index that is on a majority, and compare that entry’s term with currentTerm. If they differ, leave commitIndex unchanged.',
   ],

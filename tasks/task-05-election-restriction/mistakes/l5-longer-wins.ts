@@ -16,7 +16,7 @@ export const mistake: Mistake = {
   why: '“More up-to-date” sounds like “longer”. The two are the same as long as all entries come from one leader.',
   fix: 'The higher last term wins. Compare the lengths only when the last terms are equal.',
   hints: [
-    'In Raft Fig. 7, log (f) has eleven entries and ends in term 3. Log (e) has seven entries and ends in term 4. Which log has an entry from the more recent leader?',
+    'One log is long, and ends in an old term. Another is short, and ends in a newer term. Which of them can hold an entry that the newer leader created and committed? Which does your code prefer?',
     'The log with the higher last term is more up-to-date. Length only breaks a tie between equal last terms (Raft §5.4.1).',
     'If the last terms differ, return whether the candidate’s is higher. Compare lastLogIndex only if they are equal.',
   ],

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   why: 'While a server is the leader, each index in its log identifies one entry. It is easy to forget that a later leader can overwrite that entry.',
   fix: 'Also compare the applied entry’s term with the waiting client’s term. Send the result only if the terms are equal.',
   hints: [
-    'The client waits for entry 3. Entry 3 is applied. How does your code know that it is the same entry 3?',
+    'A client waits for an index, and an entry with that index is applied. What could tell your code whether this is still the client’s own entry?',
     'Two entries with the same index and term store the same command (Raft §5.3, Log Matching). The index alone is not enough, because a new leader may overwrite an entry that is not committed (Raft §5.3, Fig. 7).',
     'Compare the waiting client’s index and term with the applied index and entry.term. Send the result only if both match. If only the index matches, the client’s entry was overwritten: you may reply "unknown", but never with this result.',
   ],

@@ -20,9 +20,9 @@ export const mistake: Mistake = {
   why: 'Checking the sessions before proposing saves a log entry, and catches every retry in a quiet system. But it misses a copy that is in the log and not applied yet.',
   fix: 'Check for duplicates when you apply an entry, on every server. You may also check before proposing, but only as an optimisation.',
   hints: [
-    'A client sends the same request twice within a millisecond, and nothing has been executed yet. What is in your sessions when the second copy arrives? Does your code check them again later?',
-    'Duplicates are filtered when commands are applied, by their sequence numbers (Raft §8). All servers apply the same log in the same order, so they all make the same decision.',
-    'Before you execute an entry, check whether the client’s session has the same seq or a higher one. If so, execute { op: "noop" } at that index instead, and use the stored result. Otherwise execute the command, and store seq and result with no await in between.',
+    'Two copies of a request can be in the log before either is executed. Which fields show that they are the same request? What does a server need, to answer the second copy without executing it?',
+    'Each server keeps a session for every client: its latest sequence number and that request’s result. The server checks the session when it applies an entry (Raft §8). All servers apply the same log in the same order, so they all make the same decision.',
+    'Before you execute an entry that has a clientId, look it up in state.sessions. If the stored seq is the same or higher, execute { op: "noop" } at that index instead, and use the stored result. Otherwise execute the command, and store its seq and result in the session when you set lastApplied. Do this on every server.',
   ],
   source: 'Raft §8, thesis §6.3',
   step: 3,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   why: 'The new leader has every committed entry in its log, so it seems ready. But it doesn’t know which entries are committed: it still has the commitIndex that it had as a follower.',
   fix: 'Serve reads only when the entry at commitIndex is of the current term.',
   hints: [
-    'The previous leader committed entry 3, and crashed before it told you. You hold entry 3, but your commitIndex is 2. What does a read at index 2 miss?',
+    'A new leader appends its no-op after all the entries that it inherited. When does it know that all of those are committed? How can canServeRead tell that this moment has come?',
     'A new leader’s commitIndex may be behind, although its log has every committed entry (Leader Completeness). Committing an entry from its own term brings commitIndex up to date (Raft §8, thesis §6.4).',
     'In canServeRead, check that this server is the leader and that the entry at commitIndex has currentTerm. An uncommitted entry from this term is not enough.',
   ],

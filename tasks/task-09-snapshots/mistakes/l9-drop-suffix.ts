@@ -13,8 +13,8 @@ export const mistake: Mistake = {
     'If the log has the snapshot’s last entry, with the same term, keep the entries after it. Otherwise discard ' +
     'the whole log.',
   hints: [
-    'A follower has acknowledged entries 1 to 26, and now a snapshot up to entry 24 arrives. What does the ' +
-      'leader believe about entries 25 and 26? Does the follower still have them afterwards?',
+    'The leader still counts on every entry that a follower has acknowledged. How can the follower tell whether ' +
+      'its entries after the snapshot are safe to keep?',
     'A log that matches the snapshot’s last index and term keeps its later entries. Any other log is discarded ' +
       'completely (Raft Fig. 13, receiver 6 and 7).',
     'Before you discard anything, look up the term of your entry at lastIncludedIndex. If it equals ' +

@@ -27,13 +27,14 @@ export const mistake: Mistake = {
     'majority has replied in your term, wait until lastApplied reaches the recorded index. Only then serve the ' +
     'read.',
   hints: [
-    'S1 was the leader a moment ago, and is now partitioned. What must happen at S2 and S3 to elect a new ' +
-      'leader? Does S1 notice any of it?',
+    'A leader that is cut off may notice nothing, yet it never acknowledges a new write. What does a write wait ' +
+      'for that your read doesn’t?',
     'Before it serves a read, a leader must confirm with a majority that it is still the leader (Raft §8, ' +
       'thesis §6.4).',
-    'In onRequest, treat a read like a write: propose a get, and reply with its result when the entry is ' +
-      'applied. If you use ctx.query instead, first send a round of messages after the read arrives. Wait until ' +
-      'a majority has replied in your term.',
+    'In onRequest, treat a read like a write: propose a get, and reply with its result when the entry is applied. ' +
+      'If you want to use ctx.query instead, record commitIndex when the read arrives, and send a round of ' +
+      'heartbeats. Reply only when a majority has answered them in your term, and lastApplied has reached the ' +
+      'recorded index.',
   ],
   source: 'Raft §8; thesis §6.4',
   step: 6,

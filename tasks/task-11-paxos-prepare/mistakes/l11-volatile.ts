@@ -13,7 +13,8 @@ export const mistake: Mistake = {
     'it sets promised, and so writes the old promise.',
   fix: 'Set promised, then persist, then reply.',
   hints: [
-    'The acceptor crashes right after sending its promise. What does it remember after the restart?',
+    'A proposer relies on a promise as soon as it arrives. Which field must have survived if the acceptor ' +
+      'restarts just then? What in your code makes sure of that?',
     'An acceptor must persist its promise before it sends the reply (Paxos Made Simple §2.5).',
     'When you promise, first set state.promised, then call ctx.persist(), then reply. A reply made after ' +
       'ctx.persist() waits for the write.',

@@ -23,8 +23,9 @@ export const mistake: Mistake = {
   why: 'Two of three acceptors have accepted "v". That looks like a majority for "v", and most of the time it is one.',
   fix: 'Count acceptors by ballot. The ballot tells you the value, because each ballot has only one.',
   hints: [
-    'S1 has accepted (1, "v"), S2 (3, "v") and S3 (2, "w"). Ballot 4 gets promises from S1 and S3. Which value ' +
-      'does it propose?',
+    'Suppose that one acceptor has accepted "v" in ballot 1, another "w" in ballot 2, and the third "v" in ballot ' +
+      '3. A rival gets promises from the first two. Which value must it propose? So which votes may you count ' +
+      'together?',
     'A value is chosen only when a majority of the acceptors has accepted it under the same ballot (Paxos Made ' +
       'Simple §2.2, §2.3).',
     'A value is chosen only by a majority of acceptances under one ballot. Record each acceptance with its acceptor and its ballot, and count only those of the same ballot, using ctx.compare. Don’t use a ballot as a record key: every object becomes “[object Object]”.',

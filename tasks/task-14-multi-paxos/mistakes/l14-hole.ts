@@ -24,10 +24,12 @@ export const mistake: Mistake = {
     'When you become the leader, check every open slot up to the highest reported one. Propose a no-op wherever ' +
     'no promise reports a value.',
   hints: [
-    'The promises report slots 1 and 3. Slot 3 gets chosen again. When will it be executed?',
+    'A slot can be executed only once a value is chosen in it. If no promise reports a vote there, which values ' +
+      'may the new leader propose? Which of them would do no harm?',
     'Commands are executed in slot order, so a gap blocks all later slots. A new leader fills each gap with a ' +
       'no-op, which changes nothing (Paxos Made Simple §3).',
-    'Go from fromSlot through the highest slot that the promises report. Where no promise reports a value, propose a command whose op is "noop".',
+    'When you become the leader, go through every slot from fromSlot to the highest one that the promises report. ' +
+      'Where no promise reports a value, propose a command whose op is "noop".',
   ],
   source: 'Paxos Made Simple §3',
   step: 7,

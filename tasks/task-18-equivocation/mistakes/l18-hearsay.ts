@@ -26,9 +26,9 @@ export const mistake: Mistake = {
   why: 'The message looks like evidence, or a trusted replica forwarded the vote. Or the code compares whole objects or their JSON text, which can differ for the same vote.',
   fix: 'Treat two votes as evidence only if both signatures are valid, the signer is the same, and the digests differ.',
   hints: [
-    'S4 sends you two votes and says that both are S2’s. What can you check about each of them by yourself?',
-    'Evidence must convince a third party. A signature does that, but a MAC or another replica’s claim does not (Castro & Liskov 1999, §2, §5.2). Two valid copies of one message may be encoded differently.',
-    'Call ctx.verify on every vote before you compare or store it. Identify the voter by `signer`, not by `replica`. Then compare the two digests, not the whole votes.',
+    'Two votes seem to prove that a replica has lied. What must you check about each vote, and what about the pair, so that a correct replica is never blamed?',
+    'Two votes prove a lie only if one replica has signed both, with different digests for the same kind, view and sequence number. Anyone can check a signature, but another replica’s claim proves nothing (Castro & Liskov 1999, §2, §5.2).',
+    'Call ctx.verify on every vote before you compare or store it. Identify the voter by `signer`, not by `replica`. Two votes are evidence only if they have the same signer, type, view and seq, and different digests. Don’t compare the whole votes: two copies of one vote may be encoded differently.',
   ],
   fixes: {
     observe:

@@ -8,9 +8,9 @@ export const mistake: Mistake = {
   why: 'The leader’s log shows no unfinished change. The thesis itself overlooked that another server’s log may hold one.',
   fix: 'Reject changes until the entry at commitIndex has the current term.',
   hints: [
-    'Could the previous leader hold a configuration that you have never seen? What stops it from winning again?',
-    'A leader may append a configuration only after committing an entry of its own term (the 2015 correction to thesis §4.1).',
-    'For both kinds of request, reply not-ready unless the term at commitIndex equals currentTerm.',
+    'An earlier leader may hold a configuration that you have never seen. What must a majority store, so that they refuse to vote for that server? How can you tell that they have stored it?',
+    'A leader may append a configuration only after committing an entry of its own term (Ongaro’s 2015 correction to the Raft thesis, §4.1).',
+    'At the top of onChangeRequest, return the error "not-ready" unless the entry at commitIndex has currentTerm. Do this for both adding and removing a server.',
   ],
   source: 'Raft thesis §4.1, corrected in 2015',
   step: 6,

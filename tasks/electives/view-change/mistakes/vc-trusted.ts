@@ -7,9 +7,9 @@ export const mistake: Mistake = {
   why: 'After replacing a faulty primary, it is easy to assume that the next one is correct.',
   fix: 'Recompute the pre-prepares, and enter the view only if they match.',
   hints: [
-    'The VIEW-CHANGEs are genuine. What stops the primary from attaching other pre-prepares?',
-    'A backup checks the pre-prepares by repeating the primary’s computation (the set O in §4.4).',
-    'Compare the length, and each number and request, with your own plan.',
+    'A NEW-VIEW contains the VIEW-CHANGEs that the primary used. Given those, is the primary free to choose its pre-prepares? Which of your functions could tell a backup what they must be?',
+    'A backup accepts a NEW-VIEW only if its pre-prepares follow from its VIEW-CHANGEs. It checks that by repeating the primary’s computation (Castro & Liskov 1999, §4.4).',
+    'In isValidNewView, call planNewView with the message’s viewChanges. Require exactly one pre-prepare for each item of that plan, in order, with the same sequence number and request. Each must also be for the message’s view, be validly signed by that view’s primary, and have the digest of its request.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 7,
