@@ -24,7 +24,7 @@ export const mistake: Mistake = {
   fix: 'Count the leader like any other server, and also consider indices above lastDurableSelf.',
   hints: [
     'S2 and S3 have entry 3 on disk. The leader S1 is still writing it, and crashes. Can a server without entry 3 win the next election?',
-    'Any majority of the servers is enough. If a majority of followers has written an entry, the leader may commit it before its own write is done (thesis §10.2.1).',
+    'Any majority of the servers is enough. If a majority of followers has written an entry, the leader may commit it before its own write is done (Raft thesis §10.2.1).',
     'Count lastDurableSelf like the other indices. Don’t stop the search there, because the result may be higher.',
   ],
   source: 'Thesis §10.2.1',

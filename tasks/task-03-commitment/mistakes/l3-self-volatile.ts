@@ -30,7 +30,7 @@ export const mistake: Mistake = {
   fix: 'Count the leader only up to lastDurableSelf, the last entry on its own disk.',
   hints: [
     'In a cluster of three, one follower has the entry on disk, and the leader has it only in memory. Then the leader crashes and restarts. How many copies are left?',
-    'A leader may send an entry before writing it, but counts its own copy only after the write finishes (thesis §10.2.1). It may commit earlier only if the followers form a majority without it.',
+    'A leader may send an entry before writing it, but counts its own copy only after the write finishes (Raft thesis §10.2.1). It may commit earlier only if the followers form a majority without it.',
     'Use lastDurableSelf as the leader’s index in the count. Don’t derive that index from the log.',
   ],
   source: 'Thesis §10.2.1',

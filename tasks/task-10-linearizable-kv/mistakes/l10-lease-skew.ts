@@ -23,7 +23,9 @@ export const mistake: Mistake = {
   fix: 'Make sure that no other server can be elected before the lease ends, whatever the message delays and the clock drift.',
   hints: [
     'When does your lease end at the latest, if your clock is slow? What keeps each follower from voting for another server until then?',
-    'A lease begins when the heartbeats are sent, not when they are acknowledged. It lasts the minimum election timeout divided by the bound on clock drift. Voters must disregard RequestVotes within a minimum election timeout of hearing from a leader (thesis §6.4.1, §4.2.3).',
+    'A lease begins when the heartbeats are sent, not when they are acknowledged. It lasts the minimum election ' +
+      'timeout divided by the bound on clock drift. Voters must disregard RequestVotes within a minimum election ' +
+      'timeout of hearing from a leader (Raft thesis §6.4.1, §4.2.3).',
     'No other server may be elected before the lease ends. Read ctx.now() before you send the first message of the round, and add electionTimeoutMsMin / clockDriftMax. At each read, compare that expiry time with ctx.now(). Export admitsVote, and return false from it while ctx.now() - state.heardAtMs is below electionTimeoutMsMin.',
   ],
   source: 'Thesis §4.2.3, §6.4.1',

@@ -14,9 +14,9 @@ export const mistake: Mistake = {
     'that arrives during a round must wait for the next round.',
   hints: [
     'Take each reply that your code counts for a read. Does it prove that its sender was still in your term after the read arrived?',
-    'With ReadIndex, the leader records commitIndex, sends a new round of heartbeats, and waits for a majority ' +
-      'of replies (thesis §6.4). The round must start after the read arrives. Then each reply in your term ' +
-      'proves that its sender had not yet voted in a higher term.',
+    'With ReadIndex, the leader records commitIndex, sends a new round of heartbeats, and waits for a majority of ' +
+      'replies (Raft thesis §6.4). The round must start after the read arrives. Then each reply in your term proves ' +
+      'that its sender had not yet voted in a higher term.',
     'Number the rounds. Assign each read to the first round that starts after the read arrives. Serve the read ' +
       'when a majority confirms that round. Count only replies that carry your current term.',
   ],

@@ -29,7 +29,7 @@ export const mistake: Mistake = {
   fix: 'Compute how many of the n replicas two quorums must share, and require at least f + 1. With n = 3f + 1, that gives quorums of 2f + 1. More replicas need larger quorums.',
   hints: [
     'Take six replicas, f = 1, and two quorums of three. Must any replica be in both?',
-    'Two quorums of size Q share at least 2Q - n replicas, and that must be at least f + 1 (Malkhi & Reiter 1998). Castro & Liskov §3 assumes n = 3f + 1, where the smallest safe size is 2f + 1.',
+    'Two quorums of size Q share at least 2Q - n replicas, and that must be at least f + 1 (Malkhi & Reiter 1998). Castro & Liskov 1999, §3 assumes n = 3f + 1, where the smallest safe size is 2f + 1.',
     'The smallest size depends on n, too: it is the smallest Q for which 2Q - n is above f.',
   ],
   source: 'Malkhi & Reiter 1998; Castro & Liskov 1999, §3',

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   fix: 'If quorums are too small, Byzantine replicas can make two quorums decide differently. That breaks agreement. If quorums are too large, silent replicas can block every quorum. That breaks progress. Set `breaks` to match your attack.',
   hints: [
     'Take three replicas and quorums of three, and let S3 stay silent. Can two correct replicas execute different requests?',
-    'Safety means that nothing bad happens, and doing nothing at all is safe. Liveness means that something good happens in the end. A split breaks safety, a stall breaks liveness (Castro & Liskov §3 claims the two separately, under different assumptions).',
+    'Safety means that nothing bad happens, and doing nothing at all is safe. Liveness means that something good happens in the end. A split breaks safety, a stall breaks liveness (Castro & Liskov 1999, §3 claims the two separately, under different assumptions).',
     'If two quorums may share f replicas or fewer, let the faulty replicas, including the primary, send two groups different requests. Report “agreement”. If Q > n - f, let f backups stay silent, and report “progress”.',
   ],
   source: 'Castro & Liskov 1999, §3',

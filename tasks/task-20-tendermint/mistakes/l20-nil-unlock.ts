@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Keep your lock when a quorum prevotes nil. If you follow the older locking rule from the lesson’s details, use it completely.',
   hints: [
     'What does your validator prevote when it is locked on A and B is proposed? If all locked validators do so, what do the others learn from it?',
-    'Within a height, a lock changes only when the validator locks a value (Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 37 to 39).',
+    'Within a height, a lock changes only when the validator locks a value (Buchman, Kwon & Milosevic 2018, lines 37 to 39 of the paper’s Algorithm 1).',
     'When a quorum prevotes nil, precommit nil and leave lockedValue and lockedRound unchanged (Algorithm 1, line 44). Keep them when that round ends, too. If you follow the older rule, which unlocks on nil, a locked validator must always prevote its locked value, never nil.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 28, 44',

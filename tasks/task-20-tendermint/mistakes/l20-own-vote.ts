@@ -22,7 +22,7 @@ export const mistake: Mistake = {
   fix: 'Store each message that you sign as if you had received it.',
   hints: [
     'You prevote A, and so do two of the three other validators. How many prevotes for A are in your log?',
-    'A quorum is more than two thirds of the voting power of all validators, including this one (Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36 and 49).',
+    'A quorum is more than two thirds of the voting power of all validators, including this one (Buchman, Kwon & Milosevic 2018, lines 36 and 49 of the paper’s Algorithm 1).',
     'Where you sign and broadcast a message, also put it into the log from which you count votes. Then try the rules again, because your vote may complete a quorum.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 36, 49',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Ignore vote requests at the leader, and shortly after hearing from it.',
   hints: [
     'Which servers does a removed server ask for votes? What happens when they see its higher term?',
-    'While a leader is active, a server neither adopts a candidate’s term nor votes (thesis §4.2.3).',
+    'While a leader is active, a server neither adopts a candidate’s term nor votes (Raft thesis §4.2.3).',
     'Return false at a leader, and if less than the minimum election timeout has passed since heardAtMs.',
   ],
   source: 'Raft thesis §4.2.3',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Reply when commitIndex reaches the index of the new entry.',
   hints: [
     'You have appended the entry and replied. What can the next leader still do to it?',
-    'A change is complete only once its entry is committed (thesis §4.1).',
+    'A change is complete only once its entry is committed (Raft thesis §4.1).',
     'Compare commitIndex with the new entry’s index. state.configuration shows that entry only after your function returns.',
   ],
   source: 'Raft thesis §4.1',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Convert the array position to a log index.',
   hints: [
     'Which entry is state.log[0] after a snapshot through entry 6?',
-    'Log indices start at 1, and compaction doesn’t change them (thesis §5.1).',
+    'Log indices start at 1, and compaction doesn’t change them (Raft thesis §5.1).',
     'The entry at array position i has the index lastDiscardedIndex + i + 1.',
   ],
   source: 'Raft thesis §5.1',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Derive the configuration from the log and baseConfiguration every time.',
   hints: [
     'A new leader overwrites your only configuration entry. What do you return?',
-    'An uncommitted configuration can be removed from the log; the server must then fall back to the one before it (thesis §4.1).',
+    'An uncommitted configuration can be removed from the log; the server must then fall back to the one before it (Raft thesis §4.1).',
     'Don’t read state.configuration here. If the log has no configuration, return baseConfiguration.',
   ],
   source: 'Raft thesis §4.1',

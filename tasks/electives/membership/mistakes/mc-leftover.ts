@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'In onSteppedDown, reply unknown and clear the change.',
   hints: [
     'You are deposed during a change, and elected again. What is in state.own, and who is still waiting?',
-    'An uncommitted configuration may or may not survive a change of leader (thesis §4.1).',
+    'An uncommitted configuration may or may not survive a change of leader (Raft thesis §4.1).',
     'In onSteppedDown, however far the change has come, reply unknown to the saved request and delete the change from state.own.',
   ],
   source: 'Raft thesis §4.1',

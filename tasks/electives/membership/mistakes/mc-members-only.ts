@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Decide by whether a leader is active, not by the configuration.',
   hints: [
     'S4 was just added, but you missed that entry. The leader fails, and S4 asks for your vote. What do you do?',
-    'Servers process requests without consulting their own configuration (thesis §4.1).',
+    'Servers process requests without consulting their own configuration (Raft thesis §4.1).',
     'In admitsVote, decide only by whether this server leads or has recently heard from a leader. Don’t check whether the candidate or this server is a member.',
   ],
   source: 'Raft thesis §4.1',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Set each round’s target index when the round begins, and keep it for the whole round.',
   hints: [
     'A command arrives during every round trip. When does matchIndex equal your last index?',
-    'A round covers the entries that the leader had when it began (thesis §4.2.1).',
+    'A round covers the entries that the leader had when it began (Raft thesis §4.2.1).',
     'Save the last index at the start of a round, and compare matchIndex with the saved value.',
   ],
   source: 'Raft thesis §4.2.1',

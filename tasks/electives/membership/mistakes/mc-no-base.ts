@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Fall back to baseConfiguration when the log has no configuration.',
   hints: [
     'The last change is older than your snapshot. Where is its configuration now?',
-    'A snapshot stores the latest configuration among the entries that it replaces (thesis §5.1).',
+    'A snapshot stores the latest configuration among the entries that it replaces (Raft thesis §5.1).',
     'If the search of the log finds nothing, return state.baseConfiguration.',
   ],
   source: 'Raft thesis §5.1',

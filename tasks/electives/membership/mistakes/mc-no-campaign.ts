@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Let a non-member campaign while its configuration is uncommitted.',
   hints: [
     'S1 removes itself from {S1 S2}, and restarts before S2 has the entry. Would S1 vote for S2?',
-    'A removed server may be needed as leader until the new configuration is committed (thesis §4.2.2).',
+    'A removed server may be needed as leader until the new configuration is committed (Raft thesis §4.2.2).',
     'Also return true if the configuration’s index is above commitIndex.',
   ],
   source: 'Raft thesis §4.2.2',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Limit both the time without progress and the number of rounds.',
   hints: [
     'The new server is switched off, or is always slow. When does the administrator get a reply?',
-    'The leader aborts the change if the server is unavailable or too slow (thesis §4.2.1).',
+    'The leader aborts the change if the server is unavailable or too slow (Raft thesis §4.2.1).',
     'Record when matchIndex last grew, and count the rounds. Reply timeout when either limit is exceeded.',
   ],
   source: 'Raft thesis §4.2.1',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Call ctx.persist() after appending a configuration.',
   hints: [
     'The leader appends a configuration, and restarts a second later. Which configuration does it use then?',
-    'A configuration is stored and replicated as a log entry (thesis §4.1), and the log is persistent state (Raft Fig. 2).',
+    'A configuration is stored and replicated as a log entry (Raft thesis §4.1), and the log is persistent state (Raft Fig. 2).',
     'Call ctx.persist() right after each append of a configuration. You don’t need to await it.',
   ],
   source: 'Raft thesis §4.1; Raft Fig. 2 (persistent state)',

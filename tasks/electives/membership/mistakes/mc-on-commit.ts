@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Search the whole log, not just its committed part.',
   hints: [
     'What is commitIndex just after a restart, and which configuration would you use then?',
-    'A server uses the latest configuration in its log, whether or not it is committed (thesis §4.1).',
+    'A server uses the latest configuration in its log, whether or not it is committed (Raft thesis §4.1).',
     'Search backwards from the end of the log. Neither commitIndex nor lastApplied matters here.',
   ],
   source: 'Raft thesis §4.1',

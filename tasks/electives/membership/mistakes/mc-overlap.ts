@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Reply busy to new requests until you have replied to the current request.',
   hints: [
     'S4 is catching up, or its entry is not yet committed. What does a second request do in each case?',
-    'A new change may begin only when the previous one is committed (thesis §4.1).',
+    'A new change may begin only when the previous one is committed (Raft thesis §4.1).',
     'Reject both kinds of request during a catch-up, and while the configuration is uncommitted.',
   ],
   source: 'Raft thesis §4.1',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Ignore the entries after lastApplied.',
   hints: [
     'The snapshot ends at entry 5, and entry 6 is a configuration. What should remain if entry 6 is overwritten?',
-    'A snapshot stores the configuration as of its last included entry (thesis §5.1).',
+    'A snapshot stores the configuration as of its last included entry (Raft thesis §5.1).',
     'Search backwards from lastApplied, not from the end of the log.',
   ],
   source: 'Raft thesis §5.1',

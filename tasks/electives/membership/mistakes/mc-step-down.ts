@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Step down whenever your configuration is committed and excludes you.',
   hints: [
     'You append your own removal. At which moment should you step down? Is it the same moment if you lose leadership first, and are elected again?',
-    'A removed leader steps down once the new configuration is committed (thesis §4.2.2).',
+    'A removed leader steps down once the new configuration is committed (Raft thesis §4.2.2).',
     'In advanceChange, step down once the configuration excludes you and its index is at most commitIndex, and not before. Check this whether or not a request is pending.',
   ],
   source: 'Raft thesis §4.2.2',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Append the configuration only after the server completes a round within an election timeout.',
   hints: [
     'In a cluster of three, S3 is down, and you add an empty S4. Which servers must store the next entry before it is committed?',
-    'A new server is added once it finishes a round within an election timeout (thesis §4.2.1).',
+    'A new server is added once it finishes a round within an election timeout (Raft thesis §4.2.1).',
     'Record the last index and the time when a round begins. Append only if matchIndex reaches that index in time.',
   ],
   source: 'Raft thesis §4.2.1',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Double state.timeoutMs whenever you move to a later view.',
   hints: [
     'A view needs one second to execute a request. When does your timeout exceed that?',
-    'Each further view change waits twice as long (§4.5.2).',
+    'Each further view change waits twice as long (Castro & Liskov 1999, §4.5.2).',
     'Double the timeout on every move, also when you join others. The node resets it.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Start after the highest checkpoint in the messages.',
   hints: [
     'One replica has a checkpoint at 4, and has discarded its certificates. Does a missing certificate for 3 mean that sequence number 3 is unused?',
-    'min-s is the latest stable checkpoint among the VIEW-CHANGEs (§4.4).',
+    'min-s is the latest stable checkpoint among the VIEW-CHANGEs (Castro & Liskov 1999, §4.4).',
     'Take the numeric maximum of the checkpoints, and ignore certificates up to it.',
   ],
   source: 'Castro & Liskov 1999, §4.4',

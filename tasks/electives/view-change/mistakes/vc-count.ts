@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Count distinct signers, without the primary of the certificate’s view.',
   hints: [
     'The primary has signed the pre-prepare and one prepare. How many replicas support the request?',
-    'The 2f prepares must be signed by different backups (§4.4).',
+    'The 2f prepares must be signed by different backups (Castro & Liskov 1999, §4.4).',
     'Collect the signers in a set, remove that view’s primary, and require 2f.',
   ],
   source: 'Castro & Liskov 1999, §4.4',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Stop the timer when you move, and start it only with a quorum.',
   hints: [
     'Only you suspect the primary. In which view are you a minute later?',
-    'A replica waits for 2f + 1 VIEW-CHANGE messages before it starts its timer (§4.5.2).',
+    'A replica waits for 2f + 1 VIEW-CHANGE messages before it starts its timer (Castro & Liskov 1999, §4.5.2).',
     'Call ctx.stopTimer on every move, and ctx.startTimer only after counting 2f + 1 different replicas.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Move only to a view that f + 1 different replicas have reached.',
   hints: [
     'A faulty replica asks for view 900. Which evidence would show that a correct replica got that far?',
-    'A replica joins f + 1 others, at the smallest of their views (§4.5.2).',
+    'A replica joins f + 1 others, at the smallest of their views (Castro & Liskov 1999, §4.5.2).',
     'Take each replica’s highest view, sort these views in descending order, and use the one at index f.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Iterate over the whole range of sequence numbers.',
   hints: [
     'Only sequence number 3 is prepared. When can a replica execute it?',
-    'Each number between the checkpoint and the highest certificate gets a pre-prepare, with the null request if necessary (§4.4).',
+    'Each number between the checkpoint and the highest certificate gets a pre-prepare, with the null request if necessary (Castro & Liskov 1999, §4.4).',
     'Loop from the highest checkpoint plus one, and use null where there is no certificate.',
   ],
   source: 'Castro & Liskov 1999, §4.4',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Verify the pre-prepare and each prepare that you count.',
   hints: [
     'A faulty replica signs its VIEW-CHANGE properly. What does that prove about the prepares in it?',
-    'A certificate consists of a valid pre-prepare and 2f valid prepares (§4.4).',
+    'A certificate consists of a valid pre-prepare and 2f valid prepares (Castro & Liskov 1999, §4.4).',
     'Call ctx.verify on every nested message too.',
   ],
   source: 'Castro & Liskov 1999, §4.4',

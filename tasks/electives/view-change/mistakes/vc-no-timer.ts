@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Start the timer when 2f + 1 replicas have reached or passed your view.',
   hints: [
     'The primaries of views 0 and 1 are both silent. What makes your replica move to view 2?',
-    'With 2f + 1 VIEW-CHANGE messages, a replica starts its timer (§4.5.2).',
+    'With 2f + 1 VIEW-CHANGE messages, a replica starts its timer (Castro & Liskov 1999, §4.5.2).',
     'Count your own message and those for later views, and check again after each move.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'For each sequence number, take the certificate from the highest view.',
   hints: [
     'Request A was prepared in view 0, and request B in view 1, for the same sequence number. Which of them may have been committed?',
-    'The new primary takes the pre-prepare with the highest view number (§4.4).',
+    'The new primary takes the pre-prepare with the highest view number (Castro & Liskov 1999, §4.4).',
     'Compare the views of the certificates’ pre-prepares, also if the request is null. Order and frequency don’t matter.',
   ],
   source: 'Castro & Liskov 1999, §4.4',

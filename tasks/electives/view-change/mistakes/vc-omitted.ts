@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Report every certificate above the stable checkpoint.',
   hints: [
     'You are the only replica in the quorum with a certificate for number 5. Do the others know that you executed it?',
-    'A VIEW-CHANGE has a certificate for each request that prepared above the stable checkpoint (§4.4).',
+    'A VIEW-CHANGE has a certificate for each request that prepared above the stable checkpoint (Castro & Liskov 1999, §4.4).',
     'Send state.prepared as it is, without filtering by view or by lastExecuted.',
   ],
   source: 'Castro & Liskov 1999, §4.4',

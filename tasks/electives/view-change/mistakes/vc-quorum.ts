@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Before you enter a view, count distinct signers of VIEW-CHANGEs for exactly this view.',
   hints: [
     'The primary includes its own message three times, or three from an earlier view. What could they fail to report?',
-    'A NEW-VIEW needs valid VIEW-CHANGEs for the new view from 2f + 1 replicas (the set V in §4.4, §4.5.1).',
+    'A NEW-VIEW needs valid VIEW-CHANGEs for the new view from 2f + 1 replicas (Castro & Liskov 1999, §4.4, §4.5.1).',
     'Check each message’s view, and count the signers in a set. Call isValidNewView before entering.',
   ],
   fixes: {

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'Also compare the message’s view with your own view and status.',
   hints: [
     'What have you promised by entering view 1, and what by sending a VIEW-CHANGE for view 2?',
-    'A replica accepts one pre-prepare per view and number, and none from a view that it has left (§4.2, §4.4).',
+    'A replica accepts one pre-prepare per view and number, and none from a view that it has left (Castro & Liskov 1999, §4.2, §4.4).',
     'Enter only a higher view, or your own view while the status is changing.',
   ],
   source: 'Castro & Liskov 1999, §4.2, §4.4',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Wait for f + 1 other replicas.',
   hints: [
     'What does the recovering replica itself know about the latest view?',
-    'A recovering replica waits for f + 1 responses from different replicas (§4.3, step 3).',
+    'A recovering replica waits for f + 1 responses from different replicas (VR Revisited §4.3, step 3).',
     'Require more than f stored responses, even if a primary has responded.',
   ],
   source: 'VR Revisited §4.3',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Store messages by their sender.',
   hints: [
     'The same message arrives twice. How many replicas have you heard from?',
-    'The messages must come from different replicas (§4.2, §4.3).',
+    'The messages must come from different replicas (VR Revisited §4.2, §4.3).',
     'Key each collection by message.replica.',
   ],
   source: 'VR Revisited §4.2, §4.3',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Compare lastNormalView first, and length only on a tie.',
   hints: [
     'A primary was cut off, and kept appending. How many of those operations are committed?',
-    'The new primary takes the log with the latest normal view, and only then looks at the length (§4.2, step 3).',
+    'The new primary takes the log with the latest normal view, and only then looks at the length (VR Revisited §4.2, step 3).',
     'Order the DoViewChanges by lastNormalView, not by view or length alone.',
   ],
   source: 'VR Revisited §4.2',

@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Ignore responses whose nonce is not yours.',
   hints: [
     'You crash twice, and a response to the first recovery arrives now. What is missing from it?',
-    'All counted responses must contain the nonce of the current request (§4.3, step 3).',
+    'All counted responses must contain the nonce of the current request (VR Revisited §4.3, step 3).',
     'Compare message.nonce with state.nonce before storing the response.',
   ],
   source: 'VR Revisited §4.3',

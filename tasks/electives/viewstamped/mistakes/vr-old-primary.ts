@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Use only a log that was sent in the highest view among the responses.',
   hints: [
     'S1 responded as primary of view 0, and S2 is in view 3, whose primary is S1 again. Is S1’s log good enough?',
-    'One response must come from the primary of the latest view that the responses mention (§4.3, step 3).',
+    'One response must come from the primary of the latest view that the responses mention (VR Revisited §4.3, step 3).',
     'Find the highest view, and check both the sender and the view of the response that you use.',
   ],
   source: 'VR Revisited §4.3',

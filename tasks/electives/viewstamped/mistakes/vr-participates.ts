@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   fix: 'In the handler that acted too early, check first whether this replica is still recovering.',
   hints: [
     'Your replica has just restarted, and its log is empty. What can it truthfully tell the others?',
-    'A recovering replica may have forgotten what it acknowledged, so no other replica may rely on it until it has recovered (§4.3).',
+    'A recovering replica may have forgotten what it acknowledged, so no other replica may rely on it until it has recovered (VR Revisited §4.3).',
     'Find the handler that acted in the failing example. Make it check the status first, and skip that action while the status is recovering.',
   ],
   fixes: {
