@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'Two servers are candidates in term 4, and one of them wins. How does the loser find out, and what does your code do then?',
     'A candidate steps down when it receives AppendEntries with a term at least as high as its own. An equal term is enough (Raft §5.2; Fig. 2, rules for candidates).',
-    'Set the role after comparing the terms, outside the branch for a higher term.',
+    'Become a follower on every AppendEntries whose term is at least currentTerm. So set the role after you have rejected a stale term, and outside the branch for a higher term.',
   ],
   source: 'Raft §5.2, Fig. 2 (rules for candidates)',
   step: 1,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'A server with commitIndex 3 has just won an election, and so far its followers have confirmed only entry 1. What does your function return?',
     'commitIndex never decreases (Raft Fig. 2, volatile state on all servers). The leader only looks for an index N > commitIndex (Fig. 2, last rule for leaders).',
-    'Compare the index that you have found with commitIndex before you return it, or return the larger of the two.',
+    'Return the index that you have found only if it is higher than commitIndex. Otherwise return commitIndex.',
   ],
   source: 'Raft Fig. 2',
   step: 2,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'Which requests are executed twice, and what is their seq?',
     'Each client numbers its requests, and each number is executed only once (Raft §8). A client may start at 0.',
-    'Look for conditions such as !seq, seq || …, or !session.seq. Compare with undefined in all of them.',
+    'Look for conditions such as !seq, seq || …, or !session.seq, which treat 0 as missing. Compare with undefined in all of them.',
   ],
   source: 'Raft §8, thesis §6.3',
   step: 3,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'Every server applies your entry like any other. What is different afterwards: a key, a result, a session?',
     'The leader’s first entry in a term is replicated and applied like any other, but must change nothing (Raft §8). Only real clients have sessions (§8, thesis §6.3).',
-    'The command’s op is noop. Leave out clientId and seq: together they open a session. You may add other fields.',
+    'Use the command { op: "noop" }. Leave out clientId and seq: together they open a session. You may add other fields.',
   ],
   source: 'Raft §8',
   step: 1,

@@ -16,8 +16,8 @@ export const mistake: Mistake = {
     'A client gives each command a sequence number. The state machine stores each client’s latest number and ' +
       'its result. For a duplicate, it returns the stored result without executing the command again (Raft §8, ' +
       'thesis §6.3).',
-    'Increment state.seq once per operation, and build the request before the retry loop. Task 7 uses only ' +
-      'clientId and seq to detect duplicates.',
+    'Increment state.seq once per operation, and build the request before the retry loop. Send the same clientId ' +
+      'and seq in every attempt: task 7 uses only those two fields to detect duplicates.',
   ],
   source: 'Raft §8; thesis §6.3',
   step: 5,

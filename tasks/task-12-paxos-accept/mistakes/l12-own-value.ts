@@ -26,7 +26,8 @@ export const mistake: Mistake = {
     'One promise reports the accepted value "a". Could "a" already be chosen? What happens if you propose "b"?',
     'A proposer must use the value with the highest ballot that its majority reports. It may use its own value ' +
       'only if no promise reports one (Paxos Made Simple §2.2, P2c, phase 2 (a)).',
-    'Go through the promises before you decide. If one has an acceptedN, take the value from the promises. Propose only what chooseValue returns.',
+    'In chooseValue, return the value with the highest acceptedN among the promises. Return the proposer’s own ' +
+      'value only if every acceptedN is null. Propose only what chooseValue returns.',
   ],
   fixes: {
     chooseValue:

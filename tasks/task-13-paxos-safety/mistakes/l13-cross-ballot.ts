@@ -27,7 +27,8 @@ export const mistake: Mistake = {
     'S1 votes (1, "v"), S2 votes (3, "v"), S3 votes (2, "w"). Ballot 4 gets promises from S1 and S3, and ' +
       'proposes "w". Was "v" ever chosen?',
     'A value is chosen only when a majority has accepted it under the same ballot (Paxos Made Simple §2.2).',
-    'Group the votes by a key that contains both the ballot and the value.',
+    'Group the votes by a key that contains both the ballot and the value. A value is chosen only if one group ' +
+      'has votes from a majority.',
   ],
   source: 'Paxos Made Simple §2.2, §2.3',
   step: 2,

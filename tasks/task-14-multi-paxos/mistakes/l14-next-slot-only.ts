@@ -31,7 +31,9 @@ export const mistake: Mistake = {
     'S1 crashed after some servers had accepted slots 4, 5 and 6. Which of these slots does the next phase 1 cover in your code? How will any server learn the values of the others?',
     'With one prepare, a new leader runs phase 1 for all slots that it doesn’t know to be chosen. Each ' +
       'acceptor reports its accepted values in all those slots (Paxos Made Simple §3).',
-    'Phase 1 must skip no slot that is still open. It covers fromSlot and every later slot, up to toSlot if there is one. A promise reports every vote in that range, and each of those votes matters.',
+    'Make phase 1 cover every open slot. Start the prepare at lastApplied + 1, and leave out toSlot. In a ' +
+      'promise, report every vote from fromSlot on, up to toSlot if there is one. Use every slot that a promise ' +
+      'reports, not only the first.',
   ],
   fixes: {
     startPrepare:

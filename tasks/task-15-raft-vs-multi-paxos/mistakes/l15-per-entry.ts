@@ -21,7 +21,8 @@ export const mistake: Mistake = {
     'A new leader has eight uncommitted entries in its log. How many messages does it need to replicate them ' +
       'to a follower? What if the follower already has them?',
     'AppendEntries carries any number of entries from nextIndex on, and a new leader starts right after its last entry (Raft §5.3, Fig. 2).',
-    'A message counts once, however many `entries` it has. change.entriesCarried adds up those entries.',
+    'Count each message once, however many `entries` it has. Add up those entries separately, in ' +
+      'change.entriesCarried.',
   ],
   source: 'Raft §5.3, Fig. 2',
   signals: [

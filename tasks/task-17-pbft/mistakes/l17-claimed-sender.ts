@@ -21,7 +21,7 @@ export const mistake: Mistake = {
   fix: 'Count a vote only if ctx.verify accepts it and `signer` equals `replica`. Alternatively, count verified votes by `signer`.',
   hints: [
     'S4 sends three prepares that name S2, S3 and S5. Each has a valid signature. Who signed them?',
-    'A replica accepts a message only if the replica i that it names has signed it: ⟨PREPARE, v, n, d, i⟩σi (Castro & Liskov 1999, §2, §4.2).',
+    'A replica accepts a message only if the replica that the message names has signed it (Castro & Liskov 1999, §2, §4.2).',
     'Before you count a message as a replica’s, check two things: ctx.verify(message) is true, and message.signer equals message.replica.',
   ],
   fixes: {

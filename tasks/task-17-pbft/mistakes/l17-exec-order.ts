@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   hints: [
     'Before your replica executes a request, how does it know that all lower sequence numbers are done? How does it know that the request is not a retry or a stale one?',
     'Each replica executes requests in the order of their sequence numbers, once all lower ones are executed. It discards a request whose timestamp is not above the one in its last reply to that client (Castro & Liskov 1999, §4.1, §4.2).',
-    'After each message, check lastExecuted + 1 in a loop. If it is committed, execute it unless its timestamp is stale. Then continue with the next sequence number.',
+    'After each message, check lastExecuted + 1 in a loop, until that number isn’t committed. Execute its request only if the timestamp is above the last one that you executed for that client. Advance lastExecuted even if you skip the request.',
   ],
   source: 'Castro & Liskov 1999, §4.1, §4.2',
   step: 4,

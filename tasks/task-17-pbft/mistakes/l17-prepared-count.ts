@@ -20,7 +20,7 @@ export const mistake: Mistake = {
   hints: [
     'Which replicas have voted for the request when your replica sends its commit? Is each counted only once, including the primary, and are they enough?',
     'A replica is prepared when it has the pre-prepare and matching prepares from enough different backups (Castro & Liskov 1999, §4.2). The pre-prepare is the primary’s only vote. Together, these replicas must be a quorum.',
-    'Ignore prepares from ctx.primaryOf(view), and count each signer once. Add 1 for the pre-prepare, and compare the sum with the size of a quorum that your current step asks for.',
+    'Ignore prepares from ctx.primaryOf(view), and count each other signer once. Add 1 for the pre-prepare. Send your commit only if that sum is a quorum, as your current step defines it.',
   ],
   source: 'Castro & Liskov 1999, §4.2',
   step: 3,

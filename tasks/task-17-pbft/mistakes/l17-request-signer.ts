@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Verify the signature, and compare the signer with the request’s client.',
   hints: [
     'C2 writes a request that names C1 as its client, and signs it with its own key. What does ctx.verify say about it?',
-    'A request counts only if the client c that it names has signed it: ⟨REQUEST, o, t, c⟩σc (Castro & Liskov 1999, §4.1).',
+    'A request counts only if the client that it names has signed it (Castro & Liskov 1999, §4.1).',
     'In onRequest, check two things first: ctx.verify(message) is true, and message.signer equals message.client.',
   ],
   source: 'Castro & Liskov 1999, §4.1',

@@ -17,7 +17,7 @@ export const mistake: Mistake = {
   hints: [
     'A correct replica has received nothing from S3. In which systems does it know that S3 is faulty? If S3 sends two replicas conflicting messages, in which systems can they prove it?',
     'With signatures and synchrony, a protocol can tolerate any number of faults (Dolev & Strong 1983; Lamport, Shostak & Pease 1982 has signed messages, too). With partial synchrony it takes 3f + 1, signatures or not (Dwork, Lynch & Stockmeyer 1988). Without signatures it takes 3f + 1 as well, even with synchrony (Pease, Shostak & Lamport 1980).',
-    'The bound fails in just one of the four combinations: the one with both signatures and bounded delays.',
+    'Check both assumptions. The 3f + 1 bound applies unless messages are signed and delays also have a known limit. So it holds in three of the four combinations.',
   ],
   source: 'Dwork, Lynch & Stockmeyer 1988; Dolev & Strong 1983',
   step: 4,

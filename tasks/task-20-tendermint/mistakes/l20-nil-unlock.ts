@@ -11,7 +11,7 @@ export const mistake: Mistake = {
   hints: [
     'What does your validator prevote when it is locked on A and B is proposed? If all locked validators do so, what do the others learn from it?',
     'Within a height, a lock changes only when the validator locks a value (Buchman, Kwon & Milosevic 2018, lines 37 to 39 of the paper’s Algorithm 1).',
-    'When a quorum prevotes nil, precommit nil and leave lockedValue and lockedRound unchanged (Algorithm 1, line 44). Keep them when that round ends, too. If you follow the older rule, which unlocks on nil, a locked validator must always prevote its locked value, never nil.',
+    'When a quorum prevotes nil, precommit nil and leave lockedValue and lockedRound unchanged (line 44 of the paper’s Algorithm 1). Keep them when that round ends, too. If you follow the older rule, which unlocks on nil, a locked validator must always prevote its locked value, never nil.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 28, 44',
   signals: [

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   fix: 'Vote on a proposal with validRound vr only if vr < round and you have a prevote quorum for its value in round vr. Until then, wait.',
   hints: [
     'The proposer of round 1 says that its value was valid in round 0. How can you tell that this is true? And what if the proof hasn’t arrived yet?',
-    'The paper’s line 28 asks for the proposal and for 2f + 1 prevotes for its id in round vr, with 0 ≤ vr < the current round (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
+    'A validator acts on a proposal with a validRound only once it has 2f + 1 prevotes for that value from that round. That round must be below the current one (Buchman, Kwon & Milosevic 2018, line 28 of the paper’s Algorithm 1).',
     'For validRound ≥ 0, count the stored prevotes of that round for the proposal’s id. Do nothing if they are not a quorum, or if validRound isn’t below the current round. Check again when more prevotes arrive.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, line 28',

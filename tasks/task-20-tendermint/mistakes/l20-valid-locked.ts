@@ -22,8 +22,8 @@ export const mistake: Mistake = {
   fix: 'Set validValue and validRound whenever more than two thirds have prevoted a proposal of this round, also in step precommit. Propose that value.',
   hints: [
     'You have precommitted nil, and now the last prevote for A arrives. It is too late for you to lock A. Who else may have locked it?',
-    'The paper’s line 36 applies in step precommit, too. Then only lines 42 and 43 take effect: they set the valid value, and line 16 proposes it (Buchman, Kwon & Milosevic 2018, Algorithm 1).',
-    'Make only the lock and the precommit depend on step prevote. Propose validValue with validRound, not lockedValue.',
+    'A prevote quorum for the round’s proposal makes it the valid value, even if the validator has already precommitted. A proposer proposes its valid value (Buchman, Kwon & Milosevic 2018, lines 16, 36, 42 and 43 of the paper’s Algorithm 1).',
+    'Set validValue and validRound whenever a quorum has prevoted this round’s proposal, also in step precommit. Only the lock and the precommit need step prevote. Propose validValue with validRound, not lockedValue.',
   ],
   source: 'Buchman, Kwon & Milosevic 2018, Algorithm 1, lines 16, 36 to 43',
   signals: [

@@ -7,7 +7,7 @@ export const mistake: Mistake = {
   why: 'On a single server, checking the deadline when a request arrives is the natural design.',
   fix: 'Change a lease only when you apply an entry, never because time has passed.',
   hints: [
-    'A follower applies these entries a minute later than the leader did. Does it get the same results?',
+    'A follower applies the same entries a minute later than the leader did. Does it get the same results?',
     'A replicated state machine must be deterministic (Raft §2).',
     'Don’t let the clock decide a result in applyEntry, and don’t free locks anywhere else. A lease expires only when an expire entry is applied.',
   ],

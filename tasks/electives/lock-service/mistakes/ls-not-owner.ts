@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'C1’s lease expires, and the lock is granted again. Then C1’s release arrives. Whose lease does it end?',
     'A token identifies one particular grant of a lock (Burrows 2006, §2.4).',
-    'For renew and release, return not-holder unless both client and token match the current lease.',
+    'For renew and release, return the error "not-holder" unless both client and token match the current lease.',
   ],
   source: 'Burrows 2006, §2.4',
   step: 1,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'The reply to an acquire is lost, and the client retries, perhaps at a new leader. What result does the retry get?',
     'A session stores the latest sequence number with its result, and filters duplicates (Raft thesis §6.3).',
-    'Check seq first, and reject a lower seq as stale. Store each client’s latest result in state.machine, including failures.',
+    'Store each client’s latest seq and result in state.machine, including failures. Check seq before you execute a client’s command. If it equals the stored seq, return the stored result. If it is lower, return the error "stale".',
   ],
   source: 'Raft thesis §6.3',
   step: 2,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A renew is in the log but not yet applied, and the leader proposes an expire. What happens next?',
     'A granted lease may be extended, but never cut short (Burrows 2006, §2.8).',
-    'Record the entry’s index on every acquire and renew, and compare it with since.',
+    'Store the entry’s index with the lease on every successful acquire and renew. Let an expire command end the lease only if its `since` equals that index.',
   ],
   source: 'Burrows 2006, §2.8',
   step: 1,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A lock is released and acquired again at once. Where does the new token come from?',
     'A lock’s generation number rises whenever it goes from free to held (Burrows 2006, §2.3, §2.4).',
-    'Keep a counter in state.machine that is never reset, or use the entry’s index.',
+    'Use the entry’s index as the token. Or keep a counter in state.machine that rises with every grant, and is not deleted with the lease.',
   ],
   source: 'Burrows 2006, §2.4',
   step: 1,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'Which servers does a removed server ask for votes? What happens when they see its higher term?',
     'While a leader is active, a server neither adopts a candidate’s term nor votes (Raft thesis §4.2.3).',
-    'Return false at a leader, and if less than the minimum election timeout has passed since heardAtMs.',
+    'In admitsVote, return false if this server is the leader. Also return false if less than the minimum election timeout has passed since state.heardAtMs.',
   ],
   source: 'Raft thesis §4.2.3',
   step: 2,

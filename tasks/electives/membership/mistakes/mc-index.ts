@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'Which entry is state.log[0] after a snapshot through entry 6?',
     'Log indices start at 1, and compaction doesn’t change them (Raft thesis §5.1).',
-    'The entry at array position i has the index lastDiscardedIndex + i + 1.',
+    'Return the configuration’s log index, not its position in state.log. The entry at position i has the index lastDiscardedIndex + i + 1.',
   ],
   source: 'Raft thesis §5.1',
   step: 1,

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'MC-MOVING-TARGET',
-  title: 'the new server must match the leader’s current last index',
+  title: 'the target of a catch-up round moves whenever the leader’s log grows',
   symptom: 'While clients keep writing, the new server is always slightly behind, and is never added.',
   why: '“Caught up” sounds like “has the same log”.',
   fix: 'Set each round’s target index when the round begins, and keep it for the whole round.',

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'The new server is switched off, or is always slow. When does the administrator get a reply?',
     'The leader aborts the change if the server is unavailable or too slow (Raft thesis §4.2.1).',
-    'Record when matchIndex last grew, and count the rounds. Reply timeout when either limit is exceeded.',
+    'Record when the new server’s matchIndex last grew, and count the rounds. If it has not grown for too long, or the last allowed round was too slow, reply with the error "timeout" and end the change. The lesson gives both limits.',
   ],
   source: 'Raft thesis §4.2.1',
   step: 5,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'What is commitIndex just after a restart, and which configuration would you use then?',
     'A server uses the latest configuration in its log, whether or not it is committed (Raft thesis §4.1).',
-    'Search backwards from the end of the log. Neither commitIndex nor lastApplied matters here.',
+    'In currentConfiguration, search backwards from the end of the log, and return the first configuration that you find. Neither commitIndex nor lastApplied matters here.',
   ],
   source: 'Raft thesis §4.1',
   step: 1,

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'The members are S2 and S3. S1 leads, and S1 and S2 have an entry. How many members have it?',
     'Neither a server that is catching up nor a leader outside its configuration counts (Raft thesis §4.2.1, §4.2.2).',
-    'Filter the given servers by membership before counting, with no exception for ctx.id.',
+    'In isQuorum, count only those of the given servers that are in state.configuration.servers. Make no exception for ctx.id.',
   ],
   source: 'Raft thesis §4.2.1, §4.2.2',
   step: 2,

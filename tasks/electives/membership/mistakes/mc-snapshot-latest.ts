@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'The snapshot ends at entry 5, and entry 6 is a configuration. What should remain if entry 6 is overwritten?',
     'A snapshot stores the configuration as of its last included entry (Raft thesis §5.1).',
-    'Search backwards from lastApplied, not from the end of the log.',
+    'In snapshotConfiguration, search backwards from lastApplied, not from the end of the log.',
   ],
   source: 'Raft thesis §5.1',
   step: 1,

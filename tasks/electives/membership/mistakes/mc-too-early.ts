@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'In a cluster of three, S3 is down, and you add an empty S4. Which servers must store the next entry before it is committed?',
     'A new server is added once it finishes a round within an election timeout (Raft thesis §4.2.1).',
-    'Record the last index and the time when a round begins. Append only if matchIndex reaches that index in time.',
+    'When a round begins, record your last index and the time. Append the new configuration only if the new server’s matchIndex reaches that index in less than raftTiming.electionTimeoutMsMax. If it takes longer, begin another round.',
   ],
   source: 'Raft thesis §4.2.1',
   step: 5,

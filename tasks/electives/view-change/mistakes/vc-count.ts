@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'The primary has signed the pre-prepare and one prepare. How many replicas support the request?',
     'The 2f prepares must be signed by different backups (Castro & Liskov 1999, §4.4).',
-    'Collect the signers in a set, remove that view’s primary, and require 2f.',
+    'For each certificate, collect the signers of its matching prepares in a set. Leave out the primary of the certificate’s view, and require at least 2f signers.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 2,

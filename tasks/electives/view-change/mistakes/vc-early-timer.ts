@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'Only you suspect the primary. In which view are you a minute later?',
     'A replica waits for 2f + 1 VIEW-CHANGE messages before it starts its timer (Castro & Liskov 1999, §4.5.2).',
-    'Call ctx.stopTimer on every move, and ctx.startTimer only after counting 2f + 1 different replicas.',
+    'Call ctx.stopTimer whenever you move to a later view. Call ctx.startTimer only when 2f + 1 different replicas have sent a VIEW-CHANGE for that view or a later one.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 5,

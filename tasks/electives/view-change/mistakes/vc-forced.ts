@@ -8,8 +8,8 @@ export const mistake: Mistake = {
   fix: 'Move only to a view that f + 1 different replicas have reached.',
   hints: [
     'A faulty replica asks for view 900. Which evidence would show that a correct replica got that far?',
-    'A replica joins f + 1 others, at the smallest of their views (Castro & Liskov 1999, §4.5.2).',
-    'Take each replica’s highest view, sort these views in descending order, and use the one at index f.',
+    'A replica joins a view change once f + 1 others have asked for views above its own. It moves to the smallest of those views (Castro & Liskov 1999, §4.5.2).',
+    'Take each replica’s highest view, and sort these views in descending order. Move to the one at index f, if it exists and is above your own view. Then f + 1 different replicas have reached it.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 4,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'The primaries of views 0 and 1 are both silent. What makes your replica move to view 2?',
     'With 2f + 1 VIEW-CHANGE messages, a replica starts its timer (Castro & Liskov 1999, §4.5.2).',
-    'Count your own message and those for later views, and check again after each move.',
+    'While you are changing views, call ctx.startTimer once 2f + 1 replicas have sent a VIEW-CHANGE for your view or a later one. Count your own message too, and check again after each move.',
   ],
   source: 'Castro & Liskov 1999, §4.5.2',
   step: 5,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'Request A was prepared in view 0, and request B in view 1, for the same sequence number. Which of them may have been committed?',
     'The new primary takes the pre-prepare with the highest view number (Castro & Liskov 1999, §4.4).',
-    'Compare the views of the certificates’ pre-prepares, also if the request is null. Order and frequency don’t matter.',
+    'For each sequence number, take the certificate whose pre-prepare has the highest view, even if its request is null. It doesn’t matter which certificate comes first, or how often it is reported.',
   ],
   source: 'Castro & Liskov 1999, §4.4',
   step: 3,

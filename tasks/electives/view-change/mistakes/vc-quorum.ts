@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'The primary includes its own message three times, or three from an earlier view. What could they fail to report?',
     'A NEW-VIEW needs valid VIEW-CHANGEs for the new view from 2f + 1 replicas (Castro & Liskov 1999, §4.4, §4.5.1).',
-    'Check each message’s view, and count the signers in a set. Call isValidNewView before entering.',
+    'Enter a view only if isValidNewView accepts its NEW-VIEW. There, require valid VIEW-CHANGEs for exactly that view from 2f + 1 different replicas. Count their signers in a set.',
   ],
   fixes: {
     isValidNewView:

@@ -10,7 +10,7 @@ export const mistake: Mistake = {
   hints: [
     'What have you promised by entering view 1, and what by sending a VIEW-CHANGE for view 2?',
     'A replica accepts one pre-prepare per view and number, and none from a view that it has left (Castro & Liskov 1999, §4.2, §4.4).',
-    'Enter only a higher view, or your own view while the status is changing.',
+    'In onNewView, enter the message’s view only if it is higher than yours, or if it equals yours and your status is "changing". Ignore every other NEW-VIEW.',
   ],
   source: 'Castro & Liskov 1999, §4.2, §4.4',
   step: 6,

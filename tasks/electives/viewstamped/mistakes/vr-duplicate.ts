@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'The same message arrives twice. How many replicas have you heard from?',
     'The messages must come from different replicas (VR Revisited §4.2, §4.3).',
-    'Key each collection by message.replica.',
+    'Store the messages that you collect in a Map or Set, by message.replica. Then count the senders, not the messages.',
   ],
   source: 'VR Revisited §4.2, §4.3',
   step: 1,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'A primary was cut off, and kept appending. How many of those operations are committed?',
     'The new primary takes the log with the latest normal view, and only then looks at the length (VR Revisited §4.2, step 3).',
-    'Order the DoViewChanges by lastNormalView, not by view or length alone.',
+    'Choose the log with the highest lastNormalView. Only if several logs have that view, choose the longest of them.',
   ],
   source: 'VR Revisited §4.2',
   step: 2,

@@ -9,7 +9,7 @@ export const mistake: Mistake = {
   hints: [
     'You crash twice, and a response to the first recovery arrives now. What is missing from it?',
     'All counted responses must contain the nonce of the current request (VR Revisited §4.3, step 3).',
-    'Compare message.nonce with state.nonce before storing the response.',
+    'In onRecoveryResponse, ignore the message unless message.nonce equals state.nonce. Check that before you store it.',
   ],
   source: 'VR Revisited §4.3',
   step: 4,

@@ -2,7 +2,7 @@ import type { Mistake } from '#mistake';
 
 export const mistake: Mistake = {
   id: 'VR-RESTARTED-PEER',
-  title: 'a restarted replica’s message still counts',
+  title: 'a message that a replica sent before its restart still counts',
   symptom:
     'The restarted replica recovers into the old view and helps to commit operations there. Meanwhile, its old DoViewChange helps to start a new view without those operations.',
   why: 'In protocols that use a disk, a promise survives a restart. In VR it does not.',

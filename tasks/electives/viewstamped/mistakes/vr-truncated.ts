@@ -8,7 +8,7 @@ export const mistake: Mistake = {
   fix: 'Keep and report the whole log until you enter a view.',
   hints: [
     'You acknowledged operation 3, and your commit number is 2. Can operation 3 be committed?',
-    'A committed operation survives because f + 1 replicas keep it. Truncating as in §5.2 breaks that.',
+    'A committed operation survives because f + 1 replicas keep it. So a replica must keep its log until it has a new one. The truncation that VR Revisited §5.2 describes breaks this rule.',
     'Keep your whole log until you enter a view, including the operations above your commit number. Put all of it into the DoViewChange.',
   ],
   fixes: {
