@@ -641,6 +641,10 @@ export const mutants = [
   },
   {
     mistake: 'L11-FIXED-WAIT',
+    edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '1000' }],
+  },
+  {
+    mistake: 'L11-FIXED-WAIT',
     edits: [
       {
         find: 'state.lastBallot = reply.promised; scheduleRetry(ctx);',
@@ -826,11 +830,6 @@ export const mutants = [
     about: 'sends every prepare to the same bare majority',
     step: 5,
     edits: [{ find: 'of ctx.peers)', replace: 'of ctx.peers.slice(0, (ctx.peers.length >> 1) + 1))' }],
-  },
-  {
-    mistake: 'L11-FIXED-WAIT',
-    step: 7,
-    edits: [{ find: 'RETRY_MIN_MS + Math.floor(ctx.random() * RETRY_JITTER_MS)', replace: '1000' }],
   },
   {
     about: 'gives up after a nack that is more than 100 rounds ahead',
