@@ -69,7 +69,7 @@ const testParts: OptionalParts<TestResult> = {
 };
 
 const failureParts: OptionalParts<Failure> = {
-  rule: v.object({ id: text, name: text, source: text }),
+  rule: v.object({ id: text, name: text, statement: v.optional(text), source: text }),
   seed: number,
   playable: playableRun,
   cause,

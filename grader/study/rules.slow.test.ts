@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import glob from 'fast-glob';
 import { expect, test } from 'vitest';
+import { citeRule } from '../report/views/rule-text.ts';
 import { readGlossary, withRules } from './glossary.ts';
 import { allRules } from './rules.ts';
 import { searchGlossary } from './search-glossary.ts';
@@ -28,9 +29,9 @@ test('every rule and finding in the sources is in the list', () => {
   expect(ids.filter((id) => !knownIds.has(id))).toEqual([]);
 });
 
-test('the glossary explains every rule, and finds it by its id and by its name', () => {
+test('the glossary explains every rule, and finds it by its id, its name and its citation', () => {
   const missing = rules.flatMap((rule) =>
-    [rule.id, rule.name].filter((query) => {
+    [rule.id, rule.name, rule.statement ?? rule.name, citeRule(rule)].filter((query) => {
       const found = searchGlossary(query, concepts);
       return typeof found === 'string' || !found.some((concept) => concept.rules.includes(rule));
     }),

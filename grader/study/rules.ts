@@ -1,5 +1,5 @@
 import { oneValueLearned } from '../harness/checkers/byzantine/one-value-learned.ts';
-import type { Rule } from '../harness/trace/checker.ts';
+import { citedRule, type Rule } from '../harness/trace/checker.ts';
 import { comparisonRules } from '../protocols/comparison/rules.ts';
 import { faultsRules } from '../protocols/byzantine-faults/rules.ts';
 import { protocols } from '../protocols/index.ts';
@@ -58,5 +58,5 @@ export function allRules(): readonly Rule[] {
     oneValueLearned,
     ...findings,
   ];
-  return [...new Map(rules.map(({ id, name, source }) => [`${id} ${name} ${source}`, { id, name, source }])).values()];
+  return [...new Map(rules.map(citedRule).map((rule) => [JSON.stringify(rule), rule])).values()];
 }

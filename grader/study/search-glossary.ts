@@ -59,8 +59,9 @@ function withAllWords(query: string, names: readonly string[]): readonly string[
 }
 
 /** The forms in which a learner may copy a rule from a report. */
-function citationsOf({ id, name, source }: Rule): readonly string[] {
-  return [id, name, `${name} ${id}`, `${name} ${id} ${source}`, `${name} ${source}`];
+function citationsOf({ id, name, statement, source }: Rule): readonly string[] {
+  const texts = statement === undefined ? [name] : [name, statement, `${name} ${statement}`];
+  return [id, ...texts.flatMap((text) => [text, `${text} ${id}`, `${text} ${id} ${source}`, `${text} ${source}`])];
 }
 
 /** Drops a plural s, and treats `-isation` and `-isable` like `-ization` and `-izable`. */

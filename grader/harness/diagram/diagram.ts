@@ -179,7 +179,7 @@ export interface FaultyCall {
 export interface DiagramEnding {
   /** The failure message. */
   readonly summary: string;
-  /** The rule's name, and its paper and section. */
+  /** The rule's sentence, and its paper and section. */
   readonly rule?: string;
   readonly got?: string;
   readonly expected?: string;

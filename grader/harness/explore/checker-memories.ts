@@ -1,6 +1,6 @@
 import { defined, InvariantError } from '../kernel/invariant.ts';
 import { canonicalText } from '../kernel/plain.ts';
-import { Broken, ignoresEventKind, type Checker, type Rule, type Violation } from '../trace/checker.ts';
+import { Broken, citedRule, ignoresEventKind, type Checker, type Rule, type Violation } from '../trace/checker.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { TransitionId } from './ids.ts';
 import { Interner } from './interner.ts';
@@ -113,10 +113,8 @@ class MemoizedChecker {
       if (ignoresEventKind(this.#checker, event.kind)) continue;
       const next = this.#step(memory, event);
       if (next === undefined) return { at, broken: undefined };
-      if (next.memory instanceof Broken) {
-        const { id, name, source } = this.#checker;
-        return { at, broken: { rule: { id, name, source }, violation: next.memory } };
-      }
+      if (next.memory instanceof Broken)
+        return { at, broken: { rule: citedRule(this.#checker), violation: next.memory } };
       memory = next.memory;
     }
     // Most transitions leave the memory unchanged, and serializing it is the dominant cost.

@@ -22,6 +22,16 @@ test('each checker has its own state', () => {
   });
 });
 
+test('a violation cites the statement of its rule', () => {
+  const set = new CheckerSet([{ ...breaksAt('A', 1), statement: 'Nothing happens' }] as Checker[]);
+  expect(set.step(note('1'))?.rule).toEqual({
+    id: 'A',
+    name: 'Rule A',
+    statement: 'Nothing happens',
+    source: 'nowhere',
+  });
+});
+
 test('reports the first listed checker when several fail at one event', () => {
   const set = new CheckerSet([breaksAt('A', 1), breaksAt('B', 1)] as Checker[]);
   expect(set.step(note('1'))?.rule.id).toBe('A');

@@ -80,12 +80,19 @@ export function ignoresEventKind({ hears }: Checker, kind: TraceEvent['kind']): 
 export interface Rule {
   /** Short name used throughout the workbook, such as `LC`. */
   readonly id: string;
-  /** The paper's name for it, such as `Leader Completeness`. */
+  /** The rule as a sentence without a full stop, or the paper's term for it, such as `Leader Completeness`. */
   readonly name: string;
+  /** The sentence, if `name` is a term. Either must be true at each step that cites it, and give no later step away. */
+  readonly statement?: string;
   /** Paper and section, such as `Raft §5.4.3, Fig. 3`. */
   readonly source: string;
   /** The state or result fields that distinguish this rule from others in its suite; `disk` stands for persistence. */
   readonly about?: readonly string[];
+}
+
+/** Returns only the fields that a report cites. */
+export function citedRule({ id, name, statement, source }: Rule): Rule {
+  return { id, name, ...(statement !== undefined && { statement }), source };
 }
 
 interface RunningChecker {
@@ -116,10 +123,7 @@ export class CheckerSet {
     for (const subscriber of this.#subscribersOf(event.kind)) {
       const { checker } = subscriber;
       const memory = checker.step(subscriber.memory, event);
-      if (memory instanceof Broken) {
-        const { id, name, source } = checker;
-        return { rule: { id, name, source }, violation: memory, checker };
-      }
+      if (memory instanceof Broken) return { rule: citedRule(checker), violation: memory, checker };
       subscriber.memory = memory;
     }
     return undefined;

@@ -1,5 +1,5 @@
 import type { Milliseconds, NodeId } from '../node/node.ts';
-import type { Broken, Checker, Rule } from './checker.ts';
+import { citedRule, type Broken, type Checker, type Rule } from './checker.ts';
 import type { TraceEvent } from './events.ts';
 import type {
   ApplyEffect,
@@ -66,7 +66,7 @@ export interface CheckerDefinition<Types extends ProtocolTypes, Memory> extends 
 export function defineChecker<Types extends ProtocolTypes, Memory>(
   definition: CheckerDefinition<Types, Memory>,
 ): Checker<Memory> {
-  const { id, name, source, about, initial, onBegin, onStep, onWritten, onCrash, onRestart } = definition;
+  const { about, initial, onBegin, onStep, onWritten, onCrash, onRestart } = definition;
   const { onSend, onReply, onClientReply, onPersist, onApply, onDecide, allowsStateMerging = !onStep } = definition;
   const handlers = [
     ['begin', onBegin],
@@ -116,9 +116,7 @@ export function defineChecker<Types extends ProtocolTypes, Memory>(
   }
 
   return {
-    id,
-    name,
-    source,
+    ...citedRule(definition),
     ...(about && { about }),
     ...(allowsStateMerging && { ofEffects: true }),
     hears: handlers.flatMap(([kind, handler]) => (handler ? [kind] : [])),

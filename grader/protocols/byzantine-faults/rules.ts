@@ -15,7 +15,7 @@ export const faultsRules = {
   // Equivocation. A "place" is a protocol position for which a correct node signs only one value.
   twoWords: {
     id: 'TWO-WORDS',
-    name: 'Only two conflicting signed values prove that a node is Byzantine',
+    name: 'A node is proven Byzantine only if it has signed two conflicting values',
     source: 'Lamport, Shostak & Pease 1982, §2',
   },
   amnesia: {

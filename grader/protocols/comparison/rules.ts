@@ -15,7 +15,7 @@ export const comparisonRules = {
   },
   steady: {
     id: 'STEADY-COST',
-    name: 'The cost of an entry under a stable leader',
+    name: 'The cost of an entry is measured while the leader stays the same',
     source: 'Raft §5.3; Paxos Made Simple §3',
   },
   change: {

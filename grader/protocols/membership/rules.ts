@@ -38,7 +38,13 @@ export const membershipRules = {
     name: 'Vote requests are ignored while a leader is active, and only then',
     source: 'Raft thesis §4.1, §4.2.3',
   },
-  progress: { id: 'LIVE', name: 'Progress', source: 'Raft thesis §4.2.4' },
+  progress: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement:
+      'While a majority of the members can communicate, they elect a leader and complete commands and membership changes',
+    source: 'Raft thesis §4.2.4',
+  },
 } as const satisfies Record<string, Rule>;
 
 /** The checkers that every correct solution satisfies, causes before their consequences. */

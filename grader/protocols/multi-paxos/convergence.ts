@@ -19,7 +19,12 @@ interface LastSlots {
  * only up to the last slot that it has prepared, because it may delay phase 1 for a batch until a command needs it.
  */
 export const multiPaxosConvergence: Convergence<Readonly<ReplicaState>> = {
-  rule: { id: 'CONVERGE', name: 'An idle cluster converges', source: 'Paxos Made Simple §2.3, §3' },
+  rule: {
+    id: 'CONVERGE',
+    name: 'Convergence',
+    statement: 'Once the faults end, every server catches up, even if no new command arrives',
+    source: 'Paxos Made Simple §2.3, §3',
+  },
   describeLag: (node, leader, states, events) => {
     const { lastApplied, chosen, ballot } = states.get(node) as ReplicaState;
     const next = lastApplied + 1;

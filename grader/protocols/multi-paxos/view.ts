@@ -66,6 +66,11 @@ export const multiPaxosView = defineView<MultiPaxosTypes, ClientCommand>({
   lastRequest: { command: { op: 'put', key: 'last', value: 'done', clientId: 'last', seq: 1 } } satisfies ClientCommand,
   explainLack: explainLag,
   whereIs: describeRequestProgress,
-  liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4, §3' },
+  liveness: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement: 'While a majority of the servers can communicate, they elect a leader and execute new commands',
+    source: 'Paxos Made Simple §2.4, §3',
+  },
   convergence: multiPaxosConvergence,
 });

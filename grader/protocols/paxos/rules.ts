@@ -74,7 +74,7 @@ export const paxosRules = {
   // Task 13: the proof.
   proof: {
     id: 'PROOF',
-    name: 'A history is safe if and only if it breaks none of the rules',
+    name: 'A checker reports a violation exactly when the history breaks a rule of Paxos',
     source: 'Paxos Made Simple §2.2 (P1a, P2c)',
   },
   overlap: {

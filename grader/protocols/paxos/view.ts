@@ -25,5 +25,11 @@ export const paxosView = defineView<PaxosTypes, unknown, Partial<ProposeReply> |
   whereIs: (_request: unknown, _servers: unknown, events: readonly TraceEvent[]): string | undefined =>
     describeBallots(events),
   describeStorm: describeBallots,
-  liveness: { id: 'LIVE', name: 'Progress', source: 'Paxos Made Simple §2.4' },
+  liveness: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement:
+      'A proposer that can reach a majority of the acceptors, and has no rival, eventually learns a chosen value',
+    source: 'Paxos Made Simple §2.4',
+  },
 });

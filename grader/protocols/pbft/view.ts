@@ -74,5 +74,11 @@ export const pbftView = {
   doublesClients: true,
   explainLack: (): string => '',
   whereIs: describeProgress,
-  liveness: { id: 'LIVE', name: 'Progress', source: 'Castro & Liskov 1999, §3' },
+  liveness: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement:
+      'With a correct primary and at most f faulty replicas, every request is eventually executed and answered',
+    source: 'Castro & Liskov 1999, §3',
+  },
 };

@@ -9,7 +9,8 @@ import { lastIndexOf, termOf, type RaftStateCopy } from './accessors.ts';
 export const raftConvergence: Convergence<RaftStateCopy> = {
   rule: {
     id: 'CONVERGE',
-    name: 'An idle cluster converges',
+    name: 'Convergence',
+    statement: 'Once the faults end, every server catches up, even if no new command arrives',
     source: 'Raft §5.3, §5.5, Fig. 2',
   },
   describeLag: (node, leader, states) => {

@@ -9,6 +9,15 @@ export const raftRules = {
   commitment: {
     id: 'COMMIT',
     name: 'Commitment',
+    statement: 'A leader commits an entry only after a majority of the servers has stored it',
+    source: 'Raft §5.3, §5.4.2, Fig. 2 (leaders)',
+  },
+  /** Completes `commitment`, and answers task 3's question. */
+  commitmentInOwnTerm: {
+    id: 'COMMIT',
+    name: 'Commitment',
+    statement:
+      'A leader commits the latest entry of its own term that a majority has stored, and with it all earlier entries',
     source: 'Raft §5.3, §5.4.2, Fig. 2 (leaders)',
   },
   progress: raftView.liveness,
@@ -16,7 +25,7 @@ export const raftRules = {
   // Task 1: replication at the leader.
   leaderStart: {
     id: 'LEADER-START',
-    name: 'nextIndex and matchIndex at the start of a term',
+    name: 'A new leader starts each nextIndex right after its last entry, and each matchIndex at 0',
     source: 'Raft Fig. 2 (volatile state on leaders)',
     about: ['nextIndex', 'matchIndex'],
   },
@@ -35,12 +44,15 @@ export const raftRules = {
   replication: {
     id: 'REPLICATION',
     name: 'Log replication',
+    statement:
+      'A leader sends each follower the entries that it lacks, and learns from the replies how far their logs match',
     source: 'Raft §5.3, Fig. 2 (rules for leaders)',
     about: ['nextIndex', 'matchIndex'],
   },
   terms: {
     id: 'TERMS',
     name: 'Terms as a logical clock',
+    statement: 'A server adopts any higher term that it sees, and does not act on a message from an earlier term',
     source: 'Raft §5.1, Fig. 2 (rules for all servers)',
     about: ['currentTerm', 'term'],
   },
@@ -48,7 +60,7 @@ export const raftRules = {
   // Task 2: replication at the follower, in the order of Fig. 2's receiver steps.
   receiver: {
     id: 'AE-RECEIVER',
-    name: 'How a server handles AppendEntries',
+    name: 'A server checks the term and the previous entry of an AppendEntries, then stores its entries and updates commitIndex',
     source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, receiver 1 to 5)',
   },
   currentLeader: {
@@ -60,18 +72,26 @@ export const raftRules = {
   consistencyCheck: {
     id: 'AE-2',
     name: 'Consistency check',
+    statement: 'A follower accepts an AppendEntries only if its log matches the leader’s at prevLogIndex',
     source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, receiver 2)',
     about: ['success'],
   },
+  /** The part of `conflicts` that doesn't answer the lesson's question. */
+  storing: {
+    id: 'AE-3-4',
+    name: 'A follower stores the entries of an accepted AppendEntries right after prevLogIndex',
+    source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, receiver 3 and 4)',
+    about: ['log'],
+  },
   conflicts: {
     id: 'AE-3-4',
-    name: 'Only conflicting entries are deleted, and missing ones appended',
+    name: 'A follower deletes entries only from the first conflict on, and appends those that it lacks',
     source: 'Raft §5.3, Fig. 2 (AppendEntries RPC, receiver 3 and 4)',
     about: ['log'],
   },
   followerCommit: {
     id: 'AE-5',
-    name: "A follower's commitIndex",
+    name: 'A follower raises its commitIndex to leaderCommit, but not past the last entry that the request covers',
     source: 'Raft Fig. 2 (AppendEntries RPC, receiver 5)',
     about: ['commitIndex'],
   },
@@ -85,17 +105,24 @@ export const raftRules = {
   // Task 4: the state machine.
   operations: {
     id: 'OPERATIONS',
-    name: 'The operations of the state machine',
+    name: 'The state machine gives each command its specified effect and result',
     source: 'Raft §2, Fig. 1',
   },
   determinism: {
     id: 'DETERMINISM',
-    name: 'The state machine is deterministic',
+    name: 'Determinism',
+    statement: 'The same commands in the same order give the same state and results on every server',
     source: 'Raft §2; Schneider 1990 §2',
+  },
+  /** Also holds for the simple version, which applies entries before they are committed. */
+  applyingInOrder: {
+    id: 'APPLYING',
+    name: 'A server applies entries in log order, each once',
+    source: 'Raft §5.3, Fig. 2 (rules for all servers)',
   },
   applying: {
     id: 'APPLYING',
-    name: 'Every committed entry is applied, in log order',
+    name: 'A server applies exactly the committed entries, in log order',
     source: 'Raft §5.3, Fig. 2 (rules for all servers)',
   },
   apart: {
@@ -112,7 +139,7 @@ export const raftRules = {
   // Task 5: elections.
   elections: {
     id: 'ELECTIONS',
-    name: 'How a server votes and starts an election',
+    name: 'A candidate asks for votes in a new term, and each server votes for at most one candidate in that term',
     source: 'Raft §5.2, §5.4.1, Fig. 2 (RequestVote RPC; rules for candidates)',
   },
   upToDate: {
@@ -123,7 +150,7 @@ export const raftRules = {
   },
   oneVote: {
     id: 'VOTE',
-    name: 'One vote per server and term',
+    name: 'A server votes for at most one candidate in each term',
     source: 'Raft §5.2, Fig. 2 (RequestVote RPC, receiver 2)',
     about: ['votedFor', 'voteGranted'],
   },
@@ -135,7 +162,7 @@ export const raftRules = {
   },
   electionTimer: {
     id: 'TIMER',
-    name: 'When a server resets its election timer',
+    name: 'A follower restarts its election timer when it grants a vote, but not when it refuses one',
     source: 'Raft §5.2, Fig. 2 (rules for followers)',
   },
 
@@ -164,7 +191,7 @@ export const raftRules = {
   // Task 7: the apply channel and client sessions.
   offPath: {
     id: 'OFF-PATH',
-    name: 'Consensus does not wait for the state machine',
+    name: 'A server keeps handling messages while its state machine is busy',
     source: 'Raft §2, §5.2, §5.3',
   },
   sessions: {
@@ -176,7 +203,7 @@ export const raftRules = {
   // Task 8: a new leader's first entry.
   firstEntry: {
     id: 'FIRST-ENTRY',
-    name: "A new leader's first entry",
+    name: 'A new leader appends a no-op entry of its own term',
     source: 'Raft §5.4.2, §8',
   },
   /** The part of `readAfterCommit` that doesn't answer the lesson's question. */
@@ -220,6 +247,12 @@ export const raftRules = {
   installSnapshot: {
     id: 'INSTALL',
     name: 'InstallSnapshot',
+    statement: 'A leader’s snapshot brings a follower that is behind up to the snapshot’s last entry',
+    source: 'Raft §7, Fig. 13 (receiver implementation)',
+  },
+  lateSnapshot: {
+    id: 'INSTALL',
+    name: 'A follower that receives a snapshot keeps any newer state, and any later entries that don’t conflict with it',
     source: 'Raft §7, Fig. 13 (receiver implementation)',
   },
 
@@ -251,7 +284,8 @@ export const raftRules = {
   },
   specification: {
     id: 'SPECIFICATION',
-    name: 'The sequential specification of a register',
+    name: 'Sequential specification',
+    statement: 'Operations on a key run one at a time, and each sees the value that the earlier ones left',
     source: 'Herlihy & Wing 1990, §2',
   },
 } as const satisfies Record<string, Rule>;

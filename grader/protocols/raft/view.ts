@@ -115,6 +115,7 @@ export const raftView = defineView<RaftTypes, ClientCommand, KvOutcome>({
   liveness: {
     id: 'LIVE',
     name: 'Progress',
+    statement: 'While a majority of the servers can communicate, they elect a leader and commit new commands',
     source: 'Raft §5.3, §5.5',
   },
   convergence: raftConvergence,

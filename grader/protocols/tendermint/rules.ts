@@ -5,6 +5,17 @@ const paper = 'Buchman, Kwon & Milosevic 2018';
 
 /** The Tendermint rules that failure reports cite in task 20. */
 export const tendermintRules = {
+  /** The parts of `proposing` and `prevoting` that hold before the lesson adds locks and validValue. */
+  proposingInTurn: {
+    id: 'PROPOSING',
+    name: 'Only the round’s proposer proposes a value, once, when it starts that round',
+    source: `${paper}, Algorithm 1, lines 11 to 21`,
+  },
+  prevotingOnce: {
+    id: 'PREVOTING',
+    name: 'A validator prevotes once in each round, and only for nil or for a valid value from that round’s proposer',
+    source: `${paper}, Algorithm 1, line 22`,
+  },
   proposing: {
     id: 'PROPOSING',
     name: 'The round’s proposer proposes its validValue, or a new value if it has none',
@@ -67,7 +78,7 @@ export const tendermintRules = {
   },
   keeping: {
     id: 'STABLE',
-    name: 'A validator persists its lock and each message that it signs before sending the message',
+    name: 'A validator persists its state and each message that it signs before sending the message',
     source: 'CometBFT specification, crash recovery; Buchman, Kwon & Milosevic 2018, §2.1',
   },
   resuming: {

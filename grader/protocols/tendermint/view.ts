@@ -22,5 +22,10 @@ export const tendermintView = defineView<TendermintTypes>({
     return `${node} never decides height ${height}`;
   },
   progressGoal: 'every correct validator decides the last height',
-  liveness: { id: 'LIVE', name: 'Progress', source: 'Buchman, Kwon & Milosevic 2018, §2.2 (termination), Lemma 7' },
+  liveness: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement: 'Once messages arrive in time, every correct validator eventually decides a value',
+    source: 'Buchman, Kwon & Milosevic 2018, §2.2 (termination), Lemma 7',
+  },
 });

@@ -35,7 +35,12 @@ export const viewChangeRules = {
     name: 'A committed request keeps its sequence number in later views',
     source: `${PAPER}, §4.5.1`,
   },
-  progress: { id: 'LIVE', name: 'Progress', source: `${PAPER}, §4.5.2` },
+  progress: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement: 'The correct replicas replace a faulty primary, and eventually execute every request',
+    source: `${PAPER}, §4.5.2`,
+  },
 } as const satisfies Record<string, Rule>;
 
 /** The checkers that every correct solution satisfies, causes before their consequences. */

@@ -21,6 +21,12 @@ export const vrRules = {
     name: 'Recovery needs f + 1 fresh responses, including the latest primary’s',
     source: 'VR Revisited §4.3',
   },
+  /** The part of `abstention` that doesn't answer the lesson's question. */
+  recoveryResponses: {
+    id: 'RECOVER-FIRST',
+    name: 'A replica responds to a Recovery message only while its status is normal',
+    source: 'VR Revisited §4.3',
+  },
   abstention: {
     id: 'RECOVER-FIRST',
     name: 'A recovering replica takes no part in the protocol',
@@ -36,7 +42,13 @@ export const vrRules = {
     name: 'A committed operation keeps its log position in every later view',
     source: 'VR Revisited §8.1',
   },
-  progress: { id: 'LIVE', name: 'Progress', source: 'VR Revisited §8.1, §8.2' },
+  progress: {
+    id: 'LIVE',
+    name: 'Progress',
+    statement:
+      'While enough replicas are up and can communicate, view changes and recoveries finish, and requests are executed',
+    source: 'VR Revisited §8.1, §8.2',
+  },
 } as const satisfies Record<string, Rule>;
 
 /** The checkers that every correct solution satisfies, causes before their consequences. */

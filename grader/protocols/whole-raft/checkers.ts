@@ -2,7 +2,7 @@
 import { canonicalText, isEqual, isRecord } from '../../harness/kernel/plain.ts';
 import { isResultCode, type KvError } from '../../harness/node/kv.ts';
 import { isClient, type NodeId } from '../../harness/node/node.ts';
-import { Broken, type Rule } from '../../harness/trace/checker.ts';
+import { Broken, citedRule } from '../../harness/trace/checker.ts';
 import { defineChecker } from '../../harness/trace/define-checker.ts';
 import { wrong } from '../../harness/trace/wrong-fact.ts';
 import { describeKvReply } from '../../harness/transcript/narrate-kv.ts';
@@ -14,8 +14,6 @@ import { committed, committedOnDisk } from './commit-checkers.ts';
 import { formatValue } from './presentation/format-value.ts';
 import { storedEntries } from './stored-entries.ts';
 import { wrongStatus, type WholeRaftTypes } from './trace-types.ts';
-
-const ruleOf = ({ id, name, source }: Rule): Rule => ({ id, name, source });
 
 /** A vote is cast in the candidate's term, so a leader's majority has reached that term. */
 const elected = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Term>>>({
@@ -46,7 +44,7 @@ type Contacts = Readonly<Record<NodeId, Readonly<Record<NodeId, Term>>>>;
 
 /** A vote answers a request of its term, so it arrives when the candidate is already in that term. */
 const heardVoters = defineChecker<WholeRaftTypes, Contacts>({
-  ...ruleOf(elected),
+  ...citedRule(elected),
   initial: {},
   onBegin: (_contacts, { states }) =>
     Object.fromEntries(Object.keys(states).flatMap((node) => (isClient(node) ? [] : [[node, {}]]))),
@@ -88,7 +86,7 @@ const risingTerms = defineChecker<WholeRaftTypes, null>({
 });
 
 const oneLeaderPerTerm = defineChecker<WholeRaftTypes, LeadersByTerm>({
-  ...ruleOf(electionSafety),
+  ...citedRule(electionSafety),
   initial: {},
   onDecide: (leaders, { value }, node) => recordLeader(leaders, node, value.$leads, wrongStatus('isLeader')),
 });
@@ -103,7 +101,7 @@ const isSameValue = (a: unknown, b: unknown): boolean => isEqual(a, b) || canoni
 const ENTRY_LENGTH_MAX = 200;
 
 const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
-  ...ruleOf(stateMachineSafety),
+  ...citedRule(stateMachineSafety),
   initial: {},
   onApply(reports, { index, entry: { $entry: value } }, node) {
     const first = reports[index];
@@ -121,7 +119,7 @@ const sameEntries = defineChecker<WholeRaftTypes, FirstReports>({
 
 /** A snapshot may skip entries, so gaps are allowed. The memory has each server's last index since its start. */
 const appliedInOrder = defineChecker<WholeRaftTypes, Readonly<Record<NodeId, Index>>>({
-  ...ruleOf(applyOrder),
+  ...citedRule(applyOrder),
   initial: {},
   onRestart: (lastIndexes, { node }) => ({ ...lastIndexes, [node]: 0 }),
   onStep(lastIndexes, { node, before, after }) {

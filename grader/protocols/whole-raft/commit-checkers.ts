@@ -10,7 +10,12 @@ import type { Index, Term } from '../raft/state.ts';
 import { requestIn } from './presentation/applies.ts';
 import type { WholeRaftTypes } from './trace-types.ts';
 
-export const COMMITMENT = { id: 'COMMIT', name: 'Commitment', source: 'Raft §5.3, Fig. 2' } as const;
+export const COMMITMENT = {
+  id: 'COMMIT',
+  name: 'Commitment',
+  statement: 'A leader commits an entry only after a majority of the servers has stored it',
+  source: 'Raft §5.3, Fig. 2',
+} as const;
 
 interface Leadership {
   readonly leader: NodeId;

@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../harness/trace/events.ts';
 import { describeClientReply } from '../../harness/transcript/describe.ts';
 import { describeDifference } from '../views/difference.ts';
 import { readableText } from '../views/readable-text.ts';
+import { citeRule } from '../views/rule-text.ts';
 
 /** Describes the failure that ends a drawn run, in the notation of a result's summary and with the diagram's value names. */
 export function diagramEndingOf(
@@ -21,7 +22,7 @@ export function diagramEndingOf(
   const reply = isEvent && lastEvent ? clientReplyIn(lastEvent) : undefined;
   return {
     summary: rename(readableText(summary)),
-    ...(rule && { rule: `${rule.name} (${rule.id}), ${rule.source}` }),
+    ...(rule && { rule: citeRule(rule) }),
     ...(got !== undefined && { got: rename(got) }),
     ...(expected !== undefined && { expected: rename(expected) }),
     ...(offendingEntry && { offendingEntry }),

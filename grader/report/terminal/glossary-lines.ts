@@ -3,6 +3,7 @@ import { inlineText } from '../../support/inline-text.ts';
 import { shortId } from '../../workbook/task-id.ts';
 import { escapeText } from '../../support/escape.ts';
 import { plural } from '../../support/plural.ts';
+import { citeRuleWithId } from '../views/rule-text.ts';
 import { proseLines } from './prose-lines.ts';
 import type { ReportOptions } from './paint.ts';
 import { padTo, readingWidth, widthOf, wrapAfter } from './wrap.ts';
@@ -21,7 +22,7 @@ function entryLines({ term, also, text, source, tasks, rules }: Concept, options
     options.paint.strong(escapeText(term)),
     ...proseLines(text, options),
     ...(also.length > 0 ? labelled('Also', also.join(', ')) : []),
-    ...rules.flatMap((rule) => labelled('Rule', `${rule.name} (${rule.id}), ${rule.source}`)),
+    ...rules.flatMap((rule) => labelled('Rule', citeRuleWithId(rule))),
     ...labelled('Source', source),
     ...(tasks.length > 0 ? labelled('Tasks', tasks.map(shortId).join(', ')) : []),
   ];

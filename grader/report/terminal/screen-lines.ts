@@ -86,8 +86,7 @@ function plannedBlocks(
     { kind: 'step', section: 'the step', lines: wrapAfter('', steps.heading, width) },
     { kind: 'diagnosis', section: 'the step', lines: news },
     blankLine(),
-    // The step's own text explains the rule.
-    ...counterexampleBlocks({ ...counterexample, rule: '' }, options, {
+    ...counterexampleBlocks(counterexample, options, {
       mark: paint.warn('!'),
       beforeCode: question === '' ? [] : [blankLine(), asked],
     }),

@@ -37,7 +37,7 @@ export interface CounterexampleView extends CodeView {
   readonly needsSetting: boolean;
   /** A row's state and calls, or a run's key events. */
   readonly steps: readonly StepView[];
-  /** The violated rule, or empty. */
+  /** The violated rule, or empty. A planned failure has none, because it may answer the lesson's question. */
   readonly rule: string;
   /** The nodes at the end of a run, or else the operations of a history that is not linearizable. */
   readonly picture: RunPicture | null;
@@ -80,6 +80,7 @@ export function counterexampleView(
   const { omittedLines, anyEvent } = pointersFor(result.task, test.suite);
   const code = codeView(result, failure, root);
   const steps = stepsOf(failure, omittedLines, code);
+  const rule = citationOf(test) ?? '';
   return {
     ...code,
     ...(failure.keyEvents && failure.path?.excerpt.length === 0 && code.excerpt.length === 0 && { caption: anyEvent }),
@@ -89,22 +90,13 @@ export function counterexampleView(
     isStory: failure.keyEvents !== undefined,
     headline: headlineOf(test),
     setting: escapeText(readableText(settingOf(test))),
-    needsSetting: test.suite === FUZZ_TEST.suite || ruleOf(test) === '',
+    needsSetting: test.suite === FUZZ_TEST.suite || rule === '',
     steps,
-    rule: escapeText(ruleOf(test)),
+    rule: escapeText(rule),
     picture: !failure.history && failure.picture ? escapeDeep(failure.picture) : null,
     history: failure.history ? historyView(failure.history) : null,
     facts: factsOf(result, test, omittedLines),
   };
-}
-
-/** An example's `why` states the rule for its case, so the rule's name would repeat it. */
-function ruleOf(test: FailedTestResult): string {
-  const { rule } = test.failure;
-  const citation = citationOf(test) ?? '';
-  return rule && citation !== '' && isWrongRow(test) && hasExcerpt(test.failure)
-    ? `${rule.id}, ${rule.source}`
-    : citation;
 }
 
 function hasExcerpt({ path, wrong }: Failure): boolean {

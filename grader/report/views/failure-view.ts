@@ -1,4 +1,4 @@
-import type { FailedRow, Failure } from '../../harness/suite/outcome.ts';
+import type { BrokenRule, FailedRow, Failure } from '../../harness/suite/outcome.ts';
 import type { HistoryDiagram } from '../../harness/diagram/history-diagram.ts';
 import { ValueNames } from '../../harness/diagram/value-names.ts';
 import { parseSchedule, timeColumn, type ScheduleEntry } from '../../harness/transcript/schedule-text.ts';
@@ -7,6 +7,7 @@ import { escapeText } from '../../support/escape.ts';
 import { describeDifference } from './difference.ts';
 import { historyView } from './history-view.ts';
 import { readableText } from './readable-text.ts';
+import { citeRule, citeRuleWithId } from './rule-text.ts';
 import { pathIn } from '../../support/path-in.ts';
 import { plural } from '../../support/plural.ts';
 
@@ -31,6 +32,9 @@ export interface Fact {
   readonly text: string;
   /** Whether `text` is a code value or file location rather than prose. */
   readonly isCode: boolean;
+  /** What a page shows instead, if `text` has an id. A page omits the fact if it is only an id. */
+  readonly textWithoutId?: string;
+  readonly isId?: true;
 }
 
 /** An additional failed row. Unknown values are empty strings. */
@@ -67,8 +71,8 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
   const others = rows.length > 1 ? ` (and ${plural(rows.length - 1, 'other example')})` : '';
   return [
     ...fact('During', during === undefined ? undefined : during + others, false),
-    ...fact('Rule', rule && purpose === undefined ? `${rule.name} (${rule.id}), ${rule.source}` : undefined, false),
-    ...fact('Finding', finding, false),
+    ...(rule && purpose === undefined ? [ruleFact(rule)] : []),
+    ...fact('Finding', finding, false).map((one): Fact => ({ ...one, isId: true })),
     ...fact('Got', got && rename(got), true),
     ...fact('Expected', expected && rename(expected), true),
     ...fact('At', location && formatSourceLocation(location, root), true),
@@ -84,6 +88,15 @@ export function describeCulprits(tasks: readonly string[]): string {
 
 function fact(label: string, text: string | undefined, isCode: boolean): readonly Fact[] {
   return text === undefined ? [] : [{ label, text: escapeText(text), isCode }];
+}
+
+function ruleFact(rule: BrokenRule): Fact {
+  return {
+    label: 'Rule',
+    text: escapeText(citeRuleWithId(rule)),
+    textWithoutId: escapeText(citeRule(rule)),
+    isCode: false,
+  };
 }
 
 function otherRow(row: FailedRow): OtherRow {

@@ -3,6 +3,7 @@ import { NEUTRAL_SUMMARY } from '../../harness/suite/unexplained.ts';
 import type { FailedTestResult } from '../../results/counterexample.ts';
 import { escapeText } from '../../support/escape.ts';
 import { readableText } from './readable-text.ts';
+import { citeRule } from './rule-text.ts';
 import { wrongRowSentence } from './wrong-row-sentence.ts';
 
 type JudgedFailure = Pick<FailedTestResult, 'verdict' | 'failure'>;
@@ -18,9 +19,10 @@ export function isWrongRow({ verdict, failure }: JudgedFailure): boolean {
   return verdict === 'fail' && failure.rows !== undefined && failure.got !== undefined;
 }
 
+/** Returns the violated rule as `sentence (source)`. */
 export function citationOf({ verdict, failure: { rule, purpose } }: JudgedFailure): string | undefined {
   // An error or an incidental check's failure is no violation of the rule that the test was written for.
-  return rule && verdict === 'fail' && purpose === undefined ? `${rule.name} (${rule.id}, ${rule.source})` : undefined;
+  return rule && verdict === 'fail' && purpose === undefined ? citeRule(rule) : undefined;
 }
 
 /** With a `purpose`, the summary may already say what went wrong, such as that the function never returns a result. */

@@ -181,6 +181,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
   const problem = problemOf(task);
   const notRun = !problem && tests.every(({ verdict, failure }) => verdict === 'not-run' && !failure);
   const hasResults = !problem && !notRun;
+  const counterexample = hasResults ? counterexampleView(task, root, pointersFor) : null;
   return {
     id: shortId(task.task),
     rerunArguments: rerunArgumentsOf(task),
@@ -209,7 +210,7 @@ export function taskView(result: TaskResult, root: string, pointersFor?: Pointer
     planned,
     results: hasResults ? resultsOf(task, root, planned?.question === '' ? [] : testsSoFar(task)) : [],
     cause: hasResults && cause ? causeView(cause) : null,
-    counterexample: hasResults ? counterexampleView(task, root, pointersFor) : null,
+    counterexample: counterexample && planned ? { ...counterexample, rule: '' } : counterexample,
     featuredRun: hasResults ? indexOfFeaturedRun(task) : null,
     diagnoses: hasResults ? namedMistakes(task).map((diagnosis, i) => diagnosisView(diagnosis, i, task)) : [],
     scorecard: scorecardView(task),

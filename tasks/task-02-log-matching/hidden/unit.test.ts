@@ -514,7 +514,7 @@ const longLog = logOf(...Array<Term>(100).fill(1));
 
 test('stores the entries of an accepted message', () =>
   table({
-    rule: raftRules.conflicts,
+    rule: raftRules.storing,
     rows: [
       { ...firstEntryRow, because: 'A follower must store the entries of a message that it accepts.' },
       row({

@@ -153,7 +153,7 @@ test('commits an older entry once a current-term entry reaches a majority', () =
           all: [{ node: 'S1', field: 'commitIndex', is: 3 }],
           withinMs: 500,
           otherwise: 'S1 must commit entry 3 of its own term once it can reach a majority',
-          rule: raftRules.commitment,
+          rule: raftRules.commitmentInOwnTerm,
         },
         ...s5CampaignsInTerm5,
         { do: 'wait', ms: 100 },

@@ -90,7 +90,7 @@ function commitRow(random: Random): Row {
 }
 
 export const quorums: FuzzTarget = property({ rule: raftRules.commitment, row: quorumRow, weight: 100 });
-export const commits: FuzzTarget = property({ rule: raftRules.commitment, row: commitRow, weight: 200 });
+export const commits: FuzzTarget = property({ rule: raftRules.commitmentInOwnTerm, row: commitRow, weight: 200 });
 
 export const space: ConfigurationSpace = raftCoreSpace([]);
 

@@ -165,7 +165,7 @@ test('counts the leader once, and only the entries on its disk', () =>
 
 test('does not commit an entry from an earlier term by counting its copies', () =>
   table({
-    rule,
+    rule: raftRules.commitmentInOwnTerm,
     rows: [
       tagged(
         'figure-8c',
@@ -206,7 +206,7 @@ test('does not commit an entry from an earlier term by counting its copies', () 
 
 test('commits earlier entries together with an entry from the current term', () =>
   table({
-    rule,
+    rule: raftRules.commitmentInOwnTerm,
     rows: [
       tagged(
         'figure-8e',

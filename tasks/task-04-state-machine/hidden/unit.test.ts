@@ -417,7 +417,7 @@ const throwsRow = (name: string, before: readonly Command[], index: Index): Row 
 
 test('throws when an entry is applied out of order', () =>
   table({
-    rule: raftRules.applying,
+    rule: raftRules.applyingInOrder,
     rows: [
       throwsRow('entry 2 is applied first', [], 2),
       throwsRow('entry 0 is applied first', [], 0),
@@ -956,7 +956,7 @@ function overlappingCallsRow(): Row {
 
 test('applies and reports each entry once, and sends no replies', async () => {
   await table({
-    rule: raftRules.applying,
+    rule: raftRules.applyingInOrder,
     rows: [
       tagged(
         'puts-only',
@@ -1004,5 +1004,5 @@ test('applies and reports each entry once, and sends no replies', async () => {
       ),
     ],
   });
-  await table({ rule: raftRules.applying, rows: [tagged('overlapping-calls', overlappingCallsRow())] });
+  await table({ rule: raftRules.applyingInOrder, rows: [tagged('overlapping-calls', overlappingCallsRow())] });
 });

@@ -1208,7 +1208,7 @@ async function extendedDuringInstallRow(): Promise<Row> {
   const sets = followerState(stateAfterApplying(2, { length: 23 }));
   const install = { call: 'onInstallSnapshot', resultOf: 2, with: { term: 4, leaderId: 'S2' }, sets };
   const calls: Row['calls'] = [...buildMessageCalls, { ...install, mayWait: true, defersWrites: true, timers: 0 }];
-  const { log, lastDiscardedIndex } = last(await results({ rule: raftRules.installSnapshot, state, calls })).state;
+  const { log, lastDiscardedIndex } = last(await results({ rule: raftRules.lateSnapshot, state, calls })).state;
   const args = entries(lastDiscardedIndex + log.length + 1, 26);
   return {
     name: 'a snapshot arrives; before any write for it has finished, the same leader extends the log to entry 26',
@@ -1222,7 +1222,7 @@ async function extendedDuringInstallRow(): Promise<Row> {
 
 test('keeps entries and state that are newer than a received snapshot', async () => {
   await table({
-    rule: raftRules.installSnapshot,
+    rule: raftRules.lateSnapshot,
     rows: [
       tagged(
         'log-beyond-snapshot',
@@ -1330,7 +1330,7 @@ test('keeps entries and state that are newer than a received snapshot', async ()
     ],
   });
   await sample(anyReceiver, 8);
-  await table({ rule: raftRules.installSnapshot, rows: [await extendedDuringInstallRow()] });
+  await table({ rule: raftRules.lateSnapshot, rows: [await extendedDuringInstallRow()] });
 });
 
 // Replies to InstallSnapshot.

@@ -437,7 +437,7 @@ const ownProposalRow = prevotesIn(
 async function prevotesForOwnProposal(): Promise<boolean> {
   for (const call of [proposal('B', 1), ...prevotes(valueOfS1, 0, 'S2')]) {
     const outcomes = await results<ValidatorState>({
-      rule: tendermintRules.prevoting,
+      rule: tendermintRules.prevotingOnce,
       self: 'S1',
       servers: validatorIds(4),
       state: {},
@@ -450,7 +450,7 @@ async function prevotesForOwnProposal(): Promise<boolean> {
 
 test('proposes in its turn, and prevotes once per round', async () => {
   await table({
-    rule: tendermintRules.proposing,
+    rule: tendermintRules.proposingInTurn,
     rows: [
       proposes(0, undefined, -1, {
         name: 'S1 starts round 0',
@@ -474,7 +474,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
     ],
   });
   await table({
-    rule: tendermintRules.prevoting,
+    rule: tendermintRules.prevotingOnce,
     rows: [
       prevotesIn(
         0,
@@ -570,7 +570,7 @@ test('proposes in its turn, and prevotes once per round', async () => {
       }),
     ],
   });
-  if (!(await prevotesForOwnProposal())) await table({ rule: tendermintRules.prevoting, rows: [ownProposalRow] });
+  if (!(await prevotesForOwnProposal())) await table({ rule: tendermintRules.prevotingOnce, rows: [ownProposalRow] });
 });
 
 const nilPrevotesKeepLockRow: ValidatorRow = tagged(
@@ -1294,7 +1294,7 @@ test('decides a value after a quorum of precommits in one round', async () => {
     ],
   });
   await table({
-    rule: tendermintRules.proposing,
+    rule: tendermintRules.proposingInTurn,
     rows: [
       proposes(0, 'block 2 of S2, round 0', -1, {
         name: 'S2 decides height 1',
@@ -1376,7 +1376,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
     ],
   });
   await table({
-    rule: tendermintRules.proposing,
+    rule: tendermintRules.proposingInTurn,
     rows: [
       proposes(1, undefined, -1, {
         name: 'S2 starts round 1 after a round without a proposal',
@@ -1392,7 +1392,7 @@ test('proposes, votes and decides after timeouts and in later rounds', async () 
     ],
   });
   await table({
-    rule: tendermintRules.prevoting,
+    rule: tendermintRules.prevotingOnce,
     rows: [
       prevotesIn(
         1,

@@ -113,6 +113,7 @@ export function linearizability({
   return defineChecker<ProtocolTypes, LinearizabilityMemory>({
     id: 'LIN',
     name: 'Linearizability',
+    statement: 'Each operation appears to take effect at one moment between its request and its reply',
     source: 'Herlihy & Wing 1990 §2; Wing & Gong 1993',
     initial: { keys: {}, at: {} },
     onStep: (memory, step) => record(memory, toHistoryEvent(step)),

@@ -13,7 +13,7 @@ type CheckerState = LayeredRecord<{ readonly v: Plain }>;
 /** Checks that at most one value is proposed under each ballot. */
 export const oneValue = defineChecker<PaxosTypes, CheckerState>({
   id: 'ONE-VALUE',
-  name: 'One value per ballot',
+  name: 'Only one value is proposed under each ballot',
   source: 'Paxos Made Simple §2.2',
   initial: [],
   onSend(memory, { to, message }, node) {

@@ -11,6 +11,7 @@ export type LeadersByTerm = Readonly<Record<Term, NodeId>>;
 export const electionSafety = defineChecker<RaftTypes, LeadersByTerm>({
   id: 'ES',
   name: 'Election Safety',
+  statement: 'At most one leader is elected in each term',
   source: 'Raft §5.2, Fig. 3',
   initial: {},
   onStep: (leaders, { node, after }) =>

@@ -8,6 +8,7 @@ import type { RaftTypes } from '../trace-types.ts';
 export const leaderAppendOnly = defineChecker<RaftTypes, null>({
   id: 'LAO',
   name: 'Leader Append-Only',
+  statement: 'A leader never overwrites or deletes entries in its own log',
   source: 'Raft §5.3, Fig. 3',
   initial: null,
   onStep(noState, { node, before, after, changed }) {

@@ -32,6 +32,7 @@ interface CheckerState {
 export const leaderCompleteness = defineChecker<RaftTypes, CheckerState>({
   id: 'LC',
   name: 'Leader Completeness',
+  statement: 'A leader has every entry that was committed in an earlier term',
   source: 'Raft §5.4, Fig. 3',
   initial: { committed: [], elected: [] },
   onStep(memory, step) {

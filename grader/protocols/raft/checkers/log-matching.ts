@@ -35,6 +35,7 @@ type SeenEntries = Readonly<Record<string, SeenEntry>>;
 export const logMatching = defineChecker<RaftTypes, SeenEntries | null>({
   id: 'LM',
   name: 'Log Matching',
+  statement: 'If two logs have an entry with the same index and term, they are identical up to that entry',
   source: 'Raft §5.3, Fig. 3',
   initial: {},
   onBegin(seen, { states }) {

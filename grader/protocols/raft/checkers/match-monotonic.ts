@@ -6,7 +6,7 @@ import type { RaftTypes } from '../trace-types.ts';
 /** Checks that a leader's matchIndex never decreases within its term. */
 export const matchMonotonic = defineChecker<RaftTypes, null>({
   id: 'MATCH-MONO',
-  name: 'matchIndex increases monotonically',
+  name: 'A leader never lowers a matchIndex during its term',
   source: 'Raft Fig. 2 (matchIndex[])',
   initial: null,
   onStep(noState, { node, before, after, changed }) {

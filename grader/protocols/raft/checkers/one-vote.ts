@@ -18,7 +18,7 @@ type Votes = Readonly<Record<NodeId, Readonly<Record<Term, Vote>>>>;
 /** Checks that each server votes for at most one candidate per term. Running for election counts as a self-vote. */
 export const oneVote = defineChecker<RaftTypes, Votes>({
   id: 'ONE-VOTE',
-  name: 'One vote per server and term',
+  name: 'A server votes for at most one candidate in each term',
   source: 'Raft §5.2',
   initial: {},
   // Only the candidate counts its self-vote, so losing that vote in a crash before winning is safe.

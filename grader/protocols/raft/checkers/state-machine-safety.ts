@@ -19,6 +19,7 @@ type CommittedEntries = Readonly<
 export const stateMachineSafety = defineChecker<RaftTypes, CommittedEntries>({
   id: 'SMS',
   name: 'State Machine Safety',
+  statement: 'No two servers apply different entries at the same index',
   source: 'Raft §5.4.3, Fig. 3',
   initial: {},
   onApply: (committed, { index, entry }, node) => recordEntry(committed, node, index, entry, 'applied'),

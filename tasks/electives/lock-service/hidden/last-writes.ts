@@ -27,7 +27,7 @@ const expectFence: NonNullable<Scenario['reactions']> = function* (run) {
   if (value() === 'late')
     yield {
       do: 'fail',
-      rule: lockRules.fencing,
+      rule: lockRules.lateWrites,
       summary:
         'S2 has restarted with the value of token 2, and then let a write with token 1 replace it; a value must never reach the disk before its token',
       got: 'the value "late"',

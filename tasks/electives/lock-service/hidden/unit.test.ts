@@ -261,7 +261,7 @@ const restartReason = 'The storage server must persist every change to a token o
 // Step 4 ignores the tokens of reads, so no read here has a token that would matter.
 test('rejects late writes, even after a crash', async () => {
   await table({
-    rule: lockRules.fencing,
+    rule: lockRules.lateWrites,
     rows: [
       storageRow('same-token', 'one holder', [read(3), write(3, 1), write(3, 0), read(3)], fenceReason),
       storageRow(
@@ -288,7 +288,7 @@ test('rejects late writes, even after a crash', async () => {
   });
   // These rows blame an await, so they run only on code that handles one request at a time correctly.
   await table({
-    rule: lockRules.fencing,
+    rule: lockRules.lateWrites,
     rows: [
       overlapRow('two writes overlap, the late one first', write(1, 'x'), write(2, 'y'), [read(2)]),
       overlapRow('two writes overlap, the late one last', write(2, 'y'), write(1, 'x'), [read(2)]),

@@ -266,7 +266,7 @@ test('responds to a Recovery message only in normal status', async () => {
     ],
   });
   await table({
-    rule: vrRules.abstention,
+    rule: vrRules.recoveryResponses,
     rows: [
       recovering('S3').timeout().row('abstains', 'a timeout', requestReason),
       recovering('S1')
