@@ -34,7 +34,7 @@ function openingOf({ mark, label }: DiagramRow, node: string | undefined): Openi
       if (label === 'RPC times out') return RPC_TIMEOUT_OPENING;
       return label.endsWith(' timer') ? { kind: 'timer', text: label } : internalTimerOpening(label);
     case 'client':
-      return requestOpening(node, label.replace(/^client: /, ''));
+      return requestOpening(label.replace(/^client: /, ''));
     case 'write':
       return WRITE_OPENING;
     default:

@@ -21,8 +21,9 @@ export function sentenceOfEvents(
   names: ValueNames,
   title?: string,
   brevity?: Brevity,
+  isCutOff = false,
 ): string {
   const states = Object.fromEntries(nodes.map((node) => [node, {}]));
   const index = diagramIndexOf([{ kind: 'begin', at: 0, states, disks: {} }, ...events], names);
-  return brevity ? briefSentenceOf(index, 1, brevity, title) : sentenceOf(index, 1, title);
+  return brevity ? briefSentenceOf(index, 1, brevity, title) : sentenceOf(index, 1, title, isCutOff);
 }

@@ -1,4 +1,5 @@
 import { isClient } from '../node/node.ts';
+import { clientReplyLead } from '../transcript/opening.ts';
 import type { DiagramRow } from './diagram.ts';
 import type { DiagramIndex } from './diagram-index.ts';
 
@@ -7,9 +8,9 @@ const RECEIVERS_NAMED_MAX = 2;
 
 /**
  * Describes one row in a sentence: the event, what the node did, and what it sent. `title` follows the node's name, as
- * in `S1, leader of term 2, crashes.`
+ * in `S1, leader of term 2, crashes.` If the row `isCutOff` at its last message, not all of its receivers are known.
  */
-export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string): string {
+export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string, isCutOff = false): string {
   const { moments, nodes } = index.diagram;
   const row = moments[rowIndex];
   if (!row?.opening) return '';
@@ -21,11 +22,14 @@ export function sentenceOf(index: DiagramIndex, rowIndex: number, title?: string
     return text.endsWith('?') ? text : `${text}.`;
   }
   const aside = outcomes || !effectKind || effectKind === 'action' || effect === '' ? '' : ` (${effect})`;
-  const actions = [...changesOf(row), ...describeSends(index, rowIndex)];
+  const actions = [...changesOf(row), ...describeSends(index, rowIndex, isCutOff)];
   const subject = title === undefined ? name : `${name}, ${title},`;
-  if (opening.kind === 'timer') {
+  if (opening.kind === 'phrase' && opening.request !== undefined && !isClient(name))
+    return describeRequestAt(name, subject, opening.request, actions, aside);
+  if (opening.kind === 'timer' || opening.kind === 'timeout') {
+    const verb = opening.kind === 'timer' ? 'fires' : 'expires';
     const owner = title === undefined ? `${name}’s` : `At ${subject} the`;
-    return `${owner} ${trigger} fires${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
+    return `${owner} ${trigger} ${verb}${actions.length === 0 ? '' : `, so it ${joinWithAnd(actions)}`}${aside}.`;
   }
   const isImplied = opening.kind === 'fallback' && actions.length > 0 && aside === '';
   return `${subject} ${joinWithAnd(isImplied ? actions : [trigger + aside, ...actions])}.`;
@@ -61,13 +65,28 @@ export function briefSentenceOf(
   const firstFitting = (...sentences: readonly string[]): string | undefined =>
     [whole, ...sentences].find(({ length }) => length <= lengthMax);
   if (opening.kind === 'phrase' && opening.request !== undefined) {
-    const asked = say([opening.text, ...main]);
+    const asked = isClient(name)
+      ? say([opening.text, ...main])
+      : describeRequestAt(name, title ? `${name}, ${title},` : name, opening.request, main);
     const ending = main.join().includes(opening.request) ? '' : ` for “${opening.request}”`;
     return firstFitting(asked, say(main, ending), say(main, ending, name)) ?? asked;
   }
   if (isClient(nodes[index.arrivalsAt(rowIndex)[0]?.sender ?? -1]?.id ?? ''))
     return firstFitting(say([...trigger, ...changes]), say([...trigger, ...sends])) ?? say([...trigger, ...main]);
   return firstFitting(say([...trigger, ...main]), say([...changes, ...sends]), say(main)) ?? say(main);
+}
+
+/** Tells a client's request, and then what the server does. Its reply needn't repeat the request. */
+function describeRequestAt(
+  name: string,
+  subject: string,
+  request: string,
+  actions: readonly string[],
+  aside = '',
+): string {
+  const phrases = actions.map((action) => action.replace(clientReplyLead(request), 'replies with '));
+  const asked = `A client asks ${subject} to ${request}${aside}.`;
+  return phrases.length === 0 ? asked : `${asked} ${name} ${joinWithAnd(phrases)}.`;
 }
 
 function changesOf({ outcomes, effect = '', effectKind }: DiagramRow): readonly string[] {
@@ -80,15 +99,27 @@ function describeArrival(index: DiagramIndex, rowIndex: number, { label }: Diagr
   return `receives ${arrow?.phrase ?? label}${sender === undefined ? '' : ` from ${sender}`}`;
 }
 
-function describeSends(index: DiagramIndex, rowIndex: number): readonly string[] {
+function describeSends(index: DiagramIndex, rowIndex: number, isCutOff = false): readonly string[] {
   const receiversByLabel = new Map<string, Set<string>>();
+  let lastLabel: string | undefined;
   for (const { label, phrase = label, receiver, to } of index.sendsAt(rowIndex)) {
     // A message that a test injected arrives in the row in which it starts.
     if (to === rowIndex) continue;
     // A diagram leaves out the clients that do nothing in its part of the run.
     const id = index.diagram.nodes[receiver]?.id ?? 'a client';
     receiversByLabel.set(phrase, (receiversByLabel.get(phrase) ?? new Set<string>()).add(id));
+    lastLabel = phrase;
   }
+  if (!isCutOff || lastLabel === undefined) return describeReceivers(index, rowIndex, receiversByLabel);
+  receiversByLabel.delete(lastLabel);
+  return [...describeReceivers(index, rowIndex, receiversByLabel), `sends ${lastLabel}`];
+}
+
+function describeReceivers(
+  index: DiagramIndex,
+  rowIndex: number,
+  receiversByLabel: ReadonlyMap<string, ReadonlySet<string>>,
+): readonly string[] {
   const { nodes, moments } = index.diagram;
   const others = nodes.filter(({ id }, node) => !isClient(id) && node !== moments[rowIndex]?.node);
   const nameAll = (receivers: ReadonlySet<string>): string =>

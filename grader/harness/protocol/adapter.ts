@@ -66,6 +66,8 @@ export interface ProtocolAdapter<Types extends ProtocolTypes = ProtocolTypes> ex
   /** `request` formats a client's request, and `answer` the reply to it. */
   readonly request?: (message: unknown) => string | undefined;
   readonly answer?: (reply: unknown) => string | undefined;
+  /** Words a timer whose name is a code, such as `prevote timeout of round 1`. */
+  readonly timeout?: (timer: string, state: Types['state']) => string | undefined;
   /** Whether solutions may serve this request in different ways, as with a read. Only the reply is compared then. */
   readonly isServedFreely?: (message: unknown) => boolean;
   /** Whether a server may forward this request. A step that forwards it is not compared with the reference solution. */

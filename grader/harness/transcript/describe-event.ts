@@ -17,7 +17,14 @@ import {
   describeRequest,
 } from './describe.ts';
 import { describeBehaviour } from './narrate-behaviour.ts';
-import { internalTimerOpening, requestOpening, RPC_TIMEOUT_OPENING, WRITE_OPENING, type Opening } from './opening.ts';
+import {
+  clientReplyLead,
+  internalTimerOpening,
+  requestOpening,
+  RPC_TIMEOUT_OPENING,
+  WRITE_OPENING,
+  type Opening,
+} from './opening.ts';
 
 /** The words for one event. Transcripts, summaries, diagrams and stories select from them. */
 export interface EventDescription {
@@ -42,7 +49,12 @@ export function descriptionOf(event: TraceEvent): EventDescription {
     case 'begin':
       return statement('The run starts', event.after ? `after ${event.after.events} events` : 'the run starts');
     case 'step':
-      return { ...describeTrigger(event.node, event.event), changes: changesOf(event), prints: describePrints(event) };
+      return {
+        ...describeTrigger(event.node, event.event),
+        ...timeoutOpeningOf(event),
+        changes: changesOf(event),
+        prints: describePrints(event),
+      };
     case 'leave': {
       const label = effectLabel(event.departure);
       const headline = `${event.node} ${describeEffect(event.node, event.departure)}`;
@@ -107,7 +119,7 @@ function describeTrigger(node: NodeId, event: NodeEvent): EventDescription {
       return {
         headline: `client ──${request}──▶ ${node}`,
         label: isClient(node) ? request : `client: ${request}`,
-        opening: requestOpening(node, request),
+        opening: requestOpening(request),
       };
     }
     case 'start':
@@ -115,6 +127,11 @@ function describeTrigger(node: NodeId, event: NodeEvent): EventDescription {
     case 'durable':
       return { headline: `${node}: its write completes`, ...WRITE_COMPLETION };
   }
+}
+
+function timeoutOpeningOf({ event, before }: StepEvent): Pick<EventDescription, 'opening'> | undefined {
+  const text = event.kind === 'timer' ? adapterOf(before).timeout?.(event.name, before) : undefined;
+  return text === undefined ? undefined : { opening: { kind: 'timeout', text } };
 }
 
 /** Also describes the harness's internal timers behind `ctx.work`, `ctx.after` and `ctx.rpc`. */
@@ -171,7 +188,7 @@ export function describeEffect(node: NodeId, effect: EmittedEffect, shown?: Mess
     case 'answer':
       return isClient(node)
         ? `finishes ${describeRequest(effect.request)}: ${describeOutcome(effect.reply) ?? describeClientReply(effect.reply)}`
-        : `replies to the client's ${describeRequest(effect.request)}: ${describeClientReply(effect.reply)}`;
+        : clientReplyLead(describeRequest(effect.request)) + describeClientReply(effect.reply);
     case 'persist':
       return 'begins to write';
     default:

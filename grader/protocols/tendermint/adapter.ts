@@ -7,7 +7,7 @@ import { isSignedWithOnly, valueText, inlineValue } from '../../harness/protocol
 import { digest } from '../../harness/signing/digest.ts';
 import type { StateCopy } from '../../harness/trace/events.ts';
 import type { StepEvent } from '../../harness/trace/typed-events.ts';
-import { idText, proposerOf } from './accessors.ts';
+import { idText, parseTimerName, proposerOf } from './accessors.ts';
 import { isGossipRequest, type LongRunConfig } from './gossip.ts';
 import { isTendermintMessage } from './messages.ts';
 import type { ValidatorState } from './state.ts';
@@ -29,6 +29,14 @@ function describeMessage(message: Message, sender?: string): string | undefined 
       ? `${valueText(message.value)}${message.validRound < 0 ? '' : `, valid in round ${message.validRound}`}`
       : idText(message.id);
   return `${message.type}(${formatPosition(message)}: ${subject})${signatureText(message.signer, sender)}`;
+}
+
+/** Names the height only if the validator is at another one. */
+function describeTimeout(timer: string, state: StateCopy): string | undefined {
+  const timeout = parseTimerName(timer);
+  if (!timeout) return undefined;
+  const position = timeout.height === state['height'] ? `round ${timeout.round}` : formatPosition(timeout);
+  return `${timeout.step} timeout of ${position}`;
 }
 
 const MESSAGE_FIELDS = ['height', 'round', 'id', 'value', 'validRound'];
@@ -82,6 +90,7 @@ export const tendermintAdapter: ProtocolAdapter = {
   freeFields: ['own', 'log', 'signed', 'later'],
   hiddenFields: ['archive'],
   notation: messageNotation,
+  timeout: describeTimeout,
   digested: digestedValue,
   disk: (state) =>
     `height ${String(state['height'])}, round ${String(state['round'])}, step ${String(state['step'])}, ${lockText(state)}`,

@@ -33,7 +33,7 @@ export const checkpoints = [
     if (!entry) return;`,
       },
     ],
-    shows: [/S1 applied entry 1, which is above its commitIndex/, /S1 is asked by a client to put x/],
+    shows: [/S1 applied entry 1, which is above its commitIndex/, /A client asks S1 to put x/],
   },
 ];
 

@@ -19,6 +19,8 @@ export interface Evidence {
   readonly names?: readonly string[];
   /** Set if the event loses or misrepresents the subject, so that it is the most likely to be wrong. */
   readonly isSuspect?: true;
+  /** Set if the run stops at this message, so that its other receivers are unknown. */
+  readonly isCutOff?: true;
   /** Set if only the step's changes matter. */
   readonly omitsEffects?: true;
   /** Set if the step's message is shown in full, as the marked step's is. */

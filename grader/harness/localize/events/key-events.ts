@@ -136,7 +136,7 @@ function contextOf(timeline: Timeline, nodes: readonly NodeId[], selection: Sele
 /** A run stops at a violating message, so the step's further messages are missing. */
 function endingOf(event: TraceEvent): Evidence {
   const isSend = event.kind === 'leave' && event.departure.kind === 'send';
-  return isSend ? { event, note: 'the grader stops the run before any further message leaves' } : { event };
+  return isSend ? { event, isCutOff: true } : { event };
 }
 
 function nodeOf(event: TraceEvent): NodeId | undefined {

@@ -95,6 +95,7 @@ class Narrator {
   readonly #nodes: readonly NodeId[];
   readonly #events: readonly TraceEvent[];
   readonly #marked: TraceEvent | undefined;
+  readonly #cutOffSend: TraceEvent | undefined;
   /** The leading role that the reader last saw each node in. */
   readonly #titles = new Map<NodeId, string | undefined>();
 
@@ -107,6 +108,7 @@ class Narrator {
     this.#timeline = timeline;
     this.#marked = marked;
     this.#names = names;
+    this.#cutOffSend = selected.flatMap(({ evidence }) => evidence).find(({ isCutOff }) => isCutOff)?.event;
     this.#events = selected.map(({ event }) => event);
     const [begin] = timeline.events;
     this.#nodes = Object.keys(begin?.kind === 'begin' ? begin.states : {});
@@ -122,7 +124,8 @@ class Narrator {
     const told = [event, ...(isBrief ? this.#withoutOtherMessages(effects) : effects)];
     const brevity = { lengthMax: SCENE_LENGTH_MAX, prefersSends: effects.some((one) => voteOf(one, String)) };
     const title = this.#untoldTitle(event);
-    const sentence = sentenceOfEvents(this.#nodes, told, this.#names, title, isBrief ? brevity : undefined);
+    const isCutOff = told.some((one) => one === this.#cutOffSend);
+    const sentence = sentenceOfEvents(this.#nodes, told, this.#names, title, isBrief ? brevity : undefined, isCutOff);
     const fields =
       event.kind === 'step'
         ? this.#detailsOf(event, selected, sentence, isMarked)
