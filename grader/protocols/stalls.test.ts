@@ -200,7 +200,7 @@ describe('Viewstamped Replication', () => {
     const { text, evidence, keyEvents } = await stallOf(parts, 'viewstamped', { onDoViewChange }, scenario);
     expect(text).toMatchInlineSnapshot(`
       "S2, the primary of view 1, has not started that view. For view 1, it has received StartViewChange from S3; DoViewChange from S3. It needs f + 1 = 2 DoViewChange messages, and its own counts. S2 can’t reach S1.
-      Private fields at S2, latest change first: own.collected.joined = Set {"S3"}, own.collected.logs = Map {}"
+      Your own fields at S2, latest change first: own.collected.joined = Set {"S3"}, own.collected.logs = Map {}"
     `);
     expect(evidence).toHaveLength(2);
     expect(keyEvents.map(({ text }) => text)).toContainEqual(expect.stringMatching(/^S3 ──DoViewChange.*▶ S2$/));

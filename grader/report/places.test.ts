@@ -74,7 +74,7 @@ test.for<[string, Place]>([
   ['loops', { ...slip, proof: 'endless-loop' }],
 ])('a call that %s is only where the failure shows', async ([, place]) => {
   for (const text of await reportsOf(resultWith({ path: { ...path, chain }, place }))) {
-    expect(text).toContain('It shows in first');
+    expect(text).toContain('The failure shows in first');
     expect(text).not.toContain('goes wrong');
     expect(markedIn(text)).toEqual([]);
   }

@@ -78,8 +78,8 @@ test('shows a repeated failure once, with its replay command', () => {
       Next: open tasks/task-03-commitment/commitment.ts:12:3.
         npx grade hint task-03                a hint, one step at a time
         npx grade replay task-03 --seed 7341  the same run again
-        npx grade play task-03 --failure      play it by hand, or another way
-        npx grade debug task-03               stop in a debugger right before it"
+        npx grade play task-03 --failure      steer this run yourself
+        npx grade debug task-03               debug the step that fails"
   `);
 });
 

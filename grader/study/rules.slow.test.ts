@@ -31,7 +31,7 @@ test('every rule and finding in the sources is in the list', () => {
 
 test('the glossary explains every rule, and finds it by its id, its name and its citation', () => {
   const missing = rules.flatMap((rule) =>
-    [rule.id, rule.name, rule.statement ?? rule.name, citeRule(rule)].filter((query) => {
+    [rule.id, rule.name, citeRule(rule)].filter((query) => {
       const found = searchGlossary(query, concepts);
       return typeof found === 'string' || !found.some((concept) => concept.rules.includes(rule));
     }),

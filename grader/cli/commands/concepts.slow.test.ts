@@ -43,7 +43,7 @@ test('finds a rule by its id or name, and shows its name and source', async () =
   );
   const { out } = await grade('concepts', 'LC');
   expect(out).toMatch(
-    /^leaders\n {2}They have it all\.\n {2}Rule: {3}Leader Completeness \(LC\), Raft §5.*\n {2}Source/,
+    /^leaders\n {2}They have it all\.\n {2}Rule: {3}Leader Completeness: A leader has[^]*\(LC\), Raft §5.*\n {2}Source/,
   );
   expect((await grade('concepts', 'leader', 'completeness')).out).toBe(out);
 });

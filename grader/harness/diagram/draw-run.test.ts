@@ -108,7 +108,7 @@ test("links the ending to each involved server's last moment and escapes control
   const { ending, moments } = diagramOf(failure) as Diagram;
   expect(ending).toEqual({
     summary: 'S1 leads without entry 2.',
-    rule: 'Leader Completeness (LC), Raft §5.4',
+    rule: 'Leader Completeness (Raft §5.4)',
     isEvent: true,
     causes: [4, 3],
   });

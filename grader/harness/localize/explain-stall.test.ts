@@ -31,7 +31,7 @@ test('lists only the private fields that changed last', () => {
   for (const field of ['a', 'b', 'c', 'd', 'a'])
     builder.step('S1', { own: (own = { ...own, [field]: builder.events.length }) });
   expect(stallOf(builder)?.lines.at(-1)).toBe(
-    'Private fields at S1, latest change first: own.a = 5, own.d = 4, own.c = 3',
+    'Your own fields at S1, latest change first: own.a = 5, own.d = 4, own.c = 3',
   );
 });
 
@@ -40,7 +40,7 @@ test('lists the member that changed last in a large private record', () => {
   const builder = cluster()
     .step('S1', { own: { notes } })
     .step('S1', { own: { notes: { ...notes, count: 1 } } });
-  expect(stallOf(builder)?.lines.at(-1)).toMatch(/^Private fields at S1, latest change first: own.notes.count = 1, /);
+  expect(stallOf(builder)?.lines.at(-1)).toMatch(/^Your own fields at S1, latest change first: own.notes.count = 1, /);
 });
 
 test('forgets the deliveries and private fields from before a restart', () => {

@@ -36,7 +36,7 @@ export function describePrivateFields(node: NodeId, steps: readonly StepEvent[])
   const shown: string[] = [];
   for (const text of latestFirst)
     if (shown.length < FIELDS_MAX && [...shown, text].join(', ').length <= LENGTH_MAX) shown.push(text);
-  return shown.length === 0 ? undefined : `Private fields at ${node}, latest change first: ${shown.join(', ')}`;
+  return shown.length === 0 ? undefined : `Your own fields at ${node}, latest change first: ${shown.join(', ')}`;
 }
 
 /** Lists a record's members. One that has no short form is replaced by its own members. */

@@ -185,7 +185,7 @@ function hiddenStateFailure(
     during: name,
     servers,
     states,
-    summary: `${node} behaved differently on an equal state in a separately loaded copy of the code. ${HIDDEN_STATE_EXPLANATION}`,
+    summary: `${node} behaved differently when the grader repeated an event on the same state. ${HIDDEN_STATE_EXPLANATION}`,
     finding: 'G-HIDDEN-STATE',
     ...(last && { expected: describeTransition(last) }),
     got: describeTransition(actual),

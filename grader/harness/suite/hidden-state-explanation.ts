@@ -3,4 +3,4 @@
  * distinguish the two causes.
  */
 export const HIDDEN_STATE_EXPLANATION =
-  'Either your code keeps data outside the state, for example in a module-level variable. Or it depends on object identity: it compares objects with === or includes, or mutates an object that two state fields share.';
+  'Perhaps your code keeps data outside the state, such as in a module-level variable. Or it compares objects with === or includes, or changes an object that two state fields share.';

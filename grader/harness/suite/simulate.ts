@@ -272,7 +272,7 @@ function hiddenStateFailure(run: Run, repetition: Run, scenario: Scenario): Test
     seed: run.seed,
     servers: run.servers.length,
     events: run.handled,
-    summary: `The same seed gave a different run with separately loaded copies of the code and the states. ${HIDDEN_STATE_EXPLANATION}`,
+    summary: `The same seed gave a different run when the grader repeated it with a fresh copy of your code. ${HIDDEN_STATE_EXPLANATION}`,
     finding: 'G-HIDDEN-STATE',
     ...(at >= 0 && contrastRuns(run, repetition, at)),
     schedule: summarizeRun(run.trace.events.slice(0, at + 1), 12),

@@ -187,7 +187,7 @@ describe.runIf(report)('a run in a report', () => {
     await expect.poll(() => rowsIn(page)).toEqual([2]);
     expect(await page.locator('.cluster-caption').textContent()).toContain('onRequestVote, at S2');
     await click(page, 'Timeline');
-    expect(await page.locator('.timeline-reference').textContent()).toBe('Reference: votedFor stays null');
+    expect(await page.locator('.timeline-reference').textContent()).toBe('Correct code: votedFor stays null');
     await page.evaluate('document.activeElement.blur()');
     const isWithin = async (part: string, top: number, bottom: number): Promise<boolean> => {
       const { y = -1, height: size = 0 } = (await page.locator(part).boundingBox()) ?? {};

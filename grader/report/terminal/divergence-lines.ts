@@ -28,10 +28,10 @@ export function divergenceLines(
       ...wrap(escapeText(titleOf(test)), width).map(paint.strong),
       ...wrap(during, width - INDENT.length).map((line) => INDENT + line),
     ];
-    if (!referenceRun) return [...head, `${INDENT}The reference has no such run.`];
+    if (!referenceRun) return [...head, `${INDENT}The reference solution has no such run.`];
     const [own, expected] = [linesByEvent(told), linesByEvent(referenceRun)];
     const from = (own.length > expected.length ? own : expected).findIndex((_, n) => !isEqual(own[n], expected[n]));
-    if (from < 0) return [...head, `${INDENT}${paint.good('Your code does the same as the reference.')}`];
+    if (from < 0) return [...head, `${INDENT}${paint.good('Your code does the same as the reference solution.')}`];
     const excerpt = (events: readonly (readonly TranscriptLine[])[]): readonly string[] => {
       const rest = events
         .slice(from)

@@ -45,7 +45,7 @@ export function pathBlocks(path: PathView, file: string | undefined, layout: Lay
 export function pathLines(path: PathView, file: string, layout: Layout): readonly string[] {
   return [
     ...linesOf(pathBlocks(path, path.isDeciding ? file : undefined, layout)),
-    ...(path.isShortened ? [layout.paint.dim('    The middle of this long path is left out.')] : []),
+    ...(path.isShortened ? [layout.paint.dim('    Many lines ran, so those in the middle are left out.')] : []),
     ...path.prints.flatMap((line) => wrapAfter('    prints: ', line, layout.width)),
   ];
 }

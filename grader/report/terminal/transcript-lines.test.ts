@@ -40,8 +40,8 @@ test('annotates the faulty step with its cause and the last event with the viola
   expect(lines).toEqual([
     '▶ #1  1 ms  event of S1',
     '            Where it goes wrong: onVote',
-    '              Your code:  leads',
-    '              Reference:  waits',
+    '              Your code:     leads',
+    '              Correct code:  waits',
     '✗ #2  2 ms  event of S1',
     '            Two lead.',
   ]);

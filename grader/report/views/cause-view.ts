@@ -22,7 +22,7 @@ export function causeView(cause: Cause, didLabel = 'Your code'): CauseView {
   const facts = [
     ['When', event],
     [didLabel, did],
-    ['Reference', should],
+    ['Correct code', should],
     ['Missing', describeMissingAction(cause)],
     ['In order', inOrder],
   ] as const;

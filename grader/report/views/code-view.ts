@@ -58,7 +58,7 @@ export function codeView(
   const isOnlyFunction = place?.kind === 'function' && claim === 'none' && path?.chain !== undefined;
   return {
     file: escapeText(result.file),
-    caption: isOnlyFunction ? escapeText(`The bug is in ${place.function}. This is one of its calls.`) : '',
+    caption: isOnlyFunction ? escapeText(`The bug is in ${place.function}. One of its calls is shown below.`) : '',
     excerpt: foldListings(excerpt, LISTED_LINES_MAX[result.isPlannedFailure ? 'planned' : 'other']),
     paths: calls.map((call) => pathView(call, context)),
     originPaths: origins.map((call) => pathView(call, context)),

@@ -76,14 +76,14 @@ function factsOf(failure: Failure, root: string): readonly Fact[] {
     ...fact('Got', got && rename(got), true),
     ...fact('Expected', expected && rename(expected), true),
     ...fact('At', location && formatSourceLocation(location, root), true),
-    ...fact('Culprit', culprits && describeCulprits(culprits), false),
+    ...fact('Cause', culprits && describeCulprits(culprits), false),
   ];
 }
 
 /** Names the tasks at fault in a test that combines the learner's solutions to several tasks. */
 export function describeCulprits(tasks: readonly string[]): string {
-  const parts = tasks.map((task) => (isElective(task) ? task : `${shortId(task)} (${slugOf(task)})`)).join(' or of ');
-  return `your part of ${parts}: with the reference in its place, all these runs go right`;
+  const parts = tasks.map((task) => (isElective(task) ? task : `${shortId(task)} (${slugOf(task)})`)).join(' or to ');
+  return `your solution to ${parts}: all these runs pass if the reference solution replaces it`;
 }
 
 function fact(label: string, text: string | undefined, isCode: boolean): readonly Fact[] {

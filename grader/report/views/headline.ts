@@ -32,11 +32,18 @@ export function hasRowSentence(test: JudgedFailure): boolean {
 
 /** Returns the headline with its values as the check stored them. */
 export function storedHeadlineOf(test: JudgedFailure): string {
-  const { violation, summary } = test.failure;
+  const { violation, summary, step } = test.failure;
   if (hasRowSentence(test)) return wrongRowSentence(test.failure).text;
   if (citationOf(test) === undefined) return summary;
+  if (violation === undefined) return summary;
   // A name from code keeps its case.
-  return violation === undefined
-    ? summary
-    : `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
+  const sentence = `${violation.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase())}.`;
+  return step === undefined && isOnlyRequirement(violation)
+    ? `${sentence} This run doesn’t meet that requirement.`
+    : sentence;
+}
+
+/** A script's expectation usually says what must happen, and not what did. */
+function isOnlyRequirement(violation: string): boolean {
+  return /\bmust\b/.test(violation) && !/\b(?:but|although|never)\b/.test(violation.replace('must never', 'must'));
 }

@@ -62,11 +62,11 @@ export function investigationsOf(result: TaskResult): Investigations {
   const seed = failed.find(({ failure }) => failure?.seed !== undefined)?.failure?.seed;
   const hint = { command: `npx grade hint ${shortId(task)}`, does: 'a hint, one step at a time' };
   const replay = { command: `npx grade replay ${rerunArgumentsOf(result)} --seed ${seed}`, does: 'the same run again' };
-  const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'play it by hand, or another way' };
+  const play = { command: `npx grade play ${shortId(task)} --failure`, does: 'steer this run yourself' };
   const canPlay =
     playableTasks().includes(task) &&
     failed.some((test) => isClusterRun(test) || (test.suite !== 'unit' && !test.failure?.rows));
-  const debug = { command: `npx grade debug ${shortId(task)}`, does: 'stop in a debugger right before it' };
+  const debug = { command: `npx grade debug ${shortId(task)}`, does: 'debug the step that fails' };
   const replays = seed === undefined ? {} : { replay };
   // The other commands use the learner's file and last result.
   return result.reference ? replays : { hint, ...replays, ...(canPlay && { play }), debug };

@@ -8,7 +8,7 @@ test.for<[Partial<CallPath>, string, string]>([
   [{ node: 'S1', number: 3 }, 'In event #3, countVote on S1', 'What countVote did on S1 in event #3'],
   [
     { isFromAnotherRun: true },
-    'When the grader repeated the test, countVote',
+    'In countVote, when the grader repeated the test',
     'What countVote did when the grader repeated the test',
   ],
   [{ calledBy: 'onVote' }, 'In countVote, called by onVote', 'What countVote did'],
@@ -60,7 +60,7 @@ test('a listing says once when its function continued, and is headed by the call
   }));
   const path = { number: 3, continues: { number: 1 }, functions: ['drain'], lines };
   const { title, rows } = pathView(path, { claim: 'symptom', hasNumberedCalls: true });
-  expect(title).toBe('It shows in call 1, in drain');
+  expect(title).toBe('The failure shows in call 1, in drain');
   expect(rows.map(({ divider }) => divider)).toEqual(['', 'it continues after call 3 has begun', '']);
 });
 

@@ -7,7 +7,7 @@ import { describeOrigin, textOfOrigin, type OriginView } from './origin-view.ts'
 
 /** The lines that ran for one call or event, or in one pass through a function. Also built in the browser. */
 export interface PathView {
-  /** Such as `What onPromise did in call 3`, or for a listing `It shows in call 3, in onPromise`. */
+  /** Such as `What onPromise did in call 3`, or for a listing `The failure shows in call 3, in onPromise`. */
   readonly title: string;
   /** The number of the call or event, if the reader can look it up. */
   readonly number: number | null;
@@ -65,6 +65,7 @@ export interface PathContext {
 
 export const INDENT = '  ';
 const DEPTH_SHOWN_MAX = 3;
+const CLAIM_LEADS = { fault: 'It goes wrong', symptom: 'The failure shows', none: '' } as const;
 
 type TimeOf = (number: number | undefined) => string;
 
@@ -188,9 +189,11 @@ function titleOfListing(path: CallPath, { claim, previous }: PathContext, timeOf
   // An example's reader knows a function's call by its number, whatever has begun since.
   const occasion = begun !== '' && node === undefined ? `in ${begun}` : occasionOf(path, timeOf);
   const where = `${subject}${onNode(path)}${begun !== '' && node !== undefined ? `, begun in ${begun}` : ''}`;
-  const verb = stops ? 'stops' : claim === 'fault' ? 'goes wrong' : claim === 'symptom' ? 'shows' : undefined;
-  if (verb) return `It ${verb} ${occasion && `${occasion}, `}in ${where}`;
-  return occasion === '' ? `In ${where}` : `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)}, ${where}`;
+  const lead = stops ? 'Your code stops' : CLAIM_LEADS[claim ?? 'none'];
+  if (lead !== '') return `${lead} ${occasion && `${occasion}, `}in ${where}`;
+  if (occasion === '') return `In ${where}`;
+  if (!occasion.startsWith('in ')) return `In ${where}, ${occasion}`;
+  return `${occasion.charAt(0).toUpperCase()}${occasion.slice(1)}, ${where}`;
 }
 
 function subjectOf({ functions }: CallPath): string {

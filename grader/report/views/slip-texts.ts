@@ -62,11 +62,11 @@ export const SLIP_TEXTS: Readonly<Record<SlipKind, SlipTexts>> = {
   },
   'falsy-value': {
     title: 'a valid value is treated as missing',
-    rule: 'In a condition, 0, "" and false count as undefined does.',
+    rule: 'A condition treats 0, "" and false just like undefined.',
     describe: ({ line, code, value }) => [
       `line ${line} treats ${value} as a missing value`,
-      `This run has the value ${value}, which is as valid as any other. Does your code tell it from no value at all?`,
-      `On line ${line}, ${code} is ${value}. A condition, !, && and || treat that as they treat undefined and null.`,
+      `This run has the value ${value}, which is as valid as any other. Can your code distinguish it from a missing value?`,
+      `On line ${line}, ${code} is ${value}. Conditions and the operators !, && and || treat that like undefined or null.`,
       `On line ${line}, test for the missing value itself: compare with undefined or null, whichever means “none” there. For a default, ?? replaces only those two.`,
     ],
   },
@@ -75,14 +75,14 @@ export const SLIP_TEXTS: Readonly<Record<SlipKind, SlipTexts>> = {
     rule: 'A return leaves the whole function. Use continue to skip one item.',
     describe: ({ line }) => [
       `the return on line ${line} also skips the rest of the loop`,
-      'Your loop meets an item that it has no more to do for. What must still happen to the items after that one?',
+      'Your loop reaches an item that needs no more work. What must still happen to the items after that one?',
       `Line ${line} returns from the whole function, so the loop never reaches its remaining items.`,
       `To skip only the current item, write continue in place of return on line ${line}.`,
     ],
   },
   'replicated-time': {
     title: 'the replicated state depends on a clock',
-    rule: 'Each server applies an entry at another time, so the result may depend only on the log.',
+    rule: 'Each server applies an entry at a different time, so the result may depend only on the log.',
     describe: ({ line, otherLine }) => [
       `the replicated state depends on ctx.now() on line ${line}`,
       'Every server must reach the same state from the same log. What does your code use that differs between servers?',
@@ -106,7 +106,7 @@ export const SLIP_TEXTS: Readonly<Record<SlipKind, SlipTexts>> = {
     describe: ({ line, code }) => [
       `line ${line} compares objects by identity, not by contents`,
       'Two values in this run have equal contents. Does your code treat them as equal?',
-      `On line ${line}, ${code} gets two separate objects or arrays with equal contents. It only asks whether they are the very same one.`,
+      `On line ${line}, ${code} gets two separate objects or arrays with equal contents. It only checks whether they are the same object.`,
       `On line ${line}, compare the contents: use isEqual from #harness, or compare the fields that matter.`,
     ],
   },

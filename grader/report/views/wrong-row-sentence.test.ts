@@ -15,3 +15,13 @@ test('takes the whole first line of a long description, not just the label of it
   const got = 'call 2 (restore): the sessions differ:\nsessions.c1 is missing';
   expect(sentenceOf({ name: 'an example', got }).text).toBe('Call 2 (restore): the sessions differ.');
 });
+
+test.each([
+  ['it executes nothing', 'Your code executes nothing.'],
+  ['its prepare has no signature', 'Your prepare has no signature.'],
+  ['entry 5: it returned token 1', 'Entry 5: your code returned token 1.'],
+  ['event 2 (read a): it returned null', 'Event 2 (read a): your code returned null.'],
+  ['the log is wrong: it is empty', 'The log is wrong: it is empty.'],
+])('leaves no pronoun without an antecedent in “%s”', (got, text) => {
+  expect(sentenceOf({ name: 'an example', got }).text).toBe(text);
+});

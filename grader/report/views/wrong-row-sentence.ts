@@ -21,9 +21,10 @@ export function wrongRowSentence(failure: Failure): WrongRowSentence {
   const call =
     typeof details?.['call'] === 'string' && !details['call'].startsWith('parts.') ? details['call'] : undefined;
   if (expected === undefined && !got.includes('\n'))
-    return { text: toSentence(got.replace(/^it /, `${call ?? 'your code'} `), failure), hasValues: true };
+    return { text: toSentence(withSubject(got, call), failure), hasValues: true };
   // A long description starts with its summary.
-  if (expected === undefined) return { text: toSentence(got.split(/:?\n/)[0] ?? '', failure), hasValues: false };
+  if (expected === undefined)
+    return { text: toSentence(withSubject(got.split(/:?\n/)[0] ?? '', call), failure), hasValues: false };
   const subject = kind === 'state' ? field : field === '' ? 'result' : `result.${field}`;
   const [actual, wanted] = [got, expected].map((text) =>
     text.startsWith(`${subject} `) && !text.includes('\n') ? text.slice(subject.length + 1) : undefined,
@@ -51,6 +52,14 @@ function describedSentence({ rows, during }: Failure, got: string, expected: str
     text: `For the ${part}, your code gave ${hasValues ? `${got}; expected ${expected}` : 'a wrong result'}.`,
     hasValues,
   };
+}
+
+/** A check's message calls the submission “it”, sometimes after the label of a step. A headline has no antecedent. */
+function withSubject(message: string, call: string | undefined): string {
+  return message.replace(
+    /^((?:call|event|entry|findExpired) #?\d+(?: \(.*?\))?: )?(its?) /,
+    (_match, label: string = '', pronoun: string) => `${label}${pronoun === 'its' ? 'your' : (call ?? 'your code')} `,
+  );
 }
 
 /** A name from code keeps its case. */

@@ -129,7 +129,7 @@ function causeAt({ diagram: { fault } }: DiagramIndex, row: number): ShownCause 
     place: fault.place,
     facts: [
       ['Your code', fault.did],
-      ['Reference', fault.should],
+      ['Correct code', fault.should],
     ],
   };
 }

@@ -18,7 +18,7 @@ export function TimelineRows({ index, layout, model, marks, onPick }: TimelineRo
         const { at, node, label, effect } = moments[row] as DiagramRow;
         const name = nodes[node ?? -1]?.id;
         const showsTime = layout.hasTimes && (at !== moments[row - 1]?.at || relation === 'now');
-        const reference = row === layout.tallRow ? `Reference: ${fault?.should ?? ''}` : undefined;
+        const reference = row === layout.tallRow ? `Correct code: ${fault?.should ?? ''}` : undefined;
         return (
           <li
             key={row}

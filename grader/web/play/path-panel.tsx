@@ -44,7 +44,7 @@ export function PathPanel({ playback, marks, path }: PathPanelProps): JSX.Elemen
             ))}
           </div>
         ))}
-        {path?.isShortened && <p>The middle of this long path is left out.</p>}
+        {path?.isShortened && <p>Many lines ran, so those in the middle are left out.</p>}
       </section>
       {!isMoving && <RecentEvents index={index} marks={marks} beforeRow={cursor.row} />}
     </div>

@@ -25,7 +25,7 @@ export function appendsOneEntry(term: Term, log: Log): Check {
         wrong: wrong.state('log'),
       };
     if (added.length === 0)
-      return { kind: 'no-entry', message: 'no entry was added', wrong: wrong.state('log', log.length) };
+      return { kind: 'no-entry', message: 'it added no entry to the log', wrong: wrong.state('log', log.length) };
     if (added.length > 1)
       return {
         kind: 'several-entries',
@@ -75,7 +75,7 @@ export function appendsNoop(log: Log): Check {
         };
     }
     return appendedEntries(log, outcomes).length === 0
-      ? plainProblem('no entry was added', wrong.state('log', log.length))
+      ? plainProblem('it added no entry to the log', wrong.state('log', log.length))
       : undefined;
   };
 }

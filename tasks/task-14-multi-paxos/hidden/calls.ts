@@ -125,8 +125,8 @@ export function describeWrongVote(reported: SlotVote, votes: ReplicaState['accep
   const slot = Number.parseInt(String(reported.slot), 10);
   const vote = votes[slot];
   return vote
-    ? `its promise reports a vote for slot ${slot} that differs from the one it accepted:\n${describeDifferences('vote', reported, { slot, ...vote })}`
-    : `its promise reports ${canonicalText(reported)}, although it has accepted nothing in that slot`;
+    ? `its promise reports a vote for slot ${slot} that differs from the accepted one:\n${describeDifferences('vote', reported, { slot, ...vote })}`
+    : `its promise reports ${canonicalText(reported)}, although the server has accepted nothing in that slot`;
 }
 
 interface ExecutionExample {

@@ -62,7 +62,7 @@ export class LeaderChecker {
     const leadership = this.#leadership;
     if (!leadership)
       return outcome.state.role === 'leader'
-        ? plainProblem('its role is leader, although it has seen a higher ballot', wrong.state('role'))
+        ? plainProblem('the server’s role is leader, although it has seen a higher ballot', wrong.state('role'))
         : undefined;
     this.#record(leadership, call);
     leadership.hasLed ||= outcome.state.role === 'leader';
@@ -89,7 +89,8 @@ export class LeaderChecker {
     if (!first) return plainProblem('it sent no prepare', wrong.missing('send', { type: 'prepare' }));
     const { n, fromSlot, toSlot = Infinity } = first.message;
     const { role, accepted: votes, lastApplied } = outcome.state;
-    if (role !== 'candidate') return plainProblem(`its role is ${role}; expected candidate`, wrong.state('role'));
+    if (role !== 'candidate')
+      return plainProblem(`the server’s role is ${role}; expected candidate`, wrong.state('role'));
     if (fromSlot !== lastApplied + 1)
       return plainProblem(
         `its prepare has fromSlot ${fromSlot}; expected lastApplied + 1, which is ${lastApplied + 1}`,

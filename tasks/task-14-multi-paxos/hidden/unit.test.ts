@@ -1098,7 +1098,7 @@ const isNotLeader: Check = (outcomes) => {
   if (last?.role === 'leader')
     return {
       kind: 'acts-as-leader',
-      message: `its role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
+      message: `the server’s role is leader, with ballot ${ballotText(last.ballot)}; expected it not to be the leader`,
       wrong: wrong.state('role'),
     };
   const [sent] = acceptsOf(outcomes);
@@ -1113,12 +1113,16 @@ const isNotLeader: Check = (outcomes) => {
 
 const hasSteppedDown: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
-    ? { kind: 'still-leader', message: 'its role is leader; expected it to step down', wrong: wrong.state('role') }
+    ? {
+        kind: 'still-leader',
+        message: 'the server’s role is leader; expected it to step down',
+        wrong: wrong.state('role'),
+      }
     : undefined;
 const isLeader: Check = (outcomes) =>
   outcomes.at(-1)?.state.role === 'leader'
     ? undefined
-    : plainProblem(`its role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
+    : plainProblem(`the server’s role is ${outcomes.at(-1)?.state.role}; expected leader`, wrong.state('role'));
 
 /**
  * Returns the distinct decide messages that the solution sends as leader once `chosen` is chosen in the first slots.
@@ -1387,7 +1391,7 @@ function seenBallotRows(tag: string, event: string, n: Ballot, callWith: (n: Bal
       return keepsLeading(outcome.state, n)
         ? {
             kind: 'still-leader',
-            message: `its role is ${outcome.state.role}; expected follower`,
+            message: `the server’s role is ${outcome.state.role}; expected follower`,
             wrong: wrong.state('role'),
           }
         : undefined;

@@ -1003,7 +1003,7 @@ test('counts only signed prepares that match the first pre-prepare', async () =>
 
 const formatExecuted = (list: readonly Executed[]): string =>
   list
-    .map(({ seq, request: { client, timestamp } }) => `${client}'s request ${timestamp} at number ${seq}`)
+    .map(({ seq, request: { client, timestamp } }) => `${client}'s request ${timestamp} at sequence number ${seq}`)
     .join(', then ') || 'nothing';
 
 /** Requires exactly these requests to be executed, in order. */

@@ -13,6 +13,10 @@ function stalled({ events }: { events: readonly TraceEvent[] }, node: string, fa
   return { trace, broken: { isInvariant: false, violation: { nodes: [node], ...facts } } } as unknown as Run;
 }
 
+function brokenAtEnd(events: readonly unknown[]): Run {
+  return { trace: { events }, broken: { isInvariant: true, violation: { nodes: ['S1'] } } } as unknown as Run;
+}
+
 const textOf = (run: Run, faultyEvents?: number[]) =>
   storyOf(run, faultyEvents)
     .keyEvents?.flatMap(({ sentence, details = [] }) => [sentence, ...details])
@@ -73,6 +77,23 @@ test('marks a completed write only if it gives an entry its majority', () => {
     S1 finishes writing to its disk.
     its state stays the same, and it sends nothing"
   `);
+});
+
+test('a client asks, and the server replies without repeating the request', () => {
+  const request = { read: true };
+  const trace = new TraceBuilder({ S1: leader }).step('S1', {}, asked(request));
+  const departure = { kind: 'answer', request, reply: { ok: true, readIndex: 0 } };
+  expect(textOf(brokenAtEnd([...trace.events, { kind: 'leave', at: 0, node: 'S1', departure }]))).toContain(
+    'A client asks S1, the leader of term 1, to read. S1 replies with read index 0.',
+  );
+});
+
+test('the message at which a run stops has no receiver, because it may be a broadcast', () => {
+  const trace = new TraceBuilder({ S1: {}, S2: {}, S3: {} })
+    .step('S1', {}, asked('a'))
+    .send('S1', 'S2', { type: 'First' })
+    .send('S1', 'S2', { type: 'Last' });
+  expect(textOf(brokenAtEnd(trace.events))).toMatch(/S1 sends First\S* to S2 and sends Last\S*\.$/m);
 });
 
 test('a throw comes with the event in which the sender stored NaN', () => {

@@ -50,7 +50,7 @@ test('tells how the longer log arose and who led meanwhile, in the cluster view�
   const code = await withMistake('task-05', 'L5-LONGER-WINS');
   const { text, failure } = await explain('task-05', code, /never elects a server that is missing/);
   expect(text).toMatch(
-    /#\d+ S1 .* entry 2 of term 1[^]*#\d+ S2\b.*leader.* term 2\b.* commit.* entry 1[^]*S1.* election.*\n +▶.* RequestVote/,
+    /#\d+ .*S1 appends entry 2 of term 1[^]*#\d+ S2\b.*leader.* term 2\b.* commit.* entry 1[^]*S1.* election.*\n +▶.* RequestVote/,
   );
   expect(text).toMatch(/S1 +1 +1 +leads term 3\n +S2 +\[2\] /);
   const diagram = diagramOf(failure);

@@ -110,7 +110,7 @@ describe('searchRow', () => {
   test('rejects a hard-coded result', async () => {
     const safe = { states: 100, statesWithChoice: 20, counterexample: null };
     expect((await runWithPart({ explore: () => safe }, makeSearchRow('broken', ['takes-back']))).failure?.got).toMatch(
-      /is unsafe, but it found no counterexample in 100 states, 20 of them with a chosen value/,
+      /has a bug, and your search missed it. The search reported 100 states, 20 of them with a chosen value/,
     );
     expect((await runWithPart({ explore: () => safe }, makeSearchRow('idle', ['accepts-above']))).failure?.got).toMatch(
       /this protocol can never choose a value/,

@@ -204,7 +204,7 @@ function checkSearchResult(
   if (expectedOutcome === 'broken')
     return {
       kind: 'missed-violation',
-      message: `the protocol is unsafe, but it found no counterexample in ${countsText}`,
+      message: `this protocol has a bug, and your search missed it. The search reported ${countsText}`,
       details: {
         reachedChoice: statesWithChoice > 0,
       },
