@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { scratchFolder } from '../testing/scratch.ts';
-import { loadMistakes } from './load-mistakes.ts';
+import { loadCatalogue, loadMistakes } from './load-mistakes.ts';
 
 const validFields = {
   id: `'L9-NEVER'`,
@@ -82,6 +82,21 @@ test.each([
 test('keeps the fixes, which may name any function if there is no affects', async () => {
   const source = mistakeFile({ affects: 'undefined', fixes: `{ trim: 't' }` });
   expect(await loadMistakes(workbook({ [MISTAKE_PATH]: source }))).toMatchObject([{ fixes: { trim: 't' } }]);
+});
+
+test('a file may export a checklist, alone or beside its mistake', async () => {
+  const checklist = (title: string) => `export const checklist = [{ title: '${title}' }];`;
+  const { mistakes, checklist: items } = await loadCatalogue(
+    workbook({ [MISTAKE_PATH]: mistakeFile() + checklist('b'), 'task-08-noop/mistakes/ours.ts': checklist('a') }),
+  );
+  expect(mistakes.map(({ id }) => id)).toEqual(['L9-NEVER']);
+  expect(items.map(({ title, task }) => [title, task])).toEqual([
+    ['a', 'task-08-noop'],
+    ['b', 'task-09-snapshots'],
+  ]);
+  await expect(loadCatalogue(workbook({ 'task-08-noop/mistakes/ours.ts': checklist('') }))).rejects.toThrow(
+    /ours\.ts: item 1 of `checklist`/,
+  );
 });
 
 test('reports all problems in one error', async () => {

@@ -16,8 +16,9 @@ export interface Mistake extends DeprecatedFields {
   readonly symptom: string;
   /** Why people make this mistake. */
   readonly why: string;
+  /** The fix in a sentence, which a solved puzzle shows. */
   readonly fix: string;
-  /** Three hint levels: a guiding question, the rule with its paper and section, and a concrete fix without code. */
+  /** A question that doesn't give its answer away, the rule with its paper and section, and the complete fix. */
   readonly hints: readonly [question: string, rule: string, fix: string];
   /**
    * The last hint by exported function, for a mistake that can be made in several. The report uses the entry of the

@@ -356,10 +356,10 @@ test('the last hint has the step’s formatted walkthrough, unless the edition w
     return renderReport('html', { tasks: [result] }, { ...edition, lessons: new Map([[result.task, text]]) }, workbook);
   };
   const whole = await pageWith(lesson);
-  expect(whole).toMatch(/Hint 3 of 3: the walkthrough<(?:(?!<\/details>)[^])*Do <strong>part 2<\/strong>/);
+  expect(whole).toMatch(/Hint 1 of 1: the walkthrough of step 2<(?:(?!<\/details>)[^])*Do <strong>part 2<\/strong>/);
   expect(whole).not.toContain('part 1');
   const withheld = await pageWith(withoutFolds(lesson, isWalkthrough));
-  expect(withheld).toContain('Hint 3 of 3: what to do next');
+  expect(withheld).toContain('Hint 1 of 1: what to read');
   expect(withheld).not.toMatch(/walkthrough|part 2/i);
 });
 

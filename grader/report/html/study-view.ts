@@ -42,13 +42,12 @@ export interface Chapter<Entry> {
   }[];
 }
 
-/** A mistake's texts. `question`, `rule` and `hint` are revealed in that order. */
+/** A mistake's texts. `question`, `rule` and `fix` are revealed in that order. */
 export interface MistakeView {
   readonly title: string;
   readonly symptom: string;
   readonly question: string;
   readonly rule: string;
-  readonly hint: string;
   readonly why: string;
   readonly fix: string;
   readonly source: string;
@@ -137,9 +136,9 @@ function mistakesChapter(
   return { count: mistakes.length, groups: groups.filter(({ entries }) => entries.length > 0) };
 }
 
-function mistakeView({ title, symptom, hints, why, fix, source }: LoadedMistake): MistakeView {
-  const [question, rule, hint] = hints;
-  const texts = { title, symptom, question, rule, hint, why, fix, source };
+function mistakeView({ title, symptom, hints, why, source }: LoadedMistake): MistakeView {
+  const [question, rule, fix] = hints;
+  const texts = { title, symptom, question, rule, why, fix, source };
   return Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, escapeText(text)])) as typeof texts;
 }
 

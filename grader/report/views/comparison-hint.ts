@@ -47,7 +47,8 @@ function neededContrasts({ cause, wrong, rows, example = [] }: Failure): readonl
   const needed = contrasts.filter((contrast) => wrong && isAbout(contrast, wrong));
   if (needed.length === 0) return contrasts;
   // An example's headline has both values of the call that was checked.
-  const checkedCall = wrong?.call ?? example.findLast(({ call }) => call !== undefined)?.call;
+  const lastLine = example.findLast(({ call }) => call !== undefined);
+  const checkedCall = wrong?.call ?? lastLine?.lastCall ?? lastLine?.call;
   const isInHeadline = rows !== undefined && (checkedCall === undefined || callNumber === checkedCall);
   return isInHeadline ? [] : needed;
 }

@@ -140,3 +140,9 @@ test('a failure keeps its hints when its line, seed or wording changes', () => {
     sequenceFor({ rule, seed: n, summary: `S${n}` }, { cause: { function: 'onVote', line: n } }).id;
   expect(idAt(1)).toBe(idAt(2));
 });
+
+test('an item begins with a capital, unless it begins with a name from code', () => {
+  const checklist = ['a vote is lost', 'f replicas suffice', 'it’s late'].map((title) => ({ task, file: '', title }));
+  const [hint] = sequenceFor({}, {}, { catalogue: { mistakes: [], checklist } }).hints;
+  expect(hint?.items).toEqual(['A vote is lost.', 'f replicas suffice.', 'It’s late.']);
+});

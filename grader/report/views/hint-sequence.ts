@@ -124,9 +124,9 @@ function introduceMistakes(count: number): string {
     : 'The grader can’t tell whether your code has one of these common mistakes, so check for them:';
 }
 
-/** A name from code keeps its case. */
+/** A name from code, or a variable such as `f`, keeps its case. */
 function asSentence(title: string): string {
-  return endSentence(title.replace(/^[a-z](?=[a-z’-]*[ ,])/, (first) => first.toUpperCase()));
+  return endSentence(title.replace(/^(?:a(?= )|[a-z](?=[a-z’-]+[ ,]))/, (first) => first.toUpperCase()));
 }
 
 /** Lists the mistakes that also fit the counterexample, and then those that only other tests show. */

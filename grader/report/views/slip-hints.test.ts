@@ -23,7 +23,7 @@ test('a slip takes the place of the catalogued mistake, in the report and in the
   const hints =
     advice.kind === 'mistake' ? hintsFor(result, advice, { catalogue: { mistakes: [], checklist: [] } }) : undefined;
   expect(hints?.hints[1]?.paragraphs[0]).toContain('The case that ran line 61');
-  expect(JSON.stringify(hints)).not.toContain('X-ONE');
+  expect(JSON.stringify(hints?.hints)).not.toContain('X-ONE');
 });
 
 test('a slip that an earlier version stored without trying it hides no diagnosis', () => {

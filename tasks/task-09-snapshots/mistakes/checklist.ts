@@ -16,7 +16,6 @@ const whileApplying = 'takes consistent snapshots while entries are being applie
 const retriedRequest = 'does not execute a retried request again after a snapshot';
 const anyOrder = 'installs a snapshot and later entries, regardless of message order';
 
-// Later steps come first, so that a test lists the mistakes of its own step before those of earlier steps.
 export const checklist: Checklist = [
   {
     step: 7,

@@ -16,7 +16,6 @@ const progress = 'makes progress with a majority and catches up after a partitio
 const anyFault = 'stays linearizable despite crashes, partitions and message loss';
 const anyOrder = 'stays linearizable in every order of events';
 
-// Later steps come first, so that a test lists the mistakes of its own step before those of earlier steps.
 export const checklist: Checklist = [
   {
     step: 6,

@@ -16,7 +16,6 @@ const anyFault = 'chooses one value despite crashes, lost messages and other pro
 const anyOrder = 'lets two proposers choose only one value, in any message order';
 const anyCrash = 'remembers its promises and ballots after a crash at any point';
 
-// Later steps come first, so that a test lists the mistakes of its own step before those of earlier steps.
 export const checklist: Checklist = [
   {
     step: 7,

@@ -16,7 +16,6 @@ const anyFault = 'chooses one value despite crashes, lost messages and other pro
 const anyOrder = 'chooses one value, regardless of message order';
 const thirdBallot = 'never lets a third ballot change the chosen value';
 
-// Later steps come first, so that a test lists the mistakes of its own step before those of earlier steps.
 export const checklist: Checklist = [
   {
     step: 5,

@@ -13,7 +13,6 @@ const threeBallots = 'finds protocol bugs that need three ballots';
 const correctProtocol = 'reports no counterexample for a correct protocol';
 const realNodes = 'reports the Paxos nodes of tasks 11 and 12 as safe';
 
-// Later steps come first, so that a test lists the mistakes of its own step before those of earlier steps.
 export const checklist: Checklist = [
   {
     step: 5,

@@ -17,7 +17,6 @@ const clientRetry = 'executes a request once when its client retries';
 const anyFault = 'agrees on one log despite crashes, lost messages and competing leaders';
 const anyOrder = 'chooses one value per slot, regardless of message order';
 
-// Later steps come first, so that a test lists the mistakes of its own step before those of earlier steps.
 export const checklist: Checklist = [
   {
     step: 7,

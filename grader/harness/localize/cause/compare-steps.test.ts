@@ -51,16 +51,14 @@ test('lists the differing fields, those of the result first', () => {
 
 test('describes a message to several recipients once', () => {
   expect(diff(step({}, [vote('S2'), vote('S3')]), step())).toEqual([
-    'sends S2, S3 RequestVote(term 2, last entry 0 of term 0)',
-    'sends no RequestVote to S2, S3',
+    'sends RequestVote(term 2, last entry 0 of term 0)',
+    'sends no RequestVote',
   ]);
 });
 
 test('describes several missing writes once', () => {
   const write = { kind: 'persist' } as const;
-  expect(diff(step(), step({}, [write, write, vote('S2')]))[0]).toBe(
-    'writes nothing to disk, sends no RequestVote to S2',
-  );
+  expect(diff(step(), step({}, [write, write, vote('S2')]))[0]).toBe('writes nothing to disk, sends no RequestVote');
 });
 
 test('does not deny a message that was sent beside a missing one of the same type', () => {
@@ -74,8 +72,8 @@ test('reports a different order of effects', () => {
     { kind: 'answer', request: null, reply: { ok: true } },
   ] as unknown as readonly [EmittedEffect, EmittedEffect];
   expect(diff(step({}, [answer, persist]), step({}, [persist, answer]))).toEqual([
-    'first replies to the client ok, then writes to disk',
-    'first writes to disk, then replies to the client ok',
+    'first replies to the client with “ok”, then writes to disk',
+    'first writes to disk, then replies to the client with “ok”',
   ]);
 });
 
@@ -101,11 +99,11 @@ test('compares a message sent after a write with one that the other run sends im
   } as EmittedEffect;
   expect(
     firstDifference([step({}, [persist]), written(late)], [step({}, [voteRequest, persist]), written()])?.did,
-  ).toBe('sends S2 RequestVote(term 3, last entry 0 of term 0)');
+  ).toBe('sends RequestVote(term 3, last entry 0 of term 0) to S2');
   // The reverse may be a bug: a message must not promise something that is not yet on disk.
   expect(
     firstDifference([step({}, [voteRequest, persist]), written()], [step({}, [persist]), written(voteRequest)])?.did,
-  ).toBe('sends S2 RequestVote(term 2, last entry 0 of term 0)');
+  ).toBe('sends RequestVote(term 2, last entry 0 of term 0)');
 });
 
 test('reports the differing path within a long result', () => {
@@ -179,15 +177,15 @@ test('ignoreAllowedDifferences allows sending a message later, but not earlier o
     'currentTerm becomes 4',
   );
   expect(firstDifference([asking, quiet], [quiet, asking], { ignoreAllowedDifferences })?.should).toBe(
-    'sends no RequestVote to S2',
+    'sends no RequestVote',
   );
   expect(firstDifference([quiet, quiet], [asking, quiet], { ignoreAllowedDifferences })?.did).toBe(
-    'sends no RequestVote to S2',
+    'sends no RequestVote',
   );
   expect(firstDifference([quiet, asking], [asking, asking], { ignoreAllowedDifferences })?.did).toBe(
-    'sends no RequestVote to S2',
+    'sends no RequestVote',
   );
-  expect(firstDifference([quiet, asking], [asking, quiet])?.did).toBe('sends no RequestVote to S2');
+  expect(firstDifference([quiet, asking], [asking, quiet])?.did).toBe('sends no RequestVote');
 });
 
 test('ignoreOmissions ignores missing effects other than writes', () => {
@@ -204,7 +202,7 @@ test('ignoreOmissions ignores missing effects other than writes', () => {
     id: 1,
   } as EmittedEffect;
   expect(firstDifference([step({}, [other])], [step({}, [voteRequest])], { ignoreOmissions })?.should).toBe(
-    'sends S2 RequestVote(term 2, last entry 0 of term 0)',
+    'sends RequestVote(term 2, last entry 0 of term 0) to S2',
   );
 });
 
@@ -218,7 +216,10 @@ test('compares only the reply to a read, since reads need not go through the log
   const logged = reading({ log: [{ term: 0 }] }, persist);
   expect(firstDifference([reading({})], [logged])).toMatchObject({ event: 'S2 answers', fields: [] });
   expect(diff(reading({}), logged)).toEqual([undefined, undefined]);
-  expect(diff(reading({}, answer), logged)).toEqual(['replies to the client ok', 'does not reply to the client yet']);
+  expect(diff(reading({}, answer), logged)).toEqual([
+    'replies to the client with “ok”',
+    'does not reply to the client yet',
+  ]);
 });
 
 test('gives no expected behaviour for a step that sends or handles a pre-vote', () => {

@@ -134,17 +134,13 @@ test('marks a lint warning that causes the failure with its message, and omits o
   expect(typeErrors.map(({ line }) => line)).toEqual([4]);
 });
 
-test('points to the page instead of commands and files', async () => {
+test('points to the page instead of commands and files', () => {
   const result = failingWith({ summary: 'Wrong.', output: Array.from({ length: 10 }, () => 'printed') });
   const advice = adviceFor(result);
   const sequence =
     advice.kind === 'counterexample'
-      ? await hintsFor(result, advice, {
-          loadMistakes: () => Promise.resolve([]),
-          pointersFor: sitePointers,
-        })
+      ? hintsFor(result, advice, { catalogue: { mistakes: [], checklist: [] }, pointersFor: sitePointers })
       : undefined;
   expect(viewOf(result).counterexample?.facts.at(-1)?.text).toContain('(2 more lines, shown under “All tests”)');
-  expect(sequence?.hints[2]).toMatch(/following .*the lesson\.$/);
-  expect(sequence?.hints[1]).toMatch(/To see them in the editor, choose a call of the example\.$/);
+  expect(sequence?.hints[0]?.paragraphs[0]).toMatch(/The requirements are in .*the lesson\.$/);
 });

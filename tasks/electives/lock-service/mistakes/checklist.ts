@@ -12,7 +12,6 @@ const failover = 'handles lost replies, crashed lock holders and leader changes'
 const randomFaults = 'keeps the lock service correct under random faults';
 const anyOrder = 'loses no update in any order of an expiry, a late write and a crash';
 
-// Later steps come first, because the tests of an earlier step have already caught most of its mistakes.
 export const checklist: Checklist = [
   {
     step: 5,

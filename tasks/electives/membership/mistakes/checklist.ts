@@ -17,7 +17,6 @@ const rivals = 'loses no committed entry when two leaders start different change
 const randomFaults = 'stays correct under random membership changes and faults';
 const anyOrder = 'stays safe in every event order when configuration changes compete';
 
-// Later steps come first, because the tests of an earlier step have already caught most of its mistakes.
 export const checklist: Checklist = [
   {
     step: 6,

@@ -13,7 +13,6 @@ const takeover = 'does not let one faulty replica force or forge a view change';
 const randomFaults = 'keeps agreement despite random delays and Byzantine replicas';
 const anyOrder = 'tolerates a Byzantine new primary, regardless of message order';
 
-// Later steps come first, because the tests of an earlier step have already caught most of its mistakes.
 export const checklist: Checklist = [
   {
     step: 7,

@@ -11,7 +11,6 @@ const restarts = 'recovers without losing operations that it acknowledged';
 const randomFaults = 'stays correct under random crashes and partitions';
 const anyOrder = 'loses no operation, even if a replica restarts during view changes';
 
-// Later steps come first, because the tests of an earlier step have already caught most of its mistakes.
 export const checklist: Checklist = [
   {
     step: 6,

@@ -21,7 +21,6 @@ const smallDisk = 'keeps its durable state small';
 const snapshots = 'recovers and catches up from snapshots';
 const randomSnapshots = 'stays linearizable with snapshots under crashes and partitions';
 
-// Later steps come first: their code also runs in the tests of earlier steps, and is then the likelier cause.
 export const checklist: Checklist = [
   {
     step: 5,
